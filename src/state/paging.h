@@ -19,6 +19,9 @@ int wf_state_outbox(struct wf_state_reader *r, const char *node, wf_attempt_fn *
 // Reads a page, also one that is over. NOT_FOUND if there is none.
 int wf_state_delivery(struct wf_state_reader *r, uint64_t page, const Wf__Delivery **out,
                       struct wf_err *err);
+// Reads only the page, its recipient and its provider. Its alert has only an ID and a service.
+int wf_state_envelope(struct wf_state_reader *r, uint64_t page, const Wf__Delivery **out,
+                      struct wf_err *err);
 
 // Reads what a link shows beside a delivery, which must have an alert, and marks the alert's people who
 // are not notified. The reader's messages stay.

@@ -67,6 +67,7 @@ struct wf_backup_ages {
     _Atomic bool own_disk;           // the backups are on the disk that they should protect
     _Atomic bool bucket;             // the node is set to upload them to S3
     _Atomic wf_unix_ms bucket_fails; // since then each upload has failed; 0: the last one is good
+    _Atomic wf_unix_ms bucket_ok;    // when uploads last succeeded, or began; 0: no bucket
     _Atomic enum wf_bucket_status bucket_status;
     _Atomic bool bundle_fails; // backup.recovery_key is set, but the last bundle was not stored
     _Atomic wf_unix_ms migration_fails; // since then a pre-migration backup waits for its target

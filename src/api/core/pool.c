@@ -6,7 +6,7 @@
 #include "api/core/context.h"
 #include "base/assert.h"
 #include "base/budget.h"
-#include "base/work/set_aside.h"
+#include "base/work/work.h"
 
 // A busy loop collects results only every few milliseconds, so short jobs go to the pool together.
 // Those that have not started after BATCH_MS return to the queue.
@@ -83,8 +83,6 @@ static int run_job(struct wf_pool *p, struct wf_pool_job *job)
     if (atomic_load(&job->stop))
         return wf_fail(&job->err, WF_CANCELLED, "the request was cancelled");
     bool slow = wf_pool_is_slow(p->kind);
-    if (slow && wf_is_safe_mode())
-        return wf_fail_set_aside(&job->err);
     WF_WORKING_WITHIN(&job->work, slow ? WF_HANG_SLOW : WF_HANG_THREAD);
     if (!p->reader) {
         int rc = wf_state_reader_open(&p->reader, p->api->o.state, &job->err);

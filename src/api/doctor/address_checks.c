@@ -18,6 +18,22 @@ static bool lacks_certificate(struct wf_diagnosis *d, const struct wf_settings *
            !wf_state_acme_valid(d->api->reader, s->public_name, d->now);
 }
 
+// An order that hangs or crashes records no failure, so the certificate's age has to show it.
+static void check_renewal(struct wf_diagnosis *d, const char *host)
+{
+    enum { GRACE_MS = 15 * 60 * 1000 };
+    const Wf__AcmeRecord *r = wf_state_acme_valid(d->api->reader, host, d->now);
+    if (!r)
+        return;
+    int64_t life = r->not_after_ms - r->not_before_ms;
+    wf_unix_ms due = r->attempts == 0 ? r->next_attempt_ms : r->not_after_ms - life / 3;
+    if (d->now > due + MIN(GRACE_MS, life / 12) &&
+        !wf_state_acme_problem(d->api->reader, host, d->now))
+        wf_doctor_add(d, WF_PROBLEM_RENEWAL_FAILING, "",
+                      WF_DOCTOR_TEXT(d, "the renewal of the certificate for %s is overdue", host),
+                      "save a support bundle with `watchfire debug`, and restart a server");
+}
+
 // Returns why no node serves the status page at host, or NULL.
 static const char *why_not_served(struct wf_diagnosis *d, const struct wf_settings *s,
                                   const char *host)
@@ -47,6 +63,8 @@ static void check_status_page(struct wf_diagnosis *d, const struct wf_settings *
                           : why_not_served(d, s, host);
     if (!why) {
         wf_doctor_works(d, subject);
+        if (s->acme_directory && wf_status_page_needs_acme(s, host))
+            check_renewal(d, host);
         return;
     }
     Wf__DoctorFinding *f = wf_doctor_add(
@@ -67,6 +85,8 @@ void wf_doctor_check_addresses(struct wf_diagnosis *d)
                           s->public_name),
                       NULL)
             ->cause = WF_CAUSE_PUBLIC_HOSTNAME;
+    else if (s->public_name && s->acme_directory)
+        check_renewal(d, s->public_name);
     check_status_page(d, s);
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The doctor's checks of this node's backups.
+#include <glib.h>
 #include <string.h>
 
 #include "api/doctor/diagnosis.h"
@@ -23,6 +24,17 @@ static const char *why_unchecked(const struct wf_backup_ages *b)
     if (key && used && strcmp(key, used) != 0)
         return "it has no full backup for the new backup key yet";
     return b->bucket ? reasons[b->bucket_status] : NULL;
+}
+
+// A hung upload or bucket check returns no error. An idle uploader succeeds every second.
+static bool uploads_are_late(const struct wf_diagnosis *d, const struct wf_backup_ages *b)
+{
+    enum { LATE_MIN_MS = 30000, LATE_MAX_MS = 180000 };
+    struct wf_peer_reports *reports = d->api->o.reports;
+    int64_t late =
+        reports ? 3 * (int64_t)wf_peer_reports_options(reports)->interval_ms : LATE_MAX_MS;
+    wf_unix_ms ok = b->bucket_ok;
+    return ok != 0 && wf_clock_unix_ms() - ok > CLAMP(late, LATE_MIN_MS, LATE_MAX_MS);
 }
 
 static void check_key(struct wf_diagnosis *d)
@@ -64,6 +76,10 @@ void wf_doctor_check_backups(struct wf_diagnosis *d, const char *node)
     else if (b->state_fails || b->log_fails ||
              wf_clock_unix_ms() - (log ? log : b->since) > WF_BACKUP_LATE_MS)
         wf_doctor_report(d, WF_PROBLEM_BACKUPS_UNSAFE, node, NULL, NULL);
+    else if (uploads_are_late(d, b))
+        wf_doctor_report(d, WF_PROBLEM_BACKUPS_UNSAFE, node,
+                         WF_FACTS(.detail = "uploads to its bucket have stalled"),
+                         "save a support bundle with `watchfire debug`, and restart the server");
     else if (unchecked)
         wf_doctor_skip(d, WF__DOCTOR_CHECK__BACKUPS, node, unchecked);
     if (b->own_disk && !b->bucket)

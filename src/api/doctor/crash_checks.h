@@ -10,6 +10,9 @@
 const char *wf_crash_key(struct wf_arena *a, const struct wf_work *work);
 // Returns what has happened, as a sentence without its subject, which is the server.
 const char *wf_crash_problem(struct wf_arena *a, const struct wf_crash_row *row);
+// The same for crashes that have set nothing aside. NULL if there are none to report.
+const char *wf_restarts_problem(struct wf_arena *a, const struct wf_api *api,
+                                struct wf_crash_table *table);
 
 void wf_doctor_check_crashes(struct wf_diagnosis *d, const char *subject);
 

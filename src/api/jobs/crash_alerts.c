@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Tells the operators what this node has set aside after crashes.
+// Tells the operators of this node's crashes, and what it has set aside.
 #include <string.h>
 
 #include "api/doctor/crash_checks.h"
@@ -12,11 +12,12 @@ struct reported {
     uint64_t checked, paged;
 };
 
-static void add_work(struct wf_arena *a, Wf__SetAsideCommand *c, const struct wf_crash_row *row)
+static void add_work(struct wf_arena *a, Wf__SetAsideCommand *c, const char *key,
+                     const char *problem)
 {
     Wf__SetAsideWork *w = wf_arena_message(a, &wf__set_aside_work__descriptor);
-    w->key = wf_crash_key(a, &row->work);
-    w->summary = wf_arena_printf(a, "Server %s %s", c->node, wf_crash_problem(a, row));
+    w->key = key;
+    w->summary = wf_arena_printf(a, "Server %s %s", c->node, problem);
     for (size_t i = 0; i < c->n_work; i++)
         if (strcmp(c->work[i]->key, w->key) == 0)
             return;
@@ -80,9 +81,12 @@ static void tick(struct wf_api *api, void *state)
     c.node = api->o.node;
     for (const struct wf_crash_row *row = table.rows; row < table.rows + table.n; row++) {
         if (row->state != WF_CRASH_COUNTED)
-            add_work(&a, &c, row);
+            add_work(&a, &c, wf_crash_key(&a, &row->work), wf_crash_problem(&a, row));
         any_off |= row->state == WF_CRASH_SET_ASIDE;
     }
+    const char *restarts = wf_restarts_problem(&a, api, &table);
+    if (restarts && api->o.port->board->schema >= WF_SCHEMA_6) // earlier, it would be urgent
+        add_work(&a, &c, WF_RESTARTS_KEY, restarts);
     report(api, last, &c, any_off, changes);
     wf_arena_free(&a);
 }

@@ -47,10 +47,10 @@ struct wf_settings wf_settings_of_cluster(const Wf__ClusterSettings *c)
     return s;
 }
 
-bool wf_is_own_url(const char *url, const char *http_listen, const char *advertise)
+bool wf_is_url_of(const char *url, const char *address)
 {
     const char *host = url ? strstr(url, "://") : NULL;
-    return host && (g_strcmp0(host + 3, http_listen) == 0 || strcmp(host + 3, advertise) == 0);
+    return host && g_strcmp0(host + 3, address) == 0;
 }
 
 static const char *interface_of(struct wf_arena *a, const char *listen, const char *advertise)
@@ -76,7 +76,7 @@ Wf__ImportSettingsCommand *wf_settings_to_import(struct wf_arena *a, const char 
         to->domain = "";
         to->public_url = s->public_url ? s->public_url : "";
     }
-    if (wf_is_own_url(to->public_url, s->http_listen, advertise))
+    if (wf_is_url_of(to->public_url, s->http_listen)) // the default, and of no use to other nodes
         to->public_url = "";
     if (IS_LOCAL(s, proxy_url) && s->http_listen) {
         to->behind_proxy = true;

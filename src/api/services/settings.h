@@ -21,7 +21,7 @@ Wf__ImportSettingsCommand *wf_settings_to_import(struct wf_arena *a, const char 
 const char **wf_settings_to_inherit(struct wf_state_reader *r, struct wf_arena *a, const char **all,
                                     size_t *n);
 
-// True for a URL of the node's own listeners, which is of no use to other nodes.
-bool wf_is_own_url(const char *url, const char *http_listen, const char *advertise);
+// True if the URL is only a scheme and that address. Both may be NULL.
+bool wf_is_url_of(const char *url, const char *address);
 
 #endif

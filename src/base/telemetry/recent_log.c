@@ -9,7 +9,8 @@
 
 // Fields whose values come from the node, its configuration or its peers.
 static const char SAFE[] =
-    "after_ms ahead_by_ms alerts applied attempt bytes code data_dir expires file folder for_ms "
+    "after_ms ahead_by_ms alert alerts applied attempt bytes code data_dir expires file folder "
+    "for_ms "
     "free_bytes has hint index is items leader limit lines loop low_bytes member method missing "
     "needed_bytes node outcome page path peer provider reason resident_mib retry_at setting signal "
     "stagger_ms state status term times_not_logged to_do";

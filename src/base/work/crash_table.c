@@ -5,16 +5,16 @@
 #include <string.h>
 
 enum {
-    CRASHES_TO_SET_ASIDE = 2, // one may be the machine's fault
-    CRASHES_TO_SAFE_MODE = 3,
-    SCATTERED_CRASHES = 4, // single crashes in unrelated work suggest corrupted memory
+    CRASHES_TO_SET_ASIDE = 2,    // one may be the machine's fault
+    UNCLEAN_EXITS_TO_REPORT = 4, // an operator may have meant a few
 };
 
 static const struct wf_work unknown = {.kind = WF_WORK_UNKNOWN};
 
 const char *wf_crash_cause_name(enum wf_crash_cause cause)
 {
-    static const char *const names[WF_CAUSES] = {"crash", "hang", "out of memory", "killed"};
+    static const char *const names[WF_CAUSES] = {"crash", "hang", "out of memory", "killed",
+                                                 "out of file descriptors"};
     return names[cause];
 }
 
@@ -43,14 +43,14 @@ static void add_crash(struct wf_crash_table *t, const struct wf_work *work, unsi
 {
     struct wf_crash_row *r = find(t, work);
     unsigned crashes = r && r->crashes >= at_least ? r->crashes + 1 : at_least;
-    unsigned limit = work->kind == WF_WORK_UNKNOWN ? CRASHES_TO_SAFE_MODE : CRASHES_TO_SET_ASIDE;
+    bool off = work->kind != WF_WORK_UNKNOWN && crashes >= CRASHES_TO_SET_ASIDE;
     if (!r && t->n == WF_CRASH_ROWS)
         remove_row(t, 0);
     if (!r)
         r = &t->rows[t->n++];
     *r = (struct wf_crash_row){.work = *work,
                                .cause = cause,
-                               .state = crashes >= limit ? WF_CRASH_SET_ASIDE : WF_CRASH_COUNTED,
+                               .state = off ? WF_CRASH_SET_ASIDE : WF_CRASH_COUNTED,
                                .crashes = crashes,
                                .since = now};
 }
@@ -65,26 +65,20 @@ void wf_crash_table_count(struct wf_crash_table *t, const struct wf_work *work,
     if (wf_crash_table_blocks(t, work)) // setting it aside has not helped
         work = &unknown;
     struct wf_work all = wf_work_of(work->kind, work->name, WF_WORK_ALL, 0);
-    unsigned subjects = 0, scattered = 0, limit = wf_work_traits_of(work->kind)->subjects;
+    unsigned subjects = 0, limit = wf_work_traits_of(work->kind)->subjects;
     add_crash(t, work, 1, cause, now);
-    for (const struct wf_crash_row *r = t->rows; r < t->rows + t->n; r++) {
+    for (const struct wf_crash_row *r = t->rows; r < t->rows + t->n; r++)
         subjects += same_group(&r->work, work);
-        scattered += r->crashes == 1 && !wf_crash_table_blocks(t, &r->work);
-    }
     if (work->kind == WF_WORK_PROVIDER) // its subjects share one version
         all.version = work->version;
     bool of_all = strcmp(work->subject, WF_WORK_ALL) == 0;
     if (limit > 0 && !wf_crash_table_blocks(t, &all) &&
         (subjects >= limit || (!of_all && find(t, &all))))
         add_crash(t, &all, CRASHES_TO_SET_ASIDE, cause, now);
-    else if (scattered >= SCATTERED_CRASHES)
-        add_crash(t, &unknown, CRASHES_TO_SAFE_MODE, cause, now);
 }
 
 static bool covers(const struct wf_work *set_aside, const struct wf_work *work)
 {
-    if (set_aside->kind == WF_WORK_UNKNOWN && wf_work_traits_of(work->kind)->side_work)
-        return true;
     return same_group(set_aside, work) && (strcmp(set_aside->subject, work->subject) == 0 ||
                                            strcmp(set_aside->subject, WF_WORK_ALL) == 0);
 }
@@ -120,6 +114,28 @@ static int64_t age_of(const struct wf_crash_row *r, wf_unix_ms now)
     return llabs(now - r->since);
 }
 
+static bool group_was_set_aside(struct wf_crash_table *t, const struct wf_work *work)
+{
+    const struct wf_work all = wf_work_of(work->kind, work->name, WF_WORK_ALL, 0);
+    const struct wf_crash_row *r = find(t, &all);
+    return r && r->crashes >= CRASHES_TO_SET_ASIDE;
+}
+
+const struct wf_crash_row *wf_crash_table_unreported(struct wf_crash_table *t, wf_unix_ms now,
+                                                     int64_t patience_ms)
+{
+    const struct wf_crash_row *latest = NULL;
+    for (const struct wf_crash_row *r = t->rows; r < t->rows + t->n; r++) {
+        bool due = strcmp(r->work.name, WF_UNCLEAN_EXIT) == 0
+                       ? r->crashes >= UNCLEAN_EXITS_TO_REPORT
+                       : r->crashes == 1 && age_of(r, now) >= patience_ms &&
+                             !group_was_set_aside(t, &r->work);
+        if ((due || same_group(&r->work, &unknown)) && (!latest || r->since > latest->since))
+            latest = r;
+    }
+    return latest;
+}
+
 // Each failed retry adds a minute's wait, so that frequent changes cause no crash loop.
 bool wf_crash_table_note_version(struct wf_crash_table *t, const struct wf_work *work,
                                  wf_unix_ms now)
@@ -135,12 +151,11 @@ bool wf_crash_table_age(struct wf_crash_table *t, wf_unix_ms now, int64_t delay_
     bool changed = false;
     for (unsigned i = t->n; i-- > 0;) {
         struct wf_crash_row *r = &t->rows[i];
-        int64_t period = r->work.kind == WF_WORK_UNKNOWN ? WF_SAFE_MODE_MS : WF_SET_ASIDE_MS;
-        if (r->state == WF_CRASH_SET_ASIDE && age_of(r, now) >= period + delay_ms)
+        if (r->state == WF_CRASH_SET_ASIDE && age_of(r, now) >= WF_SET_ASIDE_MS + delay_ms)
             retry(r, now);
         else if (r->state == WF_CRASH_ON_TRIAL && age_of(r, now) >= WF_RETRY_TRIAL_MS)
             r->state = WF_CRASH_COUNTED;
-        else if (r->state == WF_CRASH_COUNTED && age_of(r, now) >= period)
+        else if (r->state == WF_CRASH_COUNTED && age_of(r, now) >= WF_SET_ASIDE_MS)
             remove_row(t, i);
         else
             continue;
@@ -153,9 +168,9 @@ bool wf_crash_table_retry_all(struct wf_crash_table *t, wf_unix_ms now)
 {
     bool changed = false;
     for (unsigned i = t->n; i-- > 0;) {
-        bool single = t->rows[i].crashes == 1;
-        changed |= single || retry(&t->rows[i], now);
-        if (single)
+        bool forget = t->rows[i].crashes == 1 || t->rows[i].work.kind == WF_WORK_UNKNOWN;
+        changed |= forget || retry(&t->rows[i], now);
+        if (forget)
             remove_row(t, i);
     }
     return changed;

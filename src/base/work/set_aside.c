@@ -46,12 +46,6 @@ bool wf_is_suspect(const struct wf_work *work)
     return suspect;
 }
 
-bool wf_is_safe_mode(void)
-{
-    static const struct wf_work any_side_work = {.kind = WF_WORK_JOB};
-    return wf_is_set_aside(&any_side_work);
-}
-
 int wf_fail_set_aside(struct wf_err *err)
 {
     return wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_SET_ASIDE, WF_SET_ASIDE_TEXT);

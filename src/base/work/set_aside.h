@@ -15,7 +15,6 @@ bool wf_is_set_aside(const struct wf_work *work);
 bool wf_has_crashed(const struct wf_work *work);
 // See wf_crash_table_suspects().
 bool wf_is_suspect(const struct wf_work *work);
-bool wf_is_safe_mode(void);
 // Sets the error of a request that is set aside, and returns its code.
 int wf_fail_set_aside(struct wf_err *err);
 

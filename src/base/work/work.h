@@ -16,7 +16,7 @@
 #include <stdint.h>
 
 enum wf_work_kind {
-    WF_WORK_UNKNOWN,       // setting this aside is safe mode
+    WF_WORK_UNKNOWN,       // never set aside
     WF_WORK_PROBE,         // subject: the probe
     WF_WORK_PROVIDER,      // name: the provider
     WF_WORK_HEALTH_CHECK,  // subject: the provider
@@ -29,11 +29,15 @@ enum wf_work_kind {
     WF_WORK_MARKDOWN,      // subject: a hash of the text
     WF_WORK_STATUS_PAGE,
     WF_WORK_JOB,           // name: the job
-    WF_WORK_PAGING_JOB,    // the same, for a job that also runs in safe mode
+    WF_WORK_SNAPSHOT,      // name: "snapshot"
     WF_WORK_CALL,          // name: the API method; subject: the caller
     WF_WORK_ROUTE,         // name: the HTTP route; subject: the client's address
     WF_WORK_ALERT_REQUEST, // name: the sender; subject: a checksum of the body
-    WF_WORK_KINDS
+    WF_WORK_SETTINGS,      // subject: "current" or "previous"
+    WF_WORK_PAGE,          // subject: the number of a page that is being read
+    WF_WORK_PRIVATE_COPY,  // subject: "usual" or "fallback"
+    WF_WORK_KINDS,
+    WF_WORK_PAGING_JOB = WF_WORK_JOB
 };
 
 enum { WF_WORK_TEXT_SIZE = 64, WF_WORK_DESCRIPTION_SIZE = 256 };
@@ -52,7 +56,6 @@ struct wf_work_traits {
     const char *code;        // in alert keys and crash reports
     const char *one, *all;   // descriptions, with $n for the name and $s for the subject
     const char *consequence; // of setting it aside
-    bool side_work;          // paging does not need it, so safe mode turns it off
     unsigned subjects;       // so many different subjects that crash set all subjects aside
 };
 

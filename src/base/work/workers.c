@@ -14,7 +14,6 @@ struct slot {
     pthread_mutex_t lock; // guards worker against other threads
     struct wf_worker worker;
     void *signal_stack;
-    bool in_side_work;
     LIST_ENTRY(slot) others;
 };
 
@@ -23,11 +22,6 @@ static pthread_mutex_t list_lock = PTHREAD_MUTEX_INITIALIZER;
 static LIST_HEAD(, slot) slots;
 static pthread_key_t at_thread_exit;
 static atomic_bool enabled;
-
-typedef void side_work_fn(bool active);
-static side_work_fn *_Atomic side_work_changed;
-static pthread_mutex_t side_work_lock = PTHREAD_MUTEX_INITIALIZER;
-static unsigned side_workers;
 
 static void remove_slot(void *slot)
 {
@@ -84,34 +78,12 @@ unsigned wf_workers_list(struct wf_worker *out, unsigned max)
     return n;
 }
 
-void wf_workers_trace_side_work(void (*changed)(bool active))
-{
-    side_work_changed = changed;
-}
-
-// Work without a hang limit lasts long, so being killed during it means nothing.
-static void trace_side_work(const struct wf_work_scope *scope)
-{
-    side_work_fn *changed = side_work_changed;
-    if (!changed)
-        return;
-    bool inside = wf_work_traits_of(scope->work.kind)->side_work && scope->limit != WF_HANG_NEVER;
-    if (inside == own.in_side_work)
-        return;
-    own.in_side_work = inside;
-    pthread_mutex_lock(&side_work_lock);
-    if (inside ? side_workers++ == 0 : --side_workers == 0)
-        changed(inside);
-    pthread_mutex_unlock(&side_work_lock);
-}
-
 static void switch_to(const struct wf_work_scope *scope)
 {
     pthread_mutex_lock(&own.lock);
     own.worker.scope = *scope;
     own.worker.scopes++;
     pthread_mutex_unlock(&own.lock);
-    trace_side_work(scope);
 }
 
 struct wf_work_scope wf_work_enter(const struct wf_work *work, enum wf_hang_limit limit)

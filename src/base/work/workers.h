@@ -24,8 +24,4 @@ void wf_workers_join(bool loop);
 // Copies the threads that are in some work or run a loop. Returns how many, at most max.
 unsigned wf_workers_list(struct wf_worker *out, unsigned max);
 
-// Has a function called, by the working thread and under a lock, when the first side work begins and
-// when the last ends. NULL stops that.
-void wf_workers_trace_side_work(void (*changed)(bool active));
-
 #endif

@@ -65,9 +65,14 @@ void wf_board_view(struct wf_board *b, struct wf_view *out)
     if (at == 0 || now <= at || now - at < (wf_mono_ns)WF_LOOP_STUCK_MS * 1000000)
         return;
     out->ready = out->leading = false;
-    snprintf(out->reason, sizeof out->reason,
-             "its consensus loop has been stalled for %" PRIu64 " s: check its disk",
-             (now - at) / 1000000000);
+    out->stalled = true;
+    uint64_t entry = b->applying;
+    size_t len = (size_t)snprintf(out->reason, sizeof out->reason,
+                                  "its consensus loop has been stalled for %" PRIu64 " s",
+                                  (now - at) / 1000000000);
+    if (entry != 0)
+        snprintf(out->reason + len, sizeof out->reason - len, " while applying log entry %" PRIu64,
+                 entry);
 }
 
 int64_t wf_board_age_ms(const struct wf_board *b)

@@ -20,6 +20,7 @@ struct wf_view {
     bool current;     // the node has caught up with a leader since its start
     bool begun;       // the state has the cluster's first entry, which names its first admins
     bool fell_back;   // the node is parked, and its state may lack entries that it had applied
+    bool stalled;     // the consensus loop does not turn
     bool leading;
     char leader[WF_NODE_NAME_MAX + 1]; // "" if unknown
     char leader_address[WF_ADDRESS_MAX + 1];
@@ -41,6 +42,7 @@ struct wf_believed {
 
 struct wf_board {
     _Atomic uint64_t applied;    // newest index applied on this node
+    _Atomic uint64_t applying;   // the index that is being applied, or 0
     _Atomic int schema;          // version of the local state; it only grows once threads run
     _Atomic uint64_t access;     // changes with anybody's access: wf_state_access()
     _Atomic uint64_t pages;      // changes when a page does: wf_state_pages()

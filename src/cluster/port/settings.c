@@ -48,6 +48,7 @@ bool wf_settings_publish(const struct wf_settings *settings)
     next->settings.recovery_key = g_strdup(settings->recovery_key);
     next->settings.uploads_suspended = settings->uploads_suspended;
     next->settings.source = settings->source;
+    next->settings.work = wf_work_current();
     next->earlier = now;
     atomic_store(&current, next);
     return true;

@@ -9,6 +9,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/work/work.h"
+
 // Each text is NULL if it is not set. X(member, configuration key)
 #define WF_SETTINGS_TEXTS(X)                                                                       \
     X(public_url, "pager.public_url")                                                              \
@@ -43,6 +45,7 @@ struct wf_settings {
     const char *console_url;  // base of links to the console in notifications
     const char *recovery_key; // belongs to backup_key
     bool uploads_suspended;   // revoked credentials have set both the backup key and the bucket
+    struct wf_work work;      // for a thread that puts these settings into effect
     // Where each text comes from. A listener that a flag switches off is NULL and WF_SETTING_LOCAL.
     struct {
 #define WF_SETTINGS_SOURCE_(member, key) enum wf_setting_source member;

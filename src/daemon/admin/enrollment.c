@@ -48,7 +48,7 @@ void wf_enrollment_open(struct wf_enrollment *e, const struct wf_config *c,
     // A node that inherits the ACME keys derives the same default.
     bool acme = c->public && c->public->name && c->public->acme_directory;
     const char *url = acme ? c->pager.public_url : wf_settings_now()->public_url;
-    if (!wf_is_own_url(url, c->http.listen, c->advertise))
+    if (!wf_is_url_of(url, c->http.listen) && !wf_is_url_of(url, c->advertise))
         share_text(settings, "pager.public_url", url);
     if (acme) {
         share_text(settings, "public.name", c->public->name);

@@ -209,7 +209,7 @@ uint32_t wf_backup_feed_age(const struct wf_backup_feed *f)
 {
     wf_unix_ms state = f->ages.state, log = f->ages.log;
     wf_unix_ms whole = state == 0 ? f->ages.since : MAX(log, state);
-    const wf_unix_ms failures[] = {f->ages.state_fails, f->ages.bucket_fails,
+    const wf_unix_ms failures[] = {f->ages.state_fails, f->ages.bucket_fails, f->ages.bucket_ok,
                                    f->ages.migration_fails, f->ages.migration_lost};
     for (size_t i = 0; i < sizeof failures / sizeof *failures; i++)
         whole = failures[i] != 0 ? MIN(failures[i], whole) : whole;

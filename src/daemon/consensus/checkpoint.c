@@ -8,6 +8,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/telemetry/log.h"
+#include "base/work/set_aside.h"
 
 // Pages in the WAL that make a checkpoint worth it: 4 MiB. The size of commands is no measure, since
 // one short alert changes twenty pages. With little load, a checkpoint can wait for half a minute.
@@ -21,6 +22,10 @@ static void run(uv_work_t *work)
     struct wf_err err;
     uint64_t before;
     wf_mono_ns start = wf_clock_mono_ns();
+    static const struct wf_work job = {.kind = WF_WORK_JOB, .name = "checkpoint"};
+    if (wf_is_set_aside(&job))
+        return;
+    WF_WORKING_WITHIN(&job, WF_HANG_NEVER);
     // The writer meets the same problem and then stops the node. Here the checkpoint is only late.
     if (wf_state_checkpoint(c->dir, &err) != WF_OK &&
         wf_seldom(&c->failures, start / 1000000, &before))

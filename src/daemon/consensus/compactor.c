@@ -11,6 +11,7 @@
 #include "base/assert.h"
 #include "base/file.h"
 #include "base/telemetry/log.h"
+#include "base/work/set_aside.h"
 #include "documents/markdown/renderer.h"
 #include "proto/command.h"
 #include "cluster/replication/log/log_store_sqlite.h"
@@ -22,6 +23,8 @@ enum {
     QUIET_FAILURES = 3, // a long read or another snapshot is no cause for a warning
     MARKER_MAX = 32,
 };
+
+static const struct wf_work compaction = {.kind = WF_WORK_JOB, .name = "compaction"};
 
 // Ends a step. After a failure the compaction starts over.
 static void advance(struct wf_compactor *c, enum wf_compactor_step next, const struct wf_err *err)
@@ -50,6 +53,7 @@ static void run_on_pool(struct wf_compactor *c, uv_work_cb run, uv_after_work_cb
 static void compact_state(uv_work_t *work)
 {
     struct wf_compactor *c = work->data;
+    WF_WORKING_WITHIN(&compaction, WF_HANG_NEVER);
     c->err.code = (enum wf_code)wf_state_compaction_run(c->job, &c->stop, &c->err);
 }
 
@@ -65,6 +69,7 @@ static void on_state_compacted(uv_work_t *work, int status)
 static void checkpoint(uv_work_t *work)
 {
     struct wf_compactor *c = work->data;
+    WF_WORKING_WITHIN(&compaction, WF_HANG_NEVER);
     (void)wf_state_checkpoint(c->state_dir, &c->err);
 }
 
@@ -72,6 +77,7 @@ static void on_checkpointed(uv_work_t *work, int status)
 {
     struct wf_compactor *c = work->data;
     (void)status;
+    WF_WORKING_WITHIN(&compaction, WF_HANG_NEVER);
     if (!c->stop && c->err.code == WF_OK &&
         wf_state_compaction_begin(c->state, &c->job, &c->err) == WF_OK)
         run_on_pool(c, compact_state, on_state_compacted);
@@ -179,8 +185,9 @@ void wf_compactor_poll(struct wf_compactor *c, struct wf_node *node,
                        const struct wf_node_status *status)
 {
     uint64_t requested = status->serving ? wf_state_compaction_requested(c->state) : 0;
-    if (requested == 0)
+    if (requested == 0 || wf_is_set_aside(&compaction))
         return;
+    WF_WORKING_WITHIN(&compaction, WF_HANG_NEVER);
     report(c, node, status->self.name);
     if (c->busy || uv_now(c->loop) < c->resume_ms)
         return;

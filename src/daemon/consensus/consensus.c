@@ -449,6 +449,7 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     wf_raft_dialer_init(&c->dialer, &c->thread.loop, opts->tls, opts->state);
     wf_access_watch_init(&c->access, opts->state, opts->revoked, &c->dialer, &c->hub.board);
     wf_state_fsm_init(&c->fsm, opts->state, opts->metrics);
+    c->fsm.applying = &c->hub.board.applying;
     c->fsm.commands_done = &c->thread.steps;
     c->fsm.feed = opts->backups;
     c->fsm.skips = opts->skips;

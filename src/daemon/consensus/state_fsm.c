@@ -6,14 +6,23 @@
 
 #include "base/assert.h"
 #include "base/clock.h"
-#include "base/work/work.h"
+#include "base/work/set_aside.h"
 #include "daemon/consensus/skipping.h"
 #include "daemon/runtime/crashes.h"
+
+static const struct wf_work snapshot = {.kind = WF_WORK_SNAPSHOT, .name = "snapshot"};
 
 struct pinned {
     struct wf_state_fsm *f;
     struct wf_state_image *image;
 };
+
+static void note_applying(struct wf_state_fsm *f, uint64_t index)
+{
+    wf_crashes_applying(index);
+    if (f->applying)
+        *f->applying = index;
+}
 
 static int apply_batch(struct wf_state_fsm *f, const struct wf_batch *b, struct wf_bytes *results,
                        struct wf_err *err)
@@ -33,13 +42,13 @@ static int apply_batch(struct wf_state_fsm *f, const struct wf_batch *b, struct 
     bool migrated = wf_state_schema(f->state) == WF_SCHEMA_VERSION;
     static const struct wf_work work = {.kind = WF_WORK_PAGING_JOB, .name = WF_APPLYING};
     WF_WORKING_WITHIN(&work, migrated ? WF_HANG_SLOW : WF_HANG_NEVER);
-    wf_crashes_applying(b->index);
+    note_applying(f, b->index);
     int rc = wf_state_apply(f->state, &batch, results, err);
     if (rc == WF_INTERNAL && !*err->reason) // a statement has failed, and not for the disk
         wf_crashes_count();
     if (rc == WF_RESOURCE_EXHAUSTED && !*err->reason)
         wf_crashes_count_out_of_memory();
-    wf_crashes_applying(0);
+    note_applying(f, 0);
     if (rc == WF_OK && f->feed && b->n > WF_ENTRY_COMMANDS_MAX) // a full entry and a skip order
         wf_backup_feed_begin(f->feed, f->state);
     else if (rc == WF_OK && f->feed)
@@ -110,6 +119,9 @@ static void all_know(void *ctx, uint32_t version)
 static int image_begin(void *ctx, void **image, struct wf_err *err)
 {
     struct wf_state_fsm *f = ctx;
+    if (wf_is_set_aside(&snapshot))
+        return wf_fail_set_aside(err);
+    WF_WORKING_WITHIN(&snapshot, WF_HANG_SLOW);
     struct pinned *p = calloc(1, sizeof *p);
     if (!p)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for a snapshot");
@@ -128,6 +140,7 @@ static int image_write(void *image, const char *path, struct wf_image_info *info
 {
     struct pinned *p = image;
     wf_mono_ns start = wf_clock_mono_ns();
+    WF_WORKING_WITHIN(&snapshot, WF_HANG_SLOW);
     int rc = wf_state_image_write(p->image, path, &info->size, info->hash, err);
     if (rc != WF_OK)
         return rc;
@@ -180,6 +193,7 @@ void wf_state_fsm_init(struct wf_state_fsm *f, struct wf_state *state, struct wf
     f->state = state;
     f->feed = NULL;
     f->skips = NULL;
+    f->applying = NULL;
     f->replaced = NULL;
     f->fsm = (struct wf_fsm){.ctx = f,
                              .apply = apply,

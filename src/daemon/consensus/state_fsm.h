@@ -16,6 +16,7 @@ struct wf_state_fsm {
     struct wf_backup_feed *feed;     // receives each entry; NULL: the node makes no backups
     struct wf_skip_store *skips;     // may be NULL
     _Atomic uint64_t *commands_done; // see struct wf_state_batch
+    _Atomic uint64_t *applying;      // see struct wf_board; may be NULL
     struct wf_state_metrics metric;
     void (*replaced)(void *ctx); // called when a snapshot has been loaded; may be NULL
     void *replaced_ctx;

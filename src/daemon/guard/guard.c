@@ -5,6 +5,7 @@
 #include <pthread.h>
 #include <stdatomic.h>
 #include <string.h>
+#include <unistd.h>
 #include <uv.h>
 
 #include "base/work/set_aside.h"
@@ -12,15 +13,16 @@
 #include "daemon/guard/death.h"
 #include "daemon/guard/history.h"
 #include "daemon/guard/proc.h"
+#include "daemon/runtime/shortage.h"
 
 enum {
     WORKERS_MAX = 512,
     IDLE_TICK_MS = 50,
     BUSY_TICK_MS = 20,
-    LOOP_HANG_MS = 25000, // outside any work; before systemd's watchdog, which names no thread
-    SLOW_DISK_MS = 1000,  // a sync that takes longer explains a thread's wait
-    SIDE_WORK_TRACE_MS = 120000, // the trace writes from event loops, so it is brief
-    RETRY_SPREAD_MS = 120000,    // nodes must not all crash at the same moment again
+    LOOP_HANG_MS = 25000,     // outside any work; before systemd's watchdog, which names no thread
+    SLOW_DISK_MS = 1000,      // a sync that takes longer explains a thread's wait
+    SHORTAGE_S = 15,          // without descriptors, a node accepts no alert and sends no page
+    RETRY_SPREAD_MS = 120000, // nodes must not all crash at the same moment again
     GROWTH_SUSPECT = 32 << 20,
     GROWTH_MAX = 1 << 30,
 };
@@ -40,7 +42,7 @@ struct guard {
     unsigned n;
     int64_t resident, memory_limit;
     struct wf_memory_note note;
-    bool tracing;
+    unsigned shortage_s;
 };
 
 static atomic_bool stopping;
@@ -154,15 +156,16 @@ static void check_memory(struct guard *g)
 
 // --- the thread ---
 
-static void each_second(struct guard *g, uint64_t uptime_ms, int64_t retry_delay_ms)
+static void each_second(struct guard *g, int64_t retry_delay_ms)
 {
     g->memory_limit = wf_memory_limit();
     wf_set_aside_age(retry_delay_ms);
-    if (g->tracing && uptime_ms > SIDE_WORK_TRACE_MS) {
-        wf_workers_trace_side_work(NULL);
-        wf_crash_history_note_side_work(false);
-        g->tracing = uptime_ms < SIDE_WORK_TRACE_MS + 2000; // a last note may have been under way
-    }
+    if (wf_lacks_descriptors())
+        g->shortage_s++;
+    else if (g->shortage_s > 0) // a leak soon takes the descriptors that others release
+        g->shortage_s--;
+    if (g->shortage_s >= SHORTAGE_S)
+        wf_death_abort(&(struct wf_worker){.tid = gettid()}, WF_CAUSE_DESCRIPTORS);
 }
 
 static void *run(void *guard)
@@ -174,7 +177,7 @@ static void *run(void *guard)
     for (uint64_t uptime_ms = 0, second_at = 0; !stopping; uptime_ms += tick_ms) {
         if (uptime_ms >= second_at) {
             second_at = uptime_ms + 1000;
-            each_second(g, uptime_ms, retry_delay_ms);
+            each_second(g, retry_delay_ms);
         }
         wf_crash_history_save();
         int64_t resident = g->resident;
@@ -192,11 +195,9 @@ int wf_crash_guard_start(const char *data_dir, struct wf_err *err)
 {
     static struct guard g;
     wf_stack_prepare();
-    g.tracing = wf_crash_history_open(data_dir);
+    wf_crash_history_open(data_dir);
     wf_workers_enable();
     wf_workers_join(false);
-    if (g.tracing)
-        wf_workers_trace_side_work(wf_crash_history_note_side_work);
     wf_death_watch();
     int rc = wf_task_detach(run, &g); // it blocks while the disk hangs, so nobody waits for it
     return rc == 0 ? WF_OK : wf_fail_errno(err, rc, "cannot start its threads");

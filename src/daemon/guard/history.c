@@ -18,16 +18,13 @@
 enum {
     FORMAT = 1,
     REPORTS_SIZE = 16 * 1024,
-    SHORT_LIFE_MS = 5 * 60 * 1000,
-    KILLS_TO_TRACE = 2,
 };
 
 struct life {
     uint64_t program;
     char version[32], build_id[WF_BUILD_ID_SIZE];
-    wf_unix_ms started;
-    unsigned kills; // how many short lives before this one ended with a kill, in a row
-    uint8_t running, in_side_work;
+    uint8_t reserved[12]; // keeps the layout of 0.4.0
+    uint8_t running;
     struct wf_memory_note memory;
     struct wf_death death;
 };
@@ -66,11 +63,6 @@ void wf_crash_history_note_death(const struct wf_death *death)
 void wf_crash_history_note_memory(const struct wf_memory_note *note)
 {
     PUT(life.memory, note);
-}
-
-void wf_crash_history_note_side_work(bool active)
-{
-    PUT(life.in_side_work, &(uint8_t){active});
 }
 
 void wf_crash_history_note_stop(void)
@@ -116,10 +108,10 @@ static bool is_intact(const struct file *f)
     const struct life *l = &f->life;
     const struct wf_death *d = &l->death;
     bool intact = f->format == FORMAT && f->size == sizeof *f && IS_TEXT(f->reports) &&
-                  IS_TEXT(l->version) && IS_TEXT(l->build_id) && is_time(l->started) &&
-                  is_work(&l->memory.growing) && is_work(&d->work) && IS_TEXT(d->thread) &&
-                  is_time(d->at) && (unsigned)d->cause < WF_CAUSES &&
-                  d->stack.n <= WF_STACK_FRAMES && f->table.n <= WF_CRASH_ROWS;
+                  IS_TEXT(l->version) && IS_TEXT(l->build_id) && is_work(&l->memory.growing) &&
+                  is_work(&d->work) && IS_TEXT(d->thread) && is_time(d->at) &&
+                  (unsigned)d->cause < WF_CAUSES && d->stack.n <= WF_STACK_FRAMES &&
+                  f->table.n <= WF_CRASH_ROWS;
     for (unsigned i = 0; intact && i < d->stack.n; i++)
         intact = IS_TEXT(d->stack.frames[i].module);
     for (const struct wf_crash_row *r = f->table.rows; intact && r < f->table.rows + f->table.n;
@@ -161,8 +153,6 @@ static void find_cause(struct life *l, wf_unix_ms now)
     bool killed = l->running && d->at == 0, growing = l->memory.growing.kind != WF_WORK_UNKNOWN;
     if (killed && (growing || l->memory.near_limit))
         *d = (struct wf_death){.at = now, .cause = WF_CAUSE_MEMORY, .signal = SIGKILL};
-    else if (killed && l->in_side_work)
-        *d = (struct wf_death){.at = now, .cause = WF_CAUSE_KILL, .signal = SIGKILL};
     // Any thread's allocation may be the one to fail.
     if (growing && d->cause == WF_CAUSE_MEMORY) {
         d->work = l->memory.growing;
@@ -174,15 +164,16 @@ static void find_cause(struct life *l, wf_unix_ms now)
 
 static void count_death(struct life *l, wf_unix_ms now)
 {
+    static const struct wf_work applying = {.name = WF_APPLYING},
+                                unclean_exit = {.name = WF_UNCLEAN_EXIT};
     const struct wf_death *d = &l->death;
     find_cause(l, now);
-    if (d->at == 0)
-        return;
-    add_report(l);
-    if (!d->parks)
-        wf_crash_table_count(&file.table, &d->work, d->cause, now);
-    if (d->cause == WF_CAUSE_KILL && l->kills == KILLS_TO_TRACE) // the untraced kills count, too
-        wf_crash_table_count(&file.table, &d->work, d->cause, now);
+    if (d->at != 0) {
+        add_report(l);
+        wf_crash_table_count(&file.table, d->parks ? &applying : &d->work, d->cause, now);
+    } else if (l->running) {
+        wf_crash_table_count(&file.table, &unclean_exit, WF_CAUSE_KILL, now);
+    }
 }
 
 static void log_table(void)
@@ -190,27 +181,22 @@ static void log_table(void)
     char text[WF_WORK_DESCRIPTION_SIZE];
     for (const struct wf_crash_row *r = file.table.rows; r < file.table.rows + file.table.n; r++)
         if (r->state == WF_CRASH_SET_ASIDE)
-            wf_log(WF_LOG_ERROR,
-                   r->work.kind ? "work is set aside after crashes" : "starting in safe mode",
-                   "turned_off", wf_work_describe(&r->work, text), "to_do",
-                   "see docs/runbooks/crashes.md", NULL);
+            wf_log(WF_LOG_ERROR, "work is set aside after crashes", "turned_off",
+                   wf_work_describe(&r->work, text), "to_do", "see docs/runbooks/crashes.md", NULL);
 }
 
-bool wf_crash_history_open(const char *data_dir)
+void wf_crash_history_open(const char *data_dir)
 {
     wf_unix_ms now = wf_clock_unix_ms();
     struct life *last = &file.life;
-    struct life next = {
-        .program = wf_crashes_program(), .version = WF_VERSION, .started = now, .running = true};
+    struct life next = {.program = wf_crashes_program(), .version = WF_VERSION, .running = true};
     snprintf(path, sizeof path, "%s/crash-history", data_dir);
     spare_fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (pread(spare_fd, &file, sizeof file, 0) != sizeof file || !is_intact(&file))
         file = (struct file){.format = FORMAT, .size = sizeof file};
-    if (last->running && last->death.at == 0 && now - last->started < SHORT_LIFE_MS)
-        next.kills = last->kills + 1;
     count_death(last, now);
     if (last->program != next.program)
-        file.table.n = next.kills = 0;
+        file.table.n = 0;
     g_strlcpy(next.build_id, wf_stack_build_id(), sizeof next.build_id);
     file.life = next;
     if (!put(0, &file, sizeof file))
@@ -219,5 +205,4 @@ bool wf_crash_history_open(const char *data_dir)
     log_table();
     wf_set_aside_load(&file.table, file.reports);
     saved_changes = wf_set_aside_read(NULL);
-    return next.kills >= KILLS_TO_TRACE;
 }

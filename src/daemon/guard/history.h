@@ -13,7 +13,7 @@ struct wf_death {
     wf_unix_ms at; // 0: none is recorded
     enum wf_crash_cause cause;
     int signal;
-    int parks; // parking counts this crash, so the crash table does not
+    int parks; // parking counts this crash, so it sets nothing aside
     char thread[16];
     struct wf_work work;
     struct wf_stack stack;
@@ -25,14 +25,12 @@ struct wf_memory_note {
     uint64_t near_limit;    // 0 or 1
 };
 
-// Counts the end of the last process, and loads base/work/set_aside.h. Returns true if the node keeps
-// being killed: wf_crash_history_note_side_work() should then be used. Call once, before threads start.
-bool wf_crash_history_open(const char *data_dir);
+// Counts the end of the last process, and loads base/work/set_aside.h. Call once, before threads start.
+void wf_crash_history_open(const char *data_dir);
 
 // These are safe in a signal handler. They block while the disk hangs.
 void wf_crash_history_note_death(const struct wf_death *death);
 void wf_crash_history_note_memory(const struct wf_memory_note *note);
-void wf_crash_history_note_side_work(bool active);
 void wf_crash_history_note_stop(void);
 
 // Stores the crash table if it has changed. One thread at a time.

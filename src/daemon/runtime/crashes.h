@@ -12,9 +12,6 @@
 
 enum { WF_CRASHES_MAX = 2 }; // one may be the machine's fault
 
-// The name of that work (base/work/work.h). It cannot be set aside.
-#define WF_APPLYING "applying a command"
-
 struct wf_crashes {
     uint64_t program; // another program begins at 0
     uint64_t index, at_index;

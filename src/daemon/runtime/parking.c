@@ -12,6 +12,7 @@
 #include "daemon/runtime/node_dir.h"
 #include "cluster/replication/log/log_store_sqlite.h"
 #include "cluster/replication/node/recover.h"
+#include "state/probes/probe.h"
 
 // Ten minutes: if the entry is an endless loop, each try interrupts last-gasp paging.
 enum { RETRY_LOOKS = 1200 };
@@ -75,6 +76,8 @@ void wf_parking_open(struct wf_parking *p, const char *dir, uint64_t applied)
     p->poisoned = crashed || prepared || p->skips_unreadable;
     p->skips.parked = p->parked = p->poisoned || full;
     p->skips.forget_crashes = wf_crashes_forget_entry;
+    if (p->parked)
+        wf_probes_note_parked();
     if (crashed)
         show_crash(p);
     else if (prepared)
@@ -103,9 +106,8 @@ static const char *advice(const struct wf_parking *p, bool retries)
     if (p->skips_unreadable)
         return "copy the file skips from another member, and restart this node";
     if (retries)
-        return "a watchdog stopped it, or memory ran out: check its disk and memory; it tries "
-               "again "
-               "after ten minutes. If other nodes are parked too, run `watchfire cluster skip`";
+        return "it hung or ran out of memory, and tries again after ten minutes. If other nodes "
+               "are parked too, run `watchfire cluster skip`";
     return "run `watchfire cluster skip`, or see docs/runbooks/parked-node.md";
 }
 
@@ -117,7 +119,7 @@ bool wf_parking_is_over(struct wf_parking *p)
     }
     bool hung = p->skips.crashed_index != 0 && p->crashes.hangs > 0 && p->skips.n_members == 0;
     if (hung && p->looks >= RETRY_LOOKS && wf_crashes_forget_hang()) {
-        wf_log(WF_LOG_WARN, "the node tries the entry again: its disk may have hung", NULL);
+        wf_log(WF_LOG_WARN, "the node tries the entry again", NULL);
         return true;
     }
     if (p->looks++ % 120 == 0)

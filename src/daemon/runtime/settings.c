@@ -5,12 +5,18 @@
 #include <openssl/crypto.h>
 
 #include "api/services/settings.h"
+#include "base/file.h"
+#include "base/file_write.h"
 #include "base/recovery_key.h"
+#include "base/work/set_aside.h"
 #include "daemon/runtime/overlay.h"
 #include "domain/pager/cluster_settings.h"
+#include "proto/arena.h"
 #include "proto/command.h"
 #include "proto/fields.h"
 #include "state/members/settings.h"
+
+enum { TRIAL_S = WF_HANG_THREAD + 10 }; // other threads may still crash or hang on new settings
 
 static void log_changes(const struct wf_settings *before, const struct wf_settings *after)
 {
@@ -70,20 +76,86 @@ static void publish(struct wf_settings_keeper *k, const Wf__ClusterSettings *clu
     wf_arena_free(&a);
 }
 
-static void refresh(struct wf_settings_keeper *k)
+static bool read_stored(struct wf_settings_keeper *k, struct wf_arena *a, struct wf_buf *out)
 {
     struct wf_bytes sealed;
     struct wf_err err; // a damaged state stops the node elsewhere
     struct wf_backup_key_state backup;
-    struct wf_arena a;
-    wf_arena_init_sure(&a);
-    const Wf__ClusterSettings *cluster = wf_state_backup_key(k->reader, &a, &backup, &err) == WF_OK
+    const Wf__ClusterSettings *cluster = wf_state_backup_key(k->reader, a, &backup, &err) == WF_OK
                                              ? wf_state_settings(k->reader, &sealed, &err)
                                              : NULL;
-    k->stale = !cluster || (k->key && !(wf_pager_key_opens(k->key, sealed) &&
-                                        wf_pager_key_opens(k->key, backup.sealed)));
-    if (cluster)
-        publish(k, cluster, sealed, &backup);
+    if (!cluster)
+        return false;
+    const struct wf_bytes parts[] = {wf_arena_pack(a, &cluster->base), sealed, backup.sealed};
+    wf_buf_reset(out);
+    for (size_t i = 0; i < G_N_ELEMENTS(parts); i++) {
+        wf_buf_put_u32(out, (uint32_t)parts[i].len);
+        wf_buf_append(out, parts[i].data, parts[i].len);
+    }
+    wf_buf_put_u8(out, backup.suspended && backup.bucket_suspended);
+    return !out->failed;
+}
+
+static struct wf_bytes next_part(struct wf_reader *r)
+{
+    size_t len = wf_get_u32(r);
+    return (struct wf_bytes){wf_get_bytes(r, len), len};
+}
+
+// Publishes what read_stored() has written. False if that must be repeated with a newer encryption key.
+static bool apply(struct wf_settings_keeper *k, struct wf_arena *a, const struct wf_buf *packed)
+{
+    struct wf_reader r = wf_reader_of(packed->data, packed->len);
+    struct wf_bytes doc = next_part(&r), sealed = next_part(&r);
+    struct wf_backup_key_state backup = {.sealed = next_part(&r)};
+    backup.suspended = backup.bucket_suspended = wf_get_u8(&r);
+    const Wf__ClusterSettings *cluster =
+        r.failed ? NULL : wf_arena_unpack(a, &wf__cluster_settings__descriptor, doc.len, doc.data);
+    if (!cluster)
+        return false;
+    publish(k, cluster, sealed, &backup);
+    return !k->key ||
+           (wf_pager_key_opens(k->key, sealed) && wf_pager_key_opens(k->key, backup.sealed));
+}
+
+static void save_current(struct wf_settings_keeper *k)
+{
+    const struct wf_buf *c = &k->current;
+    struct wf_err err;
+    if (c->len == 0 || (c->len == k->saved.len && memcmp(c->data, k->saved.data, c->len) == 0))
+        return;
+    wf_buf_reset(&k->saved);
+    wf_buf_append(&k->saved, c->data, c->len);
+    if (wf_file_write(k->path, c->data, c->len, 0600, true, &err) != WF_OK)
+        wf_log(WF_LOG_WARN, "cannot save the settings that work", "file", k->path, "why", err.msg,
+               NULL);
+}
+
+static void refresh(struct wf_settings_keeper *k)
+{
+    static const struct wf_work watch = {.kind = WF_WORK_JOB, .name = "settings-watch"};
+    WF_WORKING_WITHIN(&watch, WF_HANG_THREAD);
+    uint64_t version = wf_is_set_aside(&watch) ? 0 : wf_state_settings_version(k->reader);
+    const struct wf_work current = wf_work_of(WF_WORK_SETTINGS, "cluster", "current", version),
+                         previous = wf_work_of(WF_WORK_SETTINGS, "cluster", "previous", version);
+    struct wf_arena a;
+    if (version != k->version) {
+        save_current(k);
+        k->version = version;
+        k->proven_at = wf_clock_mono_ns() + TRIAL_S * UINT64_C(1000000000);
+    }
+    wf_arena_init_sure(&a);
+    k->stale = true;
+    bool has_fallback = !wf_is_set_aside(&previous); // a new version also ends its alert
+    if (version != 0 && !wf_is_set_aside(&current)) {
+        WF_WORKING_ON(&current);
+        k->stale = !read_stored(k, &a, &k->current) || !apply(k, &a, &k->current);
+    } else {
+        WF_WORKING_ON(&previous);
+        k->version = 0; // a retry begins a new trial
+        if (has_fallback && k->saved.len > 0)
+            apply(k, &a, &k->saved);
+    }
     wf_arena_free(&a);
 }
 
@@ -121,6 +193,8 @@ void wf_settings_keeper_init(struct wf_settings_keeper *k, const struct wf_confi
     static const Wf__ClusterSettings none = WF__CLUSTER_SETTINGS__INIT;
     k->config = config;
     wf_buf_init(&k->seed, WF_COMMAND_MAX);
+    wf_buf_init(&k->saved, WF_COMMAND_MAX);
+    wf_buf_init(&k->current, WF_COMMAND_MAX);
     publish(k, &none, (struct wf_bytes){NULL, 0}, &(struct wf_backup_key_state){0});
 }
 
@@ -129,6 +203,8 @@ int wf_settings_keeper_open(struct wf_settings_keeper *k, const struct wf_state 
 {
     bool founds = k->config->origins.serve && k->config->bootstrap && wf_state_last_seq(state) == 0;
     k->key = key;
+    k->path = g_build_filename(k->config->data_dir, "last-settings", NULL);
+    (void)wf_file_load(k->path, &k->saved, &(struct wf_err){0}); // a new node has none
     wf_settings_set_index(wf_state_applied(state));
     int rc = founds ? prepare_seed(k, err) : WF_OK;
     if (rc == WF_OK)
@@ -144,6 +220,8 @@ void wf_settings_keeper_look(struct wf_settings_keeper *k, uint64_t applied)
         refresh(k);
     k->applied = applied;
     wf_settings_set_index(applied);
+    if (wf_clock_mono_ns() > k->proven_at)
+        save_current(k);
 }
 
 void wf_settings_keeper_reload(struct wf_settings_keeper *k, struct wf_config *config)
@@ -158,5 +236,8 @@ void wf_settings_keeper_close(struct wf_settings_keeper *k)
     wf_state_reader_close(k->reader);
     wf_config_free(k->reloaded);
     wf_buf_free(&k->seed);
+    wf_buf_free(&k->saved);
+    wf_buf_free(&k->current);
+    g_free(k->path);
     g_free(k->complaint);
 }

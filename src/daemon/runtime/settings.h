@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Keeps cluster/port/settings.h and the log level current, from the node's configuration and its local state.
-// That needs no quorum. Main thread.
+// That needs no quorum. While the stored settings are set aside after crashes, it uses those in the file
+// "last-settings". Main thread.
 #ifndef WF_DAEMON_SETTINGS_H
 #define WF_DAEMON_SETTINGS_H
 
@@ -18,6 +19,13 @@ struct wf_settings_keeper {
     bool stale;         // the next look must read the state
     char *complaint;    // that was logged last
     struct wf_buf seed; // the command that seeds a new cluster's settings; may be empty
+
+    char *path;          // of "last-settings"
+    struct wf_buf saved; // the file's contents
+    struct wf_buf
+        current;      // the stored settings, in the same format; empty unless they are in effect
+    uint64_t version; // of current
+    wf_mono_ns proven_at; // from then on, current counts as working
 };
 
 // Publishes the values of the configuration alone. config must outlive the keeper.

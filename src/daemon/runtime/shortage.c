@@ -8,13 +8,16 @@
 #include "base/disk.h"
 #include "base/node_condition.h"
 
-static bool lacks_descriptors(void)
+bool wf_lacks_descriptors(void)
 {
-    int fd = eventfd(0, EFD_CLOEXEC);
-    if (fd < 0)
-        return errno == EMFILE || errno == ENFILE;
-    close(fd);
-    return false;
+    enum { NEEDED = 8 };
+    int fds[NEEDED], n = 0;
+    while (n < NEEDED && (fds[n] = eventfd(0, EFD_CLOEXEC)) >= 0)
+        n++;
+    bool lacks = n < NEEDED && (errno == EMFILE || errno == ENFILE);
+    while (n > 0)
+        close(fds[--n]);
+    return lacks;
 }
 
 unsigned wf_shortage_check(struct wf_shortage *s, const struct wf_config *config,
@@ -26,7 +29,7 @@ unsigned wf_shortage_check(struct wf_shortage *s, const struct wf_config *config
         wf_listener_metrics_init(&s->listeners, metrics, NULL);
     uint64_t dropped =
         wf_metric_count(s->listeners.over_limit) + wf_metric_count(s->listeners.over_address);
-    if (dropped > s->dropped || lacks_descriptors())
+    if (dropped > s->dropped || wf_lacks_descriptors())
         s->until_ms = now_ms + hold_ms;
     s->dropped = dropped;
     return (now_ms < s->until_ms ? WF_NODE_NO_DESCRIPTORS : 0) |

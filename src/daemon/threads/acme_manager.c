@@ -193,7 +193,7 @@ static void run_worker(void *ctx)
 static void start_worker(struct wf_acme_manager *m, enum phase phase)
 {
     m->phase = phase;
-    // It needs no hang limit: an expiring certificate opens an alert.
+    // It needs no hang limit: an overdue renewal opens an alert.
     if (wf_task_start(&m->worker, &job, WF_HANG_NEVER, run_worker, m) != 0)
         m->result = wf_fail(&m->err, WF_RESOURCE_EXHAUSTED, "cannot start a thread");
 }
@@ -406,6 +406,8 @@ static bool follow_settings(struct wf_acme_manager *m)
                                 : 0;
     if (s == old && site_version == m->site_version && !m->https.cancelled)
         return true;
+    const struct wf_work work = m->o.host == WF_MANAGED_MAIN ? s->work : wf_work_current();
+    WF_WORKING_WITHIN(&work, WF_HANG_THREAD);
     g_autofree char *hostname = wanted_hostname(m, s);
     bool changed = !old || m->https.cancelled || g_strcmp0(hostname, m->hostname) != 0 ||
                    g_strcmp0(s->acme_directory, old->acme_directory) != 0;
@@ -422,6 +424,22 @@ static bool follow_settings(struct wf_acme_manager *m)
     return true;
 }
 
+// Returns true if there is a hostname to order a certificate for.
+static bool follow(struct wf_acme_manager *m)
+{
+    const struct wf_work loading = wf_work_of(
+        WF_WORK_JOB,
+        m->o.host == WF_MANAGED_MAIN ? "public-certificate" : "status-page-certificate", "", 0);
+    if (wf_is_set_aside(&loading))
+        return false;
+    WF_WORKING_WITHIN(&loading, WF_HANG_THREAD);
+    if (!follow_settings(m) || !m->hostname)
+        return false;
+    if (m->thread.port.board->applied != m->applied)
+        refresh(m);
+    return true;
+}
+
 // --- the thread ----------------------------------------------------------------------------------
 
 static void beat(void *ctx, uint64_t count)
@@ -432,10 +450,8 @@ static void beat(void *ctx, uint64_t count)
     if (m->thread.begun >= WF_STEP_DRAIN)
         return;
     wf_board_view(m->thread.port.board, &view);
-    if (view.fenced || !follow_settings(m) || !m->hostname)
+    if (view.fenced || !follow(m))
         return;
-    if (m->thread.port.board->applied != m->applied)
-        refresh(m);
     WF_WORKING_ON(&job);
     if (view.ready && !wf_is_set_aside(&job) &&
         m->thread.port.board->schema >= (m->o.host == WF_MANAGED_MAIN ? WF_SCHEMA_3 : WF_SCHEMA_4))
@@ -485,8 +501,7 @@ int wf_acme_manager_open(struct wf_acme_manager **out,
         return rc;
     if (curl_global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
-    if (follow_settings(m) && m->hostname)
-        refresh(m);
+    follow(m);
     return WF_OK;
 }
 

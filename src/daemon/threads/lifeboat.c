@@ -207,6 +207,7 @@ static void beat(void *ctx, uint64_t n)
     wf_board_view(board, &view);
     struct wf_gasp_moment m = {.quorum = view.ready && wf_board_age_ms(board) < WF_WATCH_AGE_MS,
                                .parked = b->o.parking->parked ? b->o.parking->why : NULL,
+                               .stalled = view.stalled ? view.reason : NULL,
                                .poisoned = b->o.parking->poisoned};
     follow_gossip(b, &m);
     follow_time(b, &m);

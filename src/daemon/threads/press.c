@@ -109,6 +109,7 @@ static void renew(struct wf_press *p, const struct wf_view *view, uint64_t now)
     }
     p->markdown = (struct wf_markdown_wait){0};
     uint64_t took = (wf_clock_mono_ns() - began) / 1000000;
+    p->outdated = !done;
     p->version = done ? version : p->version;
     p->rendered = done ? applied : p->rendered;
     p->rest_until = now + took + (done || posts != p->posts ? REST * took : WF_SITE_FRESH_MS);
@@ -168,7 +169,7 @@ static void publish(struct wf_press *p, const struct wf_view *view, uint64_t now
         p->thread.port.board->site_index = p->rendered;
     if (wf_publisher_ended(&p->publisher, &failure) && !p->deleting)
         report(p, failure, now);
-    if (p->publisher.running || p->markdown.postponed ||
+    if (p->publisher.running || p->outdated || p->markdown.postponed ||
         (p->sent == version && now < p->publish_at))
         return;
     struct wf_edition *e = wf_stand_take(&p->stand);

@@ -26,6 +26,7 @@ struct wf_press {
     bool ready;                     // the node was, at the last beat
     uint64_t applied, version;      // at the last look
     uint64_t rendered;              // the edition is current as of this index
+    bool outdated;                  // rendering fails, so the mirror must not count as up to date
     uint64_t render_at, rest_until; // the loop's time
 
     struct wf_markdown_wait markdown;

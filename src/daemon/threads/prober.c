@@ -6,6 +6,7 @@
 #include "base/work/set_aside.h"
 #include "daemon/threads/lifeboat.h"
 #include "cluster/port/hub.h"
+#include "state/probes/probe.h"
 
 // Notes wait for the next beat.
 static void on_note(void *ctx)
@@ -24,7 +25,7 @@ static bool close_probes(void *ctx)
 
 static void beat(void *ctx, uint64_t count)
 {
-    static const struct wf_work job = {.kind = WF_WORK_JOB, .name = "probe-scheduler"};
+    static const struct wf_work job = {.kind = WF_WORK_JOB, .name = WF_PROBE_SCHEDULER};
     struct wf_prober *p = ctx;
     (void)count;
     if (p->thread.begun >= WF_STEP_DRAIN || wf_is_set_aside(&job))

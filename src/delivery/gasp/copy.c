@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/telemetry/log.h"
+#include "base/work/set_aside.h"
 #include "delivery/gasp/backlog.h"
 #include "state/core/db/rows.h"
 #include "state/paging/spool/spooled.h"
@@ -149,6 +150,19 @@ static int add_sender(struct wf_copy *c, struct wf_err *err)
     return WF_OK;
 }
 
+static int copy_state(struct wf_copy *c, struct wf_alone *alone, bool bare, struct wf_err *err)
+{
+    struct wf_work work = wf_work_of(WF_WORK_PRIVATE_COPY, "state", "usual", 0);
+    bool whole = wf_is_set_aside(&work);
+    if (whole)
+        work = wf_work_of(WF_WORK_PRIVATE_COPY, "state", "fallback", 0);
+    if (wf_is_set_aside(&work))
+        return wf_fail_set_aside(err);
+    WF_WORKING_WITHIN(&work, WF_HANG_THREAD);
+    return (whole ? wf_state_copy_whole : wf_state_copy)(&c->state, c->o->sender.reader, alone,
+                                                         bare, err);
+}
+
 struct wf_copy *wf_copy_new(const struct wf_gasp_options *o, struct wf_alone *alone, wf_unix_ms now,
                             bool bare, struct wf_err *err)
 {
@@ -161,8 +175,8 @@ struct wf_copy *wf_copy_new(const struct wf_gasp_options *o, struct wf_alone *al
     alone->pages_only = bare || o->spool_only || o->caution != WF_CAUTION_NONE;
     wf_buf_init(&c->command, WF_COMMAND_MAX);
     if (wf_hub_init(&c->hub, 1, wake_nobody, NULL) == WF_OK &&
-        wf_state_copy(&c->state, o->sender.reader, alone,
-                      bare || o->spool_only || o->caution == WF_CAUTION_NO_ALERTS, err) == WF_OK &&
+        copy_state(c, alone, bare || o->spool_only || o->caution == WF_CAUTION_NO_ALERTS, err) ==
+            WF_OK &&
         wf_state_reader_open(&c->reader, c->state, err) == WF_OK && add_sender(c, err) == WF_OK) {
         c->hub.board.schema = wf_state_schema(c->state);
         return c;

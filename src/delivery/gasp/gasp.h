@@ -45,13 +45,14 @@ int wf_gasp_take(struct wf_gasp *g, struct wf_bytes command, struct wf_bytes *re
                  struct wf_err *err);
 
 struct wf_gasp_moment {
-    wf_unix_ms now;     // the cluster's time; it must go on without a quorum
-    int64_t skew_ms;    // how far the time that dates commands is ahead of that
-    bool time_in_doubt; // see struct wf_alone
-    bool time_unknown;  // no majority's clocks were heard, so a quorum does not confirm now
-    bool quorum;        // the node is ready, and has heard of its leader lately
-    const char *parked; // why the node takes no part in the cluster; NULL: it does
-    bool poisoned;      // the owners must hear that also if others have a quorum
+    wf_unix_ms now;      // the cluster's time; it must go on without a quorum
+    int64_t skew_ms;     // how far the time that dates commands is ahead of that
+    bool time_in_doubt;  // see struct wf_alone
+    bool time_unknown;   // no majority's clocks were heard, so a quorum does not confirm now
+    bool quorum;         // the node is ready, and has heard of its leader lately
+    const char *parked;  // why the node takes no part in the cluster; NULL: it does
+    const char *stalled; // why it has no quorum, if its own consensus loop hangs; or NULL
+    bool poisoned;       // the owners must hear that also if others have a quorum
     // If gossip reaches no majority: how many members it does reach, and this node's place among
     // them, from 0. With no survivors the node waits for late_ms (delivery/gasp/quorum_loss.h).
     unsigned survivors, rank;

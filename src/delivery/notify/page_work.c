@@ -1,11 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "delivery/notify/page_work.h"
 
+#include <inttypes.h>
+#include <stdio.h>
+
 #include "proto/arena.h"
 
 struct wf_work wf_provider_work(const Wf__Provider *provider)
 {
     return wf_work_of(WF_WORK_PROVIDER, provider->name, WF_WORK_ALL, provider->revision);
+}
+
+struct wf_work wf_envelope_work(uint64_t page)
+{
+    struct wf_work work = {.kind = WF_WORK_PAGE, .name = "reading"};
+    snprintf(work.subject, sizeof work.subject, "%" PRIu64, page);
+    return work;
+}
+
+struct wf_work wf_reading_work(const Wf__Delivery *d)
+{
+    if (d->alert)
+        return wf_work_of(WF_WORK_PAGE_TEXT, "reading",
+                          *d->alert->service ? d->alert->service : "(none)", 0);
+    return d->provider ? wf_composing_work(d) : wf_envelope_work(d->page->number);
 }
 
 struct wf_work wf_composing_work(const Wf__Delivery *d)

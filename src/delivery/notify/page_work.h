@@ -9,6 +9,9 @@
 #include "watchfire/internal/v1/pager.pb-c.h"
 
 struct wf_work wf_provider_work(const Wf__Provider *provider);
+// Reading a page's envelope (wf_state_envelope()), and then the rest.
+struct wf_work wf_envelope_work(uint64_t page);
+struct wf_work wf_reading_work(const Wf__Delivery *envelope);
 // WF_WORK_PAGE_TEXT for a page about an alert, and otherwise WF_WORK_MESSAGE.
 struct wf_work wf_composing_work(const Wf__Delivery *d);
 // Returns the work that follows composing. For a page with text, it is the provider with the service as

@@ -71,14 +71,15 @@ static void submit(struct wf_reports *all, uint64_t page, uint32_t attempt, cons
 }
 
 void wf_reports_add(struct wf_reports *all, uint64_t page, uint32_t attempt,
-                    const struct wf_fate *f)
+                    const struct wf_page_names *about, const struct wf_fate *f)
 {
     // Anybody can subscribe an address that fails, so that must not look like trouble with pages.
     enum wf_log_level failed = f->bulk ? WF_LOG_INFO : WF_LOG_WARN;
     wf_metric_add(all->metric[f->outcome].attempts, !f->bulk);
     wf_log(f->outcome > WF__OUTCOME__DELIVERED ? failed : WF_LOG_DEBUG,
            f->bulk ? "attempt to send an update" : "attempt to page", "page", wf_log_u(page),
-           "attempt", wf_log_u(attempt), "outcome", names[f->outcome], "why", f->detail, NULL);
+           "attempt", wf_log_u(attempt), "outcome", names[f->outcome], "why", f->detail, "alert",
+           about->alert, "user", about->user, "provider", about->provider, NULL);
     submit(all, page, attempt, f);
 }
 

@@ -67,6 +67,7 @@ struct job {
     struct lane *lane;
     struct wf_trip *trip; // NULL: none is under way
     bool queued;
+    bool whole;   // the last read got more than the envelope
     bool delayed; // it was DELAYED_MS old when the node learned of it
     bool late;    // it was all but over when the node learned of it
     bool bulk;    // see state/paging/failover/bulk.h
@@ -80,6 +81,8 @@ struct job {
     int64_t subscription; // the kind, for an OUTBOUND page
     uint64_t next; // the loop's time for the next poll, stop or renewal, or to send what is late
     unsigned stops;
+    struct wf_work reading; // known once the envelope has been read
+    struct wf_page_names names;
     struct wf_markdown_wait markdown;
     char receipt[WF_ACCOUNT_MAX + 1];
     TAILQ_ENTRY(job) others;
@@ -165,10 +168,14 @@ static void free_job(struct job *j)
 }
 
 // Returns the job's attempt as the state has it now, or NULL.
-static const Wf__Attempt *read_attempt(const struct job *j, const Wf__Delivery **d)
+static const Wf__Attempt *read_attempt(struct job *j, const Wf__Delivery **d)
 {
     struct wf_err err;
-    bool found = wf_state_delivery(j->sender->o.reader, j->page, d, &err) == WF_OK &&
+    bool whole = j->whole = j->reading.kind != WF_WORK_UNKNOWN && !wf_is_set_aside(&j->reading);
+    const struct wf_work work = whole ? j->reading : wf_envelope_work(j->page);
+    WF_WORKING_ON(&work);
+    bool found = (whole ? wf_state_delivery : wf_state_envelope)(j->sender->o.reader, j->page, d,
+                                                                 &err) == WF_OK &&
                  j->attempt <= (*d)->page->n_attempts;
     return found ? (*d)->page->attempts[j->attempt - 1] : NULL;
 }
@@ -185,7 +192,7 @@ static void settle(struct job *j, const struct wf_fate *f)
     struct wf_fate told = *f;
     told.bulk = j->bulk;
     await(j, f->receipt);
-    wf_reports_add(&j->sender->reports, j->page, j->attempt, &told);
+    wf_reports_add(&j->sender->reports, j->page, j->attempt, &j->names, &told);
 }
 
 static void give_back(struct job *j, Wf__Outcome outcome, const char *why)
@@ -200,6 +207,13 @@ static void blame_node(struct job *j, Wf__Outcome outcome, const char *why)
 {
     struct wf_fate f = {.node_specific = outcome == WF__OUTCOME__BUSY, .node_fault = true};
     wf_fate_set(&f, outcome, "%s", why);
+    settle(j, &f);
+}
+
+static void refuse_set_aside(struct job *j)
+{
+    struct wf_fate f = {.recipient_specific = true}; // the provider is not at fault
+    wf_fate_set(&f, WF__OUTCOME__REFUSED, WF_SET_ASIDE_TEXT);
     settle(j, &f);
 }
 
@@ -389,16 +403,14 @@ static void send_unless_set_aside(struct job *j, const Wf__Delivery *d, const ch
     bool suspect = text.kind == WF_WORK_PAGE_TEXT && wf_is_suspect(&sending);
     if (wf_is_set_aside(&provider)) {
         give_back(j, WF__OUTCOME__UNREACHABLE, WF_SET_ASIDE_TEXT);
-    } else if (!suspect && !wf_is_set_aside(&text)) {
+    } else if (!suspect && j->whole && !wf_is_set_aside(&text)) {
         WF_WORKING_ON(&text);
         compose(j, worded(j->sender, d), secret, ms);
     } else if (text.kind == WF_WORK_PAGE_TEXT) {
         WF_WORKING_ON(&provider);
         compose(j, wf_delivery_without_text(&j->sender->arena, d), secret, ms);
     } else {
-        struct wf_fate f = {.recipient_specific = true}; // the provider is not at fault
-        wf_fate_set(&f, WF__OUTCOME__REFUSED, WF_SET_ASIDE_TEXT);
-        settle(j, &f);
+        refuse_set_aside(j);
     }
 }
 
@@ -548,11 +560,29 @@ static void on_listed(void *sender, uint64_t page, uint32_t attempt, bool awaite
     j->listed = o->lists;
 }
 
+static bool read_envelope(struct job *j)
+{
+    const struct wf_work work = wf_envelope_work(j->page);
+    const Wf__Delivery *d;
+    if (wf_is_set_aside(&work)) {
+        refuse_set_aside(j);
+        return false;
+    }
+    const Wf__Attempt *a = read_attempt(j, &d);
+    if (!a)
+        return false;
+    j->reading = wf_reading_work(d);
+    g_strlcpy(j->names.alert, d->alert ? d->alert->id : "", sizeof j->names.alert);
+    g_strlcpy(j->names.user, d->page->user, sizeof j->names.user);
+    g_strlcpy(j->names.provider, a->provider, sizeof j->names.provider);
+    return true;
+}
+
 static void take(struct job *j, uint64_t floor)
 {
     struct wf_sender *o = j->sender;
     const Wf__Delivery *d;
-    const Wf__Attempt *a = read_attempt(j, &d);
+    const Wf__Attempt *a = read_envelope(j) ? read_attempt(j, &d) : NULL;
     if (!a || !(j->lane = join_lane(o, a->provider, d)))
         return;
     o->floor = a->index > o->floor ? a->index : o->floor;
@@ -582,7 +612,7 @@ static void take(struct job *j, uint64_t floor)
 enum ringing { SILENT, WANTED, UNWANTED };
 
 // An attempt also leaves the list if "sent" is committed only after its end. That call must ring on.
-static enum ringing ringing(const struct job *j)
+static enum ringing ringing(struct job *j)
 {
     const Wf__Delivery *d;
     if (j->phase != AWAITED)

@@ -22,4 +22,7 @@ struct wf_imap_email {
 struct wf_imap_email wf_mime_parse(struct wf_arena *a, const Wf__Mailbox *m, struct wf_bytes raw,
                                    const atomic_bool *aborted);
 
+// Finds the sender's address without the parser process, or returns "". In the arena.
+const char *wf_mime_raw_sender(struct wf_arena *a, struct wf_bytes raw);
+
 #endif

@@ -2,6 +2,7 @@
 #include "state/core/skips.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -35,6 +36,11 @@ static uint64_t key_of(const char *kind, struct wf_bytes content)
     wf_hash_pair(kind, strlen(kind) + 1, content.data, content.len, hash);
     struct wf_reader r = wf_reader_of(hash, sizeof hash);
     return wf_get_u64(&r) | 1;
+}
+
+static const char *name_of(struct wf_op *op, uint64_t key)
+{
+    return wf_arena_printf(op->arena, "%016" PRIx64, key);
 }
 
 static Wf__SkippedWork new_work(struct wf_op *op, const char *kind, struct wf_bytes content,
@@ -89,6 +95,51 @@ static bool is_essential(const Wf__Command *c)
     }
 }
 
+// Returns a description of the command and all its repeats, and sets what they have in common. NULL if
+// the nodes do not repeat it.
+static const char *repeated_work(struct wf_arena *a, const Wf__Command *c, const char **subject)
+{
+#define ALL(type, description, ...)                                                                \
+    case WF__COMMAND__REQUEST_##type:                                                              \
+        *subject = wf_arena_printf(a, __VA_ARGS__);                                                \
+        return wf_arena_printf(a, description "%s", *subject)
+#define EVERY(type, description) ALL(type, description, "%s", "")
+    if (c->request_case == WF__COMMAND__REQUEST_MAILBOX && c->mailbox->to) // an email
+        return NULL;
+    switch (c->request_case) {
+        EVERY(PROBLEMS, "all alerts about the problems that `watchfire doctor` finds");
+        EVERY(LIVENESS, "all reports of the servers' health");
+        EVERY(PATHS, "all results of path tests");
+        EVERY(SET_ASIDE, "all reports of crashes");
+        EVERY(DISTRESS, "all pages about parked servers");
+        EVERY(AUTOPILOT, "all automatic replacements of voters");
+        EVERY(CA_REPORT, "all reports of the servers' certificates");
+        EVERY(COMPACTED, "all reports of compactions");
+        EVERY(PUBLISHED, "all reports of the status page's mirror");
+        EVERY(REJECTIONS, "all counts of rejected alerts");
+        EVERY(REFUSALS, "all audit entries about refused requests");
+        EVERY(TOKEN_USE, "all records of when tokens were used");
+        EVERY(RENEW_CLOCK, "all updates of time zone data");
+        EVERY(KEY_ROTATION, "all rotations of the encryption key");
+        EVERY(MAIL_REPORT, "all report emails");
+        ALL(OUTCOME, "all outcomes of page ", "%" PRIu64, c->outcome->page);
+        ALL(ACME, "all certificate orders for ", "%s", c->acme->hostname);
+        ALL(SOUNDING, "all health checks of provider ", "%s", c->sounding->provider);
+        ALL(MAILBOX, "all status reports of mailbox ", "%s", c->mailbox->name);
+        ALL(REFRESH_TOKEN, "all new OAuth2 tokens of ", "%s", c->refresh_token->name);
+        ALL(EXTEND_SCHEDULE, "all new shifts of schedule ", "%s", c->extend_schedule->schedule);
+        ALL(VITAL_MEASURED, "all values of health metric ", "%s", c->vital_measured->name);
+        ALL(SIGNAL, "all spooled alerts with the key ", "%s",
+            c->signal->signal ? c->signal->signal->key : "");
+        ALL(PROBE_VERDICT, "all verdicts of probe ", "%s",
+            c->probe_verdict->changed ? c->probe_verdict->changed->probe : "");
+    default:
+        return NULL;
+    }
+#undef EVERY
+#undef ALL
+}
+
 static Wf__SkippedWork command_work(struct wf_op *op, const Wf__Command *c)
 {
     if (is_essential(c))
@@ -107,6 +158,12 @@ static Wf__SkippedWork command_work(struct wf_op *op, const Wf__Command *c)
         work.description =
             wf_arena_printf(op->arena, "an email in mailbox %s",
                             wf_arena_cut(op->arena, c->mailbox->name, WF_USER_NAME_MAX));
+    const char *subject = "", *repeated = wf_has_schema(op, WF_SCHEMA_6)
+                                              ? repeated_work(op->arena, c, &subject)
+                                              : NULL;
+    // A skip from before schema 6 keeps its key.
+    if (repeated && wf_mark(&op->s->db, WF_MARK_SKIPPED, name_of(op, work.key), TOLD) == 0)
+        work = new_work(op, method, bytes_of(subject), repeated);
     // A retry may differ in what the API worker has added, such as a new token's hash.
     if (c->fingerprint.len > 0)
         work.retry_key = key_of(RETRY, (struct wf_bytes){c->fingerprint.data, c->fingerprint.len});
@@ -130,11 +187,6 @@ static const char *describe_timer(struct wf_arena *a, int kind, const char *id)
 }
 
 // --- entering and leaving -----------------------------------------------------------------------
-
-static const char *name_of(struct wf_op *op, uint64_t key)
-{
-    return wf_arena_printf(op->arena, "%016" PRIx64, key);
-}
 
 static const char *alert_key(struct wf_op *op, const char *name)
 {
@@ -305,6 +357,14 @@ void wf_skips_clear(struct wf_op *op, const Wf__UnskipWorkRequest *request)
                          wf_arena_printf(op->arena, "%s unblocked all skipped work", op->display));
     WF_ANSWER(op, Wf__UnskipWorkResponse, wf__unskip_work_response__init)->count = count;
     wf_skips_load(op->s);
+}
+
+bool wf_skips_has_verdicts(struct wf_db *db, const char *probe)
+{
+    char name[2 * sizeof(uint64_t) + 1];
+
+    snprintf(name, sizeof name, "%016" PRIx64, key_of("probe_verdict", bytes_of(probe)));
+    return wf_mark(db, WF_MARK_SKIPPED, name, TOLD) != 0;
 }
 
 void wf_skips_load(struct wf_state *s)

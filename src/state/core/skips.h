@@ -4,7 +4,8 @@
 // A piece of work is a command, one alert of a request, a spooled item or a timer. Its key is a hash
 // of its content, so a retry and a spooled copy have the same key. The skipped keys are replicated
 // state, and stay until an admin clears them. No key is computed unless some work is skipped, or
-// the entry is traced.
+// the entry is traced. The key of a command that the nodes repeat by themselves is a hash of its
+// type and subject, because its content differs each time and nobody can stop its sender.
 #ifndef WF_STATE_SKIPS_H
 #define WF_STATE_SKIPS_H
 
@@ -23,6 +24,9 @@ void wf_skips_leave(struct wf_op *op);
 // The rules of the two commands.
 void wf_skips_add(struct wf_op *op, const Wf__SkipOrder *order);
 void wf_skips_clear(struct wf_op *op, const Wf__UnskipWorkRequest *request);
+
+// True if the probe's verdicts are skipped.
+bool wf_skips_has_verdicts(struct wf_db *db, const char *probe);
 
 void wf_skips_load(struct wf_state *s);
 

@@ -61,11 +61,14 @@ void wf_set_aside_note(struct wf_op *op, const Wf__SetAsideCommand *c)
         if (!wf_need_line(op, "key", c->work[i]->key, 1, KEY_MAX) ||
             !wf_need_line(op, "summary", c->work[i]->summary, 1, WF_SUMMARY_MAX))
             return;
-    drop_unlisted(op, c, "all servers run it again");
+    drop_unlisted(op, c,
+                  wf_has_schema(op, WF_SCHEMA_6) ? "the crashes have ended"
+                                                 : "all servers run it again");
     for (size_t i = 0; i < c->n_work; i++) {
         const Wf__SetAsideWork *w = c->work[i];
+        bool urgent = strcmp(w->key, WF_RESTARTS_KEY) != 0 || !wf_has_schema(op, WF_SCHEMA_6);
         if (!is_reported(db, w->key))
-            wf_owners_alert(op, TEXT("crash/%s", w->key), true, w->summary);
+            wf_owners_alert(op, TEXT("crash/%s", w->key), urgent, w->summary);
         wf_mark_set(db, WF_MARK_ASIDE, c->node, w->key, 1);
     }
 }

@@ -353,6 +353,14 @@ const Wf__ClusterSettings *wf_state_settings(struct wf_state_reader *r, struct w
     return wf_reader_end(r, begun, WF_OK, err) == WF_OK ? s : NULL;
 }
 
+uint64_t wf_state_settings_version(struct wf_state_reader *r)
+{
+    int64_t revision = wf_db_int(r->db, 0, "SELECT revision FROM things WHERE kind = ?", "i",
+                                 (int64_t)WF__CONFIG_CHANGED__THING_SETTINGS);
+
+    return wf_reader_finish(r, WF_OK, NULL) == WF_OK ? (uint64_t)revision + 1 : 0;
+}
+
 int wf_state_backup_key(struct wf_state_reader *r, struct wf_arena *a,
                         struct wf_backup_key_state *out, struct wf_err *err)
 {

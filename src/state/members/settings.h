@@ -48,4 +48,7 @@ struct wf_backup_key_state {
 int wf_state_backup_key(struct wf_state_reader *r, struct wf_arena *a,
                         struct wf_backup_key_state *out, struct wf_err *err);
 
+// Returns a positive number that changes with the settings, without reading them. 0 after an error.
+uint64_t wf_state_settings_version(struct wf_state_reader *r);
+
 #endif

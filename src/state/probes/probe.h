@@ -45,6 +45,10 @@ void wf_probe_verdict(struct wf_op *op, const Wf__ProbeVerdictCommand *c);
 // For struct wf_kind.
 void wf_probe_changed(struct wf_op *op, const void *before, const void *after);
 void wf_probe_complete(struct wf_state_reader *r, ProtobufCMessage *thing);
+// The job (base/work/work.h) that runs all probes of a node.
+#define WF_PROBE_SCHEDULER "probe-scheduler"
+// Tells the readers of this process that it runs no probes. Call before threads start.
+void wf_probes_note_parked(void);
 
 void wf_probe_credentials_set(struct wf_op *op, const Wf__SetProbeCredentialsCommand *c);
 // Deletes the credentials unless the probe still sends the same request to the same target.

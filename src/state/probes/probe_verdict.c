@@ -11,6 +11,7 @@
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
+#include "state/core/skips.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/owners.h"
@@ -281,12 +282,38 @@ void wf_probe_verdict(struct wf_op *op, const Wf__ProbeVerdictCommand *command)
 
 // --- reading ------------------------------------------------------------------------------------
 
+static bool parked;
+
+void wf_probes_note_parked(void)
+{
+    parked = true;
+}
+
+// Returns why no new verdict can replace the stored verdict, or NULL.
+static const char *why_frozen(struct wf_db *db, const Wf__Probe *p)
+{
+    int64_t off = wf_db_int(db, 0, "SELECT count(*) FROM marks WHERE kind = ? AND part = ?", "is",
+                            (int64_t)WF_MARK_ASIDE, "job/" WF_PROBE_SCHEDULER);
+
+    if (off > 0 && 2 * off >= wf_db_int(db, 0, "SELECT count(*) FROM members", ""))
+        return "unknown: probes are set aside after crashes";
+    if (wf_skips_has_verdicts(db, p->name))
+        return "unknown: its verdicts are skipped after crashes";
+    return parked ? "unknown: this server is parked, and runs no probes" : NULL;
+}
+
 void wf_probe_complete(struct wf_state_reader *r, ProtobufCMessage *thing)
 {
     Wf__Probe *p = (Wf__Probe *)thing;
     int64_t alert = alert_of(r->db, &r->arena, p);
 
     p->condition = wf_probe_condition(r->db, &r->arena, p->name);
+    bool up = p->condition && p->condition->verdict == WF__PROBE_VERDICT__UP;
+    const char *frozen = up ? why_frozen(r->db, p) : NULL;
+    if (frozen) {
+        p->condition->verdict = WF__PROBE_VERDICT__UNKNOWN;
+        p->condition->summary = frozen;
+    }
     if (p->condition && alert != 0)
         p->condition->alert_id = wf_alert_id(&r->arena, alert);
     const Wf__SetProbeCredentialsCommand *credentials = wf_probe_credentials(r->db, &r->arena, p);

@@ -71,13 +71,12 @@ static void add_guidance(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d)
         d->last_change = changes[0];
 }
 
-static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page *p)
+static Wf__Delivery *envelope_of(struct wf_db *db, struct wf_arena *a, Wf__Page *p)
 {
     Wf__Delivery *d = WF_NEW(a, Wf__Delivery, wf__delivery__init);
     const Wf__Contact *c = wf_contact_read(db, a, (int64_t)p->contact);
     const char *provider = p->n_attempts > 0 ? p->attempts[p->n_attempts - 1]->provider : "";
     struct wf_bytes sealed = wf_provider_secret(db, a, provider);
-    struct wf_state_audience audience;
 
     d->page = p;
     d->under_way = wf_db_int(db, 0, "SELECT 1 FROM outbox WHERE page = ?", "i", (int64_t)p->number);
@@ -87,10 +86,21 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
     if (p->kind == WF__PAGE_KIND__CODE)
         d->verification_code = (uint32_t)wf_db_int(db, 0, "SELECT code FROM contacts WHERE id = ?",
                                                    "i", (int64_t)p->contact);
-    if (p->post && p->post->group)
-        d->members = wf_chat_members(db, a, p->text);
     d->provider = (Wf__Provider *)wf_thing_find(db, a, &wf_kind_provider, provider);
     d->sealed_secret = (ProtobufCBinaryData){sealed.len, (uint8_t *)(uintptr_t)sealed.data};
+    d->answerable_ms = c && !c->disabled ? wf_outbox_answerable(db, p) : 0;
+    if (d->provider && d->provider->one_way)
+        p->reply_code = 0;
+    return d;
+}
+
+static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page *p)
+{
+    Wf__Delivery *d = envelope_of(db, a, p);
+    struct wf_state_audience audience;
+
+    if (p->post && p->post->group)
+        d->members = wf_chat_members(db, a, p->text);
     d->alert = wf_alert_read(db, a, (int64_t)p->alert);
     if (d->alert && d->alert->latest) // pages show the source's latest text
         *d->alert->signal = wf_signal_current(d->alert);
@@ -99,13 +109,10 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
     if (d->service)
         add_guidance(db, a, d);
     d->commander_callable = d->alert && wf_commander_callable(db, a, d->alert, p->user, 0);
-    d->answerable_ms = c && !c->disabled ? wf_outbox_answerable(db, p) : 0;
     if (p->news)
         wf_news_complete(db, a, d);
     if (p->alias != 0) // the number that holds on every node
         p->number = p->alias;
-    if (d->provider && d->provider->one_way)
-        p->reply_code = 0;
     struct wf_audience *to = wf_state_audience_init(&audience, db, a);
     to->medium = wf_medium_of(p);
     if (d->alert)
@@ -128,6 +135,32 @@ int wf_state_delivery(struct wf_state_reader *r, uint64_t page, const Wf__Delive
         p ? WF_OK
           : wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT, "there is no such page"),
         err);
+}
+
+int wf_state_envelope(struct wf_state_reader *r, uint64_t page, const Wf__Delivery **out,
+                      struct wf_err *err)
+{
+    struct wf_arena *a = &r->arena;
+    bool begun = wf_reader_begin(r);
+    Wf__Page *p = wf_outbox_read(r->db, a, (int64_t)page);
+
+    if (!p)
+        return wf_reader_end(r, begun, wf_fail(err, WF_NOT_FOUND, "there is no such page"), err);
+    Wf__Delivery *d = envelope_of(r->db, a, p);
+    const char *owner = wf_rows_text(
+        r->db, a,
+        wf_db_query(r->db, "SELECT owner FROM alerts WHERE id = ?", "i", (int64_t)p->alert));
+    if (owner) {
+        d->alert = WF_NEW(a, Wf__Alert, wf__alert__init);
+        d->alert->signal = WF_NEW(a, Wf__Signal, wf__signal__init);
+        d->alert->id = wf_alert_id(a, (int64_t)p->alert);
+        d->alert->service = *owner == '@' ? "" : owner;
+        d->alert->state = WF__ALERT_STATE__TRIGGERED; // when in doubt, page
+        d->alert->urgency = WF__URGENCY__HIGH;
+    }
+    p->number = p->alias != 0 ? p->alias : p->number;
+    *out = d;
+    return wf_reader_end(r, begun, WF_OK, err);
 }
 
 static const Wf__Policy *policy_of(struct wf_db *db, struct wf_arena *a, const Wf__Delivery *d)

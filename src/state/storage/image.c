@@ -14,6 +14,7 @@
 #include "base/disk.h"
 #include "base/file.h"
 #include "base/limits.h"
+#include "base/work/work.h"
 #include "state/core/machine.h"
 #include "state/core/db/schema.h"
 #include "state/storage/image_stream.h"
@@ -44,6 +45,7 @@ static int copy(struct wf_db *to, struct wf_db *from, int fd, struct wf_err *err
     while (rc == SQLITE_OK && lost == 0) {
         wf_mono_ns begin = wf_clock_mono_ns();
         rc = sqlite3_backup_step(b, PAGES_PER_STEP);
+        wf_work_progress();
         if (fd >= 0)
             lost = wf_disk_push(fd);
         if (fd >= 0 && rc == SQLITE_OK)
@@ -128,6 +130,7 @@ static int read_back(struct wf_state_image *image, int fd, uint64_t *size,
     wf_hash_init(&h);
     wf_mono_ns begin = wf_clock_mono_ns();
     while ((n = wf_read_fully(fd, chunk, sizeof chunk)) > 0) {
+        wf_work_progress();
         wf_hash_update(&h, chunk, (size_t)n);
         for (size_t at = 0; at + page <= (size_t)n; at += page)
             if (!summed || wf_page_fits(chunk + at, page, *size + at)) // a torn one is missing

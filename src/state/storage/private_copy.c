@@ -48,30 +48,19 @@ static void take_over_updates(struct wf_state *s)
               "iii", (int64_t)WF_DUE_OUTBOUND, (int64_t)WF_DUE_NEWS, (int64_t)WF_DUE_CHAT);
 }
 
-int wf_state_copy(struct wf_state **out, struct wf_state_reader *r, struct wf_alone *alone,
-                  bool bare, struct wf_err *err)
+// Ends the transaction that has filled the copy with the result rc.
+static int finish(struct wf_state **out, struct wf_state *s, struct wf_alone *alone, bool bare,
+                  int rc, struct wf_err *err)
 {
-    struct wf_state *s;
-    int rc = wf_state_open(&s, NULL, err);
-
-    if (rc != WF_OK)
-        return rc;
     struct wf_db *db = &s->db;
-    bool begun = wf_reader_begin(r);
-    if (wf_schema_version(r->db) > s->schema)
-        wf_schema_raise(db, wf_schema_version(r->db));
-    wf_db_run(db, "BEGIN", "");
-    bool updates = !alone->pages_only && wf_schema_version(db) >= WF_SCHEMA_6;
-    rc = wf_cargo_copy(db, r->db, updates ? WF_CARGO_FOR_UPDATES : WF_CARGO_FOR_PAGING, &r->arena,
-                       err);
-    rc = wf_reader_end(r, begun, rc, err);
+
     wf_db_run(db,
               "UPDATE request_callers SET bytes = (SELECT coalesce(sum(bytes), 0) FROM requests "
               "WHERE caller = id)",
               "");
     wf_db_run(db, "DELETE FROM due WHERE kind IN (?, ?, ?)", "iii", (int64_t)WF_DUE_OUTBOUND,
               (int64_t)WF_DUE_NEWS, (int64_t)WF_DUE_CHAT);
-    if (updates)
+    if (!alone->pages_only && wf_schema_version(db) >= WF_SCHEMA_6)
         take_over_updates(s);
     take_over(db);
     if (bare)
@@ -89,4 +78,48 @@ int wf_state_copy(struct wf_state **out, struct wf_state_reader *r, struct wf_al
     s->chat = false;
     *out = s;
     return WF_OK;
+}
+
+int wf_state_copy(struct wf_state **out, struct wf_state_reader *r, struct wf_alone *alone,
+                  bool bare, struct wf_err *err)
+{
+    struct wf_state *s;
+    int rc = wf_state_open(&s, NULL, err);
+
+    if (rc != WF_OK)
+        return rc;
+    struct wf_db *db = &s->db;
+    bool begun = wf_reader_begin(r);
+    if (wf_schema_version(r->db) > s->schema)
+        wf_schema_raise(db, wf_schema_version(r->db));
+    wf_db_run(db, "BEGIN", "");
+    bool updates = !alone->pages_only && wf_schema_version(db) >= WF_SCHEMA_6;
+    rc = wf_cargo_copy(db, r->db, updates ? WF_CARGO_FOR_UPDATES : WF_CARGO_FOR_PAGING, &r->arena,
+                       err);
+    return finish(out, s, alone, bare, wf_reader_end(r, begun, rc, err), err);
+}
+
+int wf_state_copy_whole(struct wf_state **out, struct wf_state_reader *r, struct wf_alone *alone,
+                        bool bare, struct wf_err *err)
+{
+    enum { MIB_MAX = 256 }; // two copies are in memory while one replaces the other
+    struct wf_state *s;
+    int rc = wf_state_open(&s, NULL, err);
+
+    if (rc != WF_OK)
+        return rc;
+    bool begun = wf_reader_begin(r);
+    int64_t bytes =
+        wf_db_int(r->db, 0, "PRAGMA page_count", "") * wf_db_int(r->db, 0, "PRAGMA page_size", "");
+    sqlite3_backup *b =
+        bytes >> 20 < MIB_MAX ? sqlite3_backup_init(s->db.conn, "main", r->db->conn, "main") : NULL;
+    if (!b || sqlite3_backup_step(b, -1) != SQLITE_DONE)
+        rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "cannot copy the whole state (%d MiB) into memory",
+                     (int)(bytes >> 20));
+    sqlite3_backup_finish(b);
+    alone->pages_only = true;
+    wf_db_exec(&s->db, "BEGIN; DELETE FROM chat_queue; DELETE FROM subscribers");
+    if (wf_schema_version(&s->db) >= WF_SCHEMA_3)
+        wf_db_exec(&s->db, "DELETE FROM outbound");
+    return finish(out, s, alone, bare, wf_reader_end(r, begun, rc, err), err);
 }

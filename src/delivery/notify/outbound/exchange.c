@@ -26,7 +26,7 @@ struct wf_work wf_outbound_work(const struct wf_outbound_job *job)
 
 bool wf_outbound_is_deferred(const struct wf_outbound_job *job)
 {
-    return job->webhook || (job->row.of.kind == WF_STAKEHOLDER && wf_is_safe_mode());
+    return job->webhook != NULL;
 }
 
 static bool is_set_aside(const struct wf_outbound_job *job)

@@ -40,6 +40,10 @@ struct wf_alone {
 // Makes a copy of what the reader sees. bare: without anything that is due.
 int wf_state_copy(struct wf_state **out, struct wf_state_reader *r, struct wf_alone *alone,
                   bool bare, struct wf_err *err);
+// The fallback if that crashes: copies the database without reading its rows, and sends only pages.
+// Fails for a state that would need too much memory.
+int wf_state_copy_whole(struct wf_state **out, struct wf_state_reader *r, struct wf_alone *alone,
+                        bool bare, struct wf_err *err);
 // Returns a page of the copy that has changed since it was returned last, or NULL.
 Wf__SpooledPage *wf_state_changed_page(struct wf_state *copy, struct wf_arena *a);
 
