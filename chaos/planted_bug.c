@@ -3,9 +3,11 @@
 //
 // The file that WF_BUG names contains a fault and a function, such as "hang json_loadb". The bug fires
 // when that function gets MARKER. Each time, it first appends its process ID to the file WF_BUG_LOG.
+// A third word limits the bug to the threads with that name. Functions without text need no marker.
 // All these functions are in shared libraries, so the compiler cannot inline them.
 #include <dlfcn.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <jansson.h>
 #include <signal.h>
 #include <sqlite3.h>
@@ -14,6 +16,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <unistd.h>
 
 #define CURL_DISABLE_TYPECHECK
@@ -73,14 +76,18 @@ static void fail_malloc(void)
     malloc_fails = true;
 }
 
+static void leak_descriptors(void)
+{
+    while (open("/dev/null", O_RDONLY | O_CLOEXEC) >= 0)
+        ;
+}
+
 static const struct {
     const char *name;
     void (*run)(void);
-} faults[] = {{"crash", crash},
-              {"stack", overflow_stack},
-              {"hang", hang},
-              {"memory", run_away},
-              {"malloc", fail_malloc}};
+} faults[] = {{"crash", crash},     {"stack", overflow_stack},
+              {"hang", hang},       {"descriptors", leak_descriptors},
+              {"memory", run_away}, {"malloc", fail_malloc}};
 
 // --- firing ---
 
@@ -92,7 +99,7 @@ static FILE *open_from_environment(const char *variable, const char *mode)
 
 static void inspect(const char *function, const char *data, size_t len)
 {
-    char fault[32], planted_in[32];
+    char fault[32], planted_in[32], only_thread[16] = "", thread[16] = "";
 
     if (!data || !memmem(data, len, MARKER, strlen(MARKER)) ||
         strcmp(program_invocation_short_name, "watchfired") != 0)
@@ -100,8 +107,10 @@ static void inspect(const char *function, const char *data, size_t len)
     FILE *bug = open_from_environment("WF_BUG", "re");
     if (!bug)
         return;
-    bool here =
-        fscanf(bug, "%31s %31s", fault, planted_in) == 2 && strcmp(planted_in, function) == 0;
+    prctl(PR_GET_NAME, thread);
+    bool here = fscanf(bug, "%31s %31s %15s", fault, planted_in, only_thread) >= 2 &&
+                strcmp(planted_in, function) == 0 &&
+                (!*only_thread || strcmp(only_thread, thread) == 0);
     fclose(bug);
     FILE *log = here ? open_from_environment("WF_BUG_LOG", "ae") : NULL;
     if (!log)
@@ -164,6 +173,31 @@ int sqlite3_bind_text(sqlite3_stmt *statement, int index, const char *text, int 
     DECLARE_REAL(sqlite3_bind_text);
     inspect(__func__, text, text && len < 0 ? strlen(text) : (size_t)len);
     return real(statement, index, text, len, release);
+}
+
+const void *sqlite3_column_blob(sqlite3_stmt *statement, int iCol)
+{
+    DECLARE_REAL(sqlite3_column_blob);
+    static _Thread_local __typeof__(&sqlite3_column_bytes) length;
+    if (!length) // the library is also loaded into programs without SQLite
+        length = (__typeof__(length))dlsym(RTLD_NEXT, "sqlite3_column_bytes");
+    const void *blob = real(statement, iCol);
+    inspect(__func__, blob, (size_t)length(statement, iCol));
+    return blob;
+}
+
+int sqlite3_bind_value(sqlite3_stmt *statement, int index, const sqlite3_value *value)
+{
+    DECLARE_REAL(sqlite3_bind_value);
+    inspect(__func__, MARKER, strlen(MARKER));
+    return real(statement, index, value);
+}
+
+int sqlite3_backup_step(sqlite3_backup *p, int nPage)
+{
+    DECLARE_REAL(sqlite3_backup_step);
+    inspect(__func__, MARKER, strlen(MARKER));
+    return real(p, nPage);
 }
 
 // On 64-bit machines, the value of every option is passed like a pointer.

@@ -154,7 +154,7 @@ def few_files(w):
     for victim in (w.follower(), w.leader()):
         release = nemesis.limit_files(w, victim, 2)
         sinkers = w.strangers(victim)
-        w.sleep(w.seconds / 2)
+        w.sleep(min(w.seconds / 2, 8))  # a longer shortage ends the process
         w.expect(w.status(victim, 5) is not None, "%s does not answer over the connection it has" % victim.name)
         for s in sinkers:
             s.close()

@@ -110,34 +110,38 @@ static void a_crash_before_its_retry_was_saved_counts_for_the_work(void **state)
     assert_true(is_off(provider));
 }
 
-static void safe_mode_keeps_what_paging_needs_and_ends(void **state)
+static void unexplained_crashes_are_reported_and_turn_nothing_off(void **state)
 {
     (void)state;
-    crash(named(WF_WORK_UNKNOWN, ""), 2);
+    crash(named(WF_WORK_UNKNOWN, ""), 9);
     assert_false(is_off(probe("shop")));
-    crash(named(WF_WORK_UNKNOWN, ""), 1);
-    assert_true(is_off(probe("shop")));
-    assert_false(is_off(named(WF_WORK_PROVIDER, "sms")));
-    assert_false(is_off(named(WF_WORK_ALERT_REQUEST, "sender")));
-    assert_false(is_off(named(WF_WORK_PAGING_JOB, "shift-planning")));
-    assert_true(wf_crash_table_age(&table, NOW + WF_SAFE_MODE_MS, 0));
-    assert_false(is_off(probe("shop")));
+    assert_int_equal(wf_crash_table_unreported(&table, NOW, 1000)->state, WF_CRASH_COUNTED);
+    assert_true(wf_crash_table_age(&table, NOW + WF_SET_ASIDE_MS, 0));
+    assert_null(wf_crash_table_unreported(&table, NOW + WF_SET_ASIDE_MS, 1000));
+    crash(named(WF_WORK_UNKNOWN, WF_UNCLEAN_EXIT), 3);
+    assert_null(wf_crash_table_unreported(&table, NOW, 0));
+    crash(named(WF_WORK_UNKNOWN, WF_UNCLEAN_EXIT), 1);
+    assert_non_null(wf_crash_table_unreported(&table, NOW, 1000));
 }
 
-static void crashes_in_work_that_is_off_lead_to_safe_mode(void **state)
+static void a_crash_is_reported_unless_its_work_is_set_aside(void **state)
 {
     (void)state;
-    crash(named(WF_WORK_CALL, "GetAlert"), 5);
-    assert_true(is_off(probe("shop")));
+    crash(probe("shop"), 1);
+    assert_null(wf_crash_table_unreported(&table, NOW, 1000));
+    assert_non_null(wf_crash_table_unreported(&table, NOW + 1000, 1000));
+    crash(probe("shop"), 1);
+    assert_null(wf_crash_table_unreported(&table, NOW + 1000, 1000));
+    crash(probe("shop"), 1); // setting it aside has not helped
+    assert_non_null(wf_crash_table_unreported(&table, NOW, 1000));
 }
 
-static void scattered_crashes_lead_to_safe_mode_and_do_not_overflow(void **state)
+static void scattered_crashes_turn_nothing_off_and_do_not_overflow(void **state)
 {
     (void)state;
-    for (int i = 0; i < WF_CRASH_ROWS + 20; i++) {
-        assert_int_equal(is_off(probe("shop")), i >= 4);
+    for (int i = 0; i < WF_CRASH_ROWS + 20; i++)
         crash(named(WF_WORK_CALL, (char[]){(char)('!' + i), '\0'}), 1);
-    }
+    assert_false(is_off(probe("shop")));
     assert_int_equal(table.n, WF_CRASH_ROWS);
 }
 
@@ -177,9 +181,9 @@ int main(void)
         cmocka_unit_test_setup(work_is_retried_after_an_hour_and_gets_one_chance, reset),
         cmocka_unit_test_setup(a_change_is_retried_ever_later, reset),
         cmocka_unit_test_setup(a_crash_before_its_retry_was_saved_counts_for_the_work, reset),
-        cmocka_unit_test_setup(safe_mode_keeps_what_paging_needs_and_ends, reset),
-        cmocka_unit_test_setup(crashes_in_work_that_is_off_lead_to_safe_mode, reset),
-        cmocka_unit_test_setup(scattered_crashes_lead_to_safe_mode_and_do_not_overflow, reset),
+        cmocka_unit_test_setup(unexplained_crashes_are_reported_and_turn_nothing_off, reset),
+        cmocka_unit_test_setup(a_crash_is_reported_unless_its_work_is_set_aside, reset),
+        cmocka_unit_test_setup(scattered_crashes_turn_nothing_off_and_do_not_overflow, reset),
         cmocka_unit_test_setup(a_provider_is_set_aside_only_if_it_also_crashes_without_the_text,
                                reset),
         cmocka_unit_test_setup(scopes_nest, reset),

@@ -26,6 +26,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         WF_ASSERT(!r.body.data || (r.body.data > start && r.body.data + r.body.len < input.data));
     }
     wf_arena_init_sure(&a);
+    WF_ASSERT(!strpbrk(wf_mime_raw_sender(&a, (struct wf_bytes){data, size}), "\r\n"));
     const char *text = wf_text_of_bytes(&a, data, size < WF_SUMMARY_MAX ? size : WF_SUMMARY_MAX);
     WF_ASSERT(!strpbrk(wf_imap_folder(&a, text), "\r\n"));
     m.dedup_from = ": (.*)";

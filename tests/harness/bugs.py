@@ -168,6 +168,10 @@ class BuggyCluster(watchfire.Cluster):
                      payload=dict(payload, summary=summary))
         return any(self.post(node, "/v2/enqueue", event)[0] == 202 for node in self.nodes)
 
-    def crash_alerts(self, **filters):
+    def alerts(self, prefix, **filters):
         alerts = self.pager.call("AlertService/ListAlerts", pageSize=1000, **filters).get("alerts", [])
-        return [alert for alert in alerts if alert["signal"].get("key", "").startswith("crash/")]
+        return [alert for alert in alerts if alert["signal"].get("key", "").startswith(prefix)]
+
+    def crash_alerts(self, **filters):
+        """Those about work that is set aside."""
+        return [alert for alert in self.alerts("crash/", **filters) if alert["signal"]["key"] != "crash/restarts"]

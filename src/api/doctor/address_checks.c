@@ -26,7 +26,7 @@ static void check_renewal(struct wf_diagnosis *d, const char *host)
     if (!r)
         return;
     int64_t life = r->not_after_ms - r->not_before_ms;
-    wf_unix_ms due = r->attempts == 0 ? r->next_attempt_ms : r->not_after_ms - life / 3;
+    wf_unix_ms due = MAX(r->not_after_ms - life / 3, r->attempts == 0 ? r->next_attempt_ms : 0);
     if (d->now > due + MIN(GRACE_MS, life / 12) &&
         !wf_state_acme_problem(d->api->reader, host, d->now))
         wf_doctor_add(d, WF_PROBLEM_RENEWAL_FAILING, "",

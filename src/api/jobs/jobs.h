@@ -7,7 +7,6 @@
 
 extern const struct wf_api_job wf_clocks_job;
 extern const struct wf_api_job wf_crash_alerts_job;
-// Logs self-monitoring alerts.
 extern const struct wf_api_job wf_alert_log_job;
 extern const struct wf_api_job wf_mailbox_job;
 extern const struct wf_api_job wf_mailing_job;

@@ -170,8 +170,7 @@ static const struct wf_phrase notices[] = {
 
 static const struct wf_phrase cluster_faults[] = {
     {"its leader does not do what is due", "its leader is stalled"},
-    {"its cluster takes no more alerts, see its disks",
-     "the cluster accepts no more alerts; check its disks"},
+    {"its cluster takes no more alerts, see its disks", "the cluster accepts no more alerts"},
     {"*", "{1:server}"},
     {0}};
 

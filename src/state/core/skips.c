@@ -158,9 +158,9 @@ static Wf__SkippedWork command_work(struct wf_op *op, const Wf__Command *c)
         work.description =
             wf_arena_printf(op->arena, "an email in mailbox %s",
                             wf_arena_cut(op->arena, c->mailbox->name, WF_USER_NAME_MAX));
-    const char *subject = "", *repeated = wf_has_schema(op, WF_SCHEMA_6)
-                                              ? repeated_work(op->arena, c, &subject)
-                                              : NULL;
+    const char *subject = "";
+    const char *repeated =
+        wf_has_schema(op, WF_SCHEMA_6) ? repeated_work(op->arena, c, &subject) : NULL;
     // A skip from before schema 6 keeps its key.
     if (repeated && wf_mark(&op->s->db, WF_MARK_SKIPPED, name_of(op, work.key), TOLD) == 0)
         work = new_work(op, method, bytes_of(subject), repeated);

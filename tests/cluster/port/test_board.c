@@ -36,6 +36,11 @@ static void a_loop_that_stands_still_serves_nothing(void **state)
     assert_false(seen.ready);
     assert_false(seen.leading);
     assert_non_null(strstr(seen.reason, "been stalled for 4 s"));
+    assert_null(strstr(seen.reason, "disk"));
+    assert_null(strstr(seen.reason, "entry"));
+    b.applying = 7;
+    wf_board_view(&b, &seen);
+    assert_non_null(strstr(seen.reason, "while applying log entry 7"));
     b.turned_at = wf_clock_mono_ns();
     wf_board_view(&b, &seen);
     assert_true(seen.ready);

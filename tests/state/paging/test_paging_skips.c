@@ -118,12 +118,52 @@ static void a_skipped_escalation_waits_and_is_not_forgotten(void **state)
     got("3960 tia NTFY ALT-1");
 }
 
+static void one_skip_covers_the_repeats_of_a_nodes_command(void **state)
+{
+    (void)state;
+    begin("all alerts about the problems that `watchfire doctor` finds");
+    rig.elsewhere = trace;
+    ok(NULL, "problems", "'working':['%s']", "schedule a");
+    assert_int_equal(skip_found(), WF_OK);
+    got("0 ada NTFY ALT-1");
+    ask(NULL, "problems", "'working':['schedule a','%s']", "schedule b");
+    refused(&rig.w, "SKIPPED", "");
+}
+
+static void skipped_outcomes_are_those_of_one_page(void **state)
+{
+    (void)state;
+    begin("all outcomes of page 99");
+    rig.elsewhere = trace;
+    ok(NULL, "outcome", "'page':99,'attempt':%d,'outcome':1", 1);
+    assert_int_equal(skip_found(), WF_OK);
+    until(60);
+    got("0 ada NTFY ALT-1"); // once, so its outcome was stored
+    ask(NULL, "outcome", "'page':99,'attempt':%d,'outcome':3", 2);
+    refused(&rig.w, "SKIPPED", "");
+}
+
+static void a_probe_knows_that_its_verdicts_are_skipped(void **state)
+{
+    (void)state;
+    begin("all verdicts of probe shop");
+    rig.elsewhere = trace;
+    ok(NULL, "probe_verdict", "'changed':{'probe':'%s'}", "shop");
+    assert_int_equal(skip_found(), WF_OK);
+    got("0 ada NTFY ALT-1");
+    assert_true(wf_skips_has_verdicts(&rig.w.s->db, "shop"));
+    assert_false(wf_skips_has_verdicts(&rig.w.s->db, "blog"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(the_rest_of_an_entry_is_kept),
         PAGING_TEST(the_other_alerts_of_a_request_are_kept),
         PAGING_TEST(a_skipped_escalation_waits_and_is_not_forgotten),
+        PAGING_TEST(one_skip_covers_the_repeats_of_a_nodes_command),
+        PAGING_TEST(skipped_outcomes_are_those_of_one_page),
+        PAGING_TEST(a_probe_knows_that_its_verdicts_are_skipped),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""What operators see after crashes, each way to retry, and safe mode. chaos/bugs.py covers all kinds of work."""
+"""What operators see after crashes, and each way to retry. chaos/bugs.py covers all kinds of work."""
 import glob
 import pathlib
 import re
@@ -54,13 +54,23 @@ def expect_crashes(total):
     check(c.fired() == total, f"{c.fired()} crashes instead of {total}")
 
 
+def expect_quiet_alert(words, total):
+    alert, = wait_for("the alert", lambda: c.alerts("crash/", open=True))
+    check(alert["urgency"] == "URGENCY_LOW" and words in alert["signal"]["summary"], str(alert))
+    check(len(c.alerts("crash/restarts")) == total and "SERVER_CRASHED" in findings(), str(c.alerts("crash/")))
+    wait_for("its log line", lambda: f"alert={alert['id']} key=crash/" in pathlib.Path(node.node.log).read_text())
+
+
 def test_restarts():
     step("ten kills and ten clean restarts turn nothing off")
     for how in [signal.SIGKILL] * 10 + [signal.SIGTERM] * 10:
         restart(how)
     wait_for_check("/healthy")
     found = wait_for("the findings", findings)
-    check("SAFE_MODE" not in found and "WORK_SET_ASIDE" not in found and not c.crash_alerts(), found)
+    check("WORK_SET_ASIDE" not in found and not c.crash_alerts(), found)
+    expect_quiet_alert("without a clean shutdown", 1)
+    cli.ok("cluster", "retry")
+    wait_for("the alert to resolve", lambda: not c.alerts("crash/", open=True))
 
 
 def test_report():
@@ -70,7 +80,7 @@ def test_report():
     check_unvisited("/marked")
     report = cli("doctor")[1]
     check("probe " + PROBE in " ".join(report.split()), report)
-    page = wait_for("the operator's page", lambda: c.pager.pages(OPERATOR))[0]
+    page = wait_for("the operator's page", lambda: [p for p in c.pager.pages(OPERATOR) if p["urgent"]])[0]
     check(PROBE in page["text"], str(page))
 
     step("the support bundle has a stack trace that resolves, and no users' text")
@@ -121,25 +131,14 @@ def test_retries():
     wait_for("the alert to resolve", lambda: not c.crash_alerts(open=True))
 
 
-def test_safe_mode():
-    step("three unexplained crashes cause safe mode, which pages but runs no probes")
-    for _ in range(3):
-        check("SAFE_MODE" not in wait_for("the findings", findings), "safe mode has begun too early")
+def test_unexplained():
+    step("aborts by a watchdog turn nothing off, and give one low-urgency alert that lasts an hour")
+    for _ in range(4):
         restart(signal.SIGABRT)
-    wait_for("the finding", lambda: "SAFE_MODE" in findings())
-    c.pager.fire(0)
-    wait_for("a page", lambda: c.pager.pages(OWNER))
-    check_unvisited("/healthy")
-    wait_for("the operator's page", lambda: any("safe mode" in page["text"] for page in c.pager.pages(OPERATOR)))
-
-    step("safe mode ends by itself after 15 minutes, without a restart")
-    exits = c.exits()
-    advance_clock(900 + RETRY_SPREAD_S)
     wait_for_check("/healthy")
-    check("SAFE_MODE" not in wait_for("the findings", findings), "the finding stays")
-    advance_clock(60)
-    wait_for("the alert to resolve", lambda: not c.crash_alerts(open=True))
-    check(c.exits() == exits, "the node has restarted")
+    expect_quiet_alert("has crashed", 2)
+    advance_clock(3600)
+    wait_for("the alert to resolve", lambda: not c.alerts("crash/", open=True))
 
 
 def test_without_quorum():
@@ -165,7 +164,7 @@ with BuggyCluster(1, restart_s=0.1) as c:
                             FAKETIME_DONT_FAKE_MONOTONIC="1", FAKETIME_FORCE_MONOTONIC_FIX="0", NO_FAKE_STAT="1")
     for name, path in ("healthy", "/healthy"), (PROBE, "/marked"):
         cli.ok("probe", "add", c.remote.url + path, "--name", name, "--every", "1s", "--condition", "ok == true")
-    for test in [test_report] if SHORT else [test_restarts, test_report, test_retries, test_safe_mode]:
+    for test in [test_report] if SHORT else [test_restarts, test_report, test_retries, test_unexplained]:
         test()
 if not SHORT:
     with BuggyCluster(3, restart_s=0.1) as c:

@@ -112,6 +112,22 @@ static void acme_failing(bool broken)
     report_order(HOSTNAME, broken ? "rate limited" : "");
 }
 
+// The order has begun, and has neither succeeded nor failed.
+static void order_hangs(bool broken)
+{
+    if (!broken) {
+        report_order(HOSTNAME, "");
+        return;
+    }
+    command("fra-1", "acme",
+            "{'hostname':'" HOSTNAME "','issuer':'ca','revision':2,'chain':'PEM','attempts':1,"
+            "'notBeforeMs':%" PRId64 ",'notAfterMs':%" PRId64 "}",
+            cluster_now() - 61 * DAY_MS, cluster_now() + 29 * DAY_MS);
+}
+
+const struct problem_case hung_order_case =
+    CASE(RENEWAL_FAILING, LOW, order_hangs, "is overdue", use_acme);
+
 // Every request of these tests has the Host "localhost".
 static void change_hostname(void)
 {

@@ -24,6 +24,8 @@ struct problem_case {
 // Each list ends with a case without a code.
 extern const struct problem_case people_cases[], sending_cases[], receiving_cases[],
     address_cases[], key_cases[], quorum_cases[], server_cases[];
+// Second causes of a problem.
+extern const struct problem_case hung_order_case, hung_upload_case;
 
 // For cmocka's group: runs the Markdown renderer with a mock of the parser process.
 int mock_parser_start(void **state);

@@ -62,6 +62,13 @@ static void backups_unsafe(bool broken)
               sizeof cluster.backups.bucket_error);
 }
 
+static void upload_hangs(bool broken)
+{
+    cluster.backups.bucket_ok = wf_clock_unix_ms() - (broken ? 4 * MINUTE_MS : 0);
+}
+
+const struct problem_case hung_upload_case = CASE(BACKUPS_UNSAFE, LOW, upload_hangs, "stalled");
+
 // --- crashes ---
 
 static void crash_repeatedly(bool broken, struct wf_work work)
@@ -84,7 +91,14 @@ static void work_set_aside(bool broken)
     crash_repeatedly(broken, wf_work_of(WF_WORK_PROBE, "", "shop", 0));
 }
 
+// As a member that runs 0.4.0 reports it.
 static void safe_mode(bool broken)
+{
+    command("iad-1", "setAside", "{'node':'iad-1','work':[%s]}",
+            broken ? "{'key':'safe-mode','summary':'Server iad-1 is in safe mode'}" : "");
+}
+
+static void server_crashed(bool broken)
 {
     crash_repeatedly(broken, wf_work_of(WF_WORK_UNKNOWN, "", "", 0));
 }
@@ -210,9 +224,10 @@ const struct problem_case server_cases[] = {
     CASE(COMPACTION_PENDING, ADVICE, compaction_pending, "iad-1", trigger_alert),
     CASE(BACKUPS_UNSAFE, LOW, backups_unsafe, "AccessDenied"),
     CASE(WORK_SET_ASIDE, OWN_ALERT, work_set_aside, "shop"),
-    CASE(SAFE_MODE, OWN_ALERT, safe_mode, "fra-1 is in safe mode"),
+    CASE(SAFE_MODE, OWN_ALERT, safe_mode, "iad-1 is in safe mode", .only_alert = true),
+    CASE(SERVER_CRASHED, OWN_ALERT, server_crashed, "fra-1 has crashed"),
     CASE(WORK_SKIPPED, OWN_ALERT, work_skipped, "a timer"),
-    CASE(PARSER_FAILING, LOW, parser_failing, "the watchfire binary"),
+    CASE(PARSER_FAILING, URGENT, parser_failing, "the watchfire binary"),
     CASE(PARSER_UNCONFINED, ADVICE, parser_unconfined, "seccomp"),
     CASE(SETTINGS_DIFFER, ADVICE, settings_differ, "debug on iad-1"),
     CASE(BACKUP_KEYS_DIFFER, LOW, backup_keys_differ, "on iad-1"),

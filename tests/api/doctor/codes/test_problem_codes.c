@@ -119,10 +119,8 @@ static void assert_no_later_alert(void)
     assert_string_equal(newest_self_alert(), first);
 }
 
-static void raise_and_clear(void **state)
+static void try_case(const struct wf_problem *row, const struct problem_case *c)
 {
-    const struct wf_problem *row = *state;
-    const struct problem_case *c = case_of(row->code);
     if (!c) {
         fail_msg("%s has no case: add one in tests/api/doctor/codes", row->code);
         return;
@@ -146,6 +144,19 @@ static void raise_and_clear(void **state)
     assert_healthy(row, "after the repair");
 }
 
+static void raise_and_clear(void **state)
+{
+    const struct wf_problem *row = *state;
+    try_case(row, case_of(row->code));
+}
+
+static void hung_work_is_found_by_its_age(void **state)
+{
+    (void)state;
+    try_case(&wf_problems[WF_PROBLEM_RENEWAL_FAILING], &hung_order_case);
+    try_case(&wf_problems[WF_PROBLEM_BACKUPS_UNSAFE], &hung_upload_case);
+}
+
 static int set_up(void **state)
 {
     (void)state;
@@ -163,7 +174,8 @@ static int tear_down(void **state)
 int main(int argc, char **argv)
 {
     struct wf_problem rows[WF_PROBLEM_CODES]; // cmocka's state cannot be const
-    struct CMUnitTest tests[WF_PROBLEM_CODES];
+    struct CMUnitTest tests[] = {[WF_PROBLEM_CODES] = cmocka_unit_test_setup_teardown(
+                                     hung_work_is_found_by_its_age, set_up, tear_down)};
     for (size_t i = 0; i < WF_PROBLEM_CODES; i++) {
         rows[i] = wf_problems[i];
         tests[i] = (struct CMUnitTest){rows[i].code, raise_and_clear, set_up, tear_down, &rows[i]};
