@@ -406,7 +406,7 @@
       "the server is at capacity", \
       "try again later, or another server") \
     X(SET_ASIDE, "UNAVAILABLE", \
-      "such requests have crashed this server, or it is in safe mode", \
+      "such requests have crashed this server", \
       "run `watchfire doctor`; the server accepts them again within about an hour") \
     X(UNKNOWN_CALLERS, "UNAVAILABLE", \
       "this server, which may lag, does not know the caller and looks up too many such callers already", \

@@ -167,7 +167,8 @@ static void send_marker(struct wf_backup_upload *u)
 static void send_logs_meanwhile(void *ctx)
 {
     struct wf_err ignored;
-    (void)send_logs(ctx, &ignored);
+    if (send_logs(ctx, &ignored) == WF_OK)
+        ((struct wf_backup_upload *)ctx)->ages->bucket_ok = wf_clock_unix_ms();
     send_marker(ctx);
 }
 
@@ -489,6 +490,7 @@ static void report(struct wf_backup_upload *u, const struct wf_err *err)
         if (ages->bucket_fails && u->s3)
             wf_log(WF_LOG_INFO, "backups reach the bucket again", NULL);
         ages->bucket_fails = 0;
+        ages->bucket_ok = ages->bucket ? wf_clock_unix_ms() : 0;
         u->retry_ms = 0;
         return;
     }
@@ -523,6 +525,8 @@ static void follow_settings(struct wf_backup_upload *u)
     struct wf_err err;
     if (same_bucket(u->settings, now))
         return;
+    WF_WORKING_WITHIN(&now->work, WF_HANG_NEVER);
+    u->ages->bucket_ok = wf_clock_unix_ms();
     u->settings = now;
     u->retry_at = u->retry_ms = u->trim_at = u->check_at = u->repair_at = 0;
     u->repaired = false;

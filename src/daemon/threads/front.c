@@ -531,6 +531,7 @@ static int follow_settings(struct wf_front *f, struct wf_err *err)
     const struct wf_config *c = f->o.config;
     struct wf_err plain_err = {0};
     f->settings = wf_settings_now();
+    WF_WORKING_WITHIN(&f->settings->work, WF_HANG_THREAD);
     int public = follow_public(f, err), plain = follow_plain(f, &plain_err);
     f->retries = public != WF_OK || plain != WF_OK;
     divide_limits(f);

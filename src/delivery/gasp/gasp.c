@@ -557,7 +557,7 @@ static const char *cause(const struct wf_gasp *g, const struct wf_gasp_moment *m
         return m->parked;
     if (!stuck && !stands_still(g, LATE) && !ago(g, g->quorum_at, LATE))
         return NULL;
-    return !g->quorum ? "it has no quorum"
+    return !g->quorum ? (m->stalled ? m->stalled : "it has no quorum")
            : stuck    ? "its cluster takes no more alerts, see its disks"
                       : "its leader does not do what is due";
 }

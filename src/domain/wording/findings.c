@@ -142,7 +142,7 @@ static const struct {
     {WF_PROBLEM_CONNECTIONS_EXHAUSTED,
      "{it} refuses connections, because it has too many open connections or file descriptors"},
     {WF_PROBLEM_WORK_SET_ASIDE, "{it} {text}"},
-    {WF_PROBLEM_SAFE_MODE, "{it} {text}"},
+    {WF_PROBLEM_SERVER_CRASHED, "{it} {text}"},
     {WF_PROBLEM_NO_OUTSIDE_HEARTBEAT,
      "{it} sends no external heartbeat, so nobody is told if all of Watchfire is down"},
     {WF_PROBLEM_PARSER_UNCONFINED,
@@ -155,7 +155,7 @@ static const struct {
     {WF_PROBLEM_OUTSIDE_HEARTBEAT_FAILING, "{its} last external heartbeat failed<: {detail}>"},
     {WF_PROBLEM_PARSER_FAILING,
      "{its} parser process does not work< ({detail})>, so it shows Markdown as typed, refuses "
-     "imports, and opens an alert for every email"},
+     "imports, and cannot read or resolve alerts from emails"},
     {WF_PROBLEM_HOSTNAME_REMOVED, "the <{?number}public hostname><{!number}proxy> was removed from "
                                   "the settings, so alerts that are sent to it page nobody"},
     {WF_PROBLEM_BUCKET_REMOVED,

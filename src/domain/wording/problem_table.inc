@@ -511,8 +511,12 @@ PROBLEM(WORK_SET_ASIDE, CRASHES, CRITICAL, OWN_ALERT, "runbooks/crashes",
     "A server has [set work aside](crashes.md) that crashed it twice",
     "report the bug with `watchfire debug`, remove the cause, and run `watchfire cluster retry`",
     ALERT("crash/", SELF_MONITORING))
+PROBLEM(SERVER_CRASHED, CRASHES, WARNING, OWN_ALERT, "runbooks/crashes",
+    "A server has [crashed](crashes.md) in the last hour, or keeps being killed",
+    "find the cause with `journalctl -u watchfired`, and report a crash with `watchfire debug`",
+    ALERT("crash/", SELF_MONITORING))
 PROBLEM(SAFE_MODE, CRASHES, CRITICAL, OWN_ALERT, "runbooks/crashes",
-    "A server keeps dying for an unknown reason, and runs only what paging needs",
+    "A server that still runs 0.4.0 keeps dying, and runs only what paging needs. Later versions have no safe mode",
     "report the bug with `watchfire debug`, remove the cause, and run `watchfire cluster retry`",
     ALERT("crash/", SELF_MONITORING))
 PROBLEM(WORK_SKIPPED, SETTINGS, WARNING, OWN_ALERT, "runbooks/parked-node",
@@ -520,7 +524,7 @@ PROBLEM(WORK_SKIPPED, SETTINGS, WARNING, OWN_ALERT, "runbooks/parked-node",
     "upgrade to a fixed version, and run `watchfire cluster unskip`",
     .listed_from_alert = true,
     ALERT("skipped/", SELF_MONITORING))
-PROBLEM(PARSER_FAILING, SETTINGS, WARNING, LOW, "reference/parser",
+PROBLEM(PARSER_FAILING, SETTINGS, WARNING, URGENT, "reference/parser",
     "A server's [parser process](parser.md#troubleshooting) does not work",
     "install the same version of watchfire beside watchfired")
 PROBLEM(PARSER_UNCONFINED, SETTINGS, WARNING, ADVICE, "reference/parser",

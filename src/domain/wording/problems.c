@@ -81,7 +81,8 @@ const char *wf_distress_runbook(const char *text)
     static const char *const causes[][2] = {
         {" quorum", RUNBOOK("lost-quorum")}, {" crash", RUNBOOK("parked-node")},
         {" disk", RUNBOOK("disk-full")},     {" revoked", RUNBOOK("refused-spool")},
-        {" leader", RUNBOOK("node-down")},
+        {" leader", RUNBOOK("node-down")},   {" log entry", RUNBOOK("parked-node")},
+        {" stalled", RUNBOOK("node-down")},
     };
     const char *cause = text + strcspn(text, ":"); // follows the node's name
 
