@@ -35,6 +35,8 @@ class Answer(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
         self.server.paths.append(self.path)
+        if self.path == "/slow":
+            self.server.release.wait()
         marked = "/marked" in self.path or self.path.endswith("/getUpdates")
         body = json.dumps(dict(ok=True, result=[TELEGRAM_UPDATE], note=MARKER if marked else ""))
         with contextlib.suppress(OSError):
@@ -49,6 +51,7 @@ class Remote(http.server.ThreadingHTTPServer):
     def __init__(self):
         super().__init__(("127.0.0.1", 0), Answer)
         self.url, self.paths = "http://127.0.0.1:%d" % self.server_port, []
+        self.release = threading.Event()  # /slow waits for it
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
 

@@ -8,11 +8,13 @@
 #include <unistd.h>
 #include <uv.h>
 
+#include "base/telemetry/log.h"
 #include "base/work/set_aside.h"
 #include "base/work/task.h"
 #include "daemon/guard/death.h"
 #include "daemon/guard/history.h"
 #include "daemon/guard/proc.h"
+#include "daemon/runtime/exit.h"
 #include "daemon/runtime/shortage.h"
 
 enum {
@@ -164,8 +166,13 @@ static void each_second(struct guard *g, int64_t retry_delay_ms)
         g->shortage_s++;
     else if (g->shortage_s > 0) // a leak soon takes the descriptors that others release
         g->shortage_s--;
-    if (g->shortage_s >= SHORTAGE_S)
-        wf_death_abort(&(struct wf_worker){.tid = gettid()}, WF_CAUSE_DESCRIPTORS);
+    if (g->shortage_s < SHORTAGE_S)
+        return;
+    wf_log(WF_LOG_ERROR, "out of file descriptors: exiting to be restarted", "to_do",
+           "see docs/runbooks/crashes.md", NULL);
+    wf_crash_history_note_death(
+        &(struct wf_death){.at = wf_clock_unix_ms(), .cause = WF_CAUSE_DESCRIPTORS});
+    _exit(WF_EXIT_INTERNAL);
 }
 
 static void *run(void *guard)

@@ -140,6 +140,36 @@ static const char *repeated_work(struct wf_arena *a, const Wf__Command *c, const
 #undef ALL
 }
 
+// Each retry of an update is another page. So a recipient's outcomes and timeouts are one piece of work,
+// and its queue waits while that is skipped. The key is 0 for other pages.
+static Wf__SkippedWork update_work(struct wf_op *op, int64_t page)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Page *p =
+        wf_has_schema(op, WF_SCHEMA_6)
+            ? wf_rows_doc(db, op->arena, &wf__page__descriptor,
+                          wf_db_query(db, "SELECT doc FROM pages WHERE id = ?", "i", page))
+            : NULL;
+
+    if (p && p->news)
+        return new_work(op, "updates", bytes_of(""), "all updates to status page subscribers");
+    if (!p || !p->outbound)
+        return (Wf__SkippedWork)WF__SKIPPED_WORK__INIT;
+    const char *name = wf_rows_text(
+        db, op->arena,
+        wf_db_query(db, "SELECT name FROM outbound WHERE id = ?", "i", p->outbound->id));
+    return new_work(op, "updates", bytes_of(name_of(op, p->outbound->recipient)),
+                    wf_arena_printf(op->arena, "all updates to %s", name ? name : "a recipient"));
+}
+
+// Returns the wider work if there is one, unless an order from before schema 6 skips the exact work.
+static Wf__SkippedWork widen(struct wf_op *op, Wf__SkippedWork exact, Wf__SkippedWork wider)
+{
+    return wider.key == 0 || wf_mark(&op->s->db, WF_MARK_SKIPPED, name_of(op, exact.key), TOLD) != 0
+               ? exact
+               : wider;
+}
+
 static Wf__SkippedWork command_work(struct wf_op *op, const Wf__Command *c)
 {
     if (is_essential(c))
@@ -161,9 +191,10 @@ static Wf__SkippedWork command_work(struct wf_op *op, const Wf__Command *c)
     const char *subject = "";
     const char *repeated =
         wf_has_schema(op, WF_SCHEMA_6) ? repeated_work(op->arena, c, &subject) : NULL;
-    // A skip from before schema 6 keeps its key.
-    if (repeated && wf_mark(&op->s->db, WF_MARK_SKIPPED, name_of(op, work.key), TOLD) == 0)
-        work = new_work(op, method, bytes_of(subject), repeated);
+    if (repeated)
+        work = widen(op, work, new_work(op, method, bytes_of(subject), repeated));
+    if (c->request_case == WF__COMMAND__REQUEST_OUTCOME)
+        work = widen(op, work, update_work(op, (int64_t)c->outcome->page));
     // A retry may differ in what the API worker has added, such as a new token's hash.
     if (c->fingerprint.len > 0)
         work.retry_key = key_of(RETRY, (struct wf_bytes){c->fingerprint.data, c->fingerprint.len});
@@ -291,8 +322,13 @@ bool wf_skips_enter_spooled(struct wf_op *op, const Wf__SpoolItem *item)
 
 bool wf_skips_enter_timer(struct wf_op *op, int kind, const char *id)
 {
-    if (is_idle(op) || enter(op, new_work(op, wf_arena_printf(op->arena, "timer/%d", kind),
-                                          bytes_of(id), describe_timer(op->arena, kind, id))))
+    if (is_idle(op))
+        return true;
+    Wf__SkippedWork work = new_work(op, wf_arena_printf(op->arena, "timer/%d", kind), bytes_of(id),
+                                    describe_timer(op->arena, kind, id));
+    if (kind == WF_DUE_PAGE)
+        work = widen(op, work, update_work(op, strtoll(id, NULL, 10)));
+    if (enter(op, work))
         return true;
     wf_due_set(op, (enum wf_due)kind, id, op->time + POSTPONE_MS);
     return false;

@@ -92,6 +92,17 @@ def descriptors(c, cli):
     check("descriptors" in alert["signal"]["summary"] and alert["urgency"] == "URGENCY_LOW", str(alert))
 
 
+def update(c, cli):
+    """one skip covers all retries of an update whose outcome crashes the state machine"""
+    cli.ok("webhook", "create", MARKER, c.remote.url + "/slow", "--event", "incident.declared")
+    cli.ok("incident", "declare", "outage")
+    wait_for("the update", lambda: "/slow" in c.remote.paths)
+    c.plant("crash", "sqlite3_bind_text wf-consensus")
+    c.remote.release.set()
+    wait_for("the skip", lambda: c.fired() >= 2 and cli("cluster", "skip", "-y")[0] == 0)
+    expect_set_aside(c, "all updates to " + MARKER)
+
+
 def own_url(c, cli):
     """a public URL that is the server's own address is stored"""
     config, url = pathlib.Path(c.nodes[0].config), "https://" + c.nodes[0].address
@@ -104,7 +115,7 @@ def own_url(c, cli):
     check(page_for(c, "disk full")["link"].startswith(url), "the URL is forgotten")
 
 
-for test in settings, page, snapshot, private_copy, probes, descriptors, own_url:
+for test in settings, page, snapshot, private_copy, probes, descriptors, update, own_url:
     if test.__name__ in sys.argv[1:] or not sys.argv[1:]:
         step(test.__doc__)
         with BuggyCluster(3 if test is private_copy else 1, restart_s=0.1) as cluster:
