@@ -181,8 +181,13 @@ const void *sqlite3_column_blob(sqlite3_stmt *statement, int iCol)
     static _Thread_local __typeof__(&sqlite3_column_bytes) length;
     if (!length) // the library is also loaded into programs without SQLite
         length = (__typeof__(length))dlsym(RTLD_NEXT, "sqlite3_column_bytes");
+    static _Thread_local __typeof__(&sqlite3_sql) sql;
+    if (!sql)
+        sql = (__typeof__(sql))dlsym(RTLD_NEXT, "sqlite3_sql");
     const void *blob = real(statement, iCol);
     inspect(__func__, blob, (size_t)length(statement, iCol));
+    if (strstr(sql(statement), "FROM things"))
+        inspect("resource_row", blob, (size_t)length(statement, iCol));
     return blob;
 }
 

@@ -48,6 +48,7 @@
 #include "net/tls/listener.h"
 #include "net/tls/revoked.h"
 #include "cluster/vfs/vfs.h"
+#include "state/probes/probe.h"
 
 enum { FRONTS_MAX = 64 };
 
@@ -615,6 +616,9 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
     if (!r->methods)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     rc = wf_crash_guard_start(r->dir.path, err);
+    wf_parking_check_log(&r->parking);
+    if (r->parking.parked)
+        wf_probes_note_parked();
     if (rc == WF_OK)
         rc = wf_settings_keeper_open(&r->settings, r->state, r->pager_key, err);
     if (rc == WF_OK && r->config->backup)
@@ -647,6 +651,7 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
                                                           &r->enrollment, r->state, r->pager_key,
                                                           wf_consensus_hub(r->consensus)},
                              err);
+    WF_WORKING_WITHIN(&wf_loading_log, WF_HANG_NEVER);
     return rc == WF_OK ? wf_consensus_start(r->consensus, err) : rc;
 }
 

@@ -15,6 +15,7 @@
 #include "daemon/guard/history.h"
 #include "daemon/guard/proc.h"
 #include "daemon/runtime/exit.h"
+#include "daemon/runtime/parking.h"
 #include "daemon/runtime/shortage.h"
 
 enum {
@@ -148,7 +149,9 @@ static void check_memory(struct guard *g)
             continue;
         most = g->watched[i].growth;
         note.growing = g->workers[i].scope.work;
-        if (most > MIN(GROWTH_MAX, g->memory_limit / 3 * 2))
+        bool loads_log =
+            strcmp(note.growing.name, wf_loading_log.name) == 0; // which may be that large
+        if (!loads_log && most > MIN(GROWTH_MAX, g->memory_limit / 3 * 2))
             wf_death_abort(&g->workers[i], WF_CAUSE_MEMORY);
     }
     if (note.growing.kind || g->note.growing.kind || note.near_limit != g->note.near_limit)

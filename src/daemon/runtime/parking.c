@@ -7,12 +7,12 @@
 #include <unistd.h>
 
 #include "base/telemetry/log.h"
+#include "base/work/set_aside.h"
 #include "daemon/runtime/disk_space.h"
 #include "daemon/runtime/exit.h"
 #include "daemon/runtime/node_dir.h"
 #include "cluster/replication/log/log_store_sqlite.h"
 #include "cluster/replication/node/recover.h"
-#include "state/probes/probe.h"
 
 // Ten minutes: if the entry is an endless loop, each try interrupts last-gasp paging.
 enum { RETRY_LOOKS = 1200 };
@@ -76,8 +76,6 @@ void wf_parking_open(struct wf_parking *p, const char *dir, uint64_t applied)
     p->poisoned = crashed || prepared || p->skips_unreadable;
     p->skips.parked = p->parked = p->poisoned || full;
     p->skips.forget_crashes = wf_crashes_forget_entry;
-    if (p->parked)
-        wf_probes_note_parked();
     if (crashed)
         show_crash(p);
     else if (prepared)
@@ -94,6 +92,16 @@ void wf_parking_open(struct wf_parking *p, const char *dir, uint64_t applied)
         read_members(p);
 }
 
+const struct wf_work wf_loading_log = {.kind = WF_WORK_JOB, .name = "raft-startup"};
+
+void wf_parking_check_log(struct wf_parking *p)
+{
+    if (p->parked || !wf_is_set_aside(&wf_loading_log))
+        return;
+    p->skips.parked = p->parked = p->poisoned = p->log_crashes = true;
+    snprintf(p->why, sizeof p->why, "loading its Raft log has crashed it twice");
+}
+
 void wf_parking_close(struct wf_parking *p)
 {
     wf_skip_store_close(&p->skips);
@@ -103,6 +111,8 @@ static const char *advice(const struct wf_parking *p, bool retries)
 {
     if (!p->poisoned)
         return "free up space, and the node resumes automatically: see df -h, df -i and quota";
+    if (p->log_crashes)
+        return "install a fixed version, or replace the server: see docs/runbooks/parked-node.md";
     if (p->skips_unreadable)
         return "copy the file skips from another member, and restart this node";
     if (retries)
@@ -117,6 +127,8 @@ bool wf_parking_is_over(struct wf_parking *p)
         wf_log(WF_LOG_INFO, "disk space is available again", "data_dir", p->dir, NULL);
         return true;
     }
+    if (p->log_crashes && !wf_is_set_aside(&wf_loading_log))
+        return true;
     bool hung = p->skips.crashed_index != 0 && p->crashes.hangs > 0 && p->skips.n_members == 0;
     if (hung && p->looks >= RETRY_LOOKS && wf_crashes_forget_hang()) {
         wf_log(WF_LOG_WARN, "the node tries the entry again", NULL);

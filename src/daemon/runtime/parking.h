@@ -6,6 +6,7 @@
 #define WF_DAEMON_PARKING_H
 
 #include "api/core/skip_store.h"
+#include "base/work/work.h"
 #include "daemon/runtime/crashes.h"
 
 // Only looks and skips change once the threads run.
@@ -16,11 +17,15 @@ struct wf_parking {
     const char *dir;
     struct wf_crashes crashes;
     struct wf_skip_store skips;
-    bool skips_unreadable;
+    bool skips_unreadable, log_crashes;
 };
 
 // Decides at the start, for a state that has applied so much. dir must outlive p.
 void wf_parking_open(struct wf_parking *p, const char *dir, uint64_t applied);
+// Loading the Raft log at startup. The function parks the node while that is set aside. Call it once the
+// crash table is loaded.
+extern const struct wf_work wf_loading_log;
+void wf_parking_check_log(struct wf_parking *p);
 void wf_parking_close(struct wf_parking *p);
 // Call twice a second while the node is parked. True if it can take part now.
 bool wf_parking_is_over(struct wf_parking *p);

@@ -30,13 +30,27 @@ def settings(c, cli):
     """a server that crashes on new settings uses the last ones, until they are corrected"""
     cli.ok("settings", "set", "--public-url", "https://old.test")
     wait_for("the settings", lambda: "settings changed" in pathlib.Path(c.nodes[0].log).read_text())
-    c.plant("crash", "sqlite3_column_blob watchfired")
+    c.plant("crash", "resource_row watchfired")
     cli("settings", "set", "--public-url", f"https://{MARKER}.test", "--timeout", "3s")
     expect_set_aside(c, "the current cluster settings")
     check(page_for(c, "disk full")["link"].startswith("https://old.test/"), "the last settings are lost")
     cli.ok("settings", "set", "--public-url", "https://new.test")
     wait_for("the retry", lambda: "WORK_SET_ASIDE" not in cli("doctor", "--json")[1])
     check(page_for(c, "no memory")["link"].startswith("https://new.test/"), "the correction is ignored")
+
+
+def raft_log(c, cli):
+    """a server that cannot load its Raft log parks and pages, until it is told to retry"""
+    cli.ok("team", "create", MARKER)
+    restart(c)
+    c.plant("crash", "sqlite3_column_blob watchfired")
+    c.supervisors[0].process.terminate()
+    wait_for("the operator's page", lambda: any("loading its Raft log" in page["text"] for page in c.pager.arrived))
+    page_for(c, "disk full")
+    check(c.fired() == 2, f"{c.fired()} crashes")
+    c.bug.unlink()
+    cli.ok("cluster", "retry")
+    wait_for("the server to resume", c.all_ready)
 
 
 def page(c, cli):
@@ -115,7 +129,7 @@ def own_url(c, cli):
     check(page_for(c, "disk full")["link"].startswith(url), "the URL is forgotten")
 
 
-for test in settings, page, snapshot, private_copy, probes, descriptors, update, own_url:
+for test in settings, raft_log, page, snapshot, private_copy, probes, descriptors, update, own_url:
     if test.__name__ in sys.argv[1:] or not sys.argv[1:]:
         step(test.__doc__)
         with BuggyCluster(3 if test is private_copy else 1, restart_s=0.1) as cluster:
