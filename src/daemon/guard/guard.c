@@ -165,7 +165,7 @@ static void each_second(struct guard *g, int64_t retry_delay_ms)
 {
     g->memory_limit = wf_memory_limit();
     wf_set_aside_age(retry_delay_ms);
-    if (wf_lacks_descriptors())
+    if (wf_has_used_up_descriptors())
         g->shortage_s++;
     else if (g->shortage_s > 0) // a leak soon takes the descriptors that others release
         g->shortage_s--;

@@ -3,12 +3,14 @@
 
 #include <errno.h>
 #include <sys/eventfd.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include "base/disk.h"
 #include "base/node_condition.h"
+#include "net/tls/listener.h"
 
-bool wf_lacks_descriptors(void)
+static bool lacks_descriptors(void)
 {
     enum { NEEDED = 8 };
     int fds[NEEDED], n = 0;
@@ -20,6 +22,13 @@ bool wf_lacks_descriptors(void)
     return lacks;
 }
 
+bool wf_has_used_up_descriptors(void)
+{
+    struct rlimit files;
+    return getrlimit(RLIMIT_NOFILE, &files) == 0 &&
+           wf_listeners_connections() < files.rlim_cur / 8 && lacks_descriptors();
+}
+
 unsigned wf_shortage_check(struct wf_shortage *s, const struct wf_config *config,
                            struct wf_metrics *metrics, uint64_t now_ms)
 {
@@ -29,7 +38,7 @@ unsigned wf_shortage_check(struct wf_shortage *s, const struct wf_config *config
         wf_listener_metrics_init(&s->listeners, metrics, NULL);
     uint64_t dropped =
         wf_metric_count(s->listeners.over_limit) + wf_metric_count(s->listeners.over_address);
-    if (dropped > s->dropped || wf_lacks_descriptors())
+    if (dropped > s->dropped || lacks_descriptors())
         s->until_ms = now_ms + hold_ms;
     s->dropped = dropped;
     return (now_ms < s->until_ms ? WF_NODE_NO_DESCRIPTORS : 0) |

@@ -13,8 +13,9 @@ struct wf_shortage {
     uint64_t until_ms; // descriptors count as exhausted until then
 };
 
-// True if the process has too few free descriptors to accept an alert and send its page. Any thread.
-bool wf_lacks_descriptors(void);
+// True if the process has too few free descriptors to accept an alert and send its page, and clients
+// are not the cause: they must not be able to restart a node. Any thread.
+bool wf_has_used_up_descriptors(void);
 
 // Returns the bits of base/node_condition.h that apply. May block if the disk hangs.
 unsigned wf_shortage_check(struct wf_shortage *s, const struct wf_config *config,

@@ -30,6 +30,13 @@ enum {
     ACCEPTS_AT_ONCE = 64, // then the existing connections have their turn
 };
 
+static _Atomic unsigned all_connections;
+
+unsigned wf_listeners_connections(void)
+{
+    return all_connections;
+}
+
 struct wf_listener {
     struct conn_owner owner; // must be first; the functions that connections call
     uv_loop_t *loop;
@@ -172,6 +179,7 @@ static void gone(struct conn_owner *o, struct wf_conn *c)
     dismiss(l, c);
     WF_ASSERT(l->n_conns > 0);
     l->n_conns--;
+    all_connections--;
     wf_metric_set(l->metric.open, l->n_conns);
     listener_settle(l);
 }
@@ -195,6 +203,7 @@ static struct wf_conn *new_server_conn(struct wf_listener *l)
     c->owner = &l->owner;
     LIST_INSERT_HEAD(&l->conns, c, others);
     l->n_conns++;
+    all_connections++;
     WF_ASSERT(l->n_conns <= WF_CONNECTIONS_MAX + WF_CONNECTIONS_RESERVED);
     wf_metric_set(l->metric.open, l->n_conns);
     return c;

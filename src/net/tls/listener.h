@@ -84,4 +84,7 @@ void wf_listener_close(struct wf_listener *l, void (*done)(void *ctx), void *ctx
 // It covers all listeners of the process but the public ones. Any thread.
 unsigned wf_listeners_take_untrusted(void);
 
+// Returns how many accepted connections the process has open. Any thread.
+unsigned wf_listeners_connections(void);
+
 #endif
