@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "base/telemetry/log.h"
+#include "base/work/set_aside.h"
 #include "daemon/runtime/disk_space.h"
 #include "daemon/runtime/exit.h"
 #include "daemon/runtime/node_dir.h"
@@ -91,6 +92,16 @@ void wf_parking_open(struct wf_parking *p, const char *dir, uint64_t applied)
         read_members(p);
 }
 
+const struct wf_work wf_loading_log = {.kind = WF_WORK_JOB, .name = "raft-startup"};
+
+void wf_parking_check_log(struct wf_parking *p)
+{
+    if (p->parked || !wf_is_set_aside(&wf_loading_log))
+        return;
+    p->skips.parked = p->parked = p->poisoned = p->log_crashes = true;
+    snprintf(p->why, sizeof p->why, "loading its Raft log has crashed it twice");
+}
+
 void wf_parking_close(struct wf_parking *p)
 {
     wf_skip_store_close(&p->skips);
@@ -100,12 +111,13 @@ static const char *advice(const struct wf_parking *p, bool retries)
 {
     if (!p->poisoned)
         return "free up space, and the node resumes automatically: see df -h, df -i and quota";
+    if (p->log_crashes)
+        return "install a fixed version, or replace the server: see docs/runbooks/parked-node.md";
     if (p->skips_unreadable)
         return "copy the file skips from another member, and restart this node";
     if (retries)
-        return "a watchdog stopped it, or memory ran out: check its disk and memory; it tries "
-               "again "
-               "after ten minutes. If other nodes are parked too, run `watchfire cluster skip`";
+        return "it hung or ran out of memory, and tries again after ten minutes. If other nodes "
+               "are parked too, run `watchfire cluster skip`";
     return "run `watchfire cluster skip`, or see docs/runbooks/parked-node.md";
 }
 
@@ -115,9 +127,11 @@ bool wf_parking_is_over(struct wf_parking *p)
         wf_log(WF_LOG_INFO, "disk space is available again", "data_dir", p->dir, NULL);
         return true;
     }
+    if (p->log_crashes && !wf_is_set_aside(&wf_loading_log))
+        return true;
     bool hung = p->skips.crashed_index != 0 && p->crashes.hangs > 0 && p->skips.n_members == 0;
     if (hung && p->looks >= RETRY_LOOKS && wf_crashes_forget_hang()) {
-        wf_log(WF_LOG_WARN, "the node tries the entry again: its disk may have hung", NULL);
+        wf_log(WF_LOG_WARN, "the node tries the entry again", NULL);
         return true;
     }
     if (p->looks++ % 120 == 0)

@@ -3,18 +3,30 @@
 
 #include <errno.h>
 #include <sys/eventfd.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include "base/disk.h"
 #include "base/node_condition.h"
+#include "net/tls/listener.h"
 
 static bool lacks_descriptors(void)
 {
-    int fd = eventfd(0, EFD_CLOEXEC);
-    if (fd < 0)
-        return errno == EMFILE || errno == ENFILE;
-    close(fd);
-    return false;
+    enum { NEEDED = 8 };
+    int fds[NEEDED], n = 0;
+    while (n < NEEDED && (fds[n] = eventfd(0, EFD_CLOEXEC)) >= 0)
+        n++;
+    bool lacks = n < NEEDED && (errno == EMFILE || errno == ENFILE);
+    while (n > 0)
+        close(fds[--n]);
+    return lacks;
+}
+
+bool wf_has_used_up_descriptors(void)
+{
+    struct rlimit files;
+    return getrlimit(RLIMIT_NOFILE, &files) == 0 &&
+           wf_listeners_connections() < files.rlim_cur / 8 && lacks_descriptors();
 }
 
 unsigned wf_shortage_check(struct wf_shortage *s, const struct wf_config *config,

@@ -2,6 +2,7 @@
 #include "state/core/skips.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -35,6 +36,11 @@ static uint64_t key_of(const char *kind, struct wf_bytes content)
     wf_hash_pair(kind, strlen(kind) + 1, content.data, content.len, hash);
     struct wf_reader r = wf_reader_of(hash, sizeof hash);
     return wf_get_u64(&r) | 1;
+}
+
+static const char *name_of(struct wf_op *op, uint64_t key)
+{
+    return wf_arena_printf(op->arena, "%016" PRIx64, key);
 }
 
 static Wf__SkippedWork new_work(struct wf_op *op, const char *kind, struct wf_bytes content,
@@ -89,6 +95,81 @@ static bool is_essential(const Wf__Command *c)
     }
 }
 
+// Returns a description of the command and all its repeats, and sets what they have in common. NULL if
+// the nodes do not repeat it.
+static const char *repeated_work(struct wf_arena *a, const Wf__Command *c, const char **subject)
+{
+#define ALL(type, description, ...)                                                                \
+    case WF__COMMAND__REQUEST_##type:                                                              \
+        *subject = wf_arena_printf(a, __VA_ARGS__);                                                \
+        return wf_arena_printf(a, description "%s", *subject)
+#define EVERY(type, description) ALL(type, description, "%s", "")
+    if (c->request_case == WF__COMMAND__REQUEST_MAILBOX && c->mailbox->to) // an email
+        return NULL;
+    switch (c->request_case) {
+        EVERY(PROBLEMS, "all alerts about the problems that `watchfire doctor` finds");
+        EVERY(LIVENESS, "all reports of the servers' health");
+        EVERY(PATHS, "all results of path tests");
+        EVERY(SET_ASIDE, "all reports of crashes");
+        EVERY(DISTRESS, "all pages about parked servers");
+        EVERY(AUTOPILOT, "all automatic replacements of voters");
+        EVERY(CA_REPORT, "all reports of the servers' certificates");
+        EVERY(COMPACTED, "all reports of compactions");
+        EVERY(PUBLISHED, "all reports of the status page's mirror");
+        EVERY(REJECTIONS, "all counts of rejected alerts");
+        EVERY(REFUSALS, "all audit entries about refused requests");
+        EVERY(TOKEN_USE, "all records of when tokens were used");
+        EVERY(RENEW_CLOCK, "all updates of time zone data");
+        EVERY(KEY_ROTATION, "all rotations of the encryption key");
+        EVERY(MAIL_REPORT, "all report emails");
+        ALL(OUTCOME, "all outcomes of page ", "%" PRIu64, c->outcome->page);
+        ALL(ACME, "all certificate orders for ", "%s", c->acme->hostname);
+        ALL(SOUNDING, "all health checks of provider ", "%s", c->sounding->provider);
+        ALL(MAILBOX, "all status reports of mailbox ", "%s", c->mailbox->name);
+        ALL(REFRESH_TOKEN, "all new OAuth2 tokens of ", "%s", c->refresh_token->name);
+        ALL(EXTEND_SCHEDULE, "all new shifts of schedule ", "%s", c->extend_schedule->schedule);
+        ALL(VITAL_MEASURED, "all values of health metric ", "%s", c->vital_measured->name);
+        ALL(SIGNAL, "all spooled alerts with the key ", "%s",
+            c->signal->signal ? c->signal->signal->key : "");
+        ALL(PROBE_VERDICT, "all verdicts of probe ", "%s",
+            c->probe_verdict->changed ? c->probe_verdict->changed->probe : "");
+    default:
+        return NULL;
+    }
+#undef EVERY
+#undef ALL
+}
+
+// Each retry of an update is another page. So a recipient's outcomes and timeouts are one piece of work,
+// and its queue waits while that is skipped. The key is 0 for other pages.
+static Wf__SkippedWork update_work(struct wf_op *op, int64_t page)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Page *p =
+        wf_has_schema(op, WF_SCHEMA_6)
+            ? wf_rows_doc(db, op->arena, &wf__page__descriptor,
+                          wf_db_query(db, "SELECT doc FROM pages WHERE id = ?", "i", page))
+            : NULL;
+
+    if (p && p->news)
+        return new_work(op, "updates", bytes_of(""), "all updates to status page subscribers");
+    if (!p || !p->outbound)
+        return (Wf__SkippedWork)WF__SKIPPED_WORK__INIT;
+    const char *name = wf_rows_text(
+        db, op->arena,
+        wf_db_query(db, "SELECT name FROM outbound WHERE id = ?", "i", p->outbound->id));
+    return new_work(op, "updates", bytes_of(name_of(op, p->outbound->recipient)),
+                    wf_arena_printf(op->arena, "all updates to %s", name ? name : "a recipient"));
+}
+
+// Returns the wider work if there is one, unless an order from before schema 6 skips the exact work.
+static Wf__SkippedWork widen(struct wf_op *op, Wf__SkippedWork exact, Wf__SkippedWork wider)
+{
+    return wider.key == 0 || wf_mark(&op->s->db, WF_MARK_SKIPPED, name_of(op, exact.key), TOLD) != 0
+               ? exact
+               : wider;
+}
+
 static Wf__SkippedWork command_work(struct wf_op *op, const Wf__Command *c)
 {
     if (is_essential(c))
@@ -107,6 +188,13 @@ static Wf__SkippedWork command_work(struct wf_op *op, const Wf__Command *c)
         work.description =
             wf_arena_printf(op->arena, "an email in mailbox %s",
                             wf_arena_cut(op->arena, c->mailbox->name, WF_USER_NAME_MAX));
+    const char *subject = "";
+    const char *repeated =
+        wf_has_schema(op, WF_SCHEMA_6) ? repeated_work(op->arena, c, &subject) : NULL;
+    if (repeated)
+        work = widen(op, work, new_work(op, method, bytes_of(subject), repeated));
+    if (c->request_case == WF__COMMAND__REQUEST_OUTCOME)
+        work = widen(op, work, update_work(op, (int64_t)c->outcome->page));
     // A retry may differ in what the API worker has added, such as a new token's hash.
     if (c->fingerprint.len > 0)
         work.retry_key = key_of(RETRY, (struct wf_bytes){c->fingerprint.data, c->fingerprint.len});
@@ -130,11 +218,6 @@ static const char *describe_timer(struct wf_arena *a, int kind, const char *id)
 }
 
 // --- entering and leaving -----------------------------------------------------------------------
-
-static const char *name_of(struct wf_op *op, uint64_t key)
-{
-    return wf_arena_printf(op->arena, "%016" PRIx64, key);
-}
 
 static const char *alert_key(struct wf_op *op, const char *name)
 {
@@ -239,8 +322,13 @@ bool wf_skips_enter_spooled(struct wf_op *op, const Wf__SpoolItem *item)
 
 bool wf_skips_enter_timer(struct wf_op *op, int kind, const char *id)
 {
-    if (is_idle(op) || enter(op, new_work(op, wf_arena_printf(op->arena, "timer/%d", kind),
-                                          bytes_of(id), describe_timer(op->arena, kind, id))))
+    if (is_idle(op))
+        return true;
+    Wf__SkippedWork work = new_work(op, wf_arena_printf(op->arena, "timer/%d", kind), bytes_of(id),
+                                    describe_timer(op->arena, kind, id));
+    if (kind == WF_DUE_PAGE)
+        work = widen(op, work, update_work(op, strtoll(id, NULL, 10)));
+    if (enter(op, work))
         return true;
     wf_due_set(op, (enum wf_due)kind, id, op->time + POSTPONE_MS);
     return false;
@@ -305,6 +393,14 @@ void wf_skips_clear(struct wf_op *op, const Wf__UnskipWorkRequest *request)
                          wf_arena_printf(op->arena, "%s unblocked all skipped work", op->display));
     WF_ANSWER(op, Wf__UnskipWorkResponse, wf__unskip_work_response__init)->count = count;
     wf_skips_load(op->s);
+}
+
+bool wf_skips_has_verdicts(struct wf_db *db, const char *probe)
+{
+    char name[2 * sizeof(uint64_t) + 1];
+
+    snprintf(name, sizeof name, "%016" PRIx64, key_of("probe_verdict", bytes_of(probe)));
+    return wf_mark(db, WF_MARK_SKIPPED, name, TOLD) != 0;
 }
 
 void wf_skips_load(struct wf_state *s)
