@@ -31,14 +31,14 @@ if(TARGET watchfired)
   set_tests_properties(system.artifacts system.service system.ntfy system.deploy_helm system.deploy_compose
     system.terraform_team system.terraform_kinds system.terraform_failover system.terraform_plans
     system.s3_backups system.s3_checks system.s3_restore system.s3_rehearsal system.backup_key
-    system.packaged_unit system.mailboxes system.breakages_backups system.breakages_senders
+    system.packaged_unit system.mailboxes system.breakages_backups system.breakages_senders system.ordinary_life
     PROPERTIES SKIP_RETURN_CODE 77)
 
   # These journeys mostly wait, so they start early, beside the unit tests.
   set_tests_properties(system.probes system.parser_process system.backup system.sip_outage PROPERTIES COST 50)
 
   # Each of these runs several clusters at once.
-  set_tests_properties(system.breakages_servers system.breakages_network PROPERTIES PROCESSORS 3)
+  set_tests_properties(system.breakages_servers system.breakages_network system.ordinary_life PROPERTIES PROCESSORS 3)
 
   # For tests/sanitized.txt: the path tests of doctor_faults.py, without its many faults.
   if(WF_SANITIZE)

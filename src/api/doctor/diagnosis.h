@@ -15,8 +15,6 @@ enum { WF_DOCTOR_HORIZON_MS = 24 * 3600 * 1000 };
 
 // Causes that several checks share.
 #define WF_CAUSE_NO_PROVIDER "no-provider"
-#define WF_CAUSE_EGRESS      "egress" // some servers cannot reach providers that others reach
-#define WF_CAUSE_DNS         "path/dns"
 
 struct wf_diagnosis {
     struct wf_api *api;

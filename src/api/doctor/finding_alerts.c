@@ -55,7 +55,9 @@ int wf_doctor_check_alerts(struct wf_diagnosis *d, const char **token, struct wf
     for (const struct wf_problem_alert *p = d->alerts; p; p = p->next) {
         Wf__Alert *m = p->alert;
         const struct wf_problem *row = wf_problem_by_key(m->signal->key);
-        if (!row || !row->listed_from_alert)
+        bool has_no_streak = row == &wf_problems[WF_PROBLEM_DELETED_KEY_IN_USE] &&
+                             d->api->o.port->board->schema < WF_SCHEMA_6;
+        if (!row || !(row->listed_from_alert || has_no_streak))
             continue;
         wf_state_describe(d->reader, &d->arena, &m->base, (struct wf_time_zone){0});
         Wf__DoctorFinding *f = wf_doctor_add(d, (enum wf_problem_code)(row - wf_problems),
@@ -64,6 +66,7 @@ int wf_doctor_check_alerts(struct wf_diagnosis *d, const char **token, struct wf
         f->description = f->problem;
         f->cause = p->cause ? p->cause : m->signal->key;
         f->alert_id = m->id;
+        f->alerting = WF__DOCTOR_ALERTING__OWN_ALERT;
         if (p->accepted_until)
             f->accepted_until = wf_arena_time(&d->arena, p->accepted_until);
     }
@@ -84,6 +87,9 @@ const char *wf_doctor_alert_key(struct wf_diagnosis *d, const Wf__DoctorFinding 
     const struct wf_problem *row = wf_problem_by_code(f->code);
     if (!row || !row->alert.prefix || row->alerting == WF__DOCTOR_ALERTING__OWN_ALERT)
         return WF_DOCTOR_TEXT(d, WF_PROBLEM_KEY "%s", f->cause);
+    const char *id = strrchr(f->cause, '/');
+    if (id && !row->one_alert)
+        return WF_DOCTOR_TEXT(d, "%s%s", row->alert.prefix, id + 1);
     const struct wf_problem_alert *p = any_alert_of(d, row);
     return p ? p->alert->signal->key
              : WF_DOCTOR_TEXT(d, "%s%s", row->alert.prefix, wf_subject_name(f->subject));

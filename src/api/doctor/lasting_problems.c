@@ -16,8 +16,7 @@ enum {
 
 // What the findings of one cause add up to.
 struct cause {
-    bool fault, urgent, waits_longer;
-    bool has_own_alert, local; // local: the network cannot explain one of them
+    bool fault, urgent, waits_longer, has_own_alert;
     const Wf__DoctorFinding *first_urgent;
     const char *subjects[WF_PROBLEM_SUBJECTS_MAX];
     size_t n_subjects;
@@ -56,7 +55,6 @@ static void add_finding(struct decision *x, const Wf__DoctorFinding *f)
     if (*f->user)
         add_subject(c, WF_DOCTOR_TEXT(x->d, "user %s", f->user));
     c->waits_longer |= row && row->waits_longer;
-    c->local |= !row || !row->needs_network;
 }
 
 static bool has_lasted(struct decision *x, const char *change, const char *name, bool longer)
@@ -67,25 +65,6 @@ static bool has_lasted(struct decision *x, const char *change, const char *name,
     g_hash_table_replace(x->streaks, key, g_memdup2(&since, sizeof since));
     // By default 158 s: an alert whose page keeps being retried counts as undeliverable after 155 s.
     return x->now_ms - since >= (longer ? x->lasting_ms * 7 / 3 : x->lasting_ms);
-}
-
-// An accepted or a less urgent problem explains nothing, because it would hide the other problem.
-static bool is_explained(struct decision *x, const struct cause *c)
-{
-    static const char *const roots[] = {WF_CAUSE_DNS, WF_CAUSE_EGRESS};
-    for (size_t i = 0; i < G_N_ELEMENTS(roots) && !c->local; i++) {
-        const struct cause *root = g_hash_table_lookup(x->causes, roots[i]);
-        if (root == c)
-            break;
-        if (!root)
-            continue;
-        const struct wf_problem_alert *p = wf_doctor_alert(
-            x->d,
-            WF_DOCTOR_TEXT(x->d, "%s%s", root->has_own_alert ? "" : WF_PROBLEM_KEY, roots[i]));
-        if (!(p && p->accepted_until) && (root->has_own_alert || root->urgent || !c->urgent))
-            return true;
-    }
-    return c->has_own_alert;
 }
 
 // Capitalises the text, unless it begins with a user's, server's or host's name.
@@ -143,7 +122,7 @@ static void decide(struct decision *x, const Wf__DoctorGroup *g)
         return;
     const char *key = wf_doctor_alert_key(x->d, g->finding);
     const struct wf_problem_alert *p = wf_doctor_alert(x->d, key);
-    if (!g_hash_table_add(x->keys, g_strdup(key)) || is_explained(x, c))
+    if (!g_hash_table_add(x->keys, g_strdup(key)) || c->has_own_alert)
         return;
     if (p && (c->urgent != p->alert->signal->ticket || (p->accepted_until && !c->urgent)))
         return; // its alert has the right urgency
@@ -154,13 +133,6 @@ static void decide(struct decision *x, const Wf__DoctorGroup *g)
     Wf__LastingProblem *problem = describe(&x->d->arena, g, c);
     problem->key = key;
     command->lasting = wf_arena_grow(&x->d->arena, command->lasting, command->n_lasting++, problem);
-}
-
-static bool follows_findings(const char *key)
-{
-    const struct wf_problem *row = wf_problem_by_key(key);
-    return row ? row->alerting != WF__DOCTOR_ALERTING__OWN_ALERT
-               : g_str_has_prefix(key, WF_PROBLEM_KEY);
 }
 
 Wf__ProblemsCommand wf_lasting_problems(GHashTable **streaks, struct wf_diagnosis *d,
@@ -175,7 +147,7 @@ Wf__ProblemsCommand wf_lasting_problems(GHashTable **streaks, struct wf_diagnosi
     Wf__ProblemsCommand *c = &x.command;
 
     for (const struct wf_problem_alert *p = d->alerts; p; p = p->next)
-        x.n_alerts += follows_findings(p->alert->signal->key);
+        x.n_alerts += wf_alert_follows_findings(p->alert->signal->key);
     for (size_t i = 0; i < d->response.n_findings; i++)
         add_finding(&x, d->response.findings[i]);
     wf_group_findings(&d->arena, &d->response);
@@ -183,8 +155,9 @@ Wf__ProblemsCommand wf_lasting_problems(GHashTable **streaks, struct wf_diagnosi
         decide(&x, d->response.groups[i]);
     for (const struct wf_problem_alert *p = d->alerts; p; p = p->next) {
         const char *key = p->alert->signal->key;
-        if (follows_findings(key) && !g_hash_table_contains(keys, key) &&
-            has_lasted(&x, "resolve", key, false) && c->n_ended < WF_PROBLEMS_BATCH)
+        if (wf_alert_follows_findings(key) && !g_hash_table_contains(keys, key) &&
+            !g_hash_table_contains(causes, key) && has_lasted(&x, "resolve", key, false) &&
+            c->n_ended < WF_PROBLEMS_BATCH)
             c->ended =
                 wf_arena_grow(&d->arena, c->ended, c->n_ended++, wf_arena_text(&d->arena, key));
     }

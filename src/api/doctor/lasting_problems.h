@@ -5,8 +5,7 @@
 // - The findings of one cause share an alert, which is urgent if one of them is.
 // - An alert opens, resolves or changes its urgency once the findings have differed from it for a
 //   while. So an alert that somebody resolves comes back if its problem lasts.
-// - No alert opens for a cause that already has its own alert, or for what a DNS failure or blocked
-//   egress explains.
+// - No alert opens for a cause that already has its own alert.
 #ifndef WF_API_LASTING_PROBLEMS_H
 #define WF_API_LASTING_PROBLEMS_H
 

@@ -34,7 +34,7 @@ struct provider_health {
     Wf__MessageFacts failure; // other_id says what fails; NULL: nothing
     bool down;                // not only from some regions
     bool untested;
-    const char *blocked; // the nodes that cannot reach it, if others can
+    const char *failing_nodes; // if the check passes on others
 };
 
 static struct provider_health health_of(struct wf_diagnosis *d, const Wf__ListProvidersResponse *r,
@@ -68,7 +68,7 @@ static struct provider_health health_of(struct wf_diagnosis *d, const Wf__ListPr
     return (struct provider_health){
         {.other_id = "check", .text = regions, .detail = failed->failure},
         .down = !passed,
-        .blocked = passed ? nodes : NULL};
+        .failing_nodes = passed ? nodes : NULL};
 }
 
 static Wf__DoctorFinding *add_failing(struct wf_diagnosis *d, const char *name,
@@ -81,16 +81,13 @@ static Wf__DoctorFinding *add_failing(struct wf_diagnosis *d, const char *name,
                        "replace a revoked secret with `watchfire provider secret %s`; see "
                        "docs/runbooks/undeliverable.md",
                        name, name));
-    if (health->blocked) {
-        f->cause = WF_CAUSE_EGRESS;
-        f->description = WF_DOCTOR_TEXT(
-            d, "%s. Other servers reach it, so outbound traffic from %s may be blocked",
-            f->description, health->blocked);
+    if (health->failing_nodes) {
+        f->description = WF_DOCTOR_TEXT(d, "%s. It passes from other servers", f->description);
         f->fix =
             WF_DOCTOR_TEXT(d,
                            "other servers reach the provider, so check the firewall, proxy and "
                            "DNS of %s, and any list of allowed addresses at the provider",
-                           health->blocked);
+                           health->failing_nodes);
     }
     return f;
 }

@@ -32,6 +32,8 @@ static void set_cause(struct wf_diagnosis *d, Wf__DoctorFinding *f,
 {
     wf_doctor_critical_if(!p->reach.failing_provider || p->reach.failure, f)->cause =
         cause_of(d, p);
+    if (p->missed_once)
+        f->alerting = WF__DOCTOR_ALERTING__LOW;
 }
 
 static void check_self_monitoring_suppressed(struct wf_diagnosis *d,

@@ -29,18 +29,20 @@ static void report_key(struct wf_diagnosis *d, const struct wf_streak *s)
     if (!key)
         return;
     Wf__DoctorFinding *f = wf_doctor_add(
-        d, WF_PROBLEM_DELETED_KEY_REFUSED, WF_DOCTOR_TEXT(d, "service %s", key->service),
-        WF_DOCTOR_TEXT(
-            d, "a sender still uses the deleted integration key %s, so its alerts are refused",
-            wf_text_or(key->name, key->id)),
+        d, deleted.with_service ? WF_PROBLEM_DELETED_KEY_IN_USE : WF_PROBLEM_DELETED_KEY_REFUSED,
+        WF_DOCTOR_TEXT(d, "service %s", key->service),
         WF_DOCTOR_TEXT(d,
-                       "give the sender a new key from `watchfire key create`; if the old key was "
-                       "stolen, run `watchfire key delete %s` again",
-                       key->id));
+                       "a sender still uses the deleted integration key %s, so its %s are refused",
+                       wf_text_or(key->name, key->id), s->harmless ? "requests" : "alerts"),
+        WF_DOCTOR_TEXT(
+            d,
+            "turn the sender off, or give it a new key from `watchfire key create`; if the "
+            "old key was stolen, run `watchfire key delete %s` again",
+            key->id));
     // The key may be stolen, so its holder must not be able to wake people repeatedly.
     bool urgent = deleted.paged && s->fresh;
     wf_doctor_critical_if(urgent, f)->cause = WF_DOCTOR_TEXT(d, "deleted-key/%s", key->id);
-    f->alerting = urgent ? WF__DOCTOR_ALERTING__URGENT : WF__DOCTOR_ALERTING__LOW;
+    f->alerting = urgent && !s->harmless ? WF__DOCTOR_ALERTING__URGENT : WF__DOCTOR_ALERTING__LOW;
 }
 
 static void report_hostname(struct wf_diagnosis *d, const struct wf_streak *s)
@@ -79,6 +81,21 @@ static void report_channel(struct wf_diagnosis *d, const struct wf_streak *s)
     f->cause = WF_DOCTOR_TEXT(d, "chat-channel/%s", s->name);
 }
 
+// If the member has reported crashes, and they have an alert, that alert covers its absences too.
+static void report_absences(struct wf_diagnosis *d, const struct wf_streak *s)
+{
+    const char *subject = WF_DOCTOR_TEXT(d, "node %s", s->name);
+    for (size_t i = 0; i < d->response.n_findings; i++) {
+        Wf__DoctorFinding f = *d->response.findings[i];
+        if (f.check != WF__DOCTOR_CHECK__CRASHES || strcmp(f.subject, subject) != 0)
+            continue;
+        wf_doctor_complete(d, &f);
+        if (*f.alert_id)
+            return;
+    }
+    wf_doctor_report(d, WF_PROBLEM_NODE_FLAPPING, subject, NULL, NULL);
+}
+
 // A row has either a function, or a code. Rows with the same cause share an alert.
 static const struct streak_report {
     enum wf_problem_code code;
@@ -87,6 +104,7 @@ static const struct streak_report {
 } reports[WF_STREAK_KINDS] = {
     [WF_STREAK_DELETED_KEY] = {.report = report_key},
     [WF_STREAK_HOSTNAME] = {.report = report_hostname},
+    [WF_STREAK_ABSENCE] = {.report = report_absences},
     [WF_STREAK_CHAT] = {.report = report_channel},
     [WF_STREAK_HEARTBEAT] = {WF_PROBLEM_HEARTBEAT_REFUSED, .resource = "heartbeat "},
     [WF_STREAK_HOTLINE] = {WF_PROBLEM_HOTLINE_REFUSED, .resource = "hotline ",

@@ -28,7 +28,7 @@ static int admit(void *ctx, const char *secret, struct wf_err *err)
     if (key)
         memcpy(&v->sender, a->hash, sizeof v->sender);
     else if (!v->current) // not again after the node has caught up
-        wf_intake_note_refused_key(v->api, v->http, a->hash, err);
+        wf_intake_note_refused_key(v->api, v->http, a->hash, NULL, err);
     if (rc == WF_OK)
         rc = wf_state_routing_key(v->api->reader, a->hash, wf_api_time(v->api), &spent, err);
     if (rc != WF_OK)

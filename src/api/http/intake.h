@@ -17,8 +17,10 @@ void wf_intake_note_rejection(struct wf_api *api, struct wf_request *r, uint64_t
                               const struct wf_err *err);
 
 // Call it once for a request whose key's lookup has failed with err. Reports the request if the key was deleted.
+// alerts is the unread request, or NULL if its route opens no alerts.
 void wf_intake_note_refused_key(struct wf_api *api, struct wf_request *r,
-                                const uint8_t hash[WF_HASH_SIZE], const struct wf_err *err);
+                                const uint8_t hash[WF_HASH_SIZE], const struct wf_intake *alerts,
+                                const struct wf_err *err);
 
 // Counts a refused request for a streak. The name must be that of a resource.
 void wf_intake_count_refusal(struct wf_api *api, enum wf_streak_kind kind, const char *name);

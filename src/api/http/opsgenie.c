@@ -109,7 +109,7 @@ static int authenticate(struct wf_og_call *c, struct wf_visit *v, bool writes, s
     if (rc == WF_OK)
         memcpy(&v->sender, c->hash, sizeof v->sender);
     else if (!v->current) // not again after the node has caught up
-        wf_intake_note_refused_key(v->api, v->http, c->hash, err);
+        wf_intake_note_refused_key(v->api, v->http, c->hash, NULL, err);
     return rc == WF_NOT_FOUND ? admit_token(c, v, writes, err) : rc;
 }
 

@@ -23,11 +23,12 @@ static struct wf_rejection *slot_for(struct wf_rejections *all, uint64_t sender,
 }
 
 void wf_rejections_note(struct wf_rejections *all, struct wf_api *api, uint64_t sender,
-                        const char *route, int status, const struct wf_err *err)
+                        const char *route, int status, bool has_alerts, const struct wf_err *err)
 {
     struct wf_rejection *s = slot_for(all, sender, wf_api_now(api));
     if (!s)
         return;
+    s->has_alerts = has_alerts || (s->has_alerts && (s->pending || s->proposed));
     s->count++;
     s->at = wf_api_time(api);
     s->route = route;
@@ -98,6 +99,7 @@ static Wf__KeyRejection *fill(struct rejection_entry *e, struct wf_rejection *s,
     e->request.node = node;
     e->key.hash_prefix = (ProtobufCBinaryData){sizeof s->sender, (uint8_t *)&s->sender};
     e->key.request = &e->request;
+    e->key.no_alerts = !s->has_alerts;
     return &e->key;
 }
 

@@ -20,6 +20,7 @@ struct wf_rejections {
         const char *route;
         int status;
         bool pending, proposed;
+        bool has_alerts;                         // since the last proposal
         char message[WF_REJECTION_TEXT_MAX + 1]; // or the streak's name
     } slots[WF_REJECTIONS_MAX];
     bool proposing;
@@ -27,7 +28,7 @@ struct wf_rejections {
 
 // sender is the start of the key's hash, and route a constant. Does nothing if all slots are in use.
 void wf_rejections_note(struct wf_rejections *all, struct wf_api *api, uint64_t sender,
-                        const char *route, int status, const struct wf_err *err);
+                        const char *route, int status, bool has_alerts, const struct wf_err *err);
 
 // Counts requests for a streak, if the state needs to know of them.
 void wf_rejections_count(struct wf_rejections *all, struct wf_api *api, enum wf_streak_kind kind,

@@ -242,7 +242,8 @@ static enum wf_problem_code warn_of_other(const struct wf_api *api,
     if (!m->stands_still || !m->connected) // a missing link has its own warning
         return NONE;
     snprintf(text, WF_WARNING_SIZE,
-             "%s is stalled: unless it is installing a snapshot, check its disk and its log", name);
+             "%s is stalled: unless it is installing a snapshot, read its /readyz and its log",
+             name);
     return WF_PROBLEM_NODE_STALLED;
 }
 
@@ -385,10 +386,9 @@ void wf_cluster_warnings(const struct wf_api *api, const struct wf_node_ask *ans
     if (s->leader_id == 0)
         add(w, WF_PROBLEM_NO_LEADER, "no leader is known: writes and linearizable reads wait");
     else if (s->stalled)
-        add_about(
-            w, api->o.node, WF_PROBLEM_STALLED,
-            "this server sees no commits, so its data may be out of date: its disk is hung, or too "
-            "few voters store entries; check /readyz on each server");
+        add_about(w, api->o.node, WF_PROBLEM_STALLED,
+                  "this server sees no commits, so its data may be out of date: check "
+                  "/readyz on each server");
     if (*s->rival)
         add(w, WF_PROBLEM_SPLIT_BRAIN,
             "quorum was recovered twice, and two clusters are running: the log names the other "

@@ -45,6 +45,7 @@ struct restore {
     struct wf_backup_shelf shelf;
     bool own_fault;       // this machine has failed, and not a backup
     struct wf_err unread; // a backup could not be read; see note_unread()
+    struct wf_backup_name reading, unread_file;
     char key[256];
     char scratch[PATH_SIZE];
     uint64_t incarnation;          // of the state's file, or of the last log; 0: not known
@@ -114,18 +115,21 @@ static int open_state(struct restore *r, const char *path, struct wf_err *err)
     return rc;
 }
 
-// A backup that cannot be read may be the newest, or the only witness against a false one. So the
-// restore founds nothing then, whichever step has met it.
+// Remembers the newest backup that cannot be read. The restore founds nothing unless other files lead past it.
 static int note_unread(struct restore *r, int rc, const struct wf_err *err)
 {
-    if (rc != WF_OK && !r->own_fault && wf_reason_is(err->reason, WF_WHY_DISK_FAILED))
+    if (rc != WF_OK && !r->own_fault && wf_reason_is(err->reason, WF_WHY_DISK_FAILED) &&
+        wf_backup_reaches(&r->reading, r->unread_file.incarnation, r->unread_file.to)) {
         r->unread = *err;
+        r->unread_file = r->reading;
+    }
     return rc;
 }
 
 static int check_all_read(const struct restore *r, struct wf_err *err)
 {
-    if (r->unread.code == WF_OK)
+    uint64_t applied = r->state ? wf_state_applied(r->state) : 0;
+    if (r->unread.code == WF_OK || !wf_backup_reaches(&r->unread_file, r->incarnation, applied))
         return WF_OK;
     *err = r->unread;
     return wf_wrap(err, (int)err->code,
@@ -138,6 +142,7 @@ static int open_named(struct restore *r, const struct wf_backup_name *file,
                       struct wf_backup_file **out, struct wf_err *err)
 {
     char name[WF_BACKUP_NAME_MAX], real[WF_BACKUP_NAME_MAX], path[PATH_SIZE];
+    r->reading = *file;
     wf_backup_name_write(file, name);
     snprintf(path, sizeof path, "%s/%s", r->folder, name);
     int rc = wf_s3_is_url(r->folder)
@@ -167,14 +172,12 @@ static int open_witness(struct restore *r, const struct wf_backup_name *file,
     return rc;
 }
 
-// Returns true if another file may be good: this one is damaged, or was put there by somebody else.
-// Returns false if a disk has failed, this machine is short of something, the key cannot be used, or
+// Returns true if another file may be good: this one is damaged or unreadable, or was put there by somebody else.
+// Returns false if this machine is short of something, the key cannot be used, or
 // the version is different.
 static bool pass_over(struct restore *r, int rc, struct wf_err *err)
 {
     note_unread(r, rc, err);
-    if (check_all_read(r, err) != WF_OK)
-        return false;
     if (r->own_fault || rc == WF_RESOURCE_EXHAUSTED || rc == WF_INVALID_ARGUMENT ||
         rc == WF_FAILED_PRECONDITION)
         return false;
@@ -206,7 +209,7 @@ static int open_newest_state(struct restore *r, struct wf_err *err)
         const struct wf_backup_name *next =
             wf_backup_shelf_newest(&r->shelf, WF_BACKUP_STATE, NULL, file);
         if (!next)
-            return rc; // of the oldest state: there is at least one
+            return check_all_read(r, err) ? (int)err->code : rc; // of the oldest state
         file = next;
         rc = open_named(r, file, &f, err);
         if (rc == WF_OK) {
@@ -372,9 +375,10 @@ static int check_rivals(struct restore *r, struct wf_err *err)
     wf_unix_ms latest = wf_clock_unix_ms() + WF_CLOCK_SKEW_MS; // that a good clock can have given
     struct wf_backup_file *f;
     while ((rival = wf_backup_shelf_rival(&r->shelf, r->incarnation, latest, rival))) {
-        if (open_witness(r, rival, &f, &(bool){false}, &(struct wf_err){0}) != WF_OK)
+        if (open_witness(r, rival, &f, &(bool){false}, err) == WF_OK)
+            wf_backup_file_close(f);
+        else if (!wf_reason_is(err->reason, WF_WHY_DISK_FAILED))
             continue;
-        wf_backup_file_close(f);
         return wf_fail_reason(
             err, WF_FAILED_PRECONDITION, WF_WHY_NO_BACKUP,
             "two clusters ran at the same time, or a clock was wrong. %s last wrote "
@@ -461,7 +465,10 @@ static enum story story_of(struct restore *r, const struct wf_backup_name *file)
     bool ended;
     if (file->incarnation != r->incarnation || file->from > applied)
         return UNTOLD;
-    if (open_witness(r, file, &f, &ended, &err) != WF_OK)
+    int rc = open_witness(r, file, &f, &ended, &err);
+    if (rc != WF_OK && wf_reason_is(err.reason, WF_WHY_DISK_FAILED))
+        printf("Skipped: %s\n", err.msg);
+    if (rc != WF_OK)
         return wf_reason_is(err.reason, WF_WHY_WRONG_KEY) ? SEALED_AWAY : UNTOLD;
     const struct wf_backup_event *last = &wf_backup_file_label(f)->last;
     enum story story = file->to > applied                                    ? story_within(r, f)

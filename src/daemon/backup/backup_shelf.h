@@ -72,4 +72,11 @@ int wf_backup_shelf_trim(const struct wf_backup_shelf *s, const struct wf_backup
                          const struct wf_backup_name *stored, const struct wf_backup_policy *policy,
                          void (*drop)(void *ctx, const struct wf_backup_name *file), void *ctx);
 
+// True if the file ends at that place of the log, or later.
+static inline bool wf_backup_reaches(const struct wf_backup_name *file, uint64_t incarnation,
+                                     uint64_t index)
+{
+    return file->incarnation != incarnation ? file->incarnation > incarnation : file->to >= index;
+}
+
 #endif

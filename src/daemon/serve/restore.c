@@ -23,6 +23,7 @@
 #include "daemon/serve/inventory.h"
 #include "daemon/serve/setup.h"
 #include "delivery/notify/key_files.h"
+#include "state/members/key_rotation.h"
 
 #define KEY_PREFIX "AGE-SECRET-KEY-1"
 // Proves that the directory's files are ours, so that an interrupted restore can be repeated.
@@ -35,7 +36,8 @@ struct restore {
     const char *dir;
     char key[KEY_SIZE];
     struct wf_backup_source source;
-    GArray *bundles; // of struct wf_recovery_bundle, the newest first
+    GArray *bundles;      // of struct wf_recovery_bundle, the newest first
+    struct wf_err unread; // a bundle could not be read
     struct wf_serve_node node;
     struct wf_config *config;
     // What the backup contains.
@@ -190,6 +192,14 @@ static int newest_first(const void *a, const void *b)
     return (x->time < y->time) - (x->time > y->time);
 }
 
+static int fail_unread(const struct restore *r, struct wf_err *err)
+{
+    *err = r->unread;
+    return wf_wrap(err, (int)err->code,
+                   "a recovery bundle that may be needed cannot be read. Try "
+                   "again, or move it away to restore without it");
+}
+
 static int read_bundles(struct restore *r, struct wf_err *err)
 {
     bool other_key = false;
@@ -198,7 +208,7 @@ static int read_bundles(struct restore *r, struct wf_err *err)
         if (!wf_recovery_bundle_is_name(name) || read_bundle(r, name, err) == WF_OK)
             continue;
         if (wf_reason_is(err->reason, WF_WHY_DISK_FAILED)) // it may have the newest key
-            return (int)err->code;
+            r->unread = *err;
         if (wf_reason_is(err->reason, WF_WHY_WRONG_KEY))
             other_key = true;
         else
@@ -207,6 +217,8 @@ static int read_bundles(struct restore *r, struct wf_err *err)
     g_array_sort(r->bundles, newest_first);
     if (r->bundles->len > 0)
         return WF_OK;
+    if (r->unread.code != WF_OK)
+        return fail_unread(r, err);
     if (other_key)
         return wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_WRONG_KEY,
                               "this key does not decrypt the recovery bundles in %s: try your "
@@ -295,7 +307,12 @@ static int import_encryption_keys(struct restore *r, struct wf_state_reader *rea
         rc = wf_inventory_try_key(reader, keyring, &secrets, r->lost_secrets, err);
     g_string_append_printf(r->summary, "  %-13s %u of %u provider secrets decrypted\n", "Secrets",
                            secrets - r->lost_secrets->len, secrets);
-    return rc;
+    if (rc != WF_OK || r->unread.code == WF_OK)
+        return rc;
+    struct wf_key_rotation keys;
+    rc = wf_state_key_rotation(reader, "", 0, &keys, err);
+    bool lacks_key = rc == WF_OK && *keys.current && wf_pager_key_find(keyring, keys.current) < 0;
+    return lacks_key || r->lost_secrets->len > 0 ? fail_unread(r, err) : rc;
 }
 
 // Replaces ca.pem, and writes the node's and the admin's certificates. If the cluster did not
@@ -373,7 +390,10 @@ static int fill_directory(struct restore *r, struct wf_err *err)
         rc = wf_serve_check_ports(r->config->listen, NULL, NULL, err);
     if (rc == WF_OK)
         rc = write_old_cas(r, err);
-    return rc == WF_OK ? wf_restore(r->config, &options, err) : rc;
+    if (rc == WF_OK)
+        rc = wf_restore(r->config, &options, err);
+    bool lacks_ca = rc != WF_OK && wf_reason_is(err->reason, WF_WHY_BACKUP_UNSIGNED);
+    return lacks_ca && r->unread.code != WF_OK ? fail_unread(r, err) : rc;
 }
 
 // --- the directory ---

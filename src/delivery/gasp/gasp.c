@@ -22,6 +22,7 @@ enum {
     FIRST = 3,    // stagger of the first member: a cluster that works goes before it
     LAST = 15,    // and of the last
     LATE = 30,
+    CUT_OFF = 40,  // a link cut of 30 s has healed by then, and wakes no operator
     DISPUTE = 300, // between two pages about alerts that are left out
     KEPT = 60,     // an item that was handed over: the others may fail before they have paged
 };
@@ -727,10 +728,10 @@ void wf_gasp_beat(struct wf_gasp *g, const struct wf_gasp_moment *m)
     wf_arena_reset(&g->arena);
     look(g, m);
     const char *why = g->stranded && g->copy ? cause(g, m) : NULL;
-    if (!why && g->copy && g->loss.confirmed) {
-        why = "it cannot reach a majority of the voters";
+    if (g->loss.confirmed && !m->parked && !ago(g, g->quorum_at, CUT_OFF))
         g->on_time_at = g->now; // alerts page early, but a short outage does not wake the owners
-    }
+    if (!why && g->copy && g->loss.confirmed)
+        why = "it cannot reach a majority of the voters";
     set_paging(g, why);
     if (m->poisoned && !g->poison_told && !ago(g, g->helped_at, SEARCH))
         hand_over_poison(g, m->parked);

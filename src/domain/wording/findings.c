@@ -109,6 +109,7 @@ static const struct {
     {WF_PROBLEM_PRIMARY_NO_KEY,
      "{it} has no integration key for {number} of its services, so <{?other_number}alerts are not "
      "forwarded><{!other_number}acknowledgements in Watchfire do not reach it>"},
+    {WF_PROBLEM_NODE_FLAPPING, "{it} keeps disappearing from the cluster"},
     {WF_PROBLEM_HEARTBEAT_REFUSED,
      "{its} pings are refused, because it was deleted or moved to another service"},
     {WF_PROBLEM_HOTLINE_REFUSED, "{its} calls are refused, because their signature is wrong"},

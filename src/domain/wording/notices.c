@@ -223,6 +223,17 @@ static const struct form notices[] = {
            .lead = "The operators were told too. The alert has the next step.",
            LINK("Open the alert", "/alerts/{id}"),
            .why = "You get this because it affects you, or something that you own."),
+    NOTICE(PROBLEM_SUPPRESSED, "Warning",
+           .text = WHO " has {detail} the self-monitoring alert {id}<: {text}>",
+           .subject = WHO " has {detail} a self-monitoring alert",
+           LINK("Open the alert", "/alerts/{id}"),
+           .why = "You are paged about problems of Watchfire itself."),
+    NOTICE(MONITORING_SILENCED, "Warning",
+           .text = WHO " has silenced self-monitoring alerts< until {ends_at:moment}>, with "
+                       "<the silence {id:silence}><{!id}a maintenance window>.",
+           .subject = WHO " has silenced self-monitoring",
+           LINK("Open the service", "/services/watchfire"),
+           .why = "You are paged about problems of Watchfire itself."),
 };
 
 // Pages without facts: those that a node has worded itself, and notices from before schema 5. The

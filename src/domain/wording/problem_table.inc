@@ -55,7 +55,7 @@ PROBLEM(PROVIDERS_FAIL_FOR_USER, PEOPLE, WARNING, ADVICE, "runbooks/undeliverabl
 PROBLEM(ONLY_EMAIL_LEFT, PEOPLE, CRITICAL, LOW, "runbooks/undeliverable",
     "A person has lost their last way to be woken, and urgent pages reach them only by email",
     "restore their other contact method or its provider",
-    .needs_to_have_worked = true, .needs_network = true,
+    .needs_to_have_worked = true,
     RISK(UNREACHABLE, "{user:user} can no longer be woken: <provider {provider:provider} fails, and >only email is left"))
 PROBLEM(ONLY_EMAIL, PEOPLE, WARNING, ADVICE, "guides/providers",
     "A person has only ever had email for urgent pages",
@@ -71,8 +71,7 @@ PROBLEM(MATCHER, SERVICES, WARNING, ADVICE, "reference/routing",
     RISK(MATCHER, NULL, "*"))
 PROBLEM(OWNERS_UNREACHABLE, OWNERS, CRITICAL, LOW, "operate/monitoring",
     "An urgent alert about the cluster would reach nobody, or a silence or maintenance would suppress it",
-    "as an admin, run `watchfire contact add CHANNEL ADDRESS` for a channel that has a provider, and verify it",
-    .needs_network = true)
+    "as an admin, run `watchfire contact add CHANNEL ADDRESS` for a channel that has a provider, and verify it")
 PROBLEM(OPERATORS_MISS_LOW_URGENCY, PEOPLE, WARNING, ADVICE, "operate/monitoring",
     "No operator would get a low-urgency alert about the cluster",
     "give an operator an email or push contact method, or a notification rule for low urgency")
@@ -91,11 +90,11 @@ PROBLEM(NO_PROVIDER, PROVIDERS, CRITICAL, LOW, "guides/providers",
 PROBLEM(PROVIDER_FAILING, PROVIDERS, CRITICAL, LOW, "runbooks/undeliverable",
     "A provider's last notification or its health check failed. A warning while another provider of its channel "
     "works",
-    "check the provider's settings, and send a test",
-    .needs_network = true)
+    "check the provider's settings, and send a test")
 PROBLEM(PROVIDER_TEST_FAILED, PROVIDERS, WARNING, OWN_ALERT, "runbooks/undeliverable",
     "A provider's scheduled test did not arrive. Only an alert, in the provider's test service",
     "check the provider's settings, and send a test",
+    .is_event = true,
     ALERT("provider/", UNSPECIFIED,
           TITLES({NULL, "The test of provider {id:provider}: nobody on call in {other_id:schedule} has "
                         "a contact method on its channel"},
@@ -103,16 +102,15 @@ PROBLEM(PROVIDER_TEST_FAILED, PROVIDERS, WARNING, OWN_ALERT, "runbooks/undeliver
 PROBLEM(BUTTONS_FAILING, PROVIDERS, WARNING, LOW, "reference/providers",
     "A provider sends pages, but a server cannot fetch its Telegram button presses, or cannot keep its [Socket Mode"
     " connection](slack.md#health) to Slack",
-    "check the bot's, app's or modem's settings",
-    .needs_network = true)
+    "check the bot's, app's or modem's settings")
 PROBLEM(FIRST_RESPONDER_UNREACHABLE, SERVICES, CRITICAL, URGENT, "runbooks/undeliverable",
     "A service's alert would no longer reach its first responder, or no longer wake them",
-    "correct the contact method, provider, schedule or policy",
-    .needs_network = true)
+    "correct the contact method, provider, schedule or policy")
 PROBLEM(PAGE_FAILED, SERVICES, CRITICAL, URGENT, "runbooks/undeliverable",
-    "The last page to a service's first responder failed, although the provider passes its health check",
+    "The last page to a service's first responder failed, although the provider passes its health check. One "
+    "failure has low urgency if it was a test, or if somebody else was reached",
     "correct the contact method or the provider, and have the responder run `watchfire contact test CONTACT`",
-    .needs_network = true, .waits_longer = true)
+    .waits_longer = true)
 PROBLEM(ALERT_UNDELIVERABLE, SERVICES, CRITICAL, OWN_ALERT, "runbooks/undeliverable",
     "An open urgent alert reaches nobody",
     "acknowledge or reassign the alert, and find the cause with `watchfire page prove ALERT`",
@@ -152,8 +150,7 @@ PROBLEM(PRIMARY_NO_KEY, SERVICES, WARNING, ADVICE, "guides/backup-pager",
     "set the service's integration key")
 PROBLEM(PRIMARY_FAILING, SERVICES, WARNING, LOW, "runbooks/failed-updates",
     "The last request to a primary pager failed",
-    "check the vendor's status page, the URL and the integration keys",
-    .needs_network = true)
+    "check the vendor's status page, the URL and the integration keys")
 PROBLEM(PRIMARY_SUSPENDED, SERVICES, WARNING, LOW, "runbooks/stolen-credentials",
     "The credential that configured a primary pager was revoked",
     "check its settings, replace its secrets, and take it over")
@@ -201,22 +198,21 @@ PROBLEM(KEY_QUOTA_EXCEEDED, SERVICES, CRITICAL, OWN_ALERT, "runbooks/alert-flood
     ALERT("spent/", SELF_MONITORING,
           TITLES({NULL, "The integration {id:integration} of service {other_id:service} has exceeded "
                         "its daily quota, so its alerts page nobody. Create a new key"})))
-PROBLEM(DELETED_KEY_IN_USE, SERVICES, CRITICAL, OWN_ALERT, "runbooks/deleted-key",
-    "A sender still uses the integration key of a deleted service",
+PROBLEM(DELETED_KEY_IN_USE, SERVICES, CRITICAL, URGENT, "runbooks/deleted-key",
+    "A sender still uses the integration key of a deleted service. It is urgent once, if an alert is refused",
     "give the sender another key, or turn it off",
-    .listed_from_alert = true,
     ALERT("deleted/", SELF_MONITORING,
           TITLES({NULL, "A sender still uses the integration key {text} of the deleted service "
                         "{other_id}. Its alerts are rejected and page nobody"})))
 PROBLEM(ALERT_SUSPECT, SERVICES, WARNING, OWN_ALERT, "runbooks/stolen-credentials",
     "An alert from a revoked credential may hide a real alert",
     "review the open alerts, and then resolve this one",
-    .listed_from_alert = true,
+    .listed_from_alert = true, .is_event = true,
     ALERT("access/doubted", SELF_MONITORING))
 PROBLEM(SPOOL_REFUSED, SERVICES, WARNING, OWN_ALERT, "runbooks/refused-spool",
     "Alerts, responses or posts that were accepted without a quorum were refused later",
     "find them in the event log, and then resolve this alert",
-    .listed_from_alert = true,
+    .listed_from_alert = true, .is_event = true,
     ALERT("spool/", SELF_MONITORING,
           TITLES(
               {"refused/*", "Spooled alerts are refused ({other_id}), and page nobody: see the event "
@@ -231,7 +227,7 @@ PROBLEM(MAILBOX_NO_SECRET, SERVICES, CRITICAL, URGENT, "guides/mailboxes",
 PROBLEM(MAILBOX_UNREADABLE, SERVICES, CRITICAL, URGENT, "guides/mailboxes",
     "The last poll of a mailbox failed",
     "check its server and its secret",
-    .needs_to_have_worked = true, .needs_network = true)
+    .needs_to_have_worked = true)
 PROBLEM(HOTLINE_UNUSABLE, PROVIDERS, CRITICAL, URGENT, "guides/hotlines",
     "Calls to a [hotline](hotlines.md) fail: there is no public URL, or its provider is disabled or cannot verify"
     " requests",
@@ -257,7 +253,7 @@ PROBLEM(PROBE_REGION_IMPAIRED, REGIONS, WARNING, OWN_ALERT, "runbooks/network",
 
 HEADING("Real traffic")
 PROBLEM(DELETED_KEY_REFUSED, SERVICES, CRITICAL, URGENT, "runbooks/deleted-key",
-    "A sender still uses an integration key that was deleted. It is urgent only once for each key",
+    "A sender still uses an integration key that was deleted. It is urgent once, if an alert is refused",
     "give the sender a new key, or turn it off")
 PROBLEM(HEARTBEAT_REFUSED, SERVICES, WARNING, LOW, "runbooks/refused-traffic",
     "A job still pings a heartbeat that was deleted, or moved to another service",
@@ -339,12 +335,11 @@ PROBLEM(PUBLIC_CERTIFICATE_EXPIRING, CERTIFICATES, CRITICAL, OWN_ALERT, "runbook
     ALERT("certificate/", SELF_MONITORING))
 PROBLEM(NO_PUBLIC_CERTIFICATE, CERTIFICATES, CRITICAL, LOW, "operate/public-hostname",
     "The public hostname has no valid certificate from ACME",
-    "make port 443 of each address of the hostname reach a running server, and reload one server to order again",
-    .needs_network = true)
+    "make port 443 of each address of the hostname reach a running server, and reload one server to order again")
 PROBLEM(ACME_FAILING, CERTIFICATES, WARNING, OWN_ALERT, "runbooks/certificate-expiry",
     "The public certificate could not be ordered",
     "check the DNS records and ports, as docs/operate/public-hostname.md describes",
-    .listed_from_status = true,
+    .listed_from_status = true, .is_event = true,
     ALERT("acme/", SELF_MONITORING))
 PROBLEM(RENEWAL_FAILING, CERTIFICATES, WARNING, LOW, "runbooks/certificate-expiry",
     "A member cannot renew a certificate, or cannot update the CAs that it trusts",
@@ -372,7 +367,7 @@ PROBLEM(NO_LEADER, QUORUM, CRITICAL, OWN_ALERT, "runbooks/lost-quorum",
     "keep the remaining servers running, and start or reconnect the others")
 PROBLEM(STALLED, QUORUM, CRITICAL, OWN_ALERT, "runbooks/damaged-disk",
     "The server sees no commits",
-    "check the servers' disks",
+    "read /readyz and the log of each server",
     .listed_from_status = true)
 PROBLEM(SPLIT_BRAIN, QUORUM, CRITICAL, URGENT, "runbooks/split-brain",
     "Two clusters are running",
@@ -382,6 +377,9 @@ PROBLEM(NODE_UNREACHABLE, QUORUM, WARNING, OWN_ALERT, "runbooks/node-down",
     "The server cannot reach another member",
     "start the server, repair the network, or replace the server",
     ALERT("node/", SELF_MONITORING))
+PROBLEM(NODE_FLAPPING, QUORUM, WARNING, LOW, "runbooks/network",
+    "A member has disappeared three times without a shutdown, with less than 30 minutes between two absences",
+    "find the times in the event log, and compare them with the logs of that server and its machine")
 PROBLEM(REGION_LOST, QUORUM, WARNING, OWN_ALERT, "runbooks/node-down",
     "All servers of a region are down. Only an alert: `doctor` lists each server as `NODE_UNREACHABLE`",
     "start the servers, repair the network, or replace the servers",
@@ -391,9 +389,9 @@ PROBLEM(REGION_LOST, QUORUM, WARNING, OWN_ALERT, "runbooks/node-down",
                  {NULL, "Watchfire has lost the region {id}: {detail} are down"})))
 PROBLEM(NODE_STALLED, QUORUM, CRITICAL, OWN_ALERT, "runbooks/node-down",
     "A member is connected, but applies nothing",
-    "run `watchfire cluster status`, and check that server's disk and log",
+    "run `watchfire cluster status`, and read that server's /readyz and log",
     .listed_from_status = true,
-    ALERT("still/", SELF_MONITORING, "Node * is stalled: check its disk and its log"))
+    ALERT("still/", SELF_MONITORING))
 PROBLEM(NODE_SPLIT_OFF, QUORUM, CRITICAL, OWN_ALERT, "runbooks/split-brain",
     "A member does not list the answering server as a member",
     "compare `watchfire cluster status` on the servers before you stop any",
@@ -473,7 +471,7 @@ PROBLEM(CLOCK_SKEW, QUORUM, WARNING, OWN_ALERT, "runbooks/clock-skew",
 PROBLEM(STATE_DIFFERED, QUORUM, WARNING, OWN_ALERT, "runbooks/damaged-disk",
     "A member's state differed from that of the others",
     "find the cause in its log, and then resolve the alert",
-    .listed_from_alert = true, .about = "node",
+    .listed_from_alert = true, .about = "node", .is_event = true,
     ALERT("digest/", SELF_MONITORING,
           "The state of node * differs from that of the other nodes: check its log"))
 PROBLEM(COMPACTION_PENDING, QUORUM, WARNING, ADVICE, "operate/redaction",
@@ -487,7 +485,7 @@ PROBLEM(WRONG_ENCRYPTION_KEY, PROVIDERS, CRITICAL, LOW, "operate/encryption-key"
 PROBLEM(BACKUPS_UNSAFE, BACKUPS, WARNING, LOW, "runbooks/backup-failure",
     "Backups fail, or would not restore. Only advice if they are not set up, or are on the server's own disk",
     "the server's log has the error",
-    .needs_network = true, .one_alert = true,
+    .one_alert = true,
     ALERT("backup/", SELF_MONITORING, "Backups of node * are failing: check its log"))
 PROBLEM(BUCKET_REMOVED, BACKUPS, WARNING, LOW, "operate/backups",
     "A backup bucket that worked was removed from the settings in the last 30 days",
@@ -537,5 +535,4 @@ PROBLEM(NO_OUTSIDE_HEARTBEAT, HEARTBEAT, WARNING, ADVICE, "operate/monitoring",
     "run `watchfire settings set --heartbeat-url URL` with an outside monitor's ping URL")
 PROBLEM(OUTSIDE_HEARTBEAT_FAILING, HEARTBEAT, WARNING, LOW, "operate/monitoring",
     "A server's last external heartbeat failed",
-    "check the monitor, and set its URL with `watchfire settings set --heartbeat-url URL`",
-    .needs_network = true)
+    "check the monitor, and set its URL with `watchfire settings set --heartbeat-url URL`")

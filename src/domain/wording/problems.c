@@ -36,6 +36,14 @@ const struct wf_problem *wf_problem_by_key(const char *key)
     return NULL;
 }
 
+bool wf_alert_follows_findings(const char *key)
+{
+    const struct wf_problem *row = wf_problem_by_key(key);
+
+    return row ? row->alerting != WF__DOCTOR_ALERTING__OWN_ALERT
+               : strncmp(key, WF_PROBLEM_KEY, strlen(WF_PROBLEM_KEY)) == 0;
+}
+
 const char *wf_self_alert_runbook(const char *key)
 {
     const struct wf_problem *p = wf_problem_by_key(key);

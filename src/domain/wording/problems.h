@@ -32,7 +32,6 @@ struct wf_problem {
     const char *step;    // unless the check has a more exact one
 
     bool needs_to_have_worked; // otherwise URGENT becomes LOW, and LOW becomes ADVICE
-    bool needs_network;        // a DNS failure explains it, so that it needs no alert of its own
     bool waits_longer;         // because ALERT_UNDELIVERABLE may come to report it
     bool listed_from_alert;    // the doctor has no check for it, and lists its open alerts
     bool listed_from_status;   // the doctor has no check for it, and lists its cluster warnings
@@ -40,6 +39,7 @@ struct wf_problem {
     // The state machine uses the rest, and the runbook of a row with an alert. Only the titles and
     // risk.shown can change without a new schema version.
     bool one_alert;    // an open alert with its prefix stands for all others
+    bool is_event;     // its rule alerts at each occurrence, so a resolved alert stays closed
     const char *about; // the kind of resource that the alert's ID names; "": the ID is "KIND/NAME"
     struct {
         const char *prefix; // of its key; the rest is the ID. Rows may share a prefix
@@ -68,6 +68,8 @@ void wf_describe_finding(struct wf_audience *to, enum wf_problem_code code,
 const char *wf_describe_cluster_warning(struct wf_audience *to, enum wf_problem_code code,
                                         const Wf__MessageFacts *values);
 
+// True if the doctor's findings open and resolve the alert with that key.
+bool wf_alert_follows_findings(const char *key);
 // Returns the runbook for an alert's key, or "".
 const char *wf_self_alert_runbook(const char *key);
 // Returns the summary for that key, or fallback where the caller words it.

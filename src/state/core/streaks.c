@@ -19,6 +19,7 @@ static const struct rule {
     int64_t window_ms;  // failures count for so long after the success; 0: always
     bool needs_success; // failures of what has never worked do not count
     bool ends_silently; // no success will show the fix, so the quiet time is short
+    int64_t gap_ms;     // a failure after a longer pause begins a new streak; 0: never
 } rules[WF_STREAK_KINDS] = {
     [WF_STREAK_DELETED_KEY] = {2, .ends_silently = true},
     [WF_STREAK_HEARTBEAT] = {2, .needs_success = true, .ends_silently = true},
@@ -30,6 +31,7 @@ static const struct rule {
     [WF_STREAK_MAILBOX] = {.threshold = 3},
     [WF_STREAK_OLD_CA] = {3, INT64_C(7) * DAY_MS, .needs_success = true, .ends_silently = true},
     [WF_STREAK_CHAT] = {.threshold = 1},
+    [WF_STREAK_ABSENCE] = {3, .ends_silently = true, .gap_ms = INT64_C(30) * 60000},
 };
 
 // A mark's name is the kind and one of these fields, and its part is the streak's name.
@@ -40,6 +42,7 @@ enum field {
     SINCE, // when the count reached the threshold
     PAUSE, // the longest time between two failures since then
     PAGE,
+    HARMLESS,
     FIELDS
 };
 
@@ -131,10 +134,11 @@ void wf_streak_add(struct wf_op *op, enum wf_streak_kind kind, const char *name,
 
     if (!wf_has_schema(op, WF_SCHEMA_5) || !counts(db, kind, name, op->time))
         return;
-    if (get(db, kind, name, CREATED) == 0)
+    int64_t pause = op->time - get(db, kind, name, LAST);
+    if (get(db, kind, name, CREATED) == 0 ||
+        (rules[kind].gap_ms != 0 && pause > rules[kind].gap_ms))
         wf_streak_reset(op, kind, name);
     int64_t before = wf_streak_count(db, kind, name);
-    int64_t pause = op->time - get(db, kind, name, LAST);
     if (before < rules[kind].threshold)
         set(db, kind, name, SINCE, op->time);
     else if (pause > get(db, kind, name, PAUSE))
@@ -148,6 +152,19 @@ void wf_streak_add_page(struct wf_op *op, enum wf_streak_kind kind, const char *
     wf_streak_add(op, kind, name, 1);
     if (wf_streak_count(&op->s->db, kind, name) > 0)
         set(&op->s->db, kind, name, PAGE, page);
+}
+
+void wf_streak_note_harm(struct wf_op *op, enum wf_streak_kind kind, const char *name,
+                         bool harmless)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (harmless && wf_streak_count(db, kind, name) == 0) {
+        set(db, kind, name, HARMLESS, 1);
+    } else if (!harmless && get(db, kind, name, HARMLESS)) {
+        wf_streak_forget(op, kind, name);
+        wf_streak_add(op, kind, name, 1);
+    }
 }
 
 // The time grows with the sender's pauses, so that an hourly job does not open an alert every hour.
@@ -186,6 +203,7 @@ size_t wf_state_streaks(struct wf_state_reader *r, struct wf_arena *a, enum wf_s
         if (clock.now - get(db, kind, name, LAST) < quiet_ms(kind, clock, pause))
             out[n++] = (struct wf_streak){.name = wf_arena_text(a, name),
                                           .page = get(db, kind, name, PAGE),
+                                          .harmless = get(db, kind, name, HARMLESS) != 0,
                                           .fresh = pause < quiet_ms(kind, clock, 0) &&
                                                    clock.now - get(db, kind, name, SINCE) < DAY_MS};
     }

@@ -20,6 +20,7 @@ enum wf_streak_kind {
     WF_STREAK_OLD_CA = 8,       // "": failed TLS handshakes after a CA was dropped
     WF_STREAK_CHAT = 9,         // a chat channel, such as "slack:#ops"
     WF_STREAK_HOTLINE_URL = 10, // a hotline whose calls are authentic, but signed for another URL
+    WF_STREAK_ABSENCE = 11,     // a member that has returned from an unplanned absence
     WF_STREAK_KINDS
 };
 
@@ -32,6 +33,9 @@ void wf_streak_reset(struct wf_op *op, enum wf_streak_kind kind, const char *nam
 void wf_streak_add(struct wf_op *op, enum wf_streak_kind kind, const char *name, uint32_t count);
 // Adds one failure, whose cause is in the last attempt of that page.
 void wf_streak_add_page(struct wf_op *op, enum wf_streak_kind kind, const char *name, int64_t page);
+// Call before wf_streak_add(). A streak is harmless until its first failure that is not, which makes it fresh again.
+void wf_streak_note_harm(struct wf_op *op, enum wf_streak_kind kind, const char *name,
+                         bool harmless);
 // Forgets a streak, and that its traffic has worked. A name of NULL forgets all of that kind.
 void wf_streak_forget(struct wf_op *op, enum wf_streak_kind kind, const char *name);
 int64_t wf_streak_count(struct wf_db *db, enum wf_streak_kind kind, const char *name);
@@ -49,7 +53,8 @@ bool wf_state_streak_needs_report(struct wf_state_reader *r, enum wf_streak_kind
 struct wf_streak {
     const char *name;
     int64_t page; // or 0
-    bool fresh;   // it became a problem within the last day, and has been one ever since
+    bool harmless;
+    bool fresh; // it became a problem within the last day, and has been one ever since
 };
 
 // Lists the streaks that are problems now, and returns their number. The names are in the arena.

@@ -11,6 +11,7 @@
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
+#include "state/core/streaks.h"
 #include "state/paging/alerts/owners.h"
 
 #define SAY(...) wf_arena_printf(op->arena, __VA_ARGS__)
@@ -388,6 +389,17 @@ static bool is_unreachable(const Wf__MemberVerdict *v)
     return v->health == DOWN || v->health == WF__MEMBER_HEALTH__SUSPECT;
 }
 
+static void note_absence(struct wf_op *op, const Wf__MemberVerdict *is,
+                         const Wf__MemberVerdict *was)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_6))
+        return;
+    if ((is->health == DOWN) != (was->health == DOWN) || is->stands_still > was->stands_still)
+        wf_mark_set(&op->s->db, WF_MARK_MEMBER, is->name, "absent_at", op->time);
+    if (is_unreachable(was) && !is_unreachable(is) && !(was->conditions & WF_NODE_SHUT_DOWN))
+        wf_streak_add(op, WF_STREAK_ABSENCE, is->name, 1);
+}
+
 void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
 {
     struct wf_db *db = &op->s->db;
@@ -412,6 +424,7 @@ void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
         m->was = wf_liveness_of(op->s, v->name);
         m->region = region_of(op, v->name);
         m->was_lost = is_lost(op, m->region);
+        note_absence(op, v, &m->was);
         // See spool/covers.h.
         if (is_unreachable(v) != is_unreachable(&m->was) && wf_has_schema(op, WF_SCHEMA_3))
             wf_mark_set(db, WF_MARK_MEMBER, v->name, "down_at", is_unreachable(v) ? op->time : 0);
@@ -441,17 +454,24 @@ void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
     }
 }
 
-// Returns true, and sets the timer, if the member was shut down and may still return in time.
-static bool await_return(struct wf_op *op, const Wf__MemberVerdict *v)
+// Returns true, and sets the timer, if the member's mark is less than grace_ms old.
+static bool await_return(struct wf_op *op, const char *name, const char *mark, int64_t grace_ms)
 {
-    if (!(v->conditions & WF_NODE_SHUT_DOWN) || v->apart)
-        return false;
-    wf_unix_ms since = wf_mark(&op->s->db, WF_MARK_MEMBER, v->name, "down_at");
+    wf_unix_ms since = wf_mark(&op->s->db, WF_MARK_MEMBER, name, mark);
     // The cluster's time may have been set back.
-    if (op->time < since || op->time >= since + WF_SHUTDOWN_GRACE_MS)
+    if (op->time < since || op->time >= since + grace_ms)
         return false;
-    wf_due_set(op, WF_DUE_MEMBER, v->name, since + WF_SHUTDOWN_GRACE_MS);
+    wf_due_set(op, WF_DUE_MEMBER, name, since + grace_ms);
     return true;
+}
+
+static const char *stall_summary(struct wf_op *op, const char *name)
+{
+    return SAY(
+        wf_has_schema(op, WF_SCHEMA_6)   ? "Node %s is stalled: it responds, but applies no changes"
+        : wf_has_schema(op, WF_SCHEMA_3) ? "Node %s is stalled: check its disk and its log"
+                                         : "Node %s stands still: see to its disk and its log",
+        name);
 }
 
 void wf_liveness_fall_due(struct wf_op *op, const char *name)
@@ -460,7 +480,11 @@ void wf_liveness_fall_due(struct wf_op *op, const char *name)
     const char *region = region_of(op, name);
 
     follow_region(op, region); // it may have a new member
-    if (await_return(op, &v))
+    if ((v.conditions & WF_NODE_SHUT_DOWN) && !v.apart &&
+        await_return(op, name, "down_at", WF_SHUTDOWN_GRACE_MS))
+        return;
+    if ((v.health == DOWN || v.stands_still) && !v.apart && !(v.conditions & WF_NODE_EXITS) &&
+        await_return(op, name, "absent_at", WF_ABSENT_MS))
         return;
     if (v.apart)
         wf_owners_alert(
@@ -479,7 +503,7 @@ void wf_liveness_fall_due(struct wf_op *op, const char *name)
         wf_owners_alert(op, SAY("clock/%s", name), false, clock_words(op, &v));
     if (v.stands_still && (v.health == UP || v.health == WF__MEMBER_HEALTH__UDP_IMPAIRED))
         wf_owners_alert(op, SAY("still/%s", name), role_of(op, name) == WF__MEMBER_ROLE__VOTER,
-                        SAY("Node %s stands still: see to its disk and its log", name));
+                        stall_summary(op, name));
     if (v.certificate_end)
         wf_owners_alert(op, SAY("certificate/%s", name), v.certificate_end >= WF_ENDS_NOW,
                         end_words(op, &v));
@@ -498,6 +522,7 @@ void wf_liveness_forget(struct wf_op *op, const char *name)
     Wf__MemberHealth health = wf_liveness_of(op->s, name).health;
 
     wf_marks_drop(&op->s->db, WF_MARK_MEMBER, name);
+    wf_streak_forget(op, WF_STREAK_ABSENCE, name);
     if (health > DOWN)
         recheck_members_with(op, "health", health);
     wf_due_set(op, WF_DUE_MEMBER, name, 0);

@@ -6,6 +6,8 @@
 //   each day. It is urgent for a lost region or voter, and ends with its cause.
 // - From schema 5, a member that was shut down has WF_SHUTDOWN_GRACE_MS instead, and an alert names the
 //   cause that the member has reported. Members with the same network or disk trouble share one alert.
+// - From schema 6, a member that is down or stalled has WF_ABSENT_MS from the last change of these verdicts.
+//   Its unplanned absences form a streak (state/core/streaks.h).
 // - A digest that differs is an alert at once. It stays open, since the node mends itself and
 //   somebody should still find out why.
 // - Spares have no verdicts: their nodes need not run yet.
@@ -14,7 +16,8 @@
 
 #include "state/core/machine.h"
 
-enum { WF_UNWELL_MS = 30000 };                 // a restart wakes nobody
+enum { WF_UNWELL_MS = 30000 }; // a restart wakes nobody
+enum { WF_ABSENT_MS = 45000 }; // nor does a link cut of 30 s, with the time to reconnect
 enum { WF_SHUTDOWN_GRACE_MS = 5 * 60 * 1000 }; // nor does a reboot
 
 void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c);

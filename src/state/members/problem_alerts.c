@@ -10,6 +10,7 @@
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
+#include "state/paging/alerts/operators.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/alerts/quiet.h"
 
@@ -50,24 +51,9 @@ void wf_problems_note(struct wf_op *op, const Wf__ProblemsCommand *c)
 
 // --- accepting ---
 
-static bool is_operator(struct wf_op *op)
-{
-    struct wf_db *db = &op->s->db;
-    struct wf_chosen people = {0};
-    const Wf__Service *service = wf_owners(db, op->arena, &(struct wf_chosen){0});
-    const Wf__Policy *policy = wf_policy_of(db, op->arena, service);
-
-    for (size_t i = 0; i < policy->n_steps; i++)
-        wf_step_people(db, op->arena, policy->steps[i], op->time, &people);
-    for (size_t i = 0; i < people.n && op->actor->kind == WF__ACTOR_KIND__USER; i++)
-        if (strcmp(people.user[i], op->actor->name) == 0)
-            return true;
-    return op->actor->role == WF__ROLE__ADMIN;
-}
-
 static bool need_problem(struct wf_op *op, const char *id, struct wf_alert *a)
 {
-    if (!is_operator(op)) {
+    if (!wf_is_operator(op, op->actor)) {
         wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW,
                   "only an admin, or somebody whom the self-monitoring policy pages now, can "
                   "accept a problem");
@@ -123,7 +109,8 @@ void wf_problem_accept(struct wf_op *op, const Wf__AcceptProblemRequest *r)
 // Retention may delete the alert before its acceptance ends, and a redaction may remove its key.
 static Wf__Alert *accepted_alert(struct wf_db *db, struct wf_arena *a, const char *key)
 {
-    int64_t number = wf_mark(db, WF_MARK_ACCEPTED, key, "alert");
+    int64_t resolved = wf_mark(db, WF_MARK_ACCEPTED, key, "resolved");
+    int64_t number = resolved ? resolved : wf_mark(db, WF_MARK_ACCEPTED, key, "alert");
     Wf__Alert *m = wf_alert_read(db, a, number);
 
     if (!m) {

@@ -346,7 +346,7 @@ static void retry_later(struct wf_op *op, const struct wf_outbound_row *row,
     wf_outbound_wake(op, row->lane, op->time + MAX(asked, pause));
 }
 
-// Alerts once for each delivery, so that the alert stays resolved if an operator resolves it.
+// Alerts once for each delivery.
 static void alert_if_overdue(struct wf_op *op, const struct wf_outbound_row *row, const char *why)
 {
     struct wf_db *db = &op->s->db;
@@ -385,6 +385,9 @@ static void finish(struct wf_op *op, const struct wf_outbound_row *row, Wf__Outb
     wf_outbound_wake(op, row->lane, op->time + NEXT_DELIVERY_MS);
     if (status->last->ok) {
         status->delivered++;
+        if (status->dropped > 0 && status->pending == 0 && !status->failure &&
+            wf_has_schema(op, WF_SCHEMA_6))
+            clear_failure(op, row->of, status, NULL); // the queue may have been full
     } else {
         status->dropped++;
         raise_alert(op, row->of, status->last->detail);

@@ -16,15 +16,15 @@ static void two_survivors(void)
     nodes[SYD].rank = 1;
 }
 
-static void alerts_page_early_and_owners_after_30_seconds(void **state)
+static void alerts_page_early_and_owners_after_40_seconds(void **state)
 {
     (void)state;
     contact("ada", "NTFY", AFTER(0));
     only_survivor(SYD);
     fire_at(SYD, "a");
-    run(40);
+    run(50);
     gasped(5, SYD, "sam");
-    gasped(32, SYD, "Watchfire needs you, says syd: it has no quorum");
+    gasped(42, SYD, "Watchfire needs you, says syd: it has no quorum");
 }
 
 static void two_survivors_page_once(void **state)
@@ -223,7 +223,7 @@ static void an_alert_that_waited_for_a_paused_leader_is_labelled(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        CASE(alerts_page_early_and_owners_after_30_seconds),
+        CASE(alerts_page_early_and_owners_after_40_seconds),
         CASE(two_survivors_page_once),
         CASE(the_second_survivor_pages_if_the_first_cannot),
         CASE(a_failed_page_does_not_cancel_a_simultaneous_delivered_one),

@@ -6,6 +6,7 @@
 
 #include "base/node_condition.h"
 #include "paging_rig.h"
+#include "state/core/streaks.h"
 
 #define IS(name, health) "{'name':'" name "','health':'MEMBER_HEALTH_" #health "'}"
 #define find(verdicts)   ok(NULL, "liveness", "'members':[" verdicts "]")
@@ -47,7 +48,7 @@ static void a_lost_region_is_one_event_and_one_page(void **state)
     assert_int_equal(count_events(&rig.w), before + 1);
     assert_int_equal(recorded("Region syd is lost: syd, syd-2 are down"), 1);
     until(100);
-    got("30 ada SMS ALT-1");
+    got("45 ada SMS ALT-1");
     got("nothing");
     find(IS("syd-2", UP));
     assert_int_equal(recorded("Region syd is back"), 1);
@@ -149,7 +150,7 @@ static void a_spare_that_runs_apart_wakes_the_owners(void **state)
     drain();
 }
 
-static void the_service_watchfire_gets_the_alerts_each_day(void **state)
+static void the_service_watchfire_gets_the_alerts_again(void **state)
 {
     (void)state;
     contact("sam", "SMS", AFTER(0));
@@ -158,11 +159,11 @@ static void the_service_watchfire_gets_the_alerts_each_day(void **state)
                      WF_PERMISSION_DENIED);
     ok("ada", "create_service", "'service':{'name':'watchfire','policy':'p'}");
     find(IS("syd", DOWN));
-    until(40);
-    got("30 sam SMS ALT-1");
+    until(50);
+    got("45 sam SMS ALT-1");
     act("sam", "resolve", 1);
-    until(90100);
-    got("90030 sam SMS ALT-2");
+    until(110);
+    got("105 sam SMS ALT-2");
     members("330");
     contact("sam", "NTFY", "{'urgency':'URGENCY_LOW'}");
     assert_false(is_open(2));
@@ -179,8 +180,8 @@ static void admins_are_woken_if_the_service_watchfire_can_wake_nobody(void **sta
     steps(STEP("sam", 3600));
     ok("ada", "create_service", "'service':{'name':'watchfire','policy':'p'}");
     find(IS("syd", DOWN));
-    until(40);
-    got("30 ada SMS ALT-1");
+    until(50);
+    got("45 ada SMS ALT-1");
 }
 
 static void clocks_digests_and_networks_raise_alerts(void **state)
@@ -318,9 +319,39 @@ static void admins_have_the_last_word(void **state)
     assert_int_equal(recorded("Ada switched the autopilot off"), 1);
 }
 
+static void a_link_cut_and_the_catching_up_wake_nobody(void **state)
+{
+    (void)state;
+    contact("ada", "SMS", AFTER(0));
+    find(IS("syd", DOWN));
+    until(35);
+    find("{'name':'syd','health':'MEMBER_HEALTH_UP','stands_still':true}");
+    until(79);
+    got("nothing");
+    until(80);
+    got("80 ada SMS ALT-1");
+    assert_null(strstr(alert(1)->signal->summary, "disk"));
+}
+
+static void only_frequent_unplanned_absences_add_up(void **state)
+{
+    (void)state;
+    for (unsigned i = 0; i < 4; i++) {
+        exits("syd", i < 2 ? 0 : WF_NODE_SHUT_DOWN);
+        find(IS("syd", UP));
+    }
+    assert_int_equal(wf_streak_count(&rig.w.s->db, WF_STREAK_ABSENCE, "syd"), 2);
+    until(2000);
+    find(IS("syd", DOWN));
+    find(IS("syd", UP));
+    assert_int_equal(wf_streak_count(&rig.w.s->db, WF_STREAK_ABSENCE, "syd"), 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        PAGING_TEST(a_link_cut_and_the_catching_up_wake_nobody),
+        PAGING_TEST(only_frequent_unplanned_absences_add_up),
         PAGING_TEST(a_lost_region_is_one_event_and_one_page),
         PAGING_TEST(a_restart_wakes_nobody_and_a_spare_is_not_missed),
         PAGING_TEST(a_shutdown_gets_five_minutes),
@@ -328,7 +359,7 @@ int main(void)
         PAGING_TEST(a_full_disk_gets_no_grace_and_one_alert),
         PAGING_TEST(both_ends_of_a_broken_link_share_one_alert),
         PAGING_TEST(a_spare_that_runs_apart_wakes_the_owners),
-        PAGING_TEST(the_service_watchfire_gets_the_alerts_each_day),
+        PAGING_TEST(the_service_watchfire_gets_the_alerts_again),
         PAGING_TEST(admins_are_woken_if_the_service_watchfire_can_wake_nobody),
         PAGING_TEST(clocks_digests_and_networks_raise_alerts),
         PAGING_TEST(short_disks_wake_the_owners_once_writes_are_refused),

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The alerts of lasting problems, and their acceptance.
+#include <stdio.h>
 #include <string.h>
 
 #include "paging_rig.h"
 #include "thief.h"
+#include "domain/wording/problems.h"
+#include "state/paging/alerts/owners.h"
 
 #define LOW_RULE "{'urgency':'URGENCY_LOW'}"
 
@@ -159,9 +162,108 @@ static void a_users_alert_cannot_pose_as_a_problem(void **state)
     assert_int_equal(accept_for("ada", 1, 60), WF_NOT_FOUND);
 }
 
+static int open_number(const char *key)
+{
+    return (int)wf_owners_find(&rig.w.s->db, key);
+}
+
+static void every_lasting_kind_returns_until_its_problem_ends(void **state)
+{
+    (void)state;
+    int now = 0;
+    contact("ada", "NTFY", AFTER(0) "," LOW_RULE);
+    for (const struct wf_problem *p = wf_problems; p < wf_problems + WF_PROBLEM_CODES; p++) {
+        char key[64];
+        if (!p->alert.prefix || wf_alert_follows_findings(p->alert.prefix))
+            continue;
+        (void)snprintf(key, sizeof key, "%sx", p->alert.prefix);
+        lasts(key, false);
+        act("sam", "resolve", open_number(key));
+        until(now += 30);
+        assert_int_equal(open_number(key) == 0, p->is_event);
+        if (!p->is_event)
+            act("sam", "resolve", open_number(key));
+        ok(NULL, "problems", "'ended':['%s']", key);
+        until(now += 100);
+        assert_int_equal(open_number(key), 0);
+        skip_messages();
+    }
+}
+
+static void accepting_quiets_an_alert_that_has_returned(void **state)
+{
+    (void)state;
+    begin_with_problem("path/dns", true);
+    until(100);
+    act("ada", "resolve", 1);
+    until(130);
+    got("130 ada NTFY ALT-2");
+    assert_int_equal(accept_for("ada", 2, 1000), WF_OK);
+    until(1200);
+    got("1130 ada NTFY ALT-3");
+}
+
+static void make_sam_the_operator(void)
+{
+    contact("sam", "NTFY", AFTER(0) "," LOW_RULE);
+    steps(STEP("sam", 6000));
+    ok("ada", "create_service", "'service':{'name':'watchfire','policy':'p'}");
+}
+
+static void silence(const char *who, const char *scope)
+{
+    char end[WF_RFC3339_SIZE];
+
+    ok(who, "create_silence", "'silence':{'name':'quiet','ends_at':'%s',%s}",
+       wf_rfc3339(rig.w.now + 9000000, end), scope);
+}
+
+static void operators_hear_of_another_users_silence(void **state)
+{
+    (void)state;
+    make_sam_the_operator();
+    silence("tia", "'matchers':['severity=critical']");
+    until(1);
+    got("0 sam NTFY Self-monitoring was silenced");
+    lasts("region/x", true);
+    until(500);
+    got("1 sam NTFY ALT-1 was silenced");
+}
+
+static void an_operators_own_silence_is_quiet(void **state)
+{
+    (void)state;
+    make_sam_the_operator();
+    silence("sam", "'service':'watchfire'");
+    lasts("region/x", true);
+    until(500);
+    got("nothing");
+}
+
+static void operators_hear_of_another_users_snooze_and_merge(void **state)
+{
+    (void)state;
+    make_sam_the_operator();
+    lasts("region/x", true);
+    fire("a");
+    until(100);
+    skip_messages();
+    act("sam", "snooze", 1);
+    got("nothing");
+    act("tia", "snooze", 1);
+    got("100 sam NTFY ALT-1 was snoozed");
+    ok("tia", "merge_alert", "'alert_id':'ALT-1','into':'ALT-2'");
+    got("100 sam NTFY ALT-1 was merged");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        PAGING_TEST(every_lasting_kind_returns_until_its_problem_ends),
+        PAGING_TEST(accepting_quiets_an_alert_that_has_returned),
+        PAGING_TEST(operators_hear_of_another_users_silence),
+        PAGING_TEST(an_operators_own_silence_is_quiet),
+        PAGING_TEST(operators_hear_of_another_users_snooze_and_merge),
         PAGING_TEST(a_problem_has_one_alert_until_it_ends),
         PAGING_TEST(the_owner_of_the_resource_is_told_once),
         PAGING_TEST(an_accepted_problem_returns_after_its_time),

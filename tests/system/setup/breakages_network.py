@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Firewalls and DNS break, and the operator is told once. See ../breakages.py."""
 from harness.breakage_site import firewall
-from harness.breakages import HeartbeatStops, breakage, low, main, urgent
+from harness.breakages import Harmless, HeartbeatStops, breakage, low, main, urgent
 from harness.pebble import NAME
 from harness.regions import wait_for_voters
 
@@ -69,9 +69,31 @@ def egress_blocked_on_all(site):
     yield from blocked_egress(site, "fra-1", "iad-1", "syd-1")
 
 
-@breakage(low("fra", "iad", "outbound|egress|providers|any provider"))
+@breakage(low("fra", "iad", "provider hook"))
 def egress_blocked_on_two(site):
-    yield from blocked_egress(site, "fra-1", "iad-1")
+    site.start(3)
+    site.settle()
+    site.world.cut_off.update(["fra-1", "iad-1"])
+    yield
+    site.world.cut_off.clear()
+
+
+class SeparateAlerts(Harmless):
+    def while_broken(self, site):
+        site.wait("an alert about the heartbeat", lambda: "heartbeat" in str(site.own_alerts()), 2)
+        return "the second fault has its own alert"
+
+
+@breakage(SeparateAlerts())
+def second_fault(site):
+    site.start(2)
+    site.settle()
+    site.world.cut_off.add("iad-1")
+    site.wait("an alert about the provider", site.own_alerts, 2)
+    site.monitor.status = 404
+    yield
+    site.monitor.status = 200
+    site.world.cut_off.clear()
 
 
 main()

@@ -2,7 +2,7 @@
 // What happens to an alert. The rules:
 //
 // - An alert comes to the people of its policy's steps, one step after the other. Times count from
-//   when a step was meant, so a late step makes no later one late. A step that reaches nobody does not
+//   when a step was meant, unless it is very late (state/paging/alerts/steps.h). A step that reaches nobody does not
 //   wait, unless it is the last. After the last repeat the service's manager is paged.
 // - An urgent alert that reaches nobody goes on looking for somebody (state/paging/alerts/deserted.h).
 // - From then on each person's own rules say which contact is paged when (state/paging/delivery/waiting.h).

@@ -149,18 +149,32 @@ void wf_owners_end_acceptance(struct wf_op *op, const char *key)
     const struct wf_alert accepted = {.number =
                                           wf_mark(&op->s->db, WF_MARK_ACCEPTED, key, "alert")};
 
-    if (accepted.number == 0)
+    if (accepted.number == 0 && !wf_mark(&op->s->db, WF_MARK_ACCEPTED, key, "resolved"))
         return;
     wf_quiet_forget(op, &accepted);
     wf_marks_drop(&op->s->db, WF_MARK_ACCEPTED, key);
     wf_due_set(op, WF_DUE_ACCEPTED, key, 0);
 }
 
+void wf_owners_note_resolved(struct wf_op *op, const struct wf_alert *a)
+{
+    enum { REOPEN_MS = 30000 };
+    const char *key = a->m->signal->key;
+    const struct wf_problem *row = wf_is_self_alert(a->m) ? wf_problem_by_key(key) : NULL;
+
+    if (!row || row->is_event || wf_alert_follows_findings(key) ||
+        !wf_has_schema(op, WF_SCHEMA_6) || wf_mark(&op->s->db, WF_MARK_ACCEPTED, key, "alert"))
+        return;
+    wf_mark_set(&op->s->db, WF_MARK_ACCEPTED, key, "resolved", a->number);
+    wf_due_set(op, WF_DUE_ACCEPTED, key, op->time + REOPEN_MS);
+}
+
 static bool stays_accepted(struct wf_op *op, const Wf__Signal *s)
 {
     struct wf_db *db = &op->s->db;
 
-    if (!s->ticket && !wf_mark(db, WF_MARK_ACCEPTED, s->key, "urgent"))
+    if (wf_mark(db, WF_MARK_ACCEPTED, s->key, "resolved") ||
+        (!s->ticket && !wf_mark(db, WF_MARK_ACCEPTED, s->key, "urgent")))
         wf_owners_end_acceptance(op, s->key);
     return wf_mark(db, WF_MARK_ACCEPTED, s->key, "alert") != 0;
 }
@@ -325,6 +339,8 @@ void wf_owners_resolve(struct wf_op *op, const char *key, const char *why)
 
     wf_owners_end_acceptance(op, key);
     for (size_t i = 0; i < sizeof whose / sizeof whose[0]; i++)
-        if (wf_alert_load(op, wf_alert_open(&op->s->db, whose[i], key), &a))
+        if (wf_alert_load(op, wf_alert_open(&op->s->db, whose[i], key), &a)) {
             wf_alert_end(op, &a, &wf_the_pager, why);
+            wf_owners_end_acceptance(op, key); // or the alert would return
+        }
 }

@@ -9,6 +9,8 @@
 // - While a problem is accepted (state/members/problem_alerts.h), its key opens no alert, unless the
 //   problem becomes urgent. The acceptance ends with the problem, or at WF_DUE_ACCEPTED.
 //   WF_MARK_ACCEPTED has the number of its last "alert", and whether that was "urgent".
+// - From schema 6, an alert that is resolved while its problem lasts opens again at the same timer. The mark then
+//   has its number as "resolved". The doctor reopens the alerts of its own findings.
 #ifndef WF_STATE_OWNERS_H
 #define WF_STATE_OWNERS_H
 
@@ -37,6 +39,8 @@ void wf_owners_open(struct wf_op *op, const Wf__Signal *s, const Wf__MessageFact
                     const char *const *subjects, size_t n_subjects);
 // Lets the key open an alert again.
 void wf_owners_end_acceptance(struct wf_op *op, const char *key);
+// Call for each alert that is resolved. A self-monitoring alert returns, unless wf_owners_resolve() ends its problem.
+void wf_owners_note_resolved(struct wf_op *op, const struct wf_alert *a);
 // Returns a signal for wf_owners_open().
 Wf__Signal wf_owners_new_signal(const char *key, bool urgent, const char *summary);
 // Returns the number of the open alert with that key, or 0.

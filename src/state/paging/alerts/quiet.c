@@ -11,6 +11,7 @@
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/operators.h"
 
 // The rows of a service's alert. A call has one for each person who has answered.
 #define ACKNOWLEDGED ""
@@ -59,7 +60,12 @@ void wf_quiet_put(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *b
 
     if (m->state == WF__ALERT_STATE__RESOLVED)
         return;
-    if (!*m->service && wf_alert_person(m, by->name))
+    const Wf__PagedPerson *p = wf_alert_person(m, by->name);
+    bool snoozed = *m->service ? m->snoozed : p && p->answer == WF__ANSWER__SNOOZE;
+    if ((snoozed || *m->merged_into) && strcmp(m->acknowledged_by, by->name) == 0 &&
+        by->role != WF__ROLE__ADMIN)
+        wf_operators_note_suppression(op, m, by->name, snoozed ? "snoozed" : "merged");
+    if (!*m->service && p)
         put(op, a, by->name, by, on);
     else if (*m->service && m->state != WF__ALERT_STATE__ACKNOWLEDGED)
         put(op, a, STEERED, by, on);

@@ -2,12 +2,17 @@
 #include "state/paging/alerts/steps.h"
 
 #include <string.h>
+#include <sys/param.h>
 
+#include "base/limits/delivery.h"
+#include "proto/time.h"
+#include "state/core/due.h"
 #include "state/core/resources/ownership.h"
 #include "state/core/db/schema.h"
 #include "state/core/resources/things.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/rules/memo.h"
 #include "state/paging/rules/service.h"
 
 // Removes the person who escalates. True if they were chosen.
@@ -50,6 +55,44 @@ static bool choose(struct wf_op *op, const struct wf_alert *a, const Wf__Policy 
     return skip_escalating(a, c);
 }
 
+// Returns when the next step is due. The delay of an election or of degraded mode shifts no later step.
+static wf_unix_ms step_end(const struct wf_op *op, const Wf__PolicyStep *step, wf_unix_ms meant,
+                           wf_unix_ms taken)
+{
+    enum { DELAY_MAX_MS = 45000 };
+    int64_t wait = wf_step_wait_ms(step);
+    bool late = taken - meant > MAX(WF_LATE_MS, MIN(wait / 2, DELAY_MAX_MS));
+
+    return (late && wf_has_schema(op, WF_SCHEMA_6) ? taken : meant) + wait;
+}
+
+void wf_steps_follow_spooled_page(struct wf_op *op, struct wf_alert *a, const char *user,
+                                  wf_unix_ms made)
+{
+    Wf__Alert *m = a->m;
+    wf_unix_ms meant = 0;
+
+    if (!a->service || !m->escalates_at || m->step == 0 || !wf_has_schema(op, WF_SCHEMA_6))
+        return;
+    for (size_t i = 0; i < m->n_people; i++) {
+        if (m->people[i]->relieved && !m->people[i]->earlier)
+            return; // a reassignment has its own wait
+        meant = MAX(meant, wf_timestamp_ms(m->people[i]->paged_at));
+    }
+    const Wf__Policy *policy = wf_memo_policy(op, a->service)->m;
+    const Wf__PagedPerson *p = wf_alert_person(m, user);
+    bool of_later_step = !p || p->earlier;
+    if (meant == 0 || m->step > policy->n_steps ||
+        (!of_later_step && wf_timestamp_ms(p->paged_at) != meant))
+        return;
+    wf_unix_ms end = step_end(op, policy->steps[m->step - 1], meant, of_later_step ? meant : made);
+    if (end < wf_timestamp_ms(m->escalates_at)) {
+        m->escalates_at = wf_arena_time(op->arena, end);
+        wf_unix_ms due = wf_due_at(&op->s->db, WF_DUE_ALERT, wf_due_id(op, a->number));
+        wf_alert_store(op, a, due != 0 ? MIN(due, end) : end);
+    }
+}
+
 // True if the round ended without paging anybody, and had the person who escalates.
 static bool advance(struct wf_op *op, struct wf_alert *a, const Wf__Policy *policy,
                     wf_unix_ms meant)
@@ -82,7 +125,7 @@ static bool advance(struct wf_op *op, struct wf_alert *a, const Wf__Policy *poli
         return true;
     if (m->urgency == WF__URGENCY__HIGH)
         m->escalates_at =
-            wf_arena_time(op->arena, meant + wf_step_wait_ms(policy->steps[m->step - 1]));
+            wf_arena_time(op->arena, step_end(op, policy->steps[m->step - 1], meant, op->time));
     return false;
 }
 

@@ -64,20 +64,45 @@ static const Wf__Page *read_result(struct wf_db *db, struct wf_arena *a, int64_t
 
 #define LATEST "SELECT max(id) FROM pages WHERE contact = ?1 AND id < ?4 AND kind = "
 
-// Returns the contact method's latest page or test that has a result, or NULL.
-static const Wf__Page *last_result(struct wf_db *db, struct wf_arena *a, const Wf__Contact *c)
+// True if a message of another kind has reached the page's contact method since.
+static bool has_later_delivery(struct wf_db *db, struct wf_arena *a, const Wf__Page *page)
+{
+    const ProtobufCEnumDescriptor *kinds = &wf__page_kind__descriptor;
+
+    for (unsigned i = 0; i < kinds->n_values; i++) {
+        const Wf__Page *later = read_result(
+            db, a,
+            wf_db_int(db, 0, "SELECT max(id) FROM pages WHERE contact = ? AND kind = ? AND id > ?",
+                      "iii", (int64_t)page->contact, (int64_t)kinds->values[i].value,
+                      (int64_t)page->number));
+        if (later && wf_way_arrived(later))
+            return true;
+    }
+    return false;
+}
+
+// Returns the contact method's latest page or test before that ID that has a result. NULL if there is none, or if a later
+// delivery has made up for it.
+static const Wf__Page *last_result(struct wf_db *db, struct wf_arena *a, int64_t contact,
+                                   int64_t id)
 {
     const Wf__Page *page = NULL;
-    int64_t id = INT64_MAX;
 
     for (int i = 0; i < PAGES_READ && id != 0 && !page; i++) {
-        id =
-            wf_db_int(db, 0, "SELECT max(coalesce((" LATEST "?2), 0), coalesce((" LATEST "?3), 0))",
-                      "iiii", wf_contact_number(c->id), (int64_t)WF__PAGE_KIND__ALERT,
-                      (int64_t)WF__PAGE_KIND__TEST, id);
+        id = wf_db_int(
+            db, 0, "SELECT max(coalesce((" LATEST "?2), 0), coalesce((" LATEST "?3), 0))", "iiii",
+            contact, (int64_t)WF__PAGE_KIND__ALERT, (int64_t)WF__PAGE_KIND__TEST, id);
         page = read_result(db, a, id);
     }
-    return page;
+    return page && !wf_way_left(page) && has_later_delivery(db, a, page) ? NULL : page;
+}
+
+bool wf_failure_is_repeated(struct wf_db *db, struct wf_arena *a, const Wf__Page *failed)
+{
+    const Wf__Page *previous =
+        last_result(db, a, (int64_t)failed->contact, (int64_t)failed->number);
+
+    return previous && !wf_way_left(previous);
 }
 
 // Returns the attempt with which the provider failed to deliver the page, or NULL if it has delivered
@@ -115,6 +140,7 @@ static const Wf__Attempt *failure_of(struct wf_db *db, const char *provider, con
 struct health {
     bool fails, tested, assumed;
     const char *failure; // of a page, if that is why it fails
+    const Wf__Page *failed_page;
 };
 
 bool wf_provider_lacks_secret(struct wf_forecaster *f, const Wf__Provider *p)
@@ -128,7 +154,8 @@ bool wf_provider_lacks_secret(struct wf_forecaster *f, const Wf__Provider *p)
 
 // Returns the error of a recent page for which delivery blames the provider, or NULL. A verification
 // code does not count, because its address may be mistyped.
-static const char *recent_failure(struct wf_forecaster *f, const char *provider)
+static const char *recent_failure(struct wf_forecaster *f, const char *provider,
+                                  const Wf__Page **page)
 {
     wf_unix_ms failed = wf_mark(f->db, WF_MARK_FAILED, provider, "");
     const Wf__Attempt *t = NULL;
@@ -142,8 +169,10 @@ static const char *recent_failure(struct wf_forecaster *f, const char *provider)
         "iiiiiii", (int64_t)RECENT_PAGES, (int64_t)WF__PAGE_KIND__ALERT,
         (int64_t)WF__PAGE_KIND__TEST, (int64_t)WF__PAGE_KIND__SYNTHETIC, failed - DAY_MS, failed,
         (int64_t)PAGES_READ);
-    while ((!t || t->recipient_specific) && wf_db_next(f->db, q))
-        t = failure_of(f->db, provider, read_result(f->db, &f->arena, sqlite3_column_int64(q, 0)));
+    while ((!t || t->recipient_specific) && wf_db_next(f->db, q)) {
+        *page = read_result(f->db, &f->arena, sqlite3_column_int64(q, 0));
+        t = failure_of(f->db, provider, *page);
+    }
     wf_db_done(q);
     return t && !t->recipient_specific ? t->detail : NULL;
 }
@@ -169,12 +198,14 @@ static struct health read_health(struct wf_forecaster *f, const Wf__Provider *p)
                                              wf_grant_id(&f->arena, WF_GRANT_SECRET, p->name)));
     if (!possible || no_secret)
         return (struct health){.fails = true};
-    const char *failure = recent_failure(f, p->name);
+    const Wf__Page *page = NULL;
+    const char *failure = recent_failure(f, p->name, &page);
     // A new provider may deliver a verification code before its first health check.
     int64_t age = sent - wf_timestamp_ms(p->updated_at);
     return (struct health){.fails = failure != NULL,
                            .tested = wf_is_probed(p) ? age >= 0 && age < SETUP_MS : sent != 0,
-                           .failure = failure};
+                           .failure = failure,
+                           .failed_page = page};
 }
 
 static const struct health *keep_health(struct wf_forecaster *f, const char *name, struct health h)
@@ -243,7 +274,8 @@ static struct wf_reachability try_contact(struct wf_forecaster *f, const Wf__Con
     struct wf_reachability r = {.obstacle = WF_OBSTACLE_NO_PROVIDER, .channel = c->channel};
     struct channel_providers providers = providers_of(f, c->channel);
     size_t n = wf_candidates_for_contact(f->db, &f->arena, c, providers.all, providers.n);
-    const Wf__Page *page = n > 0 ? last_result(f->db, &f->arena, c) : NULL;
+    const Wf__Page *page =
+        n > 0 ? last_result(f->db, &f->arena, wf_contact_number(c->id), INT64_MAX) : NULL;
     size_t working = 0;
 
     for (size_t i = 0; i < n; i++) {
@@ -258,6 +290,7 @@ static struct wf_reachability try_contact(struct wf_forecaster *f, const Wf__Con
             r.obstacle = WF_OBSTACLE_FAILING;
             r.failing_provider = p->name;
             r.failure = t ? t->detail : h->failure;
+            r.failed_page = t ? page : h->failed_page;
             r.only_recipient =
                 t && !wf_db_int(f->db, 0, "SELECT failing FROM conditions WHERE provider = ?", "s",
                                 p->name);

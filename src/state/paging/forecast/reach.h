@@ -63,8 +63,9 @@ struct wf_reachability {
 
     // For WF_OBSTACLE_FAILING.
     const char *failing_provider;
-    const char *failure; // of the last page; NULL if the provider fails its health checks
-    bool only_recipient; // that failure was not the provider's
+    const char *failure;         // of the last page; NULL if the provider fails its health checks
+    const Wf__Page *failed_page; // that page
+    bool only_recipient;         // that failure was not the provider's
 };
 extern const struct wf_reachability wf_reach_nobody;
 
@@ -91,6 +92,9 @@ static inline bool wf_has_contact(const struct wf_reachability *r)
 // Returns the better result, or a if they are equal.
 const struct wf_reachability *wf_reach_better(const struct wf_reachability *a,
                                               const struct wf_reachability *b);
+
+// True if the previous page or test to the same contact method has failed too, and nothing arrived in between.
+bool wf_failure_is_repeated(struct wf_db *db, struct wf_arena *a, const Wf__Page *failed);
 
 // True if the provider is known to fail for every recipient.
 bool wf_provider_fails(struct wf_forecaster *f, const Wf__Provider *p);

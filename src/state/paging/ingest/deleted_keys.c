@@ -76,7 +76,7 @@ static int64_t find(struct wf_op *op, struct wf_bytes first, struct wf_bytes las
 }
 
 void wf_deleted_key_used(struct wf_op *op, struct wf_bytes first, struct wf_bytes last,
-                         uint32_t count)
+                         const Wf__KeyRejection *r)
 {
     struct wf_db *db = &op->s->db;
     int64_t number = find(op, first, last);
@@ -86,8 +86,11 @@ void wf_deleted_key_used(struct wf_op *op, struct wf_bytes first, struct wf_byte
 
     if (!deleted)
         return;
-    if (!kept.with_service) {
-        wf_streak_add(op, WF_STREAK_DELETED_KEY, deleted->id, count);
+    if (!kept.with_service || wf_has_schema(op, WF_SCHEMA_6)) {
+        // One stray request is expected when a key is replaced, but a deleted service has no new key.
+        bool lost = kept.with_service && !r->no_alerts;
+        wf_streak_note_harm(op, WF_STREAK_DELETED_KEY, deleted->id, r->no_alerts);
+        wf_streak_add(op, WF_STREAK_DELETED_KEY, deleted->id, r->count + lost);
         return;
     }
     wf_unix_ms alerted =

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Integration keys that were deleted with their service, from schema 4 on, or alone, from schema 5 on. Requests with
-// them are rejected like those with any unknown key, and nodes report that (api/http/rejections.h). For a deleted
-// service's key, the owners get an alert, at most once a day. Another key's requests form a streak (state/core/streaks.h).
+// them are rejected like those with any unknown key, and nodes report that (api/http/rejections.h). They form a streak
+// (state/core/streaks.h). Before schema 6, a deleted service's key opens an alert instead, at most once a day.
 #ifndef WF_STATE_DELETED_KEYS_H
 #define WF_STATE_DELETED_KEYS_H
 
@@ -14,7 +14,7 @@ void wf_deleted_key_keep(struct wf_op *op, int64_t number, const Wf__Service *se
 
 // Requests were rejected whose key's hash is between these two, inclusive.
 void wf_deleted_key_used(struct wf_op *op, struct wf_bytes first, struct wf_bytes last,
-                         uint32_t count);
+                         const Wf__KeyRejection *r);
 
 // A new key has this hash, so its senders work again.
 void wf_deleted_key_revived(struct wf_op *op, struct wf_bytes hash);

@@ -172,7 +172,7 @@ static void note_rejection(struct wf_op *op, const Wf__KeyRejection *r)
     Wf__RoutingKey *key = load(db, op->arena, number);
     if (!key)
         wf_deleted_key_used(op, (struct wf_bytes){r->hash_prefix.data, r->hash_prefix.len},
-                            (struct wf_bytes){last, sizeof last}, r->count);
+                            (struct wf_bytes){last, sizeof last}, r);
     if (!key || (key->last_rejection &&
                  wf_timestamp_ms(key->last_rejection->at) > wf_timestamp_ms(r->request->at)))
         return;

@@ -11,6 +11,8 @@
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
 #include "state/paging/alerts/escalation.h"
+#include "state/paging/alerts/operators.h"
+#include "state/paging/alerts/owners.h"
 #include "state/paging/alerts/primary_step.h"
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/ingest/lease.h"
@@ -93,6 +95,17 @@ static bool has_begun(const Wf__Alert *m)
     return m->step > 0 || m->escalated_seq != 0;
 }
 
+static void note_hold(struct wf_op *op, const struct wf_alert *a, const Wf__Hold *h)
+{
+    wf_alert_note(op, a, WF__PAGER_ACTION__SUPPRESSED, wf_hold_words(op->arena, h));
+    if (h->kind != WF__HOLD_KIND__SILENCE || !wf_is_self_alert(a->m))
+        return;
+    const Wf__Silence *s = (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_silence, h->name);
+    if (s && !(s->author && s->author->admin))
+        wf_operators_note_suppression(op, a->m, s->author ? s->author->name : s->manager,
+                                      "silenced");
+}
+
 Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
 {
     const Wf__Alert *m = a->m;
@@ -113,7 +126,7 @@ Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
     wf_holds_count(op, WF_SILENCE_STEPS - c.steps);
     // Another leader is no new cause: thousands may follow one after the other.
     if (h && (!m->hold || m->hold->kind != h->kind || strcmp(m->hold->name, h->name) != 0))
-        wf_alert_note(op, a, WF__PAGER_ACTION__SUPPRESSED, wf_hold_words(op->arena, h));
+        note_hold(op, a, h);
     return h || has_begun(m) ? h : op->s->hooks->primary_hold(op, a);
 }
 
@@ -171,6 +184,7 @@ void wf_holds_store(struct wf_op *op, const struct wf_alert *a)
     if (op->s->may_have.routes)
         wf_db_run(&op->s->db, "DELETE FROM routed WHERE alert = ?", "i", a->number);
     wf_quiet_forget(op, a);
+    wf_owners_note_resolved(op, a);
     wf_flapping_resolved(op, a);
     if (a->m->leased)
         wf_lease_drop(op, a->number);

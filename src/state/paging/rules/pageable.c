@@ -36,6 +36,7 @@ static struct wf_reachability copy_reach(struct wf_arena *a, struct wf_reachabil
 
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++)
         *texts[i] = *texts[i] ? wf_arena_text(a, *texts[i]) : NULL;
+    r.failed_page = NULL;
     return r;
 }
 
@@ -112,6 +113,19 @@ static bool is_meant_to_page(const Wf__Service *s)
            (*s->policy || strcmp(s->name, WF_OWNERS_SERVICE) != 0);
 }
 
+// True if the page had no urgent alert, or if somebody else has got that alert or is about to.
+static bool is_harmless(struct wf_state_reader *r, const Wf__Page *failed, const Wf__Policy *policy)
+{
+    const Wf__Alert *m = wf_alert_read(r->db, &r->arena, (int64_t)failed->alert);
+
+    for (size_t i = 0; m && i < m->n_people; i++)
+        if (strcmp(m->people[i]->user, failed->user) != 0 && m->people[i]->paged_at &&
+            !m->people[i]->unreachable && !m->people[i]->failing)
+            return true;
+    return !m || m->urgency != WF__URGENCY__HIGH || m->acknowledged_at ||
+           (m->escalates_at && m->step < policy->n_steps);
+}
+
 // Returns NULL if nobody is on call, and the policy's schedules have always had gaps.
 static struct wf_first_responder *first_responder(struct wf_state_reader *r,
                                                   const struct wf_forecast *x)
@@ -120,6 +134,9 @@ static struct wf_first_responder *first_responder(struct wf_state_reader *r,
     bool has_schedule = false;
 
     *result = (struct wf_first_responder){*x->round.first, .policy = x->policy->name};
+    const Wf__Page *failed = result->reach.failure ? result->reach.failed_page : NULL;
+    result->missed_once = failed && is_harmless(r, failed, x->policy) &&
+                          !wf_failure_is_repeated(r->db, &r->arena, failed);
     for (size_t i = 0; i < x->policy->n_steps && x->round.n_people == 0; i++) {
         const Wf__PolicyStep *step = x->policy->steps[i];
         has_schedule |= step->n_schedules > 0;

@@ -13,6 +13,7 @@
 struct wf_first_responder {
     struct wf_reachability reach;  // the best in the first step that has people
     const char *policy, *schedule; // the schedule whose gap explains why there is nobody, or NULL
+    bool missed_once; // one message has failed, and no alert went unnoticed because of it
 };
 
 struct wf_operator_paging {

@@ -12,6 +12,7 @@
 #include "state/core/resources/things.h"
 #include "state/oncall/holidays.h"
 #include "state/paging/alerts/alerts.h"
+#include "state/paging/alerts/operators.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/ingest/deleted_keys.h"
 #include "state/paging/rules/clocks.h"
@@ -105,6 +106,9 @@ static void changed(struct wf_op *op, const void *before, const void *after)
 
     if (resumes > op->time || (old && old->maintenance_ends_at))
         wf_due_set(op, WF_DUE_RESUME, (s ? s : old)->name, resumes > op->time ? resumes : 0);
+    if (s && old && resumes > op->time && strcmp(s->name, WF_OWNERS_SERVICE) == 0 &&
+        resumes > wf_timestamp_ms(old->maintenance_ends_at))
+        wf_operators_note_silence(op, NULL, s->maintenance_ends_at);
     change_rules(op, old, after);
     wf_lifecycle_changed(op, old, after);
     wf_service_names_changed(op, old, after);

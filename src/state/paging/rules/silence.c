@@ -16,6 +16,8 @@
 #include "state/core/resources/things.h"
 #include "state/paging.h"
 #include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/operators.h"
+#include "state/paging/alerts/owners.h"
 #include "state/paging/rules/clocks.h"
 #include "state/paging/rules/restriction.h"
 #include "state/paging/rules/service_names.h"
@@ -121,6 +123,18 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
         take_author(op, s, old);
 }
 
+// True if the silence names the self-monitoring service, or would suppress its urgent alerts.
+static bool covers_self_monitoring(struct wf_op *op, const Wf__Silence *s)
+{
+    const Wf__Signal urgent = wf_owners_new_signal("", true, "");
+    int64_t steps = WF_SILENCE_STEPS;
+
+    if (*s->service)
+        return strcmp(s->service, WF_OWNERS_SERVICE) == 0;
+    const Wf__Service *service = wf_owners(&op->s->db, op->arena, &(struct wf_chosen){0});
+    return service && wf_matchers_match(s->matchers, s->n_matchers, service->name, &urgent, &steps);
+}
+
 static void changed(struct wf_op *op, const void *before, const void *after)
 {
     const Wf__Silence *old = before, *s = after;
@@ -143,6 +157,9 @@ static void changed(struct wf_op *op, const void *before, const void *after)
                          .what = wf_arena_printf(op->arena, "silence of %s",
                                                  *s->service ? s->service : "all services"),
                          .role = WF__ROLE__RESPONDER});
+    if (covers_self_monitoring(op, s) &&
+        (!old || end_of(s) > end_of(old) || !covers_self_monitoring(op, old)))
+        wf_operators_note_silence(op, s->name, s->ends_at);
     op->s->may_have.silences = true;
     wf_clock_keep(op, s->time_zone);
     wf_db_run(db, "INSERT INTO silences VALUES(?, ?, ?)", "ssi", s->service, s->name, end_of(s));

@@ -12,6 +12,7 @@
 #include "state/core/hooks.h"
 #include "state/core/db/rows.h"
 #include "state/paging/alerts/escalation.h"
+#include "state/paging/alerts/steps.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/lanes.h"
 #include "state/paging/delivery/notified.h"
@@ -243,13 +244,20 @@ static void add_alert(struct wf_op *op, const Wf__Page *p, int64_t alert, wf_uni
         return;
     if (p->kind == WF__PAGE_KIND__ALERT)
         op->s->hooks->primary_paged_alone(op, &a, made);
-    for (int i = 0; i < STEPS_MAX && op->s->people < WF_ENTRY_PEOPLE && a.m->escalates_at &&
-                    wf_timestamp_ms(a.m->escalates_at) <= made;
-         i++)
+    for (int i = 0; i < STEPS_MAX && op->s->people < WF_ENTRY_PEOPLE; i++) {
+        if (p->kind == WF__PAGE_KIND__ALERT)
+            wf_steps_follow_spooled_page(op, &a, p->user, made);
+        const Google__Protobuf__Timestamp *next = a.m->escalates_at;
+        if (!next && p->kind == WF__PAGE_KIND__ALERT && wf_has_schema(op, WF_SCHEMA_6))
+            next = a.m->ack_ends_at;
+        if (!next || wf_timestamp_ms(next) > made)
+            break;
         wf_alert_go_on(op, &a);
+    }
     if (is_step_ahead(op, p, a.m, made)) {
         a.m->escalates_at = wf_arena_time(op->arena, made);
         wf_alert_go_on(op, &a);
+        wf_steps_follow_spooled_page(op, &a, p->user, made);
     }
     const Wf__PagedPerson *person = wf_alert_person(a.m, p->user);
     wf_db_run(

@@ -26,6 +26,7 @@ static void mark(struct wf_db *db, uint64_t incarnation, wf_unix_ms end)
 int wf_state_lose_time(struct wf_state *s, uint64_t incarnation, struct wf_err *err)
 {
     mark(&s->db, incarnation, NOT_YET);
+    wf_mark_set(&s->db, WF_MARK_LOST, "", "backup", s->meta.time);
     wf_episodes_doubt_all(s); // a spool may be merged before the record says "restored"
     return wf_db_fault(&s->db, err);
 }
@@ -61,6 +62,13 @@ bool wf_lost_time_had(struct wf_op *op, const Wf__Page *p, wf_unix_ms meant)
 bool wf_lost_time_gave(struct wf_op *op, const char *what, uint64_t number, wf_unix_ms said)
 {
     return said < ended(op) && number > (uint64_t)wf_mark(&op->s->db, WF_MARK_LOST, "", what);
+}
+
+bool wf_is_from_backup(struct wf_op *op, wf_unix_ms at)
+{
+    wf_unix_ms end = wf_mark(&op->s->db, WF_MARK_LOST, "", "backup");
+
+    return wf_has_schema(op, WF_SCHEMA_6) && at <= end && end <= op->time;
 }
 
 bool wf_lost_time_exists(struct wf_db *db)

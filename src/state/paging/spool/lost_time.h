@@ -23,6 +23,9 @@ bool wf_lost_time_gave(struct wf_op *op, const char *what, uint64_t number, wf_u
 // Returns the least reply code that no page of the lost time can have.
 int64_t wf_lost_time_first_code(struct wf_op *op);
 
+// True if that time is before the end of the backup from which the cluster was restored. False before schema 6.
+bool wf_is_from_backup(struct wf_op *op, wf_unix_ms at);
+
 // True if the cluster was ever restored or recovered.
 bool wf_lost_time_exists(struct wf_db *db);
 

@@ -11,6 +11,7 @@
 #include "state/incident/spooled_post.h"
 #include "state/paging/spool/alone.h"
 #include "state/paging/spool/covers.h"
+#include "state/paging/spool/lost_time.h"
 
 enum {
     NEXT_PART_MS = 2000,           // for the next part of a spool to be committed
@@ -94,6 +95,23 @@ bool wf_update_prepare_event(struct wf_op *op, Wf__Page *p, uint64_t seq, const 
     return prepare(op, p, &u, recipient);
 }
 
+static bool has_newer_bulletin(struct wf_op *op, const Wf__Bulletin *b)
+{
+    enum { READ_MAX = 8 };
+    struct wf_db *db = &op->s->db;
+    bool found = false;
+    sqlite3_stmt *q = wf_db_query(db,
+                                  "SELECT doc FROM bulletins WHERE story = ? AND id > ? AND "
+                                  "length(doc) > 0 ORDER BY id LIMIT ?",
+                                  "iii", (int64_t)b->story, (int64_t)b->number, (int64_t)READ_MAX);
+
+    while (wf_db_next(db, q)) {
+        const Wf__Bulletin *newer = wf_row_doc(db, op->arena, &wf__bulletin__descriptor, q);
+        found |= newer && !newer->same;
+    }
+    return found;
+}
+
 bool wf_update_prepare_bulletin(struct wf_op *op, Wf__Page *p, const Wf__Bulletin *b,
                                 const char *recipient)
 {
@@ -103,6 +121,8 @@ bool wf_update_prepare_bulletin(struct wf_op *op, Wf__Page *p, const Wf__Bulleti
                              .at = b->at_ms,
                              .resent = b->resends};
 
+    if (wf_is_from_backup(op, b->at_ms) && has_newer_bulletin(op, b))
+        return false;
     return !wf_has_schema(op, WF_SCHEMA_6) || prepare(op, p, &u, recipient);
 }
 

@@ -46,6 +46,14 @@ static void region_lost(bool broken)
     set_health(SYD, broken ? WF_HEALTH_DOWN : WF_HEALTH_UP);
 }
 
+static void node_flapping(bool broken)
+{
+    for (int i = 0; i < 6 && broken; i++)
+        region_lost(i % 2 == 0);
+    if (!broken)
+        pass_time(15 * MINUTE_MS);
+}
+
 static void node_stalled(bool broken)
 {
     iad->stands_still = broken;
@@ -140,6 +148,7 @@ const struct problem_case quorum_cases[] = {
     CASE(STALLED, OWN_ALERT, stalled, "no commits", .no_commits = true),
     CASE(SPLIT_BRAIN, URGENT, split_brain, "two clusters"),
     CASE(NODE_UNREACHABLE, OWN_ALERT, voter_down, "iad-1.test:7411"),
+    CASE(NODE_FLAPPING, LOW, node_flapping, "keeps disappearing", .ends_by_itself = true),
     CASE(REGION_LOST, OWN_ALERT, region_lost, "syd-1 is down", .only_alert = true),
     CASE(NODE_STALLED, OWN_ALERT, node_stalled, "iad-1 is stalled"),
     CASE(NODE_SPLIT_OFF, OWN_ALERT, node_split_off, "iad-1 has split off"),

@@ -367,7 +367,7 @@ const struct problem_case receiving_cases[] = {
     CASE(MONITORS_SILENCED, ADVICE, silenced, "nightly", add_heartbeat),
     CASE(SERVICE_FULL, OWN_ALERT, service_full, "service runtime"),
     CASE(KEY_QUOTA_EXCEEDED, OWN_ALERT, key_quota_exceeded, "service runtime", use_key),
-    CASE(DELETED_KEY_IN_USE, OWN_ALERT, deleted_key_in_use, "deleted service runtime", use_key),
+    CASE(DELETED_KEY_IN_USE, URGENT, deleted_key_in_use, "service runtime", use_key),
     CASE(DELETED_KEY_REFUSED, URGENT, deleted_key_refused, "service runtime", use_key),
     CASE(ALERT_SUSPECT, OWN_ALERT, alert_suspect, "ALT-1"),
     CASE(SPOOL_REFUSED, OWN_ALERT, spool_refused, "Disk full"),

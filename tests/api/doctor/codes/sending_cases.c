@@ -25,11 +25,21 @@ static void leave_only_voice(void)
     disable_contact(cluster.ada_sms, true);
 }
 
-static void page_failed(bool broken)
+static void test_voice(bool fails)
 {
-    cluster.refusing_provider = broken ? "voice" : NULL;
+    cluster.refusing_provider = fails ? "voice" : NULL;
     command("ada", "testContact", "{'contactId':'%s'}", cluster.ada_voice);
     pass_time(MINUTE_MS);
+}
+
+static void page_failed(bool broken)
+{
+    test_voice(broken);
+    if (!broken)
+        return;
+    settle();
+    assert_int_equal(open_alert("problem/")->urgency, WF__URGENCY__LOW);
+    test_voice(true);
 }
 
 static void schedule_provider_tests(void)

@@ -4,7 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/version.h"
 #include "proto/names.h"
+#include "state/core/queries/reader.h"
+#include "state/core/streaks.h"
 #include "state/paging/ingest/deleted_keys.h"
 
 enum { DAY_S = 86400 };
@@ -89,13 +92,47 @@ static void a_shadow_service_wakes_nobody(void **state)
     assert_int_equal(recorded("cannot reach ada"), 1); // she has no contact method
 }
 
+static struct wf_streak streak_after(const char *no_alerts)
+{
+    struct wf_streak all[WF_STREAKS_MAX];
+
+    ok(NULL, "rejections",
+       "'rejections':[{'hash_prefix':'AQEBAQEBAQE=','request':{},'count':2,'no_alerts':%s}]",
+       no_alerts);
+    assert_int_equal(wf_state_streaks(rig.w.r, &rig.w.r->arena, WF_STREAK_DELETED_KEY,
+                                      (struct wf_streak_clock){rig.w.now, 60000}, all),
+                     1);
+    return all[0];
+}
+
+static void a_sender_is_harmless_until_its_first_alert(void **state)
+{
+    (void)state;
+    delete_web();
+    assert_true(streak_after("true").harmless);
+    until(DAY_S + 1);
+    assert_false(streak_after("true").fresh);
+    assert_true(streak_after("false").fresh);
+    assert_false(streak_after("true").harmless);
+}
+
+static int open_at_schema_5(void **state)
+{
+    world_schema = WF_SCHEMA_5;
+    rig_open(state);
+    world_schema = WF_SCHEMA_VERSION;
+    return 0;
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        PAGING_TEST(a_sender_is_harmless_until_its_first_alert),
         PAGING_TEST(dependents_have_the_keys_and_their_last_use),
-        PAGING_TEST(its_use_pages_the_owners_once_a_day),
+        cmocka_unit_test_setup_teardown(its_use_pages_the_owners_once_a_day, open_at_schema_5,
+                                        rig_close),
         PAGING_TEST(a_key_that_a_person_deletes_raises_nothing),
-        PAGING_TEST(a_shadow_service_wakes_nobody),
+        cmocka_unit_test_setup_teardown(a_shadow_service_wakes_nobody, open_at_schema_5, rig_close),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
