@@ -135,23 +135,43 @@ static const char *fresh_key(struct wf_intakes *all, char out[2 * FRESH_BYTES + 
 void wf_intake_note_rejection(struct wf_api *api, struct wf_request *r, uint64_t sender, int status,
                               const struct wf_err *err)
 {
-    wf_rejections_note(&api->intakes->rejections, api, sender, wf_request_route(r)->path, status,
+    wf_rejections_note(&api->intakes->rejections, api, sender, wf_request_route(r)->path, status, true,
                        err);
 }
 
-void wf_intake_note_refused_key(struct wf_api *api, struct wf_request *r,
-                                const uint8_t hash[WF_HASH_SIZE], const struct wf_err *err)
+static int admit_any(void *ctx, const char *routing_key, struct wf_err *err)
+{
+    (void)ctx, (void)routing_key, (void)err;
+    return WF_OK;
+}
+
+// True unless a quick reading shows that the request would have opened no alert.
+static bool may_have_alerts(const struct wf_protocol *protocol, struct wf_intake in)
+{
+    struct wf_err ignored;
+    in.admit = admit_any;
+    in.past_ends = NULL;
+    if (protocol == &wf_hook_sns || wf_body_is_costly(&in) || protocol->read(&in, &ignored) != WF_OK)
+        return true;
+    for (size_t i = 0; i < in.n_items; i++)
+        if (in.items[i]->action == WF__INTAKE_ACTION__TRIGGER || in.items[i]->action == WF__INTAKE_ACTION__PING_FAILED)
+            return true;
+    return false;
+}
+
+void wf_intake_note_refused_key(struct wf_api *api, struct wf_request *r, const uint8_t hash[WF_HASH_SIZE], const struct wf_intake *alerts, const struct wf_err *err)
 {
     uint64_t sender;
     if (!wf_reason_is(err->reason, WF_WHY_UNKNOWN_KEY) ||
         api->o.port->board->schema < WF_SCHEMA_4 || !wf_state_key_was_deleted(api->reader, hash))
         return;
     memcpy(&sender, hash, sizeof sender);
-    wf_intake_note_rejection(api, r, sender, 0, err);
+    wf_rejections_note(&api->intakes->rejections, api, sender, wf_request_route(r)->path, 0, alerts && may_have_alerts(wf_request_route(r)->with, *alerts), err);
 }
 
 struct admission {
     struct wf_visit *visit;
+    struct wf_intake unread;
     uint8_t hash[WF_HASH_SIZE];
     bool spent;
 };
@@ -167,7 +187,7 @@ static int admit(void *ctx, const char *routing_key, struct wf_err *err)
     wf_hash_pair(routing_key, strlen(routing_key), "", 0, a->hash);
     int rc = check_key(v->api, a->hash, &a->spent, err);
     if (rc != WF_OK && !v->note)
-        wf_intake_note_refused_key(v->api, v->http, a->hash, err);
+        wf_intake_note_refused_key(v->api, v->http, a->hash, &a->unread, err);
     if (rc == WF_OK)
         memcpy(&v->sender, a->hash, sizeof v->sender);
     else if (!v->note)
@@ -423,6 +443,7 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     in.admit = admit;
     in.fetch = fetch;
     in.ctx = &a;
+    a.unread = in;
     uint32_t sender;
     const char *key = identify(v, in, &sender);
     WF_WORKING_ON(&v->http->work);

@@ -14,6 +14,7 @@
 #include "state/outbound/queue.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/failover/bulk.h"
+#include "state/paging/spool/lost_time.h"
 #include "state/paging/spool/updates.h"
 
 enum {
@@ -90,14 +91,25 @@ static struct lane load_lane(struct wf_op *op, const char *name)
     return l;
 }
 
-static void skip_delivered(struct wf_op *op, const struct wf_outbound_row *row)
+// After a restore, a stakeholder gets only the newest queued update of each incident.
+static bool is_outdated(struct wf_op *op, const struct wf_outbound_row *row)
+{
+    return row->of.kind == WF_STAKEHOLDER && wf_is_from_backup(op, row->at) &&
+           wf_db_int(&op->s->db, 0,
+                     "SELECT 1 FROM outbound o INDEXED BY outbound_order CROSS JOIN events e USING(seq)"
+                     " WHERE lane = ?1 AND address = ?2 AND o.seq > ?3"
+                     " AND +e.incident = (SELECT nullif(incident, 0) FROM events WHERE seq = ?3)",
+                     "ssi", row->lane, row->address, (int64_t)row->seq);
+}
+
+static void skip_delivered(struct wf_op *op, const struct wf_outbound_row *row, const char *why)
 {
     Wf__OutboundResultCommand result = WF__OUTBOUND_RESULT_COMMAND__INIT;
 
     result.id = row->id;
     result.attempts = row->attempts;
     result.ok = true;
-    result.detail = "sent without a quorum";
+    result.detail = why;
     wf_outbound_end_round(op, &result, (struct wf_round_end){0});
 }
 
@@ -125,7 +137,7 @@ static void start_round(struct wf_op *op, struct lane *l, const struct wf_outbou
     op->work += PAGE_WORK;
     if (!wf_update_prepare_event(op, p, row->seq,
                                  wf_arena_printf(op->arena, "%s %s", row->lane, row->address))) {
-        skip_delivered(op, row);
+        skip_delivered(op, row, "sent without a quorum");
         return;
     }
     count_page(l, p);
@@ -192,6 +204,8 @@ static bool consider(struct wf_op *op, struct lane *l, const struct wf_outbound_
         waits_for_other_stakeholder(&op->s->db, row))
         wf_db_run(&op->s->db, "UPDATE outbound SET next_at = ? WHERE id = ?", "ii",
                   op->time + POSTPONE_MS, row->id);
+    else if (is_outdated(op, row))
+        skip_delivered(op, row, "replaced by a newer update after a restore");
     else if (is_being_offered(&op->s->db, row))
         wf_outbound_wake(op, l->name, op->time + SOON_MS);
     else if (l->chat && !take_chat_slot(op, l))
