@@ -135,8 +135,8 @@ static const char *fresh_key(struct wf_intakes *all, char out[2 * FRESH_BYTES + 
 void wf_intake_note_rejection(struct wf_api *api, struct wf_request *r, uint64_t sender, int status,
                               const struct wf_err *err)
 {
-    wf_rejections_note(&api->intakes->rejections, api, sender, wf_request_route(r)->path, status, true,
-                       err);
+    wf_rejections_note(&api->intakes->rejections, api, sender, wf_request_route(r)->path, status,
+                       true, err);
 }
 
 static int admit_any(void *ctx, const char *routing_key, struct wf_err *err)
@@ -151,22 +151,27 @@ static bool may_have_alerts(const struct wf_protocol *protocol, struct wf_intake
     struct wf_err ignored;
     in.admit = admit_any;
     in.past_ends = NULL;
-    if (protocol == &wf_hook_sns || wf_body_is_costly(&in) || protocol->read(&in, &ignored) != WF_OK)
+    if (protocol == &wf_hook_sns || wf_body_is_costly(&in) ||
+        protocol->read(&in, &ignored) != WF_OK)
         return true;
     for (size_t i = 0; i < in.n_items; i++)
-        if (in.items[i]->action == WF__INTAKE_ACTION__TRIGGER || in.items[i]->action == WF__INTAKE_ACTION__PING_FAILED)
+        if (in.items[i]->action == WF__INTAKE_ACTION__TRIGGER ||
+            in.items[i]->action == WF__INTAKE_ACTION__PING_FAILED)
             return true;
     return false;
 }
 
-void wf_intake_note_refused_key(struct wf_api *api, struct wf_request *r, const uint8_t hash[WF_HASH_SIZE], const struct wf_intake *alerts, const struct wf_err *err)
+void wf_intake_note_refused_key(struct wf_api *api, struct wf_request *r,
+                                const uint8_t hash[WF_HASH_SIZE], const struct wf_intake *alerts,
+                                const struct wf_err *err)
 {
     uint64_t sender;
     if (!wf_reason_is(err->reason, WF_WHY_UNKNOWN_KEY) ||
         api->o.port->board->schema < WF_SCHEMA_4 || !wf_state_key_was_deleted(api->reader, hash))
         return;
     memcpy(&sender, hash, sizeof sender);
-    wf_rejections_note(&api->intakes->rejections, api, sender, wf_request_route(r)->path, 0, alerts && may_have_alerts(wf_request_route(r)->with, *alerts), err);
+    wf_rejections_note(&api->intakes->rejections, api, sender, wf_request_route(r)->path, 0,
+                       alerts && may_have_alerts(wf_request_route(r)->with, *alerts), err);
 }
 
 struct admission {

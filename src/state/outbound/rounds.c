@@ -95,11 +95,12 @@ static struct lane load_lane(struct wf_op *op, const char *name)
 static bool is_outdated(struct wf_op *op, const struct wf_outbound_row *row)
 {
     return row->of.kind == WF_STAKEHOLDER && wf_is_from_backup(op, row->at) &&
-           wf_db_int(&op->s->db, 0,
-                     "SELECT 1 FROM outbound o INDEXED BY outbound_order CROSS JOIN events e USING(seq)"
-                     " WHERE lane = ?1 AND address = ?2 AND o.seq > ?3"
-                     " AND +e.incident = (SELECT nullif(incident, 0) FROM events WHERE seq = ?3)",
-                     "ssi", row->lane, row->address, (int64_t)row->seq);
+           wf_db_int(
+               &op->s->db, 0,
+               "SELECT 1 FROM outbound o INDEXED BY outbound_order CROSS JOIN events e USING(seq)"
+               " WHERE lane = ?1 AND address = ?2 AND o.seq > ?3"
+               " AND +e.incident = (SELECT nullif(incident, 0) FROM events WHERE seq = ?3)",
+               "ssi", row->lane, row->address, (int64_t)row->seq);
 }
 
 static void skip_delivered(struct wf_op *op, const struct wf_outbound_row *row, const char *why)
