@@ -37,6 +37,9 @@ static void alert_event(struct sim *s, const Wf__Event *e)
         NEED(a->due != 0 && r->step == a->step + 1, "a step is out of turn");
         NEED(wf_timestamp_ms(r->meant_at) == a->due && at >= a->due, "a step has lost its time");
         pages[a->step++].due = at;
+        int64_t late = at - a->due;
+        if (late > 45000 || (late > 10000 && late > a->wait_s * 500))
+            a->due = at; // a very late step has its whole wait
         a->due = a->step < STEPS ? a->due + a->wait_s * 1000 : 0;
     } else if (r->action == WF__PAGER_ACTION__NOT_NOTIFIED) {
         NEED(a->acknowledged, "an alert stops paging by itself");

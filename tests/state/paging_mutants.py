@@ -67,7 +67,7 @@ BUGS = (
     (39, "state/paging/delivery/outbox.c", "= wf_way_may_repeat(p)", "= 0"),
     (39, "delivery/notify/sender.c", "a->index <= floor", "0"),
     (40, "state/reads/paging.c", "WHERE node = ? AND", "WHERE ? <> '' AND"),
-    (41, "state/paging/alerts/steps.c", "meant + wf_step_wait_ms", "op->time + wf_step_wait_ms"),
+    (41, "state/paging/alerts/steps.c", "? taken : meant) + wait", "? taken : op->time) + wait"),
     (42, "domain/pager/delivery/way.c", "doubt * 8 + all[i].failed * 4", "0"),
     (43, "state/paging/delivery/waiting.c", "services > 1 &&", "0 &&"),
     (43, "domain/pager/delivery/throttle.c", "if (storm)", "if (0)"),

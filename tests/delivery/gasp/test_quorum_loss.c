@@ -27,6 +27,21 @@ static void alerts_page_early_and_owners_after_40_seconds(void **state)
     gasped(42, SYD, "Watchfire needs you, says syd: it has no quorum");
 }
 
+static void a_merge_keeps_the_timing_of_steps_taken_without_a_quorum(void **state)
+{
+    (void)state;
+    contact("ricardo", "NTFY", AFTER(0));
+    steps(STEP("sam", 100) "," STEP("tia", 100) "," STEP("ricardo", 3600));
+    only_survivor(SYD);
+    fire_at(SYD, "a");
+    run(180);
+    gasped(5, SYD, "sam");
+    gasped(103, SYD, "tia");
+    heal();
+    run(400);
+    got("200 ricardo NTFY ALT-1");
+}
+
 static void two_survivors_page_once(void **state)
 {
     (void)state;
@@ -225,6 +240,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         CASE(alerts_page_early_and_owners_after_40_seconds),
         CASE(two_survivors_page_once),
+        CASE(a_merge_keeps_the_timing_of_steps_taken_without_a_quorum),
         CASE(the_second_survivor_pages_if_the_first_cannot),
         CASE(a_failed_page_does_not_cancel_a_simultaneous_delivered_one),
         CASE(a_brief_suspicion_pages_nobody),
