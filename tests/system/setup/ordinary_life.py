@@ -146,7 +146,7 @@ class OneWakeUp:
 
     def after_repair(self, site):
         wait_until_resolved(site)
-        check(len(wake_ups(site)) == 1 and "nagios" in wake_ups(site)[0], wake_ups(site))
+        check(len(wake_ups(site)) == 1 and "nagios" in wake_ups(site)[0], str(wake_ups(site)))
         check(len(alerts(site, ("deleted/", "problem/heartbeat", "problem/deleted-key/"))) == 3,
               "a retired sender has several alerts")
 
@@ -155,7 +155,7 @@ def play(site, *events):
     for happen in events:
         step(happen.__name__.replace("_", " "))
         happen(site)
-        check(not wake_ups(site), wake_ups(site))
+        check(not wake_ups(site), str(wake_ups(site)))
 
 
 def start(site, servers):
