@@ -16,15 +16,30 @@ static void two_survivors(void)
     nodes[SYD].rank = 1;
 }
 
-static void alerts_page_early_and_owners_after_30_seconds(void **state)
+static void alerts_page_early_and_owners_after_40_seconds(void **state)
 {
     (void)state;
     contact("ada", "NTFY", AFTER(0));
     only_survivor(SYD);
     fire_at(SYD, "a");
-    run(40);
+    run(50);
     gasped(5, SYD, "sam");
-    gasped(32, SYD, "Watchfire needs you, says syd: it has no quorum");
+    gasped(42, SYD, "Watchfire needs you, says syd: it has no quorum");
+}
+
+static void a_merge_keeps_the_timing_of_steps_taken_without_a_quorum(void **state)
+{
+    (void)state;
+    contact("ricardo", "NTFY", AFTER(0));
+    steps(STEP("sam", 100) "," STEP("tia", 100) "," STEP("ricardo", 3600));
+    only_survivor(SYD);
+    fire_at(SYD, "a");
+    run(180);
+    gasped(5, SYD, "sam");
+    gasped(103, SYD, "tia");
+    heal();
+    run(400);
+    got("200 ricardo NTFY ALT-1");
 }
 
 static void two_survivors_page_once(void **state)
@@ -223,8 +238,9 @@ static void an_alert_that_waited_for_a_paused_leader_is_labelled(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        CASE(alerts_page_early_and_owners_after_30_seconds),
+        CASE(alerts_page_early_and_owners_after_40_seconds),
         CASE(two_survivors_page_once),
+        CASE(a_merge_keeps_the_timing_of_steps_taken_without_a_quorum),
         CASE(the_second_survivor_pages_if_the_first_cannot),
         CASE(a_failed_page_does_not_cancel_a_simultaneous_delivered_one),
         CASE(a_brief_suspicion_pages_nobody),
