@@ -15,6 +15,7 @@
 #include "base/limits/delivery.h"
 #include "base/limits/intake.h"
 #include "base/text/utf8.h"
+#include "base/text/words.h"
 
 enum { FIELD_MAX = 255 }; // of a key and a source in PagerDuty's protocol
 // Texts are sent one character longer than the node keeps them, so that it records the cut.
@@ -95,6 +96,19 @@ static int routing_key(const struct wf_cli_args *args, char out[FIELD_MAX + 1], 
     return rc;
 }
 
+// Nagios sends no RECOVERY for what recovered during a downtime or flapping, and Icinga sends no PROBLEM
+// for what failed during flapping. Both report the period's end, with the state. NULL: nothing to send.
+static const char *action_at_end(const char *type, const char *state)
+{
+    if (wf_word_among(state, "ok up") &&
+        wf_word_among(type, "downtimeend downtimecancelled downtimeremoved "
+                            "flappingstop flappingend flappingdisabled"))
+        return "resolve";
+    if (wf_word_among(type, "flappingend") && wf_word_among(state, "warning critical unknown down"))
+        return "trigger";
+    return NULL;
+}
+
 int wf_cli_event_body(const struct wf_cli_args *args, char **out, struct wf_err *err)
 {
     const char *type = given(args, "action", ""), *action = meaning(ACTIONS, type);
@@ -102,8 +116,11 @@ int wf_cli_event_body(const struct wf_cli_args *args, char **out, struct wf_err 
     char key[FIELD_MAX + 1], host[FIELD_MAX + 1] = "";
     *out = NULL;
     if (strncasecmp(type, "flapping", 8) == 0 || strncasecmp(type, "downtime", 8) == 0 ||
-        strcasecmp(type, "custom") == 0)
-        return WF_OK;
+        strcasecmp(type, "custom") == 0) {
+        action = action_at_end(type, given(args, "severity", ""));
+        if (!action || !dedup)
+            return WF_OK;
+    }
     if (!action)
         return wf_fail(err, WF_INVALID_ARGUMENT,
                        "--action: \"%s\" is not one of: trigger, acknowledge, resolve, PROBLEM, "

@@ -53,8 +53,9 @@ static const struct wf_cli_command commands[] = {
          HEARTBEAT_FLAGS),
      .done = "{heartbeat.name} is created, and expects pings from now on",
      .run = create,
-     .next = "end the job with this command, using an integration key of {heartbeat.service}:\n"
-             "curl -fsS -m 10 --retry 5 https://HOST/ping/KEY/{heartbeat.name}"},
+     .next =
+         "end the job with this command, using an integration key of {heartbeat.service}:\n"
+         "curl -fsS -m 10 --retry 5 --retry-connrefused https://HOST/ping/KEY/{heartbeat.name}"},
     {.noun = "heartbeat",
      UPDATE_VERB("heartbeat", "name"),
      .summary = "Change a heartbeat",

@@ -11,6 +11,10 @@
 #define AZURE_HEALTH    "{?data.alertContext.eventSource=*Health}"
 #define AZURE_TRACKED   "{?data.alertContext.properties.trackingId=*}"
 
+// When a trigger, item, host or action is disabled, Zabbix repeats the problem with this prefix and
+// the reason. No recovery follows.
+#define ZABBIX_CANCELED "NOTE:?Escalation?canceled:?"
+
 // Sorted by label, with the generic webhook last. The formatter would break the snippets' lines.
 // clang-format off
 const struct wf_integration wf_integrations[] = {
@@ -243,14 +247,55 @@ const struct wf_integration wf_integrations[] = {
          "        settings:\n"
          "          url: @URL@\n"},
 
+    {.id = "icinga",
+     .label = "Icinga 2",
+     .path = "/v2/enqueue",
+     .instructions =
+         "Install the watchfire command, and save the key in /etc/icinga2/watchfire.key. Put "
+         "endpoints and ca in watchfire.yaml beside it. Save the snippet, which covers all hosts "
+         "and services, and reload Icinga. To retry unsent events, run \"watchfire event --config "
+         "/etc/icinga2/watchfire.yaml --flush\" from cron as Icinga's user.",
+     .snippet_name = "conf.d/watchfire.conf",
+     .snippet =
+         "template NotificationCommand \"watchfire\" {\n"
+         "  command = [ \"/usr/bin/watchfire\", \"event\", \"--config=/etc/icinga2/watchfire.yaml\",\n"
+         "    \"--routing-key=@/etc/icinga2/watchfire.key\", \"--source=$host.name$\",\n"
+         "    \"--action=$notification.type$\" ]\n"
+         "}\n"
+         "object NotificationCommand \"watchfire-host\" {\n"
+         "  import \"watchfire\"\n"
+         "  command += [ \"--severity=$host.state$\", \"--dedup=$host.name$\",\n"
+         "    \"--summary=$host.name$ is $host.state$: $host.output$\" ]\n"
+         "}\n"
+         "object NotificationCommand \"watchfire-service\" {\n"
+         "  import \"watchfire\"\n"
+         "  command += [ \"--severity=$service.state$\", \"--dedup=$host.name$/$service.name$\",\n"
+         "    \"--summary=$service.name$: $service.output$\" ]\n"
+         "}\n"
+         "object User \"watchfire\" {\n"
+         "  types = [ Problem, Acknowledgement, Recovery, FlappingEnd ]\n"
+         "}\n"
+         "apply Notification \"watchfire\" to Host {\n"
+         "  command = \"watchfire-host\"\n"
+         "  users = [ \"watchfire\" ]\n"
+         "  assign where true\n"
+         "}\n"
+         "apply Notification \"watchfire\" to Service {\n"
+         "  command = \"watchfire-service\"\n"
+         "  users = [ \"watchfire\" ]\n"
+         "  assign where true\n"
+         "}\n"},
+
     {.id = "nagios",
-     .label = "Nagios and Icinga",
+     .label = "Nagios",
      .path = "/v2/enqueue",
      .instructions =
          "Install the watchfire command, and save the key in /etc/nagios4/watchfire.key. Put "
-         "endpoints and ca in watchfire.yaml beside it. Use this notification command, and run "
-         "\"watchfire event --flush\" from cron to retry.",
-     .snippet_name = "commands.cfg",
+         "endpoints and ca in watchfire.yaml beside it. Save the snippet, and add the contact "
+         "watchfire to your hosts and services. Add f,s to their notification_options, or alerts "
+         "stay open after flapping or a downtime. To retry unsent events, run \"watchfire event "
+         "--config /etc/nagios4/watchfire.yaml --flush\" from cron as the user nagios.",
+     .snippet_name = "conf.d/watchfire.cfg",
      .snippet =
          "define command {\n"
          "  command_name notify-by-watchfire\n"
@@ -258,6 +303,22 @@ const struct wf_integration wf_integrations[] = {
          "    --routing-key @/etc/nagios4/watchfire.key --source '$HOSTNAME$' \\\n"
          "    --action '$NOTIFICATIONTYPE$' --severity '$SERVICESTATE$' \\\n"
          "    --dedup '$HOSTNAME$/$SERVICEDESC$' --summary '$SERVICEDESC$: $SERVICEOUTPUT$'\n"
+         "}\n"
+         "define command {\n"
+         "  command_name notify-host-by-watchfire\n"
+         "  command_line /usr/bin/watchfire event --config /etc/nagios4/watchfire.yaml \\\n"
+         "    --routing-key @/etc/nagios4/watchfire.key --source '$HOSTNAME$' \\\n"
+         "    --action '$NOTIFICATIONTYPE$' --severity '$HOSTSTATE$' \\\n"
+         "    --dedup '$HOSTNAME$' --summary '$HOSTNAME$ is $HOSTSTATE$: $HOSTOUTPUT$'\n"
+         "}\n"
+         "define contact {\n"
+         "  contact_name                  watchfire\n"
+         "  service_notification_commands notify-by-watchfire\n"
+         "  service_notification_options  w,u,c,r,f,s\n"
+         "  service_notification_period   24x7\n"
+         "  host_notification_commands    notify-host-by-watchfire\n"
+         "  host_notification_options     d,u,r,f,s\n"
+         "  host_notification_period      24x7\n"
          "}\n"},
 
     {.id = "netdata",
@@ -275,7 +336,7 @@ const struct wf_integration wf_integrations[] = {
          "  for field in host chart name status value_string info goto_url; do\n"
          "    fields+=(--data-urlencode \"${field}=${!field}\")\n"
          "  done\n"
-         "  [ \"$(docurl --retry 5 \"${fields[@]}\" \\\n"
+         "  [ \"$(docurl --max-time 10 --retry 5 --retry-connrefused \"${fields[@]}\" \\\n"
          "    --header \"Authorization: Bearer @KEY@\" \\\n"
          "    \"@URL@\")\" = 200 ]\n"
          "}\n",
@@ -418,8 +479,9 @@ const struct wf_integration wf_integrations[] = {
      .label = "Zabbix",
      .path = "/hooks/zabbix",
      .instructions =
-         "Import the file under Media types (Zabbix 6.0 or later). Add the media type to a user "
-         "who can read your hosts, and notify that user in the problem, recovery and update "
+         "Import the file under Media types (Zabbix 6.0 or later). Create a dedicated user with "
+         "this media type and read access to your hosts, because Zabbix does not notify users of "
+         "their own acknowledgements. Notify that user in the problem, recovery and update "
          "operations of a trigger action.",
      .snippet_name = "watchfire.yaml",
      .snippet =
@@ -466,10 +528,13 @@ const struct wf_integration wf_integrations[] = {
          .details = "{message}",
          .source = "{host}",
          .url = "{url}",
-         .status = "{value}/{update}/{acknowledged}|{value}/{update}/|{value}/",
-         .resolves = "0/*",
+         .status = "{?message=" ZABBIX_CANCELED "action*}action-disabled|" // the problem remains
+             "{?message=" ZABBIX_CANCELED "*}check-disabled|"
+             "{value}/{update}/{acknowledged}|{value}/{update}/|{value}/",
+         .resolves = "0/* check-disabled",
          .acknowledges = "1/1/Yes",
          .updates = "1/1/*",
+         .ignores = "action-disabled",
          .severity = "{severity}",
          .critical = "5",
          .info = "1",

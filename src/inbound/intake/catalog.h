@@ -18,7 +18,7 @@ struct wf_mapping {
     const char *key, *summary, *details, *source, *url, *runbook_url; // templates
     const char *status;                                               // a template
     // Patterns for the status, in this order; all else triggers. An update opens no alert, but changes
-    // the text of an open alert, or raises its severity.
+    // the text of an open alert, or raises its severity. An acknowledgement can also be an update.
     const char *resolves, *acknowledges, *updates, *ignores;
     const char *severity; // a template
     const char *critical, *info, *warning,

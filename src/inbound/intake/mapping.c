@@ -90,6 +90,15 @@ static void describe(struct wf_intake *in, const struct wf_mapping *m, json_t *r
         wf_intake_tags(in, s, wf_mapping_follow(root, m->tags));
 }
 
+static void add_update(struct wf_intake *in, const struct wf_mapping *m, json_t *root, Wf__Signal s)
+{
+    if (in->schema_2)
+        return;
+    describe(in, m, root, &s);
+    wf_intake_add(in, WF__INTAKE_ACTION__UPDATE, &s);
+    in->items[in->n_items - 1]->raises_severity = true;
+}
+
 void wf_mapping_apply(struct wf_intake *in, const struct wf_integration *tool, json_t *root)
 {
     const struct wf_mapping *m = &tool->mapping;
@@ -101,12 +110,11 @@ void wf_mapping_apply(struct wf_intake *in, const struct wf_integration *tool, j
         wf_intake_add(in, WF__INTAKE_ACTION__RESOLVE, &s);
     } else if (matches(in, status, m->acknowledges)) {
         wf_intake_add(in, WF__INTAKE_ACTION__ACKNOWLEDGE, &s);
+        if (matches(in, status, m->updates)) // last, so that a higher severity pages again
+            add_update(in, m, root, s);
+        in->key = s.key; // both items concern one alert, which the response names
     } else if (matches(in, status, m->updates)) {
-        if (in->schema_2)
-            return;
-        describe(in, m, root, &s);
-        wf_intake_add(in, WF__INTAKE_ACTION__UPDATE, &s);
-        in->items[in->n_items - 1]->raises_severity = true;
+        add_update(in, m, root, s);
     } else if (!matches(in, status, m->ignores)) {
         describe(in, m, root, &s);
         if (!*s.summary) {

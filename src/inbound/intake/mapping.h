@@ -11,7 +11,7 @@
 // Returns the value at a path such as "checks.0.name", or NULL.
 json_t *wf_mapping_follow(json_t *at, const char *path);
 
-// Adds at most one item. A payload that does not fit the mapping triggers an alert that shows it.
+// Adds the items for one alert. A payload that does not fit triggers an alert that shows it.
 void wf_mapping_apply(struct wf_intake *in, const struct wf_integration *tool, json_t *root);
 
 #endif

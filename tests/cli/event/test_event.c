@@ -75,6 +75,20 @@ static void nagios_is_understood(void **state)
     assert_string_equal(taken, "a b c ");
 }
 
+static void the_end_of_downtime_or_flapping_reports_the_state(void **state)
+{
+    (void)state;
+    assert_int_equal(EVENT("-a", "DOWNTIMEEND", "-s", "OK", "--dedup", "a"), 0);
+    assert_int_equal(EVENT("-a", "FLAPPINGSTOP", "-s", "UP", "--dedup", "b"), 0);
+    assert_non_null(strstr(last, "\"resolve\""));
+    assert_int_equal(EVENT("-a", "DOWNTIMEEND", "-s", "CRITICAL", "--dedup", "c"), 0);
+    assert_int_equal(EVENT("-a", "FLAPPINGSTART", "-s", "OK", "--dedup", "d"), 0);
+    assert_int_equal(EVENT("-a", "DOWNTIMEEND", "-s", "OK", "--summary", "no key"), 0);
+    assert_int_equal(EVENT("-a", "FLAPPINGEND", "-s", "CRITICAL", "--dedup", "e"), 0);
+    assert_non_null(strstr(last, "\"trigger\""));
+    assert_string_equal(taken, "a b e ");
+}
+
 static void long_texts_are_cut_and_long_keys_stay_apart(void **state)
 {
     (void)state;
@@ -142,6 +156,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(nagios_is_understood, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(the_end_of_downtime_or_flapping_reports_the_state, set_up,
+                                        tear_down),
         cmocka_unit_test_setup_teardown(long_texts_are_cut_and_long_keys_stay_apart, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(every_node_is_asked, set_up, tear_down),

@@ -446,6 +446,31 @@ static void a_zabbix_update_opens_nothing(void **state)
     assert_item(0, TRIGGER, "zabbix/7");
 }
 
+static void zabbix_raises_an_acknowledged_problem(void **state)
+{
+    (void)state;
+    SEND(wf_hook_named, "{'id':'7','value':'1','update':'1','acknowledged':'Yes','severity':'5'}",
+         .parts = {"zabbix", "K"});
+    assert_item(0, ACKNOWLEDGE, "zabbix/7");
+    assert_item(1, UPDATE, "zabbix/7");
+    assert_true(in.items[1]->raises_severity);
+    assert_int_equal(in.items[1]->signal->severity, WF__ALERT_SEVERITY__CRITICAL);
+    assert_string_equal(in.key, "zabbix/7");
+}
+
+static void a_canceled_zabbix_escalation_opens_nothing(void **state)
+{
+    (void)state;
+    SEND(wf_hook_named,
+         "{'id':'7','value':'1','message':'NOTE: Escalation canceled: host db1 disabled.'}",
+         .parts = {"zabbix", "K"});
+    assert_item(0, RESOLVE, "zabbix/7");
+    SEND(wf_hook_named,
+         "{'id':'7','value':'1','message':'NOTE: Escalation canceled: action Page disabled.'}",
+         .parts = {"zabbix", "K"});
+    assert_int_equal(in.n_items, 0);
+}
+
 static void azure_health_events_share_an_alert(void **state)
 {
 #define RESOURCE(now)                                                                              \
@@ -503,6 +528,8 @@ int main(void)
         cmocka_unit_test(senders_get_a_status_after_which_they_try_again),
         cmocka_unit_test(a_tag_without_a_value_is_kept),
         cmocka_unit_test(a_zabbix_update_opens_nothing),
+        cmocka_unit_test(zabbix_raises_an_acknowledged_problem),
+        cmocka_unit_test(a_canceled_zabbix_escalation_opens_nothing),
         cmocka_unit_test(azure_health_events_share_an_alert),
     };
     wf_arena_init_sure(&arena);

@@ -36,7 +36,7 @@
   const snippet = $derived(`jq -n --arg key "$WATCHFIRE_ROUTING_KEY" --arg url "$PIPELINE_URL" \\
   --arg summary "$(git log -1 --format='%h: %s')" --arg author "$(git log -1 --format=%an)" \\
   '{routing_key: $key, payload: {summary: $summary, custom_details: {author: $author}}, links: [{href: $url}]}' |
-  curl -sSf --retry 5 -H 'Content-Type: application/json' -d @- ${$base.data ?? location.origin}/v2/change/enqueue`);
+  curl -sSf --retry 5 --retry-connrefused -H 'Content-Type: application/json' -d @- ${$base.data ?? location.origin}/v2/change/enqueue`);
 </script>
 
 <Problem text={$answer.error} />

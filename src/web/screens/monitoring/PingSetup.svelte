@@ -23,7 +23,7 @@
   const base = publicBase();
   let key = $state('');
   const url = $derived(`${$base.data ?? location.origin}/ping/${key || 'YOUR_INTEGRATION_KEY'}/${heartbeat.name}`);
-  const curl = $derived(`curl -fsS -m 10 --retry 5 -o /dev/null ${url}`);
+  const curl = $derived(`curl -fsS -m 10 --retry 5 --retry-connrefused -o /dev/null ${url}`);
 
   async function createKey() {
     key = (
