@@ -37,10 +37,14 @@ service:
   # gossip then uses the TLS port.
   udp: true
   annotations: {}
+# List the ingress controller's networks in config.front.proxies, or all clients share its per-address limits.
 ingress:
   enabled: false
   className: ""
-  annotations: {}
+  # A group of alerts can have 4 MiB, and both nginx controllers refuse more than 1 MiB by default.
+  annotations:
+    nginx.ingress.kubernetes.io/proxy-body-size: 4m
+    nginx.org/client-max-body-size: 4m
   tlsSecret: ""
 ports:
   tls: 7411

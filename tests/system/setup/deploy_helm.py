@@ -113,6 +113,8 @@ regions = [Container(home, region + "-0") for region in ("fra", "iad", "syd")]
 notes = install("zones")
 install("zones", publicUrl="https://page.test", ingress={"enabled": True}, image={"tag": "next"},
         config={"log": {"format": "json"}, "backup": {"keep": 1000000}, "refuse_nodes": ["old-1", "old-2"]})
+annotations = get("ingresses/zones", "apis/networking.k8s.io/v1")["metadata"]["annotations"]
+check(annotations["nginx.ingress.kubernetes.io/proxy-body-size"] == "4m", "the ingress refuses large alert groups")
 install("fra", replicas=1, service={"type": "LoadBalancer"}, firstNode={
     "name": "fra-1", "region": "fra", "advertise": regions[0].address, "peers": [pod.address for pod in regions[1:]]})
 for release in "iad", "syd":
