@@ -7,11 +7,12 @@
 #   deploy/deps.sh release   what building needs, and the tools of deploy/release.sh
 #   deploy/deps.sh arm64     also a cross compiler, and arm64 libraries unpacked into .build/sysroot-arm64
 #   deploy/deps.sh serf      unpacks Serf into .build/serf, for tests/bench/detection.sh
+#   deploy/deps.sh tools     unpacks Nagios, Zabbix, Podman and the other programs of tests/real_tools into .build
 #   deploy/deps.sh mirror    says which mirror of Debian apt uses here
 #
 # libraft 0.15 and grpc-proto are in Debian 12. For later systems apt takes them from its archive, checks the
 # signatures, and they are unpacked into .build/debian12; nothing of them is installed. Where apt knows no
-# mirror of Debian, as on Ubuntu, WF_DEBIAN_MIRROR=URL names one.
+# mirror of Debian, WF_DEBIAN_MIRROR=URL names one.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 unpacked=$root/.build/debian12
@@ -34,6 +35,8 @@ test=(clang libclang-rt-dev universal-ctags python3 python3-grpcio python3-proto
   nftables libfaketime systemd zsh fish patch chromium firefox-esr haproxy git xz-utils
   apprise python3-gammu python3-cryptography python3-matrix-nio python3-discord python3-aiohttp
   abigail-tools clang-tidy shellcheck flake8 mypy ansible-core python3-yaml pebble "${release[@]}")
+real_tools=(nagios4-core icinga2-bin zabbix-server-pgsql zabbix-frontend-php php-cli php-pgsql postgresql
+  netdata-core netdata-plugins-bash nginx postfix sasl2-bin libsasl2-modules podman runc catatonit)
 
 die() { printf '%s\n' "$*" >&2; exit 1; }
 # quietly COMMAND...: show the end of its output only when it fails.
@@ -136,6 +139,29 @@ unpack_sysroot() { # ARCHITECTURE PACKAGE...
   rm -rf "$sysroot.new"
 }
 
+# Unpacks the packages and dependencies that this machine lacks. No installation script runs, so no service starts.
+# The tests lay the result over /usr and /etc, in their own mount namespaces.
+unpack_overlay() { # FOLDER PACKAGE...
+  local overlay=$root/.build/$1 deb
+  shift
+  [ "$*" != "$(cat "$overlay/packages" 2>/dev/null)" ] || return 0
+  echo "unpacking $* into ${overlay#"$root"/}" >&2
+  rm -rf "$overlay.new"
+  mkdir -p "$overlay.new"/{lists/partial,cache/archives/partial,root/var/{lib,log,cache,spool},root/usr/{bin,sbin,lib}}
+  cd "$overlay.new"
+  ln -s usr/{bin,sbin,lib} root/
+  local apt=(apt-get -qq --no-install-recommends -o "Dir::State::Lists=$PWD/lists" -o "Dir::Cache=$PWD/cache"
+    -o Debug::NoLocking=1)
+  quietly "${apt[@]}" update && quietly "${apt[@]}" --download-only --reinstall install "$@" ||
+    die "$* could not be downloaded"
+  for deb in cache/archives/*.deb; do dpkg-deb --fsys-tarfile "$deb" | tar -x --keep-directory-symlink -C root; done
+  echo "$*" >root/packages
+  rm -rf "$overlay"
+  mv root "$overlay"
+  cd "$root"
+  rm -rf "$overlay.new"
+}
+
 # For test tools that Debian 12 lacks. Without the program, its test is skipped and says so.
 fetch_conda() { # PROGRAM VERSION
   [ ! -x "$root/.build/$1/bin/$1" ] && ! command -v "$1" >/dev/null && command -v micromamba >/dev/null || return 0
@@ -150,8 +176,9 @@ case $what in
   release) packages=("${build[@]}" "${run[@]}" "${release[@]}") ;;
   arm64) packages=("${build[@]}" "${run[@]}" "${release[@]}" "${cross[@]}") ;;
   serf) unpack_peers serf serf; exit ;;
+  tools) unpack_overlay real-tools "${real_tools[@]}"; exit ;;
   mirror) mirror; exit ;;
-  *) sed -n '4,10s/^# *//p' "$0" >&2; exit 2 ;;
+  *) sed -n '4,11s/^# *//p' "$0" >&2; exit 2 ;;
 esac
 # npm comes with Debian's nodejs only as a package of its own; another Node.js brings it along.
 command -v node >/dev/null || packages+=(nodejs)

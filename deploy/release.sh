@@ -3,6 +3,7 @@
 #
 #   deploy/release.sh [--out DIR] [amd64] [arm64]   compile and package, on Debian 12; by default both
 #   deploy/release.sh [--out DIR] --build DIR...    package existing CMake builds; repeat --build for each
+#   deploy/release.sh --only-image ...              write only the OCI images, and the tarballs that they contain
 #
 # Debian packages are built for the host's architecture only. Neither root nor a container engine is needed.
 set -euo pipefail
@@ -16,7 +17,7 @@ image_user=65532
 
 say() { printf 'release: %s\n' "$*" >&2; }
 die() { say "$@"; exit 1; }
-usage() { sed -n '4,5s/^# *//p' "$0"; }
+usage() { sed -n '4,6s/^# *//p' "$0"; }
 logged() { "$@" >"$work/log" 2>&1 || { tail -n 30 "$work/log" >&2; die "failed: $*"; }; }
 pack() { tar --sort=name --mtime="@$SOURCE_DATE_EPOCH" --numeric-owner --owner=0 --group=0 "$@"; }
 query() { dpkg-query --admindir="$sysroot/var/lib/dpkg" "$@"; }
@@ -208,26 +209,29 @@ package_build() { # BUILD
   version=$(sed -n 's/^CMAKE_PROJECT_VERSION:STATIC=//p' "$1/CMakeCache.txt")
   name=watchfire-$version-linux-$arch
   say "packaging $name"
-  if [ $arch = "$host" ]; then
-    logged cpack --config "$1/CPackConfig.cmake" -B "$work/cpack"
-    mv "$work"/cpack/*.deb "$work/dist/"
-  else
+  if [ $arch != "$host" ]; then
     sysroot=$root/.build/sysroot-$arch
     emulator=("qemu-${triplet%%-*}" -L "$sysroot")
   fi
   grep -h "/lib/$triplet/" "$sysroot"/var/lib/dpkg/info/*.list >"$work/files"
   query -L "libc6:$arch" >"$work/glibc"
   make_tarball "$1" "$work/$name"
-  make_symbols "$1" "$work/$name-symbols"
   make_image "$work/$name"
+  [ -z "$only_image" ] || return 0
+  if [ $arch = "$host" ]; then
+    logged cpack --config "$1/CPackConfig.cmake" -B "$work/cpack"
+    mv "$work"/cpack/*.deb "$work/dist/"
+  fi
+  make_symbols "$1" "$work/$name-symbols"
   make_provider "$1" "$work/$name.mirror"
 }
 
-out=$root/.build/dist builds=() architectures=()
+out=$root/.build/dist builds=() architectures=() only_image=''
 while [ $# -gt 0 ]; do
   case $1 in
     --out) out=${2:?--out needs a directory}; shift ;;
     --build) builds+=("$(realpath -m "${2:?--build needs a directory}")"); shift ;;
+    --only-image) only_image=yes ;;
     amd64 | arm64) architectures+=("$1") ;;
     -h | --help) usage; exit ;;
     *) usage >&2; exit 2 ;;
@@ -242,7 +246,7 @@ mkdir -p "$work/dist" "$out"
 for architecture in "${architectures[@]}"; do compile "$architecture"; done
 hash patchelf umoci jq || die "install the packaging tools: deploy/deps.sh release"
 for build in "${builds[@]}"; do package_build "$build"; done
-make_manual "${builds[0]}"
+[ "$only_image" ] || make_manual "${builds[0]}"
 mv "$work"/dist/* "$out/"
 cd "$out"
 shopt -s nullglob

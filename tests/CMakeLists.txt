@@ -200,7 +200,7 @@ set_property(TEST chaos.check_damage replication.node_memory state.sums cli.comp
 
 # Folders with tests of another kind bring their own CMakeLists.txt. The label "real" marks those with
 # real processes.
-foreach(folder sim fuzz system interop examples crash hostile web compat baseline daemon/convert)
+foreach(folder sim fuzz system real_tools interop examples crash hostile web compat baseline daemon/convert)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()
@@ -208,5 +208,5 @@ endforeach()
 
 # What the scripts with WF_BUILD in their environment may run.
 add_custom_target(programs)
-add_dependencies(programs watchfired watchfire terraform-provider-watchfire libwatchfire libwatchfire_static
+add_dependencies(programs watchfired watchfire completion terraform-provider-watchfire libwatchfire libwatchfire_static
   wan history-check state_driver interfaces)

@@ -17,7 +17,7 @@
 # .build/passed holds the last commit that passed the everyday tier or all stages with a clean work tree.
 set -euo pipefail
 cd -P "$(dirname "$0")/.."
-stages=(unit sim system web chaos upgrade asan asan-system tsan fuzz)
+stages=(unit sim system web chaos upgrade tools asan asan-system tsan fuzz)
 
 usage() {
   sed -n '2,/^set /s/^# \{0,1\}//p' tests/run.sh
@@ -88,16 +88,17 @@ build_releases() {
   done <tests/compat/releases.txt
 }
 
-# The first six stages divide the tests of the release build among them.
+# The first seven stages divide the tests of the release build among them.
 stage() {
   local strict=(--no-skips --journal ".build/stages/$1") cores=(--slots "$(nproc)")
   case $1 in
   unit) build_all && pool release --without 'real|sim|upgrade|lint' "${strict[@]}" ;;
   sim) pool release --only sim "${cores[@]}" "${strict[@]}" ;;
-  system) pool release --only real --without 'web|chaos|hostile|upgrade' --slots 6 "${strict[@]}" ;;
+  system) pool release --only real --without 'web|chaos|hostile|upgrade|tools' --slots 6 "${strict[@]}" ;;
   web) pool release --only web --slots 6 "${strict[@]}" ;;
   chaos) pool release --only 'chaos|hostile' "${strict[@]}" ;;
   upgrade) build_releases && pool release --only upgrade --slots 4 "${strict[@]}" ;;
+  tools) run deploy/deps.sh tools && pool release --only tools --slots 4 "${strict[@]}" ;;
   asan) pool asan --only 'unit|sim|calls' "${cores[@]}" "${strict[@]}" ;;
   # No journal: a sanitizer's report can fail this stage although each test has passed.
   asan-system) configure asan && run tests/sanitized.sh ;;

@@ -57,10 +57,11 @@ class S3:
         except OSError:
             return False
 
-    def request(self, method, key, body=b"", **query):
+    def request(self, method, key, body=b"", extra_headers={}, **query):
         now, digest = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime()), hashlib.sha256(body).hexdigest()
         query = urllib.parse.urlencode(sorted(query.items()), quote_via=urllib.parse.quote)
         headers = {"host": self.endpoint.split("//")[1], "x-amz-content-sha256": digest, "x-amz-date": now}
+        headers = dict(sorted({**headers, **extra_headers}.items()))
         canonical = "\n".join([method, "/backups" + key, query, *("%s:%s" % pair for pair in headers.items()), "",
                                ";".join(headers), digest])
         scope = now[:8] + "/us-east-1/s3/aws4_request"
