@@ -70,7 +70,8 @@ with isolate():
     add_user("netdata", "/var/lib/netdata", "/var/cache/netdata", ERRORS.parent, "/run/netdata")
     set_level(85)
     logs.append(ERRORS)
-    start("netdata", "netdata", "-D", NETDATA_PIPENAME="/run/netdata/ipc", TMPDIR="/run/netdata")
+    # Netdata's control socket has a fixed name in /tmp.
+    start("netdata", "unshare", "--mount", "sh", "-c", "mount -t tmpfs tmpfs /tmp && exec netdata -D")
 
     step("a warning opens an alert, which worsens and recovers")
     watchfire.expect("tank_full on monitor", "triggered warning")

@@ -24,6 +24,7 @@ init_path = "/usr/bin/catatonit"
 runtime = "runc"
 cgroup_manager = "cgroupfs"
 events_logger = "file"
+exit_command_delay = 1
 pull_policy = "never"
 """
 
@@ -51,6 +52,7 @@ def engine():
             print(attempt("podman", "logs", "--tail=20", container).stderr)
             attempt("podman", "rm", "--force", "--time=0", container)
         service.stop()
+        wait_until("Podman's cgroups to be empty", lambda: attempt("pgrep", "-x", "conmon|podman").returncode == 1)
         for path in sorted(cgroups() - before, reverse=True):
             with contextlib.suppress(OSError):
                 os.rmdir(path)
