@@ -65,14 +65,23 @@ struct wf_backup_upload {
     bool check_all; // the next check lists the files from before the newest state too
     bool repaired;  // files were uploaded again, and no check has found them yet
     struct wf_prefix_guard guard;
-    bool owns_prefix;                // the guard has allowed uploads, and a state has arrived
-    int64_t marker_at;               // when a marker is due, unless a log is uploaded first
+    bool owns_prefix;  // the guard has allowed uploads, and a state has arrived
+    int64_t marker_at; // when a marker is due
+    bool marker_fails;
     char marker[WF_BACKUP_NAME_MAX]; // the last one, or ""
 };
 
 static int64_t now_ms(void)
 {
     return (int64_t)(wf_clock_mono_ns() / 1000000);
+}
+
+// Between markers, and between checks of a healthy bucket. Vendors bill requests and object versions.
+static int64_t routine_ms(const struct wf_backup_upload *u)
+{
+    enum { CHECK_INTERVALS = 10 };
+    int64_t interval_ms = u->config->checks.interval_seconds * INT64_C(1000);
+    return MIN(CHECK_INTERVALS * interval_ms, WF_MARKER_MAX_MS);
 }
 
 // --- uploading ---
@@ -135,10 +144,8 @@ static int send_logs(struct wf_backup_upload *u, struct wf_err *err)
         rc = put(u, name, &missing, err);
         if (missing)
             return WF_OK;
-        if (rc == WF_OK) {
+        if (rc == WF_OK)
             u->reach = log.to;
-            u->marker_at = now_ms() + WF_MARKER_INTERVAL_MS;
-        }
     }
     return rc;
 }
@@ -147,19 +154,22 @@ static int send_logs(struct wf_backup_upload *u, struct wf_err *err)
 // not allow deletions, so failures are left to the uploads and checks.
 static void send_marker(struct wf_backup_upload *u)
 {
-    struct wf_backup_name marker = u->sent.state;
+    const int64_t interval_ms = MAX(routine_ms(u), WF_MARKER_MIN_MS);
     char name[WF_BACKUP_NAME_MAX];
-    struct wf_err ignored;
-    if (!*marker.node || !u->feed->current || u->stop_at || now_ms() < u->marker_at)
+    struct wf_err err;
+    if (!*u->sent.state.node || !u->feed->current || u->stop_at || now_ms() < u->marker_at)
         return;
-    u->marker_at = now_ms() + WF_MARKER_INTERVAL_MS;
-    marker.kind = WF_BACKUP_LOG;
-    marker.time = wf_clock_unix_ms();
-    wf_backup_marker_write(&marker, name);
-    if (wf_s3_put_empty(u->s3, name, &ignored) != WF_OK)
+    wf_prefix_marker_name(&u->sent.state, interval_ms, name);
+    int rc = wf_s3_put_empty(u->s3, name, &err);
+    if (rc != WF_OK && rc != WF_CANCELLED && !u->marker_fails)
+        wf_log(WF_LOG_WARN, "cannot upload the marker that keeps restored copies out of the bucket",
+               "why", err.msg, NULL);
+    u->marker_fails = rc != WF_OK;
+    u->marker_at = now_ms() + (u->marker_fails ? WF_MARKER_MIN_MS : interval_ms);
+    if (u->marker_fails)
         return;
     if (*u->marker && now_ms() >= u->trim_at)
-        (void)wf_s3_delete(u->s3, u->marker, &ignored);
+        (void)wf_s3_delete(u->s3, u->marker, &err);
     g_strlcpy(u->marker, name, sizeof u->marker);
 }
 
@@ -407,7 +417,7 @@ static int check_bucket(struct wf_backup_upload *u, struct wf_err *err)
     if (*found.unrelated.node)
         return fail_unrelated(u, &found.unrelated, err);
     if (rc == WF_OK)
-        u->check_at = now_ms() + interval_ms;
+        u->check_at = now_ms() + (u->repaired ? interval_ms : MAX(interval_ms, routine_ms(u)));
     return rc;
 }
 
@@ -436,7 +446,7 @@ static int catch_up(struct wf_backup_upload *u, struct wf_err *err)
     u->sent.state = state;
     u->owns_prefix = true;
     wf_prefix_guard_reset(&u->guard);
-    u->marker_at = now_ms() + WF_MARKER_INTERVAL_MS;
+    send_marker(u);
     u->sent.spared_due = true;
     u->check_at = 0;
     u->check_all = true;
@@ -550,6 +560,7 @@ static void follow_settings(struct wf_backup_upload *u)
         u->sent = (struct progress){.bundles = 0};
         u->owns_prefix = false;
         *u->marker = '\0';
+        u->marker_at = 0;
         u->reach = 0;
     }
 }

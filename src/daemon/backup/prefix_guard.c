@@ -13,6 +13,11 @@
 
 #define OWN_PREFIX "give this cluster its own prefix with `watchfire settings set --s3-url`"
 
+enum {
+    LATE_MS = WF_MARKER_MIN_MS + 5000, // a marker may need a second attempt
+    WATCH_MIN_MS = WF_MARKER_MIN_MS + LATE_MS,
+};
+
 static size_t length_without_slash(const char *url)
 {
     return strlen(url) - (g_str_has_suffix(url, "/") ? 1 : 0);
@@ -44,7 +49,28 @@ static bool read_name(const char *name, struct wf_backup_name *file)
     return wf_backup_name_read(name, file) == WF_OK || wf_backup_marker_read(name, file) == WF_OK;
 }
 
+void wf_prefix_marker_name(const struct wf_backup_name *state, int64_t interval_ms,
+                           char out[WF_BACKUP_NAME_MAX])
+{
+    struct wf_backup_name marker = *state;
+    marker.kind = WF_BACKUP_LOG;
+    marker.time = wf_clock_unix_ms();
+    marker.from = 0;
+    marker.to = (uint64_t)interval_ms / 1000;
+    wf_backup_marker_write(&marker, out);
+}
+
+// Returns the time within which this file's writer adds another file, if it still runs.
+static int64_t silence_ms(const char *name)
+{
+    struct wf_backup_name marker;
+    if (wf_backup_marker_read(name, &marker) != WF_OK || marker.from != 0)
+        return WATCH_MIN_MS;
+    return (int64_t)MIN(marker.to, WF_MARKER_MAX_MS / 1000) * 1000 + LATE_MS;
+}
+
 struct listing {
+    int64_t watch_ms;
     GHashTable *seen;
     uint64_t incarnation;
     bool has_own, has_new;
@@ -67,6 +93,9 @@ static void note_name(void *ctx, const char *name)
         l->has_new = true;
     if (file.time >= l->latest.time)
         l->latest = file;
+    // A file's age shortens the watch only beyond the silence, because the two clocks may differ.
+    int64_t silence = silence_ms(name), age = wf_clock_unix_ms() - file.time;
+    l->watch_ms = MAX(l->watch_ms, MIN(silence, 2 * silence - age));
 }
 
 void wf_prefix_guard_reset(struct wf_prefix_guard *g)
@@ -113,22 +142,21 @@ int wf_prefix_guard_ask(struct wf_prefix_guard *g, const struct wf_prefix_reques
         return WF_OK;
     if (first)
         g->seen = g_hash_table_new(NULL, NULL);
-    struct listing l = {.seen = g->seen, .incarnation = r->incarnation};
+    struct listing l = {.watch_ms = WATCH_MIN_MS, .seen = g->seen, .incarnation = r->incarnation};
     int rc = r->may_list ? wf_s3_list(r->s3, "", note_name, &l, err) : WF_PERMISSION_DENIED;
     if (rc != WF_OK) { // an outage of the bucket also silences the other cluster
         wf_prefix_guard_reset(g);
         return rc == WF_PERMISSION_DENIED ? decide_without_listing(r, is_free, err) : rc;
     }
     if (first)
-        g->since = wf_clock_mono_ns();
+        g->until = wf_clock_mono_ns() + (wf_mono_ns)l.watch_ms * 1000000;
     bool taken = has_note(r->data_dir, TAKEN, address);
     if (!l.has_own && (taken || (l.has_new && !first))) {
         wf_prefix_guard_reset(g);
         rc = taken ? WF_OK : write_note(r->data_dir, TAKEN, address, err);
         return rc == WF_OK ? fail_taken(r->url, &l.latest, err) : rc;
     }
-    *is_free = l.has_own || g_hash_table_size(g->seen) == 0 ||
-               asked >= g->since + WF_PREFIX_WATCH_MS * UINT64_C(1000000);
+    *is_free = l.has_own || g_hash_table_size(g->seen) == 0 || asked >= g->until;
     if (*is_free && has_note(r->data_dir, RECENT, r->url))
         remove_note(r->data_dir, RECENT);
     return WF_OK;
@@ -138,19 +166,26 @@ int wf_prefix_guard_prepare(const struct wf_backup_source *source, const char *d
                             struct wf_err *err)
 {
     struct wf_backup_name file, latest = {.time = 0};
+    int64_t watch_ms = 0;
     char when[WF_RFC3339_SIZE];
 
     remove_note(data_dir, TAKEN);
     remove_note(data_dir, RECENT);
     if (!source || !source->s3)
         return WF_OK;
-    for (unsigned i = 0; i < source->names->len; i++)
-        if (read_name(source->names->pdata[i], &file) && file.time > latest.time)
+    for (unsigned i = 0; i < source->names->len; i++) {
+        if (!read_name(source->names->pdata[i], &file))
+            continue;
+        int64_t silence = silence_ms(source->names->pdata[i]);
+        if (source->listed_at - file.time <= silence + WF_CLOCK_SKEW_MS)
+            watch_ms = MAX(watch_ms, silence);
+        if (file.time > latest.time)
             latest = file;
-    if (source->listed_at - latest.time > WF_PREFIX_WATCH_MS + WF_CLOCK_SKEW_MS)
+    }
+    if (watch_ms == 0)
         return WF_OK;
     printf("Warning: %s wrote to %s at %s, and may still run.\n"
-           "The restored cluster uploads there only if nothing else does for %d seconds.\n",
-           latest.node, source->location, wf_rfc3339(latest.time, when), WF_PREFIX_WATCH_MS / 1000);
+           "The restored cluster uploads there only if nothing else does for up to %d seconds.\n",
+           latest.node, source->location, wf_rfc3339(latest.time, when), (int)(watch_ms / 1000));
     return write_note(data_dir, RECENT, source->location, err);
 }

@@ -2,8 +2,8 @@
 // Keeps a restored copy from uploading into the prefix of a cluster that still runs. The copy may be unable
 // to reach that cluster, so the bucket is the evidence:
 //
-// - A node with a quorum adds a backup or a marker to the bucket every WF_MARKER_INTERVAL_MS.
-// - A restored cluster watches the prefix before its first upload. If nothing is added, the prefix is free.
+// - A node with a quorum adds markers to the bucket. Each marker's name says when the next is due.
+// - A restored cluster watches the prefix until then. If nothing is added, the prefix is free.
 // - A node that has seen another cluster write remembers that, and keeps out during that cluster's outages.
 // - A node that may not list the bucket relies on what the restore saw.
 //
@@ -14,14 +14,19 @@
 #include "daemon/backup/backup_source.h"
 
 enum {
-    WF_MARKER_INTERVAL_MS = 20000,
-    WF_PREFIX_WATCH_MS = 2 * WF_MARKER_INTERVAL_MS + 5000,
+    WF_MARKER_MIN_MS = 20000, // also the interval of 0.4.0, whose markers state none
+    WF_MARKER_MAX_MS = 600000,
 };
+
+// Writes the name of a marker for the node and incarnation of state. In place of a range of indexes it
+// has "0-SECONDS", the time until the next marker.
+void wf_prefix_marker_name(const struct wf_backup_name *state, int64_t interval_ms,
+                           char out[WF_BACKUP_NAME_MAX]);
 
 // The owner embeds it, zeroed.
 struct wf_prefix_guard {
     GHashTable *seen; // the names in the first listing; NULL: the watch has not begun
-    wf_mono_ns since;
+    wf_mono_ns until;
 };
 
 // Ends the watch, and frees its memory.

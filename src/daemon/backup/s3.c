@@ -1,9 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// libcurl signs the requests, within these limits:
-// - 7.88 signs the query as it is given, so each query here is canonical: sorted, percent-encoded in upper case,
-//   and with "=" after every name.
-// - 7.88 sends no x-amz-content-sha256, which S3 requires, but signs with that header's value if it is given.
-// - 8.14 signs "%2B" in a query as "%20". Continuation tokens contain "+", so listings use start-after instead.
+// Each query here is canonical, as s3_signature.h requires.
 #include "daemon/backup/s3.h"
 
 #include <errno.h>
@@ -19,6 +15,7 @@
 #include "base/text/host.h"
 #include "domain/pager/cluster_settings.h"
 #include "daemon/backup/s3_reply.h"
+#include "daemon/backup/s3_signature.h"
 #include "delivery/notify/transfers.h"
 
 enum {
@@ -40,6 +37,8 @@ struct wf_s3 {
     char *prefix;     // "", or with a final slash
     char *address;    // both together
     char *location;   // s3://BUCKET/PREFIX/, for messages
+    char *host;       // for the Host header
+    struct wf_s3_credentials credentials;
     char *session_token;
     char error[CURL_ERROR_SIZE];
 };
@@ -96,22 +95,36 @@ static bool add_header(struct curl_slist **list, const char *name, const char *v
     return longer != NULL;
 }
 
-// Buckets with Object Lock require Content-MD5.
-static bool add_headers(const struct request *r, struct curl_slist **list)
+// Buckets with Object Lock require Content-MD5, also for an empty body.
+static bool add_body_headers(struct wf_bytes body, struct curl_slist **list)
 {
-    uint8_t sha256[WF_HASH_SIZE], md5[16];
-    char text[WF_HASH_HEX_SIZE];
-    wf_hash_pair(r->body.data ? (const void *)r->body.data : "", r->body.len, "", 0, sha256);
-    bool ok = add_header(list, "x-amz-content-sha256", wf_hex(sha256, sizeof sha256, text));
-    if (r->s3->session_token)
-        ok = ok && add_header(list, "x-amz-security-token", r->s3->session_token);
-    if (r->body.data)
-        ok = ok && add_header(list, "Content-Type", "application/octet-stream");
-    if (r->body.len > 0 && EVP_Digest(r->body.data, r->body.len, md5, NULL, EVP_md5(), NULL) == 1) {
-        EVP_EncodeBlock((uint8_t *)text, md5, sizeof md5);
-        ok = ok && add_header(list, "Content-MD5", text);
+    uint8_t md5[16];
+    bool ok = true;
+    if (EVP_Digest(body.data, body.len, md5, NULL, EVP_md5(), NULL) == 1) {
+        g_autofree char *text = g_base64_encode(md5, sizeof md5);
+        ok = add_header(list, "content-md5", text);
     }
-    return ok;
+    return ok && add_header(list, "content-type", "application/octet-stream");
+}
+
+// The signature needs the headers in alphabetical order.
+static bool add_headers(const struct request *r, const char *url, struct curl_slist **list)
+{
+    const struct wf_s3 *s3 = r->s3;
+    const char *target = strchr(strstr(url, "//") + 2, '/');
+    g_autofree char *path = g_strndup(target, strcspn(target, "?"));
+    uint8_t sha256[WF_HASH_SIZE];
+    char hash[WF_HASH_HEX_SIZE], now[32];
+    strftime(now, sizeof now, "%Y%m%dT%H%M%SZ", gmtime_r(&(time_t){time(NULL)}, &(struct tm){0}));
+    wf_hash_pair(r->body.data ? (const void *)r->body.data : "", r->body.len, "", 0, sha256);
+    wf_hex(sha256, sizeof sha256, hash);
+    bool ok =
+        (!r->body.data || add_body_headers(r->body, list)) && add_header(list, "host", s3->host) &&
+        add_header(list, "x-amz-content-sha256", hash) && add_header(list, "x-amz-date", now) &&
+        (!s3->session_token || add_header(list, "x-amz-security-token", s3->session_token));
+    const struct wf_s3_signed parts = {r->method, path, r->query ? r->query : "", *list, now, hash};
+    g_autofree char *authorization = wf_s3_authorization(&s3->credentials, &parts);
+    return ok && add_header(list, "Authorization", authorization);
 }
 
 static CURLcode perform(struct wf_s3 *s3, struct request *r)
@@ -120,7 +133,7 @@ static CURLcode perform(struct wf_s3 *s3, struct request *r)
     g_autofree char *url =
         g_strconcat(r->name ? s3->address : s3->bucket_url, r->name ? r->name : "/",
                     r->query ? "?" : "", r->query, NULL);
-    bool ok = add_headers(r, &headers) && SET(URL, url) && SET(HTTPHEADER, headers) &&
+    bool ok = add_headers(r, url, &headers) && SET(URL, url) && SET(HTTPHEADER, headers) &&
               SET(WRITEDATA, r) && SET(CUSTOMREQUEST, r->method);
     if (r->body.data)
         ok = ok && SET(POSTFIELDSIZE_LARGE, (curl_off_t)r->body.len) &&
@@ -311,44 +324,60 @@ struct listing {
     bool skip_empty;
 };
 
-// Visits the page after the key in after, and sets after to where the next page starts, or to "".
-static int list_page(struct wf_s3 *s3, GString *after, struct listing *l, struct wf_err *err)
+// Sets the query for the page that a token names, or else for the page after a key. Both may be NULL.
+static void set_list_query(const struct wf_s3 *s3, GString *query, const char *token,
+                           const char *after)
 {
-    g_autoptr(GString) query = g_string_new("list-type=2&max-keys=1000&prefix=");
-    g_string_append_uri_escaped(query, s3->prefix, NULL, FALSE);
-    if (after->len > 0)
-        g_string_append_uri_escaped(g_string_append(query, "&start-after="), after->str, NULL,
+    g_string_truncate(query, 0);
+    if (token) {
+        g_string_append_uri_escaped(g_string_append(query, "continuation-token="), token, NULL,
                                     FALSE);
-    struct request r = {"GET", .query = query->str, .root = "ListBucketResult"};
-    const char *next = after->str;
+        g_string_append_c(query, '&');
+    }
+    g_string_append(query, "list-type=2&max-keys=1000&prefix=");
+    g_string_append_uri_escaped(query, s3->prefix, NULL, FALSE);
+    if (after && !token)
+        g_string_append_uri_escaped(g_string_append(query, "&start-after="), after, NULL, FALSE);
+}
+
+// Visits a page, and sets query to that of the next page, or to "". A page that covers only delete
+// markers has no keys.
+static int list_page(struct wf_s3 *s3, GString *query, struct listing *l, struct wf_err *err)
+{
+    g_autofree char *asked = g_strdup(query->str);
+    struct request r = {"GET", .query = asked, .root = "ListBucketResult"};
+    const char *last = NULL;
     int rc = send_request(s3, &r, err);
     for (unsigned i = 0; rc == WF_OK && i < r.reply.keys->len; i++) {
         const char *key = r.reply.keys->pdata[i];
         l->keys++;
         if (strchr(key, '+') || !g_str_has_prefix(key, s3->prefix))
             continue;
-        next = key;
+        last = key;
         if (!strchr(key + strlen(s3->prefix), '/') &&
             !(l->skip_empty && g_hash_table_contains(r.reply.empty, key)))
             l->visit(l->ctx, key + strlen(s3->prefix));
     }
-    if (rc == WF_OK && r.reply.truncated && strcmp(next, after->str) == 0)
+    if (!r.reply.truncated)
+        g_string_truncate(query, 0);
+    else if (r.reply.next_token || last)
+        set_list_query(s3, query, r.reply.next_token, last);
+    if (rc == WF_OK && strcmp(query->str, asked) == 0)
         rc = wf_fail(err, WF_FAILED_PRECONDITION,
                      "the listing does not advance: use a prefix that holds only backups");
-    g_string_assign(after, r.reply.truncated ? next : "");
     wf_s3_reply_free(&r.reply);
     return rc;
 }
 
 static int list(struct wf_s3 *s3, const char *start_after, struct listing l, struct wf_err *err)
 {
-    g_autoptr(GString) after = g_string_new(NULL);
-    if (*start_after)
-        g_string_printf(after, "%s%s", s3->prefix, start_after);
-    int rc = list_page(s3, after, &l, err);
-    for (unsigned pages = 1; rc == WF_OK && after->len > 0; pages++)
+    g_autoptr(GString) query = g_string_new(NULL);
+    g_autofree char *after = *start_after ? g_strconcat(s3->prefix, start_after, NULL) : NULL;
+    set_list_query(s3, query, NULL, after);
+    int rc = list_page(s3, query, &l, err);
+    for (unsigned pages = 1; rc == WF_OK && query->len > 0; pages++)
         rc = pages < NAMES_MAX / 1000 && l.keys < NAMES_MAX
-                 ? list_page(s3, after, &l, err)
+                 ? list_page(s3, query, &l, err)
                  : wf_fail(err, WF_RESOURCE_EXHAUSTED,
                            "it has more than %d objects: delete old log files", NAMES_MAX);
     return rc == WF_OK ? rc : wf_wrap(err, rc, "cannot list %s", s3->location);
@@ -407,15 +436,24 @@ static void locate(struct wf_s3 *s3, const char *url, const char *endpoint, cons
     s3->location = g_strconcat(WF_S3_SCHEME, bucket, "/", s3->prefix, NULL);
 }
 
-static bool set_up_curl(struct wf_s3 *s3, const char *region, const char *id, const char *secret)
+// Omits a default port, which a proxy in front of the server may drop from the signed header.
+static char *host_of(const char *url)
 {
-    g_autofree char *scope = g_strconcat("aws:amz:", region, ":s3", NULL);
+    const char *start = strstr(url, "//") + 2;
+    char *host = g_strndup(start, strcspn(start, "/"));
+    if (g_str_has_suffix(host, g_str_has_prefix(url, "https") ? ":443" : ":80"))
+        *strrchr(host, ':') = '\0';
+    return host;
+}
+
+static bool set_up_curl(struct wf_s3 *s3)
+{
     s3->curl = wf_transfer_new(s3->address, setting_or(NULL, "AWS_CA_BUNDLE", NULL));
-    return s3->curl && SET(AWS_SIGV4, scope) && SET(USERNAME, id) && SET(PASSWORD, secret) &&
-           SET(HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1) && SET(CONNECTTIMEOUT, (long)CONNECT_S) &&
-           SET(LOW_SPEED_LIMIT, 1L) && SET(LOW_SPEED_TIME, (long)STALL_S) &&
-           SET(ERRORBUFFER, s3->error) && SET(WRITEFUNCTION, on_data) &&
-           SET(XFERINFOFUNCTION, on_progress) && SET(XFERINFODATA, s3) && SET(NOPROGRESS, 0L);
+    return s3->curl && SET(HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1) &&
+           SET(CONNECTTIMEOUT, (long)CONNECT_S) && SET(LOW_SPEED_LIMIT, 1L) &&
+           SET(LOW_SPEED_TIME, (long)STALL_S) && SET(ERRORBUFFER, s3->error) &&
+           SET(WRITEFUNCTION, on_data) && SET(XFERINFOFUNCTION, on_progress) &&
+           SET(XFERINFODATA, s3) && SET(NOPROGRESS, 0L);
 }
 
 static bool fits_header(const char *text)
@@ -457,9 +495,11 @@ int wf_s3_open(struct wf_s3 **out, const struct wf_settings *settings,
     s3->session_token = g_strdup(token);
     region = region ? region : "us-east-1";
     locate(s3, settings->s3_url, endpoint, region);
-    if (!set_up_curl(s3, region, id, secret)) {
+    s3->host = host_of(s3->bucket_url);
+    s3->credentials = (struct wf_s3_credentials){g_strdup(id), g_strdup(secret), g_strdup(region)};
+    if (!set_up_curl(s3)) {
         wf_s3_close(s3);
-        return wf_fail(err, WF_INTERNAL, "libcurl cannot sign S3 requests");
+        return wf_fail(err, WF_INTERNAL, "cannot set up libcurl for S3");
     }
     *out = s3;
     return WF_OK;
@@ -475,6 +515,10 @@ void wf_s3_close(struct wf_s3 *s3)
     g_free(s3->prefix);
     g_free(s3->address);
     g_free(s3->location);
+    g_free(s3->host);
+    g_free(s3->credentials.id);
+    g_free(s3->credentials.secret);
+    g_free(s3->credentials.region);
     g_free(s3->session_token);
     g_free(s3);
 }

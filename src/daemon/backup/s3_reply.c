@@ -69,6 +69,8 @@ static void on_end(GMarkupParseContext *context, const char *name, void *ctx, GE
         r->truncated = strcmp(text, "true") == 0;
     else if (strcmp(name, "UploadId") == 0 && !r->upload_id)
         r->upload_id = g_strdup(text);
+    else if (strcmp(name, "NextContinuationToken") == 0 && *text && !r->next_token)
+        r->next_token = g_strdup(text);
     else if (strcmp(name, "Code") == 0 && !r->code)
         r->code = printable(text);
     else if (strcmp(name, "Message") == 0 && !r->message)
@@ -114,6 +116,7 @@ void wf_s3_reply_free(struct wf_s3_reply *reply)
     g_free(reply->code);
     g_free(reply->message);
     g_free(reply->upload_id);
+    g_free(reply->next_token);
     g_clear_pointer(&reply->empty, g_hash_table_unref);
     if (reply->keys)
         g_ptr_array_unref(reply->keys);

@@ -13,6 +13,7 @@ struct wf_s3_reply {
     char *root;           // the name of the root element, such as "ListBucketResult" or "Error"
     char *code, *message; // of an error; printable ASCII
     char *upload_id;
+    char *next_token;  // continues a listing
     GPtrArray *keys;   // of a listing
     GHashTable *empty; // the set of those keys whose size is 0
     bool truncated;    // the listing has another page
