@@ -132,7 +132,7 @@ int wf_fetch(struct wf_visit *v, const char *url, struct wf_bytes *body)
 struct wf_fetched wf_fetch_for_login(struct wf_visit *v, uint64_t user, const struct wf_dispatch *d,
                                      unsigned good_s)
 {
-    return fetch(v, user ? USERS : STRANGERS, user ? user : v->http->holdings->address, d, good_s);
+    return fetch(v, user ? USERS : STRANGERS, user ? user : v->http->client, d, good_s);
 }
 
 struct wf_fetched wf_fetch_for_chat(struct wf_visit *v, const struct wf_dispatch *d)

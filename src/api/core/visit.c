@@ -560,7 +560,7 @@ void wf_visit_run(struct wf_api *api, struct wf_request *r, const char *const *p
         return;
     }
     v->parts = parts;
-    v->address = r->holdings->address;
+    v->address = r->client;
     start(v, api, r, kind);
 }
 

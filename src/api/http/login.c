@@ -249,7 +249,7 @@ void wf_on_login(void *api, struct wf_request *r, const char *const *parts)
 
 static bool admit_email_request(struct wf_visit *v)
 {
-    struct wf_ratelimit *rate = &v->api->logins_of[v->http->holdings->address % WF_OIDC_BUCKETS];
+    struct wf_ratelimit *rate = &v->api->logins_of[v->http->client % WF_OIDC_BUCKETS];
     wf_ratelimit_refill(rate, wf_api_now(v->api) / 1000000, 1);
     return wf_ratelimit_take(rate, WF_LOGIN_EMAIL_EVERY_S,
                              WF_LOGIN_EMAILS_BURST * WF_LOGIN_EMAIL_EVERY_S);

@@ -259,7 +259,7 @@ static int check_callback(struct step *s, struct wf_err *err)
         s->flow->known = 0;
         s->v->sender = sender_of(s->flow);
     }
-    if (!s->flow->known && !take_code(s->v->api, false, r->holdings->address))
+    if (!s->flow->known && !take_code(s->v->api, false, r->client))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED,
                        "too many logins come from your address; try again in a moment");
     s->flow->counted = true;

@@ -162,7 +162,7 @@ static int begin_subscribe(struct wf_visit *v, struct wf_err *err)
     int rc = wf_state_subscribable(v->api->reader, c.address, wf_api_time(v->api), &site, err);
     if (rc != WF_OK)
         return rc;
-    if (!has_turn(v, wf_exchange_holdings(v->http->ex)->address))
+    if (!has_turn(v, v->http->client))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED,
                        "too many have subscribed from your network: try again in ten minutes");
     c.groups = groups;

@@ -114,8 +114,8 @@
       "Connections that one address (IPv6: one /48) may have at each API worker. The default is a quarter of all, and there are never more than are left for other addresses.", \
       .low = 1, .high = 1000000, .standard = WF_CONNECTIONS_PER_ADDRESS) \
     X(front, text, proxies, OPTIONAL, \
-      "Networks of [load balancers](reference/public-hostname.md#load-balancer) that name their clients by the PROXY protocol, with " \
-      "commas. Without that all clients of a balancer share the limits of one address.", \
+      "Networks of [load balancers](reference/public-hostname.md#load-balancer) that name their clients by the PROXY protocol, or of " \
+      "[reverse proxies](reference/serve.md#behind-a-proxy) that set `X-Forwarded-For`, with commas. Otherwise all their clients share the limits of one address.", \
       .rule = bad_networks, .value = "\"10.0.1.5, 10.0.2.0/28\"")
 
 #define WF_CONFIG_BACKUP(X) \

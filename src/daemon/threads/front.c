@@ -95,6 +95,8 @@ static void begin_public(void *ctx, struct wf_exchange *ex)
 static void begin_plain(void *ctx, struct wf_exchange *ex)
 {
     struct wf_front *f = ctx;
+    if (wf_settings_now()->proxy_url)
+        wf_exchange_trust_proxies(ex, f->o.config->front.proxies);
     enum wf_plain_target target = wf_plain_http_admit(ex, wf_settings_now()->proxy_url, f->o.stand);
     if (target == WF_PLAIN_CONSOLE)
         begin(f, ex);

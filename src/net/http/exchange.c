@@ -10,7 +10,9 @@
 #include "base/limits/api.h"
 #include "base/telemetry/log.h"
 #include "net/http/exchange_internal.h"
+#include "net/http/forwarded.h"
 #include "net/http/usual.h"
+#include "net/tls/per_address.h"
 
 // --- towards the handler ---
 
@@ -32,6 +34,7 @@ void wf_exchange_begin(struct wf_exchange *ex)
     int v = ex->version == 20 ? 2 : ex->version - 10;
     wf_metric_add(ex->session->shared->version[v].requests, 1);
     ex->begun = true;
+    ex->client = wf_exchange_holdings(ex)->address;
     ex->came_after = read_up_to(ex);
     ex->head_unread = wf_clock_mono_ns() - ex->came_after;
     ex->no_body = strcmp(ex->method, "HEAD") == 0;
@@ -158,6 +161,19 @@ struct wf_exchange_age wf_exchange_age(const struct wf_exchange *ex)
 struct wf_holdings *wf_exchange_holdings(const struct wf_exchange *ex)
 {
     return ex->session->transport.holdings;
+}
+
+uint64_t wf_exchange_client(const struct wf_exchange *ex)
+{
+    return ex->client;
+}
+
+void wf_exchange_trust_proxies(struct wf_exchange *ex, const char *proxies)
+{
+    struct sockaddr_in6 client;
+    if (wf_forwarded_client(proxies, ex->session->transport.address, ex->headers, ex->n_headers,
+                            &client))
+        ex->client = wf_per_address_key((const struct sockaddr *)&client);
 }
 
 bool wf_exchange_admit_secondary(struct wf_exchange *ex, struct wf_budget *connections,

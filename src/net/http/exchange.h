@@ -74,6 +74,11 @@ struct wf_exchange_age {
 struct wf_exchange_age wf_exchange_age(const struct wf_exchange *ex);
 // Returns what the client's address holds of the shared budgets. Valid until closed.
 struct wf_holdings *wf_exchange_holdings(const struct wf_exchange *ex);
+// Returns the key of the client's address, for rate limits.
+uint64_t wf_exchange_client(const struct wf_exchange *ex);
+// Takes the client's address from X-Forwarded-For, if the connection comes from one of these networks.
+// Only for a listener whose proxies speak HTTP: a TCP proxy would pass on a forged header.
+void wf_exchange_trust_proxies(struct wf_exchange *ex, const char *proxies);
 // Counts the connection in a budget of connections until it closes. If the budget has no room, or
 // the address has per_address connections in it, drains the connection and returns false.
 bool wf_exchange_admit_secondary(struct wf_exchange *ex, struct wf_budget *connections,

@@ -26,6 +26,7 @@ struct wf_exchange {
     struct wf_header *headers;
     size_t n_headers;
     wf_mono_ns came_after, head_unread; // see wf_exchange_age()
+    uint64_t client;                    // see wf_exchange_client()
     bool cleartext;                     // the client used http://
     bool begun;                         // the handler knows the exchange
     bool responded;                     // the status was written

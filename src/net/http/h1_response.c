@@ -75,6 +75,8 @@ static void put_framing(struct h1 *h1, struct wf_buf *b, int status, bool has_le
     bool bodiless = status == 204 || status == 304;
     if (end && !has_length && !bodiless && !h1->ex.no_body)
         wf_buf_puts(b, "content-length: 0\r\n");
+    if (!end && !has_length) // nginx would hold a stream back until its buffer is full
+        wf_buf_puts(b, "x-accel-buffering: no\r\n");
     h1->chunked = !end && !has_length && h1->ex.version == 11;
     if (h1->chunked)
         wf_buf_puts(b, "transfer-encoding: chunked\r\n");

@@ -260,6 +260,7 @@ void *wf_request_new(struct wf_requests *all, struct wf_exchange *ex,
     r->kind = kind;
     r->ex = ex;
     r->holdings = wf_exchange_holdings(ex);
+    r->client = wf_exchange_client(ex);
     r->draining = wf_exchange_draining(ex);
     r->began = r->coming_since = wf_clock_mono_ns();
     r->due = UINT64_MAX;

@@ -51,6 +51,7 @@ struct wf_request {
     const struct wf_request_kind *kind;
     struct wf_exchange *ex;       // NULL once it is closed
     struct wf_holdings *holdings; // of the client's address; until the request is over
+    uint64_t client;              // see wf_exchange_client()
     struct wf_identity peer;      // as it was at the beginning
     struct wf_work work;          // set by the kind; its events continue it
     struct wf_buf body;

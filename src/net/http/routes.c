@@ -217,7 +217,7 @@ static int begin(struct visit *v, struct wf_exchange *ex, struct wf_err *err)
     struct wf_request *r = &v->http;
     const struct wf_http_route *row = v->row;
     char client[17];
-    snprintf(client, sizeof client, "%llx", (unsigned long long)r->holdings->address);
+    snprintf(client, sizeof client, "%llx", (unsigned long long)r->client);
     r->work = wf_work_of(WF_WORK_ROUTE, row->path, client, 0);
     if (wf_is_set_aside(&r->work))
         return wf_fail_set_aside(err);

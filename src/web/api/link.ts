@@ -16,6 +16,13 @@ export function report(change: Partial<Link>) {
   link.set({ ...link.value, ...change });
 }
 
+// Words an empty list of alerts. Without the stream of events, the console cannot know that it is still empty. Without a
+// quorum, a banner explains what the server knows.
+export function noAlertsText({ state }: Link, text: string) {
+  if (state === 'live' || state === 'no quorum') return text;
+  return `${state === 'offline' ? 'No connection' : 'Connecting'}: alerts may be missing`;
+}
+
 // Waits, but no longer than until the link's state changes or the browser has a network again.
 export function pause(ms: number): Promise<void> {
   return new Promise((resolve) => {

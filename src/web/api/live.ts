@@ -62,8 +62,12 @@ type News = { after: Place; event?: Event } | { link: Partial<Link> } | { restor
 function receive(news: News) {
   if ('restored' in news)
     location.reload(); // the cluster was restored from a backup
-  else if ('link' in news) report(news.link);
-  else {
+  else if ('link' in news) {
+    // The server answers, but the stream fails again: a proxy may buffer it. Each attempt then refreshes the screen.
+    const blocked = news.link.state === 'connecting' && link.value.state === 'connecting';
+    report(news.link);
+    if (blocked) for (const listener of [...listeners]) listener();
+  } else {
     const { after, event } = news;
     if (place && after.afterSeq < place.afterSeq) return false;
     const restarted = link.value.state !== 'live' || after.afterSeq !== place?.afterSeq;

@@ -3,6 +3,7 @@
   import { SvelteSet } from 'svelte/reactivity';
   import { AlertCategory, AlertState } from '$proto/alert_pb';
   import { ALONE_MS } from '../api/alert';
+  import { link, noAlertsText } from '../api/link';
   import { query, type Answer } from '../api/live';
   import { count } from '../api/words';
   import Empty from '../parts/Empty.svelte';
@@ -108,7 +109,7 @@
               <button onclick={clearFilters}>Clear search and filters</button>
             </Empty>
           {:else}
-            <Empty title="No open alerts" text="Alerts from your integrations, probes and heartbeats appear here.">
+            <Empty title={noAlertsText($link, 'No open alerts')} text="Alerts from your integrations, probes and heartbeats appear here.">
               <a class="button" href="/integrations">View integrations</a>
             </Empty>
           {/if}

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { AlertService, AlertState, type Alert } from '$proto/alert_pb';
   import { client } from '../api/client';
+  import { link, noAlertsText } from '../api/link';
   import { query } from '../api/live';
   import { local, moment, now } from '../api/time';
   import { summaryOf } from '../api/triggered';
@@ -94,7 +95,7 @@
     <section class="card">
       <header><h2>Open alerts</h2><a class="see" href="/alerts?service={name}">Open in Alerts</a></header>
       {#if alerts.length}<Table items={alerts} columns={alertColumns} />
-      {:else if $open.data}<p class="body dim">No open alerts.</p>{/if}
+      {:else if $open.data}<p class="body dim">{noAlertsText($link, 'No open alerts')}.</p>{/if}
     </section>
   {/if}
   {#if service && tab !== 'overview'}

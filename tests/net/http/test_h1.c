@@ -55,6 +55,7 @@ static void chunks_come_and_go(void **state)
         assert_int_equal(p->over, 2);
         assert_non_null(strstr(out(p), "\r\n\r\nabc0123456789HTTP/1.1"));
         assert_non_null(strstr(out(p), "transfer-encoding: chunked\r\n"));
+        assert_non_null(strstr(out(p), "x-accel-buffering: no\r\n"));
         assert_memory_equal(p->out.data + p->out.len - 5, "0\r\n\r\n", 5);
         pipe_free(p);
     }

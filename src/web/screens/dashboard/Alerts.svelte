@@ -13,6 +13,7 @@
   } from '../../api/alert';
   import { client } from '../../api/client';
   import { numberOf } from '../../api/incident';
+  import { link, noAlertsText } from '../../api/link';
   import { query } from '../../api/live';
   import { countdown, duration, moment, now } from '../../api/time';
   import { myAlerts, reloadAlerts, summaryOf, triggeredAlerts, triggeredIn } from '../../api/triggered';
@@ -127,7 +128,9 @@
     <header>
       <Icon name="bell" class={total ? 'fire' : 'dim'} />
       <h2 class={{ fire: total }}>
-        {total ? count(total, 'triggered alert') : `No triggered alerts${myTeams.on ? ' in your teams' : ''}`}
+        {total
+          ? count(total, 'triggered alert')
+          : noAlertsText($link, `No triggered alerts${myTeams.on ? ' in your teams' : ''}`)}
       </h2>
       <a class="see" href="/alerts">All alerts<Icon name="right" /></a>
     </header>

@@ -3,6 +3,7 @@
   import { TeamService } from '$proto/team_pb';
   import { ALONE_MS } from '../../api/alert';
   import { client } from '../../api/client';
+  import { link, noAlertsText } from '../../api/link';
   import { query } from '../../api/live';
   import { MINUTE, moment, wallClock } from '../../api/time';
   import { changes, changesRoles, count } from '../../api/words';
@@ -66,7 +67,7 @@
         <a class="see" href="/alerts?team={name}">Open in Alerts<Icon name="right" /></a>
       </header>
       {#if $open.data?.alerts.length}<Table list={$open.data.alerts} />
-      {:else if $open.data}<p class="body dim">No open alerts.</p>{/if}
+      {:else if $open.data}<p class="body dim">{noAlertsText($link, 'No open alerts')}.</p>{/if}
       {#if $open.data?.nextPageToken}<footer>Showing the first {ROWS}</footer>{/if}
     </section>
     <div class="columns">
