@@ -24,6 +24,8 @@
              "page when the mirror is older than this (5m)"),                                      \
         CLEARABLE_FLAG("mail", "site.mail_provider", STRING, "none",                               \
                        "the email provider for subscribers"),                                      \
+        CLEARABLE_FLAG("mail-fallback", "site.mail_fallback_provider", STRING, "none",             \
+                       "the provider for subscribers when their email provider fails"),            \
         CLEARABLE_FLAG("logo", "site.logo", STRING, "none",                                        \
                        "a PNG, JPEG or WebP file of at most 32 KiB"),                              \
         CLEARABLE_FLAG("support-url", "site.support_url", STRING, "none",                          \

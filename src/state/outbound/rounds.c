@@ -254,7 +254,7 @@ void wf_outbound_over(struct wf_op *op, const Wf__Page *p, const Wf__Attempt *ar
     result.id = p->outbound->id;
     result.attempts = p->round;
     result.ok = arrived != NULL;
-    result.permanent = !arrived && wf_bulk_is_refused(p);
+    result.permanent = !arrived && wf_bulk_is_refused(op, p);
     result.retry_after_seconds = (uint32_t)((wf_bulk_wait_ms(p, op->time) + 999) / 1000);
     result.detail = t                                  ? t->detail
                     : strcmp(lane, WF_LANE_EMAIL) == 0 ? "there is no email provider"

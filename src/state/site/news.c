@@ -8,8 +8,10 @@
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/outbox.h"
+#include "state/paging/delivery/provider.h"
 #include "state/paging/failover/bulk.h"
 #include "state/paging/spool/updates.h"
 #include "state/site/site.h"
@@ -129,6 +131,31 @@ static void follow_rounds(struct wf_op *op, Wf__Page *p, const Wf__Bulletin *b, 
     wf_db_done(q);
 }
 
+// True if pages prefer this email provider to all others, so that it is not the subscribers' own.
+static bool is_first_for_pages(struct wf_op *op, const char *name)
+{
+    const Wf__Provider *named =
+        (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_provider, name);
+    struct wf_way_provider all[WF_PROVIDERS_MAX];
+
+    for (size_t i = 0, n = wf_providers_of(op, WF__CHANNEL__EMAIL, all); named && i < n; i++)
+        if (strcmp(all[i].m->name, name) != 0 && all[i].m->rank <= named->rank)
+            return false;
+    return named != NULL;
+}
+
+// Keeps subscribers' emails from using up the quota of an account that pages need.
+static void restrict_providers(struct wf_op *op, const Wf__Site *site, Wf__Page *p)
+{
+    if (!*site->mail_fallback_provider && is_first_for_pages(op, site->mail_provider))
+        return;
+    const char **names = wf_arena_calloc(op->arena, 2, sizeof *names);
+    names[0] = site->mail_provider;
+    names[1] = site->mail_fallback_provider;
+    p->allowed_providers = names;
+    p->n_allowed_providers = *names[1] ? 2 : 1;
+}
+
 static void send_page(struct wf_op *op, const Wf__Site *site, Wf__Channel channel,
                       int64_t subscriber, int64_t bulletin, const Wf__Bulletin *b, wf_unix_ms since)
 {
@@ -146,6 +173,8 @@ static void send_page(struct wf_op *op, const Wf__Site *site, Wf__Channel channe
         p->provider = "";
         follow_rounds(op, p, b, since);
     }
+    if (channel == WF__CHANNEL__EMAIL && wf_has_schema(op, WF_SCHEMA_6))
+        restrict_providers(op, site, p);
     if (b && !wf_update_prepare_bulletin(op, p, b, p->key)) // the key differs for each subscriber
         return;
     wf_db_run(db, "UPDATE subscribers SET page = ? WHERE id = ?", "ii", (int64_t)p->number,

@@ -92,12 +92,19 @@ static bool is_support_url(const char *url)
             (strncmp(url, mail, strlen(mail)) == 0 && strchr(url, '@')));
 }
 
+static void need_email_provider(struct wf_op *op, const char *field, const char *name)
+{
+    const Wf__Provider *p = (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_provider, name);
+
+    if (p && p->channel != WF__CHANNEL__EMAIL)
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, field, 0, "provider %s is not an email provider",
+                        wf_named(op, "provider", p->name));
+}
+
 static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
     Wf__Site *s = (Wf__Site *)thing;
     const Wf__Site *there = wf_site_read(&op->s->db, op->arena);
-    const Wf__Provider *mail =
-        (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_provider, s->mail_provider);
     int64_t ms;
 
     if (there && strcmp(there->name, s->name) != 0)
@@ -127,10 +134,8 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
         (s->publish[0] == '.' || strchr(s->publish, '/')))
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "publish", 0,
                         "publish must be the name of a program in pager.programs, not a path");
-    if (mail && mail->channel != WF__CHANNEL__EMAIL)
-        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "mail_provider", 0,
-                        "provider %s is not an email provider",
-                        wf_named(op, "provider", mail->name));
+    need_email_provider(op, "mail_provider", s->mail_provider);
+    need_email_provider(op, "mail_fallback_provider", s->mail_fallback_provider);
 }
 
 static void watch(struct wf_op *op, const Wf__Site *s)
@@ -148,6 +153,8 @@ static void changed(struct wf_op *op, const void *before, const void *after)
         wf_db_run(&op->s->db, "DELETE FROM subscribers", "");
     if (old && old->mail_provider[0] != '\0' && (!s || s->mail_provider[0] == '\0'))
         wf_news_forget_failures(op);
+    if (old && s && strcmp(old->mail_fallback_provider, s->mail_fallback_provider) != 0)
+        wf_news_resume(op);
     wf_news_look(op);
     if (s && s->publish[0] != '\0') {
         watch(op, s);
@@ -188,7 +195,8 @@ static void complete(struct wf_state_reader *r, ProtobufCMessage *thing)
 const struct wf_kind wf_kind_site = {
     .service = &wf__site_service__descriptor,
     .type = &wf__site__descriptor,
-    .names = {{.field = "mail_provider", .kind = &wf_kind_provider}},
+    .names = {{.field = "mail_provider", .kind = &wf_kind_provider},
+              {.field = "mail_fallback_provider", .kind = &wf_kind_provider}},
     .check = check,
     .changed = changed,
     .complete = complete,

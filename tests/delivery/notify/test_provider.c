@@ -197,6 +197,12 @@ static void failures_say_whose_they_are(void **state)
     assert_true(judge(WF__CHANNEL__EMAIL, 550, "550 5.7.1 Relay").node_specific);
     assert_false(judge(WF__CHANNEL__EMAIL, 535, "535 5.7.8 No").node_specific);
     assert_true(judge(WF__CHANNEL__EMAIL, 550, "550 5.1.1 Who?").recipient_specific);
+    assert_true(judge(WF__CHANNEL__EMAIL, 550, "550 No Such User Here").recipient_specific);
+    assert_false(
+        judge(WF__CHANNEL__EMAIL, 550, "550 5.1.1 Sender address rejected").recipient_specific);
+    assert_false(
+        judge(WF__CHANNEL__EMAIL, 554, "554 5.2.2 mailbox full; STOREDRV.Submission.Exception")
+            .recipient_specific);
     assert_true(judge(WF__CHANNEL__SMS, 400, "{\"code\":21610}").recipient_specific);
     assert_false(judge(WF__CHANNEL__SMS, 401, "{\"code\":20003}").recipient_specific);
     assert_int_equal(judge(WF__CHANNEL__PUSHOVER, 500, "").retry_after_seconds, 5);

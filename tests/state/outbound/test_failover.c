@@ -302,7 +302,7 @@ static void the_sites_provider_is_the_first_choice_while_it_works(void **state)
 {
     (void)state;
     RELAY("chosen", 9);
-    SITE(",'mail_provider':'chosen'");
+    SITE(",'mail_provider':'chosen','mail_fallback_provider':'first'");
     ADD("c@x.example", "");
     DECLARE();
     breaks("chosen", "BUSY");
@@ -319,6 +319,42 @@ static void the_sites_provider_is_the_first_choice_while_it_works(void **state)
     POST(1, "UPDATE", "Three.", "");
     until(3);
     SENT("c@x.example: Three.", "fra chosen");
+}
+
+static void subscribers_keep_off_the_paging_account(void **state)
+{
+    (void)state;
+    RELAY("own", 8);
+    RELAY("spare", 9);
+    SITE(",'mail_provider':'own'");
+    ADD("c@x.example", "");
+    DECLARE();
+    breaks("own", "BUSY");
+    POST(1, "ISSUE", "One.", "");
+    until(1);
+    SENT("c@x.example: One.", "fra own");
+    assert_int_equal(drain(), 0);
+    CHECK("own", "FAILING");
+    ok("ada", "update_site", "'site':{'name':'status','mail_fallback_provider':'spare'}");
+    until(2);
+    assert_non_null(strstr(got("c@x.example: One.")->way, " spare"));
+}
+
+static void an_email_outlasts_a_refusal_of_its_sender(void **state)
+{
+    (void)state;
+    STAKEHOLDER("s", STAFF);
+    SITE(",'mail_provider':'first'");
+    ADD("c@x.example", "");
+    breaks("first", "REFUSED");
+    DECLARE();
+    POST(1, "ISSUE", "One.", "");
+    until(60);
+    drain();
+    broken = "";
+    until(200);
+    assert_int_equal(drain(), 2);
+    unreached("");
 }
 
 static void a_subscribers_repeat_has_a_label_and_the_same_key(void **state)
@@ -467,6 +503,8 @@ int main(void)
         TEST(a_lasting_fault_of_all_senders_is_reported_and_given_up),
         TEST(a_refused_update_is_listed_until_a_later_one_arrives),
         TEST(the_sites_provider_is_the_first_choice_while_it_works),
+        TEST(subscribers_keep_off_the_paging_account),
+        TEST(an_email_outlasts_a_refusal_of_its_sender),
         TEST(a_subscribers_repeat_has_a_label_and_the_same_key),
         TEST(subscribers_resume_without_a_health_check),
         TEST(a_chat_update_moves_to_another_provider),

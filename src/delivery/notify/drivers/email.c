@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Mail (RFC 5322). What outsiders wrote is in base64 wherever it could be more than text.
+#include <glib.h>
 #include <openssl/evp.h>
 #include <string.h>
 
@@ -133,6 +134,7 @@ static void mail_send(const struct wf_letter *l, struct wf_dispatch *e, struct w
     if (!wf_mail_address_ok(from.address) || !wf_mail_address_ok(to)) {
         wf_fate_set(f, WF__OUTCOME__REFUSED, "the %s is no plain mail address",
                     wf_mail_address_ok(to) ? "provider's sender" : "contact's address");
+        f->recipient_specific = !wf_mail_address_ok(to);
         return;
     }
     wf_date_text(l->now, WF_DATE_UTC, WF_DATE_EMAIL, date);
@@ -156,16 +158,18 @@ static void mail_send(const struct wf_letter *l, struct wf_dispatch *e, struct w
         part(l, "html", wf_email_html(l->arena, &m)));
 }
 
-// True if the reply's enhanced status code (RFC 3463) says: unknown, disabled or full mailbox.
+// True if the reply says that the recipient's mailbox is unknown, disabled or full: by its enhanced
+// status code (RFC 3463), or in words if it has none. Servers also use both for the sender's mailbox.
 static bool is_mailbox_error(struct wf_bytes reply)
 {
-    static const char *const codes[] = {"5.1.1 ",  "5.1.2 ", "5.1.3 ", "5.1.6 ",
-                                        "5.1.10 ", "5.2.1 ", "5.2.2 "};
-    for (size_t i = 0; i < sizeof codes / sizeof *codes; i++)
-        if (reply.len >= 4 + strlen(codes[i]) &&
-            memcmp(reply.data + 4, codes[i], strlen(codes[i])) == 0)
-            return true;
-    return false;
+    static const char mailbox[] =
+        "^5\\d\\d.(5\\.1\\.([1236]|10) |5\\.2\\.[12] |(?!5\\.\\d).*"
+        "((unknown|no such|invalid) (user|recipient|mailbox)|user unknown|unrouteable address))";
+    static const char sender[] = "sender (address|verif)|Submission\\.Exception";
+    g_autofree char *text = g_strndup(reply.len ? (const char *)reply.data : "", reply.len);
+
+    return g_regex_match_simple(mailbox, text, G_REGEX_CASELESS | G_REGEX_RAW, 0) &&
+           !g_regex_match_simple(sender, text, G_REGEX_CASELESS | G_REGEX_RAW, 0);
 }
 
 static void mail_sent(const struct wf_dispatch_end *end, struct wf_fate *f)

@@ -335,8 +335,8 @@ static void continue_round(struct wf_op *op, Wf__Page *p, wf_unix_ms meant)
         attempt(op, p, provider, meant);
         return;
     }
-    if (p->news &&
-        (wf_has_schema(op, WF_SCHEMA_5) ? !wf_bulk_is_refused(p) : pause > 0 || p->n_attempts == 0))
+    if (p->news && (wf_has_schema(op, WF_SCHEMA_5) ? !wf_bulk_is_refused(op, p)
+                                                   : pause > 0 || p->n_attempts == 0))
         op->s->hooks->news_put_off(op, p);
     finish(op, p, NULL, "");
 }

@@ -95,8 +95,11 @@ bool wf_bulk_continues(struct wf_op *op, const Wf__Page *p, const Wf__Provider *
     return pause_ms == 0 || has_refused(p, next->name);
 }
 
-bool wf_bulk_is_refused(const Wf__Page *p)
+bool wf_bulk_is_refused(struct wf_op *op, const Wf__Page *p)
 {
+    // Any other refusal may concern the sender's account, such as its daily quota.
+    if (p->channel == WF__CHANNEL__EMAIL && wf_has_schema(op, WF_SCHEMA_6))
+        return has_no_mailbox(p);
     for (size_t i = 0; i < p->n_attempts; i++)
         if (!has_refused(p, p->attempts[i]->provider))
             return has_no_mailbox(p);

@@ -36,7 +36,7 @@ void wf_bulk_forget_failures(struct wf_op *op, const char *provider, const char 
 bool wf_bulk_continues(struct wf_op *op, const Wf__Page *p, const Wf__Provider *next,
                        int64_t pause_ms);
 // True if another round cannot help.
-bool wf_bulk_is_refused(const Wf__Page *p);
+bool wf_bulk_is_refused(struct wf_op *op, const Wf__Page *p);
 // Returns how long all providers of the round have asked to wait.
 int64_t wf_bulk_wait_ms(const Wf__Page *p, wf_unix_ms now);
 // Returns the pause before another round. It stays short in the first minutes, because no health

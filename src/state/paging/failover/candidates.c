@@ -46,6 +46,20 @@ static size_t select_suitable(const Wf__Page *p, struct wf_way_provider *out, si
     return n > 0 || *p->provider ? n : all;
 }
 
+static size_t select_allowed(const Wf__Page *p, struct wf_way_provider *out, size_t all)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < all; i++) {
+        bool allowed = p->n_allowed_providers == 0;
+        for (size_t k = 0; k < p->n_allowed_providers; k++)
+            allowed |= strcmp(p->allowed_providers[k], out[i].m->name) == 0;
+        if (allowed)
+            out[n++] = out[i];
+    }
+    return n;
+}
+
 size_t wf_candidates_for_contact(struct wf_db *db, struct wf_arena *a, const Wf__Contact *c,
                                  struct wf_way_provider *all, size_t n)
 {
@@ -60,8 +74,9 @@ size_t wf_candidates_for_contact(struct wf_db *db, struct wf_arena *a, const Wf_
 size_t wf_candidates(struct wf_op *op, const Wf__Page *p,
                      struct wf_way_provider out[WF_PROVIDERS_MAX])
 {
-    size_t all = wf_provider_nodes_filter(op, out, wf_providers_of(op, p->channel, out));
+    size_t all = select_allowed(p, out, wf_providers_of(op, p->channel, out));
 
+    all = wf_provider_nodes_filter(op, out, all);
     if (wf_is_bulk(p) && p->channel == WF__CHANNEL__WEBHOOK) {
         out[0] = (struct wf_way_provider){.m = p->news ? &wf_news_webhook : &wf_outbound_webhook};
         return 1;
