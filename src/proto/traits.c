@@ -39,7 +39,7 @@ const struct wf_trait_row wf_trait_rows[] = {
     {"ClusterSettings", "s3_url s3_endpoint", .traits = WF_LOSES_SECRETS},
     {"Mailbox", "url oauth_token_url", .traits = WF_LOSES_SECRETS},
     {"PrimaryPager Webhook", "url", .traits = WF_LOSES_SECRETS},
-    {"Probe", "url address method headers send ca insecure authenticated", .traits = WF_LOSES_SECRETS},
+    {"Probe", "url address proxy method headers send ca insecure authenticated", .traits = WF_LOSES_SECRETS},
 
     {"AttachAlertRequest", "incident_id", .example = "INC-4"}, // the first example counts
     {"requests -TriggerAlertRequest -CallPeopleRequest -ListAlertsRequest -ListChangesRequest -GetRecipientsRequest "

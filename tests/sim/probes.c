@@ -373,7 +373,7 @@ void sim_probes_try(struct sim *s)
     pass(s, 3);
     count_checks(s);
     p->phase = OUTAGE;
-    await(s, WELL, WF__PROBE_VERDICT__DOWN, 8, "an outage is not on record");
+    await(s, WELL, WF__PROBE_VERDICT__DOWN, 8 + WF_CONFIRM_MS / 1000, "an outage is not on record");
     pass(s, 8);
     if (p->alerts != 1 || p->verdicts[SHAKY] != WF__PROBE_VERDICT__DOWN ||
         p->verdicts[FAR] < WF__PROBE_VERDICT__DOWN)

@@ -36,6 +36,7 @@ async function probes(page, server) {
     Name: 'Shop',
     Target: url,
     Interval: '1',
+    'Down after': '',
     'JSON conditions': 'lag < five\n',
     'Secret headers': 'Authorization: Bearer s3cret',
   });

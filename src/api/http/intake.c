@@ -15,6 +15,7 @@
 #include "base/telemetry/log.h"
 #include "base/telemetry/log_limit.h"
 #include "base/work/set_aside.h"
+#include "inbound/intake/link_preview.h"
 #include "inbound/intake/body.h"
 #include "inbound/intake/set_aside.h"
 #include "cluster/port/address.h"
@@ -496,11 +497,21 @@ static void end(struct wf_visit *v, const struct wf_err *err)
     answer(v->api, v->http, v->sender, err ? "" : v->note, err);
 }
 
+static bool is_previewed_ping(struct wf_request *r)
+{
+    const struct wf_protocol *protocol = wf_request_route(r)->with;
+    return (protocol == &wf_healthchecks_ping || protocol == &wf_opsgenie_ping) && r->ex &&
+           wf_is_link_preview(wf_exchange_method(r->ex), wf_exchange_header(r->ex, "user-agent"));
+}
+
 void wf_take_in(void *api, struct wf_request *r, const char *const *parts)
 {
     static const struct wf_visit_kind kind = {
         .begin = begin, .end = end, .alerts = true, .outlives_sender = true};
-    wf_visit_run(api, r, parts, &kind);
+    if (is_previewed_ping(r))
+        wf_request_reply_text(r, 200, "A link preview does not count as a ping.\n");
+    else
+        wf_visit_run(api, r, parts, &kind);
 }
 
 void wf_intake_refuse(struct wf_api *api, struct wf_request *r, const struct wf_err *err)

@@ -30,9 +30,12 @@ static int append_days(struct wf_api *api, const Wf__GetProbeRequest *q, struct 
         return rc;
     if (!wf_arena_try_sure(&a))
         return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY, "out of memory");
+    if (api->o.glance)
+        more.pending_failure = wf_glance_pending_failure(api->o.glance, q->name, &a);
     if (wf_history_read(&query, &a, &more, err) != WF_OK)
         wf_log(WF_LOG_WARN, "probes.db cannot be read", "why", err->msg, NULL);
-    else if (more.n_days + more.n_hours > 0 && wf_wire_pack(&api->scratch, &more.base) != WF_OK)
+    else if ((more.n_days + more.n_hours > 0 || more.pending_failure) &&
+             wf_wire_pack(&api->scratch, &more.base) != WF_OK)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "the answer is too large: ask for fewer days");
     wf_arena_free(&a);
     return rc;

@@ -172,6 +172,10 @@ static int show_one(struct wf_cli *cli, const ProtobufCMessage *response)
         p.ca = *p.ca ? "its own" : "";
         wf_print_card(&cli->printer, &p.base, 0);
     }
+    if (r->pending_failure) {
+        fputs("\nThis failure has not changed the verdict yet:\n", cli->out);
+        wf_print_card(&cli->printer, &r->pending_failure->base, 0);
+    }
     if (r->n_hours > 0)
         print_hours(cli, r);
     else if (r->n_days > 0)
@@ -190,6 +194,10 @@ static int show_one(struct wf_cli *cli, const ProtobufCMessage *response)
         FLAG("every", 0, "probe.every", SECONDS,                                                   \
              "interval between checks, across all regions (10s)"),                                 \
         FLAG("within", 0, "probe.timeout", SECONDS, "timeout of one check (5s)"),                  \
+        FLAG("down-after", 0, "probe.down_after", SECONDS,                                         \
+             "how long a failure must last before it alerts (0s)"),                                \
+        CLEARABLE_FLAG("proxy", "probe.proxy", STRING, "none",                                     \
+                       "check through this HTTP proxy: http://HOST:PORT"),                         \
         FLAG("family", 0, "probe.family", ENUM, "IP version (any)"),                               \
         FLAG("address", 0, "probe.address", STRING, "connect to this host; DNS: ask this server"), \
         FLAG("method", 0, "probe.method", STRING, "of HTTP (GET)"),                                \
@@ -278,15 +286,18 @@ static const struct wf_cli_command commands[] = {
      .alias = "secret",
      .summary = "Replace a probe's encrypted credentials",
      PROBE_CALL("SetProbeCredentials"),
-     .params =
-         PARAMS(ARG("PROBE", "name", STRING, "the probe's name"),
-                FLAG("header-file", 0, NULL, STRING,
-                     "a file of \"Name: value\" lines (\"-\": standard input)"),
-                FLAG("username", 0, "username", STRING,
-                     "for basic authentication; reads the password from standard input"),
-                FLAG("client-cert", 0, NULL, STRING, "a PEM file with the TLS client certificate"),
-                FLAG("client-key", 0, NULL, STRING, "a PEM file with its key, if separate"),
-                FLAG("clear", 0, NULL, BOOL, "remove the credentials")),
+     .params = PARAMS(
+         ARG("PROBE", "name", STRING, "the probe's name"),
+         FLAG("header-file", 0, NULL, STRING,
+              "a file of \"Name: value\" lines (\"-\": standard input)"),
+         FLAG("username", 0, "username", STRING,
+              "for basic authentication; reads the password from standard input"),
+         FLAG("client-cert", 0, NULL, STRING, "a PEM file with the TLS client certificate"),
+         FLAG("client-key", 0, NULL, STRING, "a PEM file with its key, if separate"),
+         FLAG("proxy-username", 0, "proxy_username", STRING, "the user name for the probe's proxy"),
+         FLAG("proxy-password-file", 0, NULL, STRING,
+              "a file with the proxy's password (\"-\": standard input)"),
+         FLAG("clear", 0, NULL, BOOL, "remove the credentials")),
      VIEW("probe", "name"),
      .done = "Updated the credentials of {probe.name}",
      .next = "watchfire probe show {probe.name}",

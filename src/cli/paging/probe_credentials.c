@@ -38,6 +38,8 @@ static int load(struct wf_cli *cli, const char *flag, ProtobufCMessage *request,
         return wf_fail(err, WF_INVALID_ARGUMENT, "--%s: %s is not a UTF-8 text file", flag, path);
     char *text = (char *)file.data;
     text += strncmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
+    if (strcmp(field, "proxy_password") == 0)
+        text[strcspn(text, "\r\n")] = '\0';
     if (!text[strspn(text, " \t\r\n")])
         rc = wf_fail(err, WF_INVALID_ARGUMENT, "--%s: %s is empty", flag, path);
     else if (strcmp(field, "headers") == 0)
@@ -56,13 +58,16 @@ static int fill(struct wf_cli *cli, ProtobufCMessage *request, struct wf_err *er
         rc = load(cli, "client-cert", request, "client_certificate", err);
     if (rc == WF_OK)
         rc = load(cli, "client-key", request, "client_key", err);
+    if (rc == WF_OK)
+        rc = load(cli, "proxy-password-file", request, "proxy_password", err);
     if (rc != WF_OK)
         return rc;
-    bool any = r->n_headers > 0 || *r->username || *r->client_certificate || *r->client_key;
+    bool any = r->n_headers > 0 || *r->username || *r->client_certificate || *r->client_key ||
+               *r->proxy_username || *r->proxy_password;
     if (any == (wf_cli_args_get(&cli->args, "clear") != NULL))
-        return wf_fail(
-            err, WF_INVALID_ARGUMENT,
-            "pass either credentials (--header-file, --username, --client-cert) or --clear");
+        return wf_fail(err, WF_INVALID_ARGUMENT,
+                       "pass either credentials (--header-file, --username, --client-cert, "
+                       "--proxy-username) or --clear");
     return *r->username ? wf_cli_read_secret(cli, request, "password", err) : WF_OK;
 }
 

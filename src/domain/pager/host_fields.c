@@ -28,7 +28,7 @@ static const struct host_fields {
     {"Oidc", "hosted_domain", HOST},
     {"Oidc", "issuer", AS_TYPED},
     {"PrimaryPager", "url", HOST},
-    {"Probe", "url address", AS_TYPED},
+    {"Probe", "url address proxy", AS_TYPED},
     {"Provider", "url oauth_token_url sip_domain", HOST},
     {"Provider", "sender", RECIPIENT},
     {"SetLoginEmailRequest", "email", RECIPIENT},

@@ -13,13 +13,13 @@
 const char *wf_check_class_name(unsigned error)
 {
     static const char *const names[] = {
-        "ok",           "local",         "invalid",     "forbidden",
-        "name",         "refused",       "unreachable", "connect-timeout",
-        "tls-timeout",  "tls-handshake", "cert-chain",  "cert-name",
-        "cert-expired", "cert-expiring", "timeout",     "closed",
-        "protocol",     "too-large",     "redirects",   "status",
-        "mismatch",     "not-serving",   "not-json",    "json-condition",
-        "slow",         "no-credentials"};
+        "ok",           "local",          "invalid",     "forbidden",
+        "name",         "refused",        "unreachable", "connect-timeout",
+        "tls-timeout",  "tls-handshake",  "cert-chain",  "cert-name",
+        "cert-expired", "cert-expiring",  "timeout",     "closed",
+        "protocol",     "too-large",      "redirects",   "status",
+        "mismatch",     "not-serving",    "not-json",    "json-condition",
+        "slow",         "no-credentials", "proxy"};
     _Static_assert(sizeof names / sizeof *names == WF_CHECK_CLASSES, "a name for each class");
     return error < WF_CHECK_CLASSES ? names[error] : "unknown";
 }

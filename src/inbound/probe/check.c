@@ -19,6 +19,7 @@ static void on_closed(uv_handle_t *h)
     struct wf_check *k = h->data;
     curl_slist_free_all(k->headers);
     curl_slist_free_all(k->connect_to);
+    curl_slist_free_all(k->proxy_headers);
     wf_body_search_free(k->search);
     wf_buf_free(&k->out);
     wf_buf_free(&k->in);
@@ -111,7 +112,7 @@ static void on_timeout(uv_timer_t *t)
     WF_WORKING_ON(&k->work);
     if (wf_check_elapsed_us(k) / 1000 > k->spec.timeout_ms + WF_CHECK_LATE_MS)
         wf_check_fail(&k->result, WF_CHECK_LOCAL, "the Watchfire server stood still");
-    else if (wf_check_next_server(k))
+    else if (wf_check_next_server(k) || wf_check_blame_proxy(k))
         return;
     wf_check_fail(&k->result, k->waiting, "%s within %u ms", words[k->waiting], k->spec.timeout_ms);
     wf_check_end(k);
@@ -135,7 +136,9 @@ static void on_transferred(void *check, CURLcode code)
     }
     if (k->result.total_us || (code != CURLE_OK && wf_check_next_server(k)))
         return;
-    if (k->leaves_origin)
+    if (k->proxy_step == WF_PROXY_VETTING)
+        wf_check_target_vetted(k, code);
+    else if (k->leaves_origin)
         wf_check_leave_origin(k);
     else if (code == CURLE_BAD_CONTENT_ENCODING && !k->undecoded)
         wf_check_request_undecoded(k);
@@ -162,9 +165,9 @@ static bool copy_list(struct wf_arena *a, const char *const **list, size_t n)
 static bool copy_spec(struct wf_check *k)
 {
     struct wf_check_spec *s = &k->spec;
-    const char **texts[] = {&s->target, &s->address, &s->ca,     &s->send,
-                            &s->expect, &s->pattern, &s->method, &s->service,
-                            &s->record, &s->server,  &s->maker,  &s->credentials};
+    const char **texts[] = {&s->target,  &s->address,     &s->ca,      &s->send,   &s->expect,
+                            &s->pattern, &s->method,      &s->service, &s->record, &s->server,
+                            &s->maker,   &s->credentials, &s->proxy};
     uint32_t *statuses = wf_arena_calloc(&k->arena, s->n_statuses + 1, sizeof *statuses);
 
     for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)

@@ -29,6 +29,7 @@ struct wf_check_spec {
     unsigned family;     // 4 or 6; 0: whichever connects first
     const char *maker;   // for wf_checker_lookups()
     const char *address; // a host to connect to in place of the target's, whose name still counts
+    const char *proxy;   // HTTP: http://HOST:PORT
 
     bool tls;               // TCP and GRPC: over TLS
     bool insecure;          // any chain and name will do
@@ -86,6 +87,7 @@ enum wf_check_class {
     WF_CHECK_JSON_CONDITION,
     WF_CHECK_SLOW,
     WF_CHECK_NO_CREDENTIALS, // they are not set, or this node cannot decrypt them
+    WF_CHECK_PROXY,          // the proxy is unreachable, or opens no tunnel
     WF_CHECK_CLASSES,
 };
 

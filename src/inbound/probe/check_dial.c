@@ -62,11 +62,14 @@ static curl_socket_t on_socket(void *check, curlsocktype purpose, struct curl_so
     if (k->waiting == WF_CHECK_NAME)
         k->result.resolved_us = wf_check_elapsed_us(k);
     k->waiting = WF_CHECK_CONNECT_TIMEOUT;
-    if (k->spec.family == (v6 ? 4 : 6))
+    k->leaves_origin = k->proxy_step == WF_PROXY_IN_USE && !wf_check_at_origin(k); // not vetted yet
+    if (k->leaves_origin || k->spec.family == (v6 ? 4 : 6))
         return fd;
     if (!k->own_server && !wf_reach_allows(&k->checker->o, &a->addr))
         wf_check_fail(&k->unmet, WF_CHECK_FORBIDDEN,
                       "the address is closed to probes: see probes.allow");
+    else if (k->proxy_step == WF_PROXY_VETTING)
+        return fd;
     else if (v6 && !has_route(a))
         wf_check_fail(&k->unmet, WF_CHECK_LOCAL, "the Watchfire server has no route for IPv6");
     else if ((fd = socket(a->family, type, !icmp ? 0 : v6 ? IPPROTO_ICMPV6 : IPPROTO_ICMP)) < 0)
@@ -192,10 +195,10 @@ bool wf_check_dial(struct wf_check *k, const char *url)
                                    : CURL_IPRESOLVE_WHATEVER;
     wf_check_hang_up(k);
     begin(k);
-    // A proxy would hide the address. libcurl shares its own time-out among a name's addresses.
+    // libcurl shares its own time-out among a name's addresses.
     // That comes after the check's timer, which lifts it for a look-up (wf_check_cancel()).
     return url && (k->curl = wf_transfer_new(url, k->checker->o.ca)) &&
-           SET(PROTOCOLS_STR, "http,https") && SET(PROXY, "") && SET(FRESH_CONNECT, 1L) &&
+           SET(PROTOCOLS_STR, "http,https") && wf_check_set_proxy(k) && SET(FRESH_CONNECT, 1L) &&
            SET(DNS_CACHE_TIMEOUT, 0L) && SET(IPRESOLVE, family) &&
            SET(CONNECTTIMEOUT_MS, (long)s->timeout_ms * 5 / 4) && SET(ERRORBUFFER, k->error) &&
            SET(RESOLVER_START_FUNCTION, on_resolve) && SET(RESOLVER_START_DATA, k) &&
@@ -269,7 +272,7 @@ void wf_check_broken(struct wf_check *k, CURLcode code)
     long redirects = 0;
     bool bad_url = code == CURLE_UNSUPPORTED_PROTOCOL || code == CURLE_URL_MALFORMAT;
     curl_easy_getinfo(k->curl, CURLINFO_REDIRECT_COUNT, &redirects);
-    if (code == CURLE_OPERATION_TIMEDOUT)
+    if (code == CURLE_OPERATION_TIMEDOUT || wf_check_blame_proxy(k))
         return;
     if (code == CURLE_COULDNT_CONNECT)
         not_connected(k);

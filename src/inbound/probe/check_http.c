@@ -7,6 +7,7 @@
 #include "base/result.h"
 #include "domain/pager/match/pattern.h"
 #include "inbound/probe/check_internal.h"
+#include "inbound/probe/credentials.h"
 #include "proto/wire.h"
 #include "inbound/probe/json_check.h"
 
@@ -187,8 +188,20 @@ static bool ask(struct wf_check *k)
            SET(XFERINFOFUNCTION, on_progress) && SET(XFERINFODATA, k);
 }
 
+static bool add_secret_header(struct wf_check *k, const char *line)
+{
+    const char *for_proxy = header_value(line, WF_PROXY_HEADER_MARK);
+    if (!for_proxy)
+        return add_own_header(k, line);
+    curl_slist_free_all(k->proxy_headers);
+    k->proxy_headers = curl_slist_append(NULL, for_proxy);
+    return k->proxy_headers != NULL;
+}
+
 bool wf_check_request(struct wf_check *k)
 {
+    if (*k->spec.proxy && k->proxy_step == WF_PROXY_UNUSED)
+        return wf_check_vet_target(k);
     // These suppress libcurl's own headers: a probe asks for compression only if its user does.
     bool ok = add_header(k, "Expect:") && add_header(k, "Accept-Encoding:");
     for (size_t i = 0; ok && i < k->spec.n_headers; i++)
@@ -196,7 +209,7 @@ bool wf_check_request(struct wf_check *k)
     for (const char *at = k->spec.credentials; ok && *at && *at != '\n';) {
         size_t len = strcspn(at, "\n");
         const char *line = wf_arena_copy(&k->arena, at, len);
-        ok = line && add_own_header(k, line);
+        ok = line && add_secret_header(k, line);
         at += len + (at[len] == '\n');
     }
     return ok && ask(k);

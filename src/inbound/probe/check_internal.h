@@ -33,7 +33,8 @@ struct wf_check {
     LIST_ENTRY(wf_check) others;
 
     CURL *curl;
-    struct curl_slist *headers, *connect_to;
+    struct curl_slist *headers, *connect_to, *proxy_headers;
+    enum { WF_PROXY_UNUSED, WF_PROXY_VETTING, WF_PROXY_IN_USE } proxy_step; // for this origin
     char error[CURL_ERROR_SIZE];
     bool looking;   // a thread of libcurl may be looking up a name
     bool lost;      // libcurl has given that thread up, and will not tell of its end
@@ -88,6 +89,13 @@ void wf_check_answered(struct wf_check *k);
 bool wf_check_at_origin(const struct wf_check *k);
 // Continues an aborted redirect without the credentials.
 void wf_check_leave_origin(struct wf_check *k);
+
+// check_proxy.c. Judges the target's addresses, and then calls wf_check_request() again.
+bool wf_check_vet_target(struct wf_check *k);
+void wf_check_target_vetted(struct wf_check *k, CURLcode code);
+bool wf_check_set_proxy(struct wf_check *k);
+// Ends a failed check and returns true if it got no connection through its proxy.
+bool wf_check_blame_proxy(struct wf_check *k);
 
 // check_talk.c: TCP, TLS, DNS and ICMP.
 bool wf_check_connect(struct wf_check *k);

@@ -86,6 +86,7 @@ void wf_check_leave_origin(struct wf_check *k)
     k->headers = NULL;
     k->cookies = NULL;
     k->spec.credentials = "";
+    k->proxy_step = WF_PROXY_UNUSED;
     k->no_jar = k->leaves_origin = false;
     if (k->spec.target && drop_origin_headers(k) && wf_check_request(k))
         return;

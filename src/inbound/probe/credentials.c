@@ -22,6 +22,11 @@ static bool has_basic(const Wf__SetProbeCredentialsRequest *r)
     return *r->username || *r->password;
 }
 
+static bool has_proxy_login(const Wf__SetProbeCredentialsRequest *r)
+{
+    return *r->proxy_username || *r->proxy_password;
+}
+
 static bool is_header(const char *line)
 {
     size_t name = strspn(
@@ -32,7 +37,7 @@ static bool is_header(const char *line)
 
 static const char *header_error(const Wf__SetProbeCredentialsRequest *r)
 {
-    if (strchr(r->username, ':'))
+    if (strchr(r->username, ':') || strchr(r->proxy_username, ':'))
         return "the user name cannot contain a colon: enter the password separately";
     for (size_t i = 0; i < r->n_headers; i++) {
         if (!is_header(r->headers[i]))
@@ -51,18 +56,26 @@ static const char *certificate_error(const char *pem)
     return error;
 }
 
+static void write_basic(struct wf_buf *text, struct wf_arena *arena, const char *header,
+                        const char *username, const char *password)
+{
+    char *pair = wf_arena_printf(arena, "%s:%s", username, password);
+    wf_buf_printf(text, "%s: Basic ", header);
+    wf_base64_put(text, (const uint8_t *)pair, strlen(pair), true);
+    wf_buf_putc(text, '\n');
+    OPENSSL_cleanse(pair, strlen(pair));
+}
+
 static int write_text(const Wf__SetProbeCredentialsRequest *r, struct wf_arena *arena,
                       struct wf_buf *text, struct wf_err *err)
 {
     for (size_t i = 0; i < r->n_headers; i++)
         wf_buf_printf(text, "%s\n", r->headers[i]);
-    if (has_basic(r)) {
-        char *pair = wf_arena_printf(arena, "%s:%s", r->username, r->password);
-        wf_buf_puts(text, "Authorization: Basic ");
-        wf_base64_put(text, (const uint8_t *)pair, strlen(pair), true);
-        wf_buf_putc(text, '\n');
-        OPENSSL_cleanse(pair, strlen(pair));
-    }
+    if (has_basic(r))
+        write_basic(text, arena, "Authorization", r->username, r->password);
+    if (has_proxy_login(r))
+        write_basic(text, arena, WF_PROXY_HEADER_MARK "Proxy-Authorization", r->proxy_username,
+                    r->proxy_password);
     wf_buf_putc(text, '\n');
     size_t pem = text->len;
     if (*r->client_certificate || *r->client_key)
@@ -98,13 +111,13 @@ static int encrypt_text(const struct wf_pager_key *key, const char *text, struct
 // Header names are left out: a token with a colon, entered without a name, would be published.
 static const char *describe(const Wf__SetProbeCredentialsRequest *r, struct wf_arena *arena)
 {
-    const char *list =
-        wf_arena_printf(arena, "%s%s%s",
-                        r->n_headers == 0   ? ""
-                        : r->n_headers == 1 ? ", secret header"
-                                            : ", secret headers",
-                        has_basic(r) ? ", basic authentication" : "",
-                        *r->client_certificate || *r->client_key ? ", client certificate" : "");
+    const char *list = wf_arena_printf(
+        arena, "%s%s%s%s",
+        r->n_headers == 0   ? ""
+        : r->n_headers == 1 ? ", secret header"
+                            : ", secret headers",
+        has_basic(r) ? ", basic authentication" : "", has_proxy_login(r) ? ", proxy password" : "",
+        *r->client_certificate || *r->client_key ? ", client certificate" : "");
     return list + strspn(list, ", ");
 }
 
@@ -117,7 +130,7 @@ int wf_probe_credentials_encrypt(const struct wf_pager_key *key,
     out->name = request->name;
     out->revision = request->revision;
     out->description = describe(request, arena);
-    out->has_headers = request->n_headers > 0 || has_basic(request);
+    out->has_headers = request->n_headers > 0 || has_basic(request) || has_proxy_login(request);
     if (!*out->description)
         return WF_OK;
     if (!key)

@@ -12,6 +12,9 @@
 #include "watchfire/internal/v1/monitoring.pb-c.h"
 #include "watchfire/v1/probe.pb-c.h"
 
+// Begins the line of a header that only the proxy receives.
+#define WF_PROXY_HEADER_MARK "@"
+
 // Validates the request and fills in the command. Requires an arena that does not fail. key may be
 // NULL, which only allows removal. Errors never quote a credential.
 int wf_probe_credentials_encrypt(const struct wf_pager_key *key,

@@ -62,12 +62,40 @@ void wf_glance_add(struct wf_glance *g, const char *probe, bool sure,
         g->rows[g->n++] = row;
 }
 
+void wf_glance_add_failure(struct wf_glance *g, const char *probe, const char *region,
+                           const char *error)
+{
+    struct wf_glance_row *row = g->n > 0 ? &g->rows[g->n - 1] : NULL;
+    if (!row || strcmp(row->probe, probe) != 0) // there was no memory for its row
+        return;
+    snprintf(row->pending_region, sizeof row->pending_region, "%s", region);
+    snprintf(row->pending_error, sizeof row->pending_error, "%s", error);
+}
+
 void wf_glance_end(struct wf_glance *g, int64_t now)
 {
     if (g->n > 0)
         qsort(g->rows, g->n, sizeof *g->rows, by_name);
     g->at = now;
     pthread_mutex_unlock(&g->lock);
+}
+
+Wf__ProbeVote *wf_glance_pending_failure(struct wf_glance *g, const char *probe, struct wf_arena *a)
+{
+    Wf__ProbeVote *v = NULL;
+
+    pthread_mutex_lock(&g->lock);
+    const struct wf_glance_row *r =
+        g->n > 0 ? bsearch(probe, g->rows, g->n, sizeof *r, by_name) : NULL;
+    if (r && *r->pending_error) {
+        v = wf_arena_alloc(a, sizeof *v);
+        wf__probe_vote__init(v);
+        v->vote = WF__VOTE__FAILS;
+        v->region = wf_arena_text(a, r->pending_region);
+        v->error = wf_arena_text(a, r->pending_error);
+    }
+    pthread_mutex_unlock(&g->lock);
+    return v;
 }
 
 // A probe that fails somewhere has no latency there, so its latency is not known to be good.

@@ -17,6 +17,8 @@ struct wf_glance_row {
     unsigned passing, failing;        // regions
     uint32_t failing_places;          // a bit for each server whose vote fails
     uint32_t latency_us;              // the median of those that pass
+    // A failure that the verdict does not show yet, or "".
+    char pending_region[WF_NODE_NAME_MAX + 1], pending_error[WF_NODE_NAME_MAX + 1];
 };
 
 // The last hour of a vital that is based on probes.
@@ -44,7 +46,14 @@ void wf_glance_clear(struct wf_glance *g);
 void wf_glance_begin(struct wf_glance *g);
 void wf_glance_add(struct wf_glance *g, const char *probe, bool sure,
                    const struct wf_region_vote *votes, size_t n);
+// Adds a pending failure to the probe that was added last.
+void wf_glance_add_failure(struct wf_glance *g, const char *probe, const char *region,
+                           const char *error);
 void wf_glance_end(struct wf_glance *g, int64_t now);
+
+// Returns the probe's pending failure, or NULL. Requires an arena that does not fail.
+Wf__ProbeVote *wf_glance_pending_failure(struct wf_glance *g, const char *probe,
+                                         struct wf_arena *a);
 
 // Gives a vital of probes its number. Rows of a thread that has stopped do not count.
 void wf_glance_measure(struct wf_glance *g, struct wf_gauge *gauge, int64_t now);

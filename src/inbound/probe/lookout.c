@@ -46,7 +46,8 @@ static struct wf_ballot ballot_of(const struct wf_probe_watch *w, const struct w
         b.vote = WF__VOTE__SILENT;
     } else if (r->error) {
         b.vote = WF__VOTE__FAILS;
-        if (r->error == WF_CHECK_STATUS || r->error == WF_CHECK_JSON_CONDITION)
+        if (r->error == WF_CHECK_STATUS || r->error == WF_CHECK_JSON_CONDITION ||
+            r->error == WF_CHECK_PROXY)
             b.status = (uint16_t)r->status;
     } else if (r->not_after != 0 && days < w->record.probe->warn_days) {
         b.vote = WF__VOTE__EXPIRING;
@@ -109,6 +110,7 @@ static struct wf_check_spec spec_of(struct wf_lookout *l, const Wf__Probe *p)
                   : p->family                         ? 4
                                                       : 0,
         .address = kind == WF_CHECK_DNS ? NULL : address,
+        .proxy = wf_arena_text(&l->arena, WF_HOST_ASCII(p->proxy)),
         .tls = u.scheme == WF_SCHEME_TLS || u.scheme == WF_SCHEME_GRPCS,
         .insecure = p->insecure,
         .ca = p->ca,
@@ -307,11 +309,14 @@ static const char *error_of(struct wf_arena *a, const Wf__Probe *p, const struct
         return wf_arena_printf(a, "%u day%s left", b->status, b->status == 1 ? "" : "s");
     if (!b->error)
         return "";
-    return wf_arena_printf(a, "%s%s%s", wf_check_class_name(b->error),
+    bool redirect = b->error == WF_CHECK_STATUS && b->status / 100 == 3 && b->status != 304 &&
+                    p->redirects == 0 && strncmp(p->url, "http", 4) == 0;
+    return wf_arena_printf(a, "%s%s%s%s", wf_check_class_name(b->error),
                            b->status ? wf_arena_printf(a, " %u", b->status) : "",
                            b->family == 4   ? " over IPv4"
                            : b->family == 6 ? " over IPv6"
-                                            : "");
+                                            : "",
+                           redirect ? "; set \"redirects\" to follow it" : "");
 }
 
 static Wf__ProbeCondition *condition_of(struct wf_lookout *l, const struct wf_probe_watch *w)
@@ -523,6 +528,22 @@ static void tell(struct wf_lookout *l, struct wf_grapevine *g)
         wf_grapevine_say(g, WF_TOPIC_PROBES, 0, false, note, len);
 }
 
+static void show_pending_failure(struct wf_lookout *l, const struct wf_probe_watch *w,
+                                 const struct wf_region_vote *votes, size_t n)
+{
+    struct wf_region_vote failure = {l->poll.self, .ballot = w->target.unconfirmed};
+    Wf__ProbeVerdict verdict = w->record.condition->verdict;
+    if (verdict == WF__PROBE_VERDICT__DOWN || verdict == WF__PROBE_VERDICT__PARTIAL)
+        return;
+    for (size_t i = 0; i < n; i++)
+        if (votes[i].vote == WF__VOTE__FAILS)
+            failure = votes[i];
+    if (failure.ballot.vote)
+        wf_glance_add_failure(l->o.glance, w->record.probe->name,
+                              l->poll.roster.members[failure.place].region,
+                              error_of(&l->arena, w->record.probe, &failure.ballot));
+}
+
 static void show_votes(struct wf_lookout *l)
 {
     struct wf_region_vote votes[WF_MEMBERS_MAX];
@@ -532,6 +553,7 @@ static void show_votes(struct wf_lookout *l)
         struct wf_vote_count c = wf_poll_votes(&l->poll, &w->target, votes);
         wf_glance_add(l->o.glance, w->record.probe->name,
                       wf_ruling_of(c, false) != WF__PROBE_VERDICT__UNKNOWN, votes, c.regions);
+        show_pending_failure(l, w, votes, c.regions);
     }
     wf_glance_end(l->o.glance, l->now);
 }

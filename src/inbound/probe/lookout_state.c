@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "inbound/probe/lookout_internal.h"
+#include "proto/time.h"
 
 // Records that match their votes are read again at this rate per call: 5,000 take ten seconds. Such a
 // record changes when, for example, a user resolves the alert.
@@ -103,6 +104,7 @@ static bool load_watch(struct wf_lookout *l, const struct wf_probe_name *listed,
     w->target.every_ms = wf_probe_every_ms(r.probe);
     w->target.ruling.all = r.probe->down_from == WF__PROBE_QUORUM__ALL;
     w->target.ruling.timeout_ms = wf_probe_timeout_ms(r.probe);
+    w->target.ruling.down_after_ms = r.probe->down_after ? wf_duration_ms(r.probe->down_after) : 0;
     w->target.ruling.flapping = r.condition->verdict == WF__PROBE_VERDICT__FLAPPING;
     *out = w;
     return true;

@@ -6,7 +6,6 @@
 #include "base/limits/probes.h"
 
 enum {
-    FAILURES = 2,
     PASSES = 3,
     PAUSE_MS = 1000, // from a check to one that confirms a pass, or that others ask for
     TELLINGS = 3,    // of a change, in case of loss
@@ -212,6 +211,23 @@ static void cast(struct wf_poll *p, struct wf_poll_target *t, struct wf_ballot b
         recheck_canaries(p, t);
     *own = b;
     t->streak = 0;
+    t->unconfirmed = (struct wf_ballot){0};
+}
+
+static void confirm_failure(struct wf_poll *p, struct wf_poll_target *t, struct wf_ballot result,
+                            int64_t now)
+{
+    // Another node has just waited, so this is no blip.
+    bool reported = t->reported_at != 0 && t->checked_at < t->reported_at + WF_CONFIRM_MS;
+
+    if (t->streak++ == 0) {
+        t->confirm_at = t->checked_at + (reported ? 0 : WF_CONFIRM_MS);
+    } else if (t->checked_at >= t->confirm_at) {
+        cast(p, t, result, now);
+        return;
+    }
+    t->unconfirmed = result;
+    t->check_at = t->confirm_at;
 }
 
 void wf_poll_result(struct wf_poll *p, struct wf_poll_target *t, struct wf_ballot result,
@@ -221,8 +237,8 @@ void wf_poll_result(struct wf_poll *p, struct wf_poll_target *t, struct wf_ballo
     if (!t->on_duty || p->self == p->roster.n)
         return;
     bool failed = fails(&t->heard[p->self].ballot);
-    if (fails(&result) && !failed && ++t->streak < FAILURES)
-        t->check_at = now;
+    if (fails(&result) && !failed)
+        confirm_failure(p, t, result, now);
     else if (passes(&result) && failed && ++t->streak < PASSES)
         check_soon(t);
     else
@@ -257,6 +273,8 @@ void wf_poll_hear(struct wf_poll *p, uint64_t member, uint64_t revision,
     if (h->ballot.vote != last->ballot.vote && (*t)->heard[p->self].ballot.vote &&
         h->ballot.vote != (*t)->heard[p->self].ballot.vote)
         check_soon(*t);
+    if (fails(&h->ballot) && passes(&last->ballot))
+        (*t)->reported_at = h->at;
     *last = *h;
 }
 
@@ -285,6 +303,17 @@ void wf_poll_begun(struct wf_poll_target *t, int64_t now)
     t->checked_at = now;
 }
 
+// With a long interval, a failing vote may be outdated when down_after ends.
+static void recheck_before_verdict(struct wf_poll *p, struct wf_poll_target *t, int64_t now)
+{
+    int64_t ends = wf_ruling_wait_ends(&t->ruling);
+    bool due = ends != 0 && now >= ends && fails(&t->heard[p->self].ballot);
+
+    if (due && t->checked_at < ends)
+        check_soon(t);
+    t->ruling.recovering = due && t->streak > 0;
+}
+
 static void step_target(struct wf_poll *p, struct wf_poll_target *t, int64_t now, wf_unix_ms time)
 {
     struct wf_region_vote votes[WF_MEMBERS_MAX];
@@ -306,6 +335,7 @@ static void step_target(struct wf_poll *p, struct wf_poll_target *t, int64_t now
     t->slot = slot;
     if (was && !t->on_duty)
         cast(p, t, (struct wf_ballot){0}, now);
+    recheck_before_verdict(p, t, now);
     // Thousands of new probes queue for their first check. Waiting there does not make them unknown.
     bool queued = t->on_duty && t->checked_at == 0 && c.passing + c.failing == 0;
     if (t->ruling.seen || !queued)

@@ -4,7 +4,8 @@
 //
 // - The regions that vote take turns by the cluster's time, one check in each interval.
 // - A region's first node that votes and is not impaired speaks for it. Those behind it rest.
-// - Two failures in a row make a vote fail, and three passes in a row make it pass again.
+// - A vote fails when a check confirms a failure WF_CONFIRM_MS later, with no pass in between. Three
+//   passes in a row make it pass again.
 // - A changed vote is the question to all others: who sees it otherwise checks at once.
 // - A node is impaired if it fails all canaries, or most targets that a majority of regions reach.
 //   The latter must hold for most makers of probes, each by their own.
@@ -16,7 +17,8 @@
 #include "cluster/port/grapevine.h"
 #include "inbound/probe/ruling.h"
 
-enum { WF_POLL_MAKERS = 64 }; // further makers of probes share the last number
+enum { WF_CONFIRM_MS = 3000 }; // between the starts of the two checks; outlasts a reload
+enum { WF_POLL_MAKERS = 64 };  // further makers of probes share the last number
 
 // The result of a check, or a node's vote: ProbeBallot in votes.proto.
 struct wf_ballot {
@@ -41,8 +43,11 @@ struct wf_poll_target {
         uint64_t boot, number; // of its note
     } heard[WF_MEMBERS_MAX];   // by place on the roster; this node's own, too
     bool on_duty, checking;
-    bool turn, scheduled; // a scheduled check is to begin; the one under way is one
-    unsigned streak;      // results in a row that speak against this node's vote
+    bool turn, scheduled;         // a scheduled check is to begin; the one under way is one
+    unsigned streak;              // results in a row that speak against this node's vote
+    struct wf_ballot unconfirmed; // the last result, if it is a failure that is no vote yet
+    int64_t confirm_at;
+    int64_t reported_at; // when another node's vote last turned from passing to failing
     int64_t slot, check_at, checked_at;
     size_t next_canary; // the index of the next canary after this target, or n
     int64_t tell_at;

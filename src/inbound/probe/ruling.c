@@ -2,6 +2,7 @@
 #include "inbound/probe/ruling.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/limits/probes.h"
 
@@ -34,14 +35,31 @@ static bool is_open(struct wf_vote_count c, bool all)
     return wf_ruling_of(best, all) != wf_ruling_of(worst, all);
 }
 
+int64_t wf_ruling_wait_ends(const struct wf_ruling *r)
+{
+    bool fails =
+        r->seen == WF__PROBE_VERDICT__PARTIAL || r->seen == WF__PROBE_VERDICT__DOWN || r->feared;
+    bool is_new = r->seen != r->settled && r->settled != WF__PROBE_VERDICT__DOWN;
+    return r->down_after_ms > 0 && fails && is_new ? r->seen_at + r->down_after_ms : 0;
+}
+
 // Each outage begins and ends as a partial one, and each start of a node as an unknown one.
-static int64_t hold_ms(const struct wf_ruling *r)
+static int64_t usual_hold_ms(const struct wf_ruling *r)
 {
     if (r->seen == WF__PROBE_VERDICT__PARTIAL)
         return 2 * r->timeout_ms + FOLLOW_MS;
     if (r->seen == WF__PROBE_VERDICT__UNKNOWN)
         return r->feared ? HEAR_MS : 2 * (r->timeout_ms + HEAR_MS);
     return 0;
+}
+
+// When down_after ends, the failing regions check again, and need time to change their votes.
+static int64_t hold_ms(const struct wf_ruling *r)
+{
+    if (wf_ruling_wait_ends(r) == 0)
+        return usual_hold_ms(r);
+    int64_t recheck_ms = FOLLOW_MS + (r->recovering ? 3 * r->timeout_ms : 0);
+    return MAX(usual_hold_ms(r), r->down_after_ms + recheck_ms);
 }
 
 // Flapping begins when the target is back, so that it keeps an alert open and holds none back.

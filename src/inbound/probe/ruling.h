@@ -21,11 +21,13 @@ struct wf_vote_count {
     unsigned awaited; // are in reach, and have not voted
 };
 
-// The owner sets the first three, and reads the next two.
+// The owner sets the first five, and reads the next two.
 struct wf_ruling {
     bool all; // down needs all eligible regions
     int64_t timeout_ms;
-    bool down_is_told; // the alert that down or partial would open is open
+    bool down_is_told;     // the alert that down or partial would open is open
+    int64_t down_after_ms; // how long a failure must last
+    bool recovering;       // this node's vote fails, but its latest check has passed
 
     Wf__ProbeVerdict verdict; // UNSPECIFIED: the last one stands, and the votes do not bear it out
     bool feared;              // unknown, and down by those that are left
@@ -40,6 +42,9 @@ struct wf_ruling {
 
 // Returns up, partial, down or unknown.
 Wf__ProbeVerdict wf_ruling_of(struct wf_vote_count c, bool all);
+
+// Returns when the current failure has lasted for down_after_ms, or 0 if no verdict waits for that.
+int64_t wf_ruling_wait_ends(const struct wf_ruling *r);
 
 // Call some times a second. now is monotonic, in ms, and above 0.
 void wf_ruling_step(struct wf_ruling *r, struct wf_vote_count c, int64_t now);

@@ -78,19 +78,13 @@ static void check_url(struct wf_op *op, const Wf__Probe *p)
     static const struct {
         const char *field;
         int schemes;
-    } only[] = {{"method", WEB},
-                {"headers", WEB | GRPC},
-                {"send", WEB | STREAM},
-                {"expect", WEB | STREAM | DNS},
-                {"pattern", WEB},
-                {"statuses", WEB},
-                {"redirects", WEB},
-                {"ca", SECURE},
-                {"insecure", SECURE},
-                {"warn_days", SECURE},
-                {"fail_days", SECURE},
-                {"json_conditions", WEB},
-                {"authenticated", SECURE | GRPC}};
+    } only[] = {{"method", WEB},          {"headers", WEB | GRPC},
+                {"send", WEB | STREAM},   {"expect", WEB | STREAM | DNS},
+                {"pattern", WEB},         {"statuses", WEB},
+                {"redirects", WEB},       {"proxy", WEB},
+                {"ca", SECURE},           {"insecure", SECURE},
+                {"warn_days", SECURE},    {"fail_days", SECURE},
+                {"json_conditions", WEB}, {"authenticated", SECURE | GRPC}};
     struct wf_probe_url u = wf_probe_url(op->arena, p->url);
     const char *fault = url_fault(op, p->url, &u);
 
@@ -129,6 +123,24 @@ static void check_http(struct wf_op *op, const Wf__Probe *p)
     if (wf_need_line(op, "pattern", p->pattern, 0, WF_NAME_MAX) &&
         (fault = wf_pattern_fault(p->pattern)))
         wf_refuse_field(op, WF_WHY_MALFORMED, "pattern", 0, "pattern cannot be read: %s", fault);
+}
+
+static void check_proxy(struct wf_op *op, const Wf__Probe *p)
+{
+    if (!*p->proxy || !wf_need_line(op, "proxy", p->proxy, 1, WF_URL_MAX))
+        return;
+    struct wf_probe_url u = wf_probe_url(op->arena, p->proxy);
+    if (strchr(p->proxy, '@'))
+        wf_refuse_field(op, WF_WHY_BAD_URL, "proxy", 0,
+                        "proxy must have no user or password, because all users can read it: add "
+                        "them to the probe's credentials");
+    else if (u.scheme != WF_SCHEME_HTTP || !wf_address_ok(u.host, 1) || *u.path)
+        wf_refuse_field(op, WF_WHY_BAD_URL, "proxy", 0,
+                        "proxy must be like http://proxy.example.net:3128");
+    else if (*p->address || p->family)
+        wf_refuse_field(op, WF_WHY_MALFORMED, "proxy", 0,
+                        "the proxy chooses the target's address: remove the address and IP "
+                        "version, or the proxy");
 }
 
 // A condition that the probe already has passes, so that the probe can still be paused.
@@ -203,7 +215,9 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     wf_need_line(op, "address", p->address, 0, WF_ADDRESS_MAX);
     wf_need_text(op, "send", p->send, 0, WF_PROBE_TEXT_MAX);
     wf_need_text(op, "expect", p->expect, 0, WF_PROBE_TEXT_MAX);
+    wf_need_duration(op, "down_after", p->down_after, 0, 0, 3600, &ms);
     check_http(op, p);
+    check_proxy(op, p);
     check_conditions(op, p);
     check_regions(op, p);
     wf_need_monitor_labels(op, "probe", p->labels, p->n_labels);

@@ -16,7 +16,7 @@ import { monitors } from './families';
 const api: Api<Probe> = crud(ProbeService, 'createProbe', 'updateProbe', 'deleteProbe', 'getProbe', 'listProbes');
 
 // After a change to one of these fields, the server has no credentials for the probe.
-const NEED_CREDENTIALS = ['authenticated', 'url', 'address', 'method', 'headers', 'send', 'ca', 'insecure'];
+const NEED_CREDENTIALS = ['authenticated', 'url', 'address', 'proxy', 'method', 'headers', 'send', 'ca', 'insecure'];
 
 const hasSecrets = ({ secrets }: Change) => Object.values(secrets).some((text) => text.trim());
 
@@ -73,6 +73,7 @@ export default screen<Probe>({
     ownerColumn,
   ],
   fields,
+  initial: () => ({ downAfter: { seconds: 30n }, redirects: 5 }),
   afterSave: saveCredentials,
   secretCalls: ({ name, authenticated }, change) =>
     authenticated && hasSecrets(change)

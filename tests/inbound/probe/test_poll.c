@@ -139,13 +139,40 @@ static void one_failure_is_no_vote_and_two_ask_everybody(void **state)
     assert_int_equal(LAST->notes + w.nodes[0].checks, 0);
     w.failing[0] = ~0u;
     LAST->targets[0].turn = true;
-    run(4 * STEP_MS);
+    run(WF_CONFIRM_MS + 4 * STEP_MS);
     is(0, DOWN);
     w.failing[0] = 0;
     LAST->targets[0].turn = true;
     run(6000);
     assert_int_equal(w.nodes[0].checks, 3);
     assert_int_equal(w.told, 1 << V(DOWN) | 1 << V(UP)); // and no partial between them
+}
+
+// Fails all regions from the next check on. Returns the verdicts during the failure and the next minute.
+static unsigned outage(int64_t ms)
+{
+    w.failing[0] = ~0u;
+    LAST->targets[0].turn = true;
+    run(ms);
+    unsigned told = w.told;
+    w.failing[0] = 0;
+    run(60000);
+    return told | w.told;
+}
+
+static void only_a_lasting_failure_changes_the_verdict(void **state)
+{
+    static const int64_t intervals[] = {1000, 10000, 3600000};
+    (void)state;
+    for (size_t i = 0; i < 6; i++) {
+        begin(i < 3 ? "a" : "abc", 1, intervals[i % 3]);
+        assert_int_equal(outage(WF_CONFIRM_MS - STEP_MS), 1 << V(UP));
+        for (struct node *n = w.nodes; n <= LAST; n++)
+            n->targets[0].ruling.down_after_ms = 30000;
+        for (int64_t ms = 2000; ms <= 30000; ms += 2000)
+            assert_int_equal(outage(ms), 1 << V(UP));
+        assert_true(outage(42000) & 1 << V(DOWN));
+    }
 }
 
 static void each_number_of_dead_and_failing_regions_has_its_verdict(void **state)
@@ -287,6 +314,7 @@ int main(void)
         cmocka_unit_test(only_chosen_regions_check_and_count),
         cmocka_unit_test(the_target_sees_one_check_in_each_interval),
         cmocka_unit_test(one_failure_is_no_vote_and_two_ask_everybody),
+        cmocka_unit_test(only_a_lasting_failure_changes_the_verdict),
         cmocka_unit_test(each_number_of_dead_and_failing_regions_has_its_verdict),
         cmocka_unit_test(the_first_votes_do_not_decide_what_the_others_can_turn),
         cmocka_unit_test(a_region_that_fails_most_abstains_but_an_outage_of_all_is_down),

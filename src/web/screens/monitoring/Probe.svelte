@@ -1,6 +1,6 @@
 <!-- One probe: its status by region, its history and its settings. -->
 <script lang="ts">
-  import { ProbeService } from '$proto/probe_pb';
+  import { ProbeService, ProbeVerdict } from '$proto/probe_pb';
   import { client } from '../../api/client';
   import { query } from '../../api/live';
   import { changes, word } from '../../api/words';
@@ -21,6 +21,14 @@
     10_000,
   );
   const probe = $derived($answer.data?.probe);
+  const pending = $derived($answer.data?.pendingFailure);
+  // No event announces a failure before its verdict.
+  const awaitsResult = $derived(probe?.condition?.verdict === ProbeVerdict.WAITING && !pending);
+  $effect(() => {
+    if (!awaitsResult) return;
+    const timer = setInterval(() => document.hidden || answer.reload(), 1000);
+    return () => clearInterval(timer);
+  });
   const setPaused = (paused: boolean) =>
     probes.updateProbe({ probe: { name, paused }, updateMask: { paths: ['paused'] } });
 </script>
@@ -39,6 +47,12 @@
       </div>{/if}
     {#if !probe.service && !probe.canary}<div class="notice warn">
         <p>This probe has no service, so it pages nobody.</p>
+      </div>{/if}
+    {#if pending}<div class="notice warn" role="status">
+        <p>
+          The latest check from {pending.region} failed: <b>{voteError(probe, pending)}</b>. The status changes if the
+          failure lasts{probe.downAfter?.seconds ? ` for ${interval(probe.downAfter)}` : ''}.
+        </p>
       </div>{/if}
     <section class="card" aria-label="Status">
       <dl class="body stats">
@@ -92,6 +106,10 @@
             <dd>{probe.url}</dd>
             <dt>Interval</dt>
             <dd>{interval(probe.every, 10_000)}</dd>
+            {#if probe.downAfter?.seconds}<dt>Down after</dt>
+              <dd>{interval(probe.downAfter)}</dd>{/if}
+            {#if probe.proxy}<dt>Proxy</dt>
+              <dd>{probe.proxy}</dd>{/if}
             <dt>Regions</dt>
             <dd>{probe.regions.join(', ') || 'All'}</dd>
             {#if probe.expect}<dt>Expects</dt>

@@ -32,6 +32,7 @@ const isHttp = is(...HTTP),
   hasTls = is(...HTTP, 'tls', 'grpcs');
 const hasSecretHeaders = (probe: Probe) => probe.authenticated && hasHeaders(probe);
 const hasCertificate = (probe: Probe) => probe.authenticated && hasTls(probe);
+const hasProxyLogin = (probe: Probe) => probe.authenticated && isHttp(probe) && Boolean(probe.proxy);
 
 // Pasting a whole URL also selects its type.
 function setTarget(probe: Probe, text: string) {
@@ -168,6 +169,8 @@ const credentials = (stored?: string): Field<Probe>[] => [
     half: true,
     when: hasCertificate,
   },
+  { kind: 'secret', key: 'proxyUsername', label: 'Proxy user name', half: true, when: hasProxyLogin },
+  { kind: 'secret', key: 'proxyPassword', label: 'Proxy password', exact: true, half: true, when: hasProxyLogin },
 ];
 
 const request: Field<Probe>[] = [
@@ -180,7 +183,16 @@ const request: Field<Probe>[] = [
     suggest: () => ['GET', 'HEAD', 'POST', 'PUT'],
     when: isHttp,
   },
-  { kind: 'number', key: 'redirects', label: 'Redirects to follow', min: 0, max: 10, half: true, when: isHttp },
+  {
+    kind: 'number',
+    key: 'redirects',
+    label: 'Redirects to follow',
+    min: 0,
+    max: 10,
+    half: true,
+    hint: 'Enter 0 to check the redirect itself.',
+    when: isHttp,
+  },
   {
     ...onePerLine('headers'),
     label: 'Headers',
@@ -218,6 +230,14 @@ const request: Field<Probe>[] = [
       { value: ProbeFamily.IPV6, label: 'IPv6' },
       { value: ProbeFamily.BOTH, label: 'Both must pass' },
     ],
+  },
+  {
+    kind: 'text',
+    key: 'proxy',
+    label: 'HTTP proxy',
+    placeholder: 'http://proxy.example.org:3128',
+    hint: 'If it needs a password, turn on Send credentials.',
+    when: isHttp,
   },
 ];
 
@@ -292,6 +312,13 @@ export const probeFields = (regions: string[], saved?: Probe): Field<Probe>[] =>
   labelsField,
   { kind: 'duration', key: 'every', label: 'Interval', placeholder: '10 seconds', half: true },
   { kind: 'duration', key: 'timeout', label: 'Timeout', placeholder: '5 seconds', half: true },
+  {
+    kind: 'duration',
+    key: 'downAfter',
+    label: 'Down after',
+    placeholder: '0 seconds',
+    hint: 'A shorter failure opens no alert.',
+  },
   {
     kind: 'choice',
     key: 'regions',

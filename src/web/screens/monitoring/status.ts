@@ -71,6 +71,7 @@ export function voteError(probe: Probe, { error }: ProbeVote) {
     ['too-large', 'Response is too large'],
     ['slow', `Slower than ${probe.maxLatencyMs} ms`],
     ['redirects', 'Too many redirects'],
+    ['proxy', 'Proxy error'],
     ['forbidden', 'Address is blocked for probes'],
     ['no-credentials', 'Credentials are not available'],
     ['protocol', 'Unexpected protocol'],
