@@ -4,7 +4,7 @@
   import { IncidentRole, IncidentState, PromptKind, type Incident, type Prompt } from '$proto/incident_pb';
   import { StatusKind, type StatusPost } from '$proto/status_pb';
   import { incidents } from '../../api/cluster';
-  import { holds, isOpen, roomOf, toldAt } from '../../api/incident';
+  import { holds, isOpen, isPrivate, roomOf, toldAt } from '../../api/incident';
   import { query } from '../../api/live';
   import { MINUTE, countdown, duration, moment, now, wallClock } from '../../api/time';
   import { count } from '../../api/words';
@@ -114,7 +114,7 @@
           'Answer tickets',
           `${count(summary.unansweredTickets, 'support ticket needs', 'support tickets need')} an answer`,
         );
-      if (!incident.duplicateOf)
+      if (!incident.duplicateOf && !isPrivate(incident))
         yield {
           name: 'review',
           text: 'What is there to learn?',

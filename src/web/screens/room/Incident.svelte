@@ -3,7 +3,7 @@
   import { tick, untrack } from 'svelte';
   import { IncidentRole, IncidentState, type GetBriefResponse, type Incident } from '$proto/incident_pb';
   import { overview } from '../../api/cluster';
-  import { holds, isOpen, numberOf, roomOf, severities } from '../../api/incident';
+  import { holds, isOpen, isPrivate, numberOf, roomOf, severities } from '../../api/incident';
   import { link } from '../../api/link';
   import { Timeline } from '../../api/timeline';
   import { draft } from '../../parts/draft.svelte';
@@ -201,8 +201,8 @@
     {#if incident.callUrl && isOpen(incident)}
       <a class="button" href={incident.callUrl} target="_blank" rel="noreferrer"><Icon name="video" />Join call</a>
     {/if}
-    {#if !isOpen(incident)}<a class="button" href="{roomOf(n)}/review"><Icon name="doc" />Post-mortem</a>
-    {:else if leads}
+    {#if !isOpen(incident) && !isPrivate(incident)}<a class="button" href="{roomOf(n)}/review"><Icon name="doc" />Post-mortem</a>
+    {:else if leads && works}
       <button class="wide" onclick={() => ask((q) => q.changeState(incident, IncidentState.RESOLVED))}>
         <Icon name="check" />Resolve
       </button>
@@ -214,6 +214,13 @@
   <div class={{ beside: wide }}>
     <div class="page" tabindex="-1" bind:this={work}>
       {#if loadFailed}<Problem text={NOT_LOADED} />{/if}
+      {#if incident.visibility}
+        {#await import('./Restriction.svelte') then { default: Restriction }}
+          <Restriction {incident} members={brief.members} {leads} {ask} />
+        {:catch}
+          <Problem text={NOT_LOADED} />
+        {/await}
+      {/if}
       {#if writing}<Dock {brief} {incident} {writing} {close} />
       {:else if me.responds}<Due
           {incident}
@@ -268,8 +275,8 @@
           {#if tab === 'alerts'}<Alerts {brief} {incident} {ask} />
           {:else if tab === 'tasks'}<Tasks {brief} {incident} {events} ask={me.responds ? ask : undefined} />
           {:else}
-            <Customers {incident} {summary} {ask} />
-            <Support {incident} {summary} {ask} />
+            {#if !incident.visibility}<Customers {incident} {summary} {ask} />{/if}
+            {#if !isPrivate(incident)}<Support {incident} {summary} {ask} />{/if}
             <Posts {incident} onpost={posts ? () => write('post') : undefined} />
           {/if}
         {:catch}

@@ -69,7 +69,7 @@
       <input type="checkbox" bind:checked={amending} /> Only correct sitrep {last.number}
     </label>{/if}
   {#await import('./Recipients.svelte') then { default: Recipients }}
-    <Recipients incidentId={incident.id} drill={incident.drill} sitrep />
+    <Recipients incidentId={incident.id} drill={incident.drill} visibility={incident.visibility} sitrep />
   {:catch}
     <p class="dim">The recipients could not be loaded.</p>
   {/await}

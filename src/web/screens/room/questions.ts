@@ -10,7 +10,7 @@ import {
   type VendorTicket,
 } from '$proto/incident_pb';
 import { incidents } from '../../api/cluster';
-import { numberOf, roleInWords, roomOf } from '../../api/incident';
+import { isPrivate, numberOf, roleInWords, roomOf } from '../../api/incident';
 import { lines } from '../../api/words';
 import { typeNumber, type Field, type Questionnaire } from '../../parts/Questions.svelte';
 import { go } from '../../shell/router.svelte';
@@ -66,7 +66,7 @@ export function offerRole(incident: Incident, own?: RoleAssignment): Questionnai
   };
   const send = (to: string, role: number, group: string) =>
     incidents.offerRole({ ...asCommander(incident), to, role, group });
-  const text = 'Nothing changes until they accept. The offer expires in ten minutes.';
+  const text = `${isPrivate(incident) ? 'They become a member of this private incident now.' : 'Nothing changes until they accept.'} The offer expires in ten minutes.`;
   if (own)
     return {
       title: `Offer ${roleInWords(own)}`,
@@ -170,7 +170,7 @@ export const setImpact = ({ id, impact }: Incident): Questionnaire => ({
 
 export const changeSeverity = (incident: Incident, severity: number): Questionnaire => ({
   title: `Change the severity to SEV${severity}`,
-  text: 'Stakeholders are notified of the change.',
+  text: incident.visibility ? undefined : 'Stakeholders are notified of the change.',
   verb: 'Change severity',
   fields: [],
   submit: () =>
