@@ -19,6 +19,7 @@ const struct wf_trait_row wf_trait_rows[] = {
     {"Contact", "verified last_result_description", CLUSTER},
     {"ContactRule", "added_at", CLUSTER},
     {"Incident", "state declared_at declared_by resolved_at reopened_at commander command_epoch roles last_sitrep "
+     "visibility caller_is_member title_placeholder "
                  "next_sitrep_due_at impact open_tasks last_seq duplicate_of rotation drill loop", CLUSTER},
     {"Label", "cut", CLUSTER},
     {"Layer", "moved", CLUSTER | WF_IN_FILES}, // it decides who is on call
@@ -44,7 +45,8 @@ const struct wf_trait_row wf_trait_rows[] = {
     {"AttachAlertRequest", "incident_id", .example = "INC-4"}, // the first example counts
     {"requests -TriggerAlertRequest -CallPeopleRequest -ListAlertsRequest -ListChangesRequest -GetRecipientsRequest "
      "-ListEventsRequest -WatchEventsRequest -SearchEventsRequest", "incident_id", REQUIRED, .example = "INC-42"},
-    {"requests -ListChangesRequest -DeclareIncidentRequest -GetRedactableTextRequest -RedactTextRequest",
+    {"requests -ListChangesRequest -DeclareIncidentRequest -DeclareRestrictedIncidentRequest "
+     "-GetRedactableTextRequest -RedactTextRequest",
      "alert_id", REQUIRED, .example = "ALT-42"},
     {"requests resources -ClusterSettings -RoutingKey -RevokeCertificateRequest -CreateRoutingKeyRequest "
      "-PreviewPolicyRequest -ListDependentsRequest", "name", REQUIRED},
@@ -54,7 +56,8 @@ const struct wf_trait_row wf_trait_rows[] = {
     {"AddLinkRequest", "url", REQUIRED},
     {"AddMemberRequest InviteMemberRequest MoveMemberRequest", "address", REQUIRED, .example = "host:port"},
     {"AddMemberRequest InviteMemberRequest", "region", REQUIRED},
-    {"AddTaskRequest DeclareIncidentRequest", "title", REQUIRED},
+    {"AddTaskRequest DeclareIncidentRequest DeclareRestrictedIncidentRequest", "title", REQUIRED},
+    {"DeclareRestrictedIncidentRequest", "visibility", REQUIRED},
     {"BulkUpdateAlertsRequest", "alert_ids action", REQUIRED},
     {"CallPeopleRequest", "targets", REQUIRED, .example = "team:runtime"},
     {"CallPeopleRequest", "why", REQUIRED},
@@ -74,7 +77,7 @@ const struct wf_trait_row wf_trait_rows[] = {
     {"Hotline", "provider service", REQUIRED},
     {"InstallCertificateRequest", "certificate", REQUIRED},
     {"ListDependentsRequest", "kind", REQUIRED, .example = "policy"},
-    {"ListInterruptionsRequest", "user", REQUIRED},
+    {"ListInterruptionsRequest RemoveIncidentMemberRequest", "user", REQUIRED},
     {"MarkSupportTicketsRequest", "mark", REQUIRED},
     {"MergeAlertRequest", "into", REQUIRED, .example = "ALT-41"},
     {"MergeIncidentRequest", "into", REQUIRED, .example = "INC-41"},

@@ -196,6 +196,13 @@ static const struct form notices[] = {
            .text = "Your {detail} at {starts_at:clock} does NOT count: it was sent without a "
                    "quorum and rejected later. Do it again",
            .subject = "Your response did not count", LINK("Open alerts", "/alerts")),
+    NOTICE(ADMIN_ADDED_MEMBER, "Private incident",
+           .text = "{user:user} used admin rights to <add {to_users:user} to><{!to_users}join> the "
+                   "private incident {id}.",
+           .subject = "An admin changed the members of {id}", LINK("Open the incident", "/i/{id}")),
+    NOTICE(ADDED_TO_INCIDENT, "Private incident",
+           .text = "{user:user} added you to the private incident {id}.",
+           .subject = "You were added to {id}", LINK("Open the incident", "/i/{id}")),
     NOTICE(POSTS_SUPERSEDED, "Warning",
            .text = "{id} has changed while a server was without a quorum. Posts that it accepted, "
                    "now superseded: {number}. People may have read them. Check the timeline, and "

@@ -8,6 +8,7 @@
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/core/events/events.h"
+#include "state/core/private_texts.h"
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
@@ -284,7 +285,7 @@ const char **wf_components_kept(struct wf_db *db, struct wf_arena *a, const Wf__
 {
     const char **names = inc->component_groups;
 
-    *n = inc->n_component_groups;
+    *n = wf_is_private(inc) ? 0 : inc->n_component_groups;
     if (inc->drill) { // a drill has posts, but no story
         const Wf__StatusPost *last = wf_status_newest(db, a, wf_incident_number(inc->id));
         *n = last ? last->n_component_groups : *n;
