@@ -116,6 +116,15 @@
     X(IS_A_DRILL, "FAILED_PRECONDITION", \
       "a drill cannot involve real alerts, real incidents, customers or non-participants", \
       "if something is really wrong, declare an incident") \
+    X(NOT_INCIDENT_MEMBER, "PERMISSION_DENIED", \
+      "the incident is private, and the caller is not a member or uses an assistant's token", \
+      "ask a member to add you") \
+    X(PRIVATE_INCIDENT, "FAILED_PRECONDITION", \
+      "the request would copy a private incident's text to where others can read it", \
+      "use the console or the CLI, or open the incident to everyone first") \
+    X(NOT_PRIVATE, "FAILED_PRECONDITION", \
+      "the incident is not private, so it has no members and cannot be opened", \
+      "for a quiet incident, use `watchfire incident announce`") \
     X(NOT_A_DRILL, "NOT_FOUND", \
       "the incident is not a drill", \
       "`watchfire drill list` has the drills") \

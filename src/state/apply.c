@@ -39,10 +39,13 @@
 #include "state/customers/tickets.h"
 #include "state/incident/handoff.h"
 #include "state/incident/incident.h"
+#include "state/incident/membership.h"
 #include "state/incident/notes.h"
+#include "state/incident/private_writes.h"
 #include "state/incident/roles.h"
 #include "state/incident/sitrep.h"
 #include "state/incident/tasks.h"
+#include "state/incident/visibility.h"
 #include "state/members/acme.h"
 #include "state/members/ca.h"
 #include "state/members/invitations.h"
@@ -185,7 +188,7 @@ static void run(struct wf_op *op, const struct rule *rule)
 
     if (wf_need_allowance(op)) {
         wf_shift_report_prepare(op);
-        rule->run(op);
+        wf_run_with_privacy(op, rule->run);
         wf_shift_report_finish(op);
     }
     if (op->response && wf_fits(op)) {

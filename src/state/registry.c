@@ -12,6 +12,7 @@
 #include "state/customers/summary.h"
 #include "state/customers/tickets.h"
 #include "state/incident/roles.h"
+#include "state/incident/visibility.h"
 #include "state/members/liveness.h"
 #include "state/members/problem_alerts.h"
 #include "state/oncall/calendars.h"
@@ -127,6 +128,7 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_NEWS] = wf_news_fall_due,
     [WF_DUE_OUTBOUND] = wf_outbound_fall_due,
     [WF_DUE_RESEND] = wf_resend_fall_due,
+    [WF_DUE_DISCLOSURE] = wf_disclosure_fall_due,
     [WF_DUE_RESEND_STORY] = wf_story_resend_fall_due,
     [WF_DUE_PRIMARY] = wf_primary_fall_due,
     [WF_DUE_CONFIRM] = wf_subscribers_fall_due,
@@ -174,6 +176,7 @@ const struct wf_hooks wf_state_hooks = {
     .notices_changed = wf_notices_changed,
     .notices_check = wf_notices_check,
     .notices_look = wf_notices_look,
+    .notices_assigned = wf_notices_assigned,
     .notices_warn = wf_notices_warn,
     .shift_reminders_check = wf_shift_reminders_check,
     .shift_reminders_follow = wf_shift_reminders_follow,

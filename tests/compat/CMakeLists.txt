@@ -4,7 +4,7 @@ target_include_directories(state_driver PRIVATE ../state)
 target_link_libraries(state_driver PRIVATE wf_state wf_rpc)
 
 function(wf_compat_test name script release labels timeout)
-  add_test(NAME compat.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${script}.py)
+  add_test(NAME compat.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${script}.py ${ARGN})
   set_tests_properties(compat.${name} PROPERTIES LABELS "${labels}" TIMEOUT ${timeout}
     ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};WF_RELEASE=${release};PYTHONDONTWRITEBYTECODE=1")
   if(script STREQUAL "demo") # its escalation steps and probes wait only seconds
@@ -19,7 +19,7 @@ list(POP_BACK releases latest)
 
 wf_compat_test(replay replay ${latest} "compat" 600) # covers every release
 set_tests_properties(compat.replay PROPERTIES COST 100)
-foreach(script stored_data redaction)
+foreach(script stored_data redaction private_incident)
   wf_compat_test(${script} ${script} ${latest} "compat;real" 600)
 endforeach()
 
@@ -28,6 +28,7 @@ wf_compat_test(differential differential ${latest} "upgrade" 2400)
 foreach(script rolling_upgrade outcomes demo library)
   wf_compat_test(${script} ${script} ${latest} "upgrade;real" 2400)
 endforeach()
+wf_compat_test(private_incident.release private_incident ${latest} "upgrade;real" 2400 --release)
 foreach(release ${releases})
   wf_compat_test(differential.${release} differential ${release} "upgrade" 2400)
   foreach(script stored_data redaction rolling_upgrade outcomes demo)

@@ -8,6 +8,7 @@
 #include "api/core/context.h"
 #include "api/core/pending_posts.h"
 #include "api/core/pool_call.h"
+#include "api/core/private_replies.h"
 #include "api/core/spooled_brief.h"
 #include "api/core/spooling.h"
 #include "api/core/turns.h"
@@ -160,6 +161,8 @@ int wf_read_append_info(struct wf_buf *b, const Wf__ReadInfo *info, struct wf_er
 void wf_read_reply(struct wf_api *api, struct wf_call *call, int rc, const Wf__ReadInfo *info,
                    struct wf_err *err)
 {
+    if (rc == WF_OK)
+        rc = wf_reveal_scratch(api, call, err);
     if (rc == WF_OK && wf_read_append_info(&api->scratch, info, err) == WF_OK)
         wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
     else
@@ -314,6 +317,7 @@ struct pooled {
     wf_mono_ns asked_at;
     wf_unix_ms now;
     struct wf_principal who;
+    const char *member; // see wf_call_member_name()
 };
 
 static bool is_stopped(void *job)
@@ -344,6 +348,8 @@ static int run_pooled(struct wf_pool_job *job, struct wf_state_reader *reader,
     s.who = wf_state_depends_on_caller(reader, &p->who, p->request) ? &p->who : NULL;
     rc = s.view.index < info->applied_index ? state_is_replaced(&job->err)
                                             : query_cached(&s, p->request, &job->err);
+    if (rc == WF_OK)
+        rc = wf_reveal_packed(reader, p->c.call, p->member, &packed, &job->err);
     wf_state_reader_unpin(reader);
     info->applied_index = s.view.index;
     info->seq = s.view.seq;
@@ -370,6 +376,7 @@ static void answer_on_pool(struct wf_api *api, struct wf_call *call,
         p->c.job.done = wf_pool_call_done;
         p->request = request;
         p->who = *who;
+        p->member = wf_call_member_name(call, &p->who);
         p->cache = scans ? NULL : api->reads->of_lists;
         p->asked_at = uv_hrtime();
         p->now = wf_api_time(api);

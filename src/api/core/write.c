@@ -9,6 +9,7 @@
 
 #include "api/core/clocks.h"
 #include "api/core/context.h"
+#include "api/core/private_replies.h"
 #include "api/core/spooling.h"
 #include "api/core/turns.h"
 #include "api/core/visit.h"
@@ -22,6 +23,7 @@
 #include "proto/downgrade.h"
 #include "proto/fields.h"
 #include "proto/names.h"
+#include "proto/placeholder.h"
 #include "proto/wire.h"
 #include "net/rpc/client_codec.h"
 #include "state/core/allowance.h"
@@ -104,6 +106,7 @@ void wf_write_refuse(struct wf_api *api, struct wf_call *call, const result *r)
         len +=
             (size_t)snprintf(text + len, sizeof text - len, "%s%s", i ? "; " : "", r->messages[i]);
     wf_utf8_copy(err.msg, sizeof err.msg, text);
+    wf_reveal_error(api, call, &err);
     // Move each message to its violation, so that it is not freed twice.
     for (size_t i = 0; r->detail && i < r->detail->n_violations && i < r->n_messages; i++) {
         r->detail->violations[i]->message = r->messages[i];
@@ -173,12 +176,26 @@ static bool reply_described(struct wf_api *api, struct wf_call *call, struct wf_
     return m != NULL;
 }
 
+// False if the response has no placeholders of a private incident, or must keep them.
+static bool reply_revealed(struct wf_api *api, struct wf_call *call, struct wf_bytes response)
+{
+    struct wf_err err;
+    if (!wf_may_have_placeholder(response.data, response.len))
+        return false;
+    wf_buf_reset(&api->scratch);
+    if (wf_buf_append(&api->scratch, response.data, response.len) != WF_OK ||
+        wf_reveal_scratch(api, call, &err) != WF_OK)
+        return false;
+    wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
+    return true;
+}
+
 static void reply(struct wf_api *api, const struct write *w, struct wf_bytes response,
                   bool repeated)
 {
     if (w->x.finish)
         w->x.finish(api, w->call, response, repeated, w->x.extra);
-    else if (!reply_described(api, w->call, response))
+    else if (!reply_described(api, w->call, response) && !reply_revealed(api, w->call, response))
         wf_call_reply_packed(w->call, response.data, response.len);
 }
 
@@ -253,7 +270,10 @@ static void on_settled(struct wf_ask *fence)
 static bool settle(struct write *w, struct wf_ask *ask)
 {
     struct wf_port *port = w->api->o.port;
-    if (!w->settle || ask->err || port->board->applied >= ask->index)
+    if (ask->err || ask->port != port || port->board->applied >= ask->index)
+        return false;
+    // The private texts in a response also come from this node's state.
+    if (!w->settle && !wf_may_have_placeholder(ask->result.data, ask->result.len))
         return false;
     w->result = ask;
     return wf_port_ask(port, wf_ask_read(on_settled, w)) == WF_OK;
@@ -348,6 +368,7 @@ static bool takes_access_away(int command_case)
     case WF__COMMAND__REQUEST_DELETE_ROUTING_KEY:
     case WF__COMMAND__REQUEST_DELETE_CONTACT:
     case WF__COMMAND__REQUEST_REVOKE_CALENDAR:
+    case WF__COMMAND__REQUEST_REMOVE_INCIDENT_MEMBER:
         return true;
     default:
         return false;
@@ -497,8 +518,10 @@ void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rul
                         .wakes = rule->command_case == WF__COMMAND__REQUEST_TRIGGER_ALERT ||
                                  rule->command_case == WF__COMMAND__REQUEST_CALL_PEOPLE ||
                                  rule->command_case == WF__COMMAND__REQUEST_CALL_COMMANDER,
-                        .settle = wf_rule_is_of(rule, "AccessService") ||
-                                  wf_rule_is_of(rule, "SessionService")};
+                        .settle =
+                            wf_rule_is_of(rule, "AccessService") ||
+                            rule->command_case == WF__COMMAND__REQUEST_REMOVE_INCIDENT_MEMBER ||
+                            wf_rule_is_of(rule, "SessionService")};
     wf_turns_begin(api->turns, w->cost);
 }
 

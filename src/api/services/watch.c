@@ -7,11 +7,13 @@
 #include <sys/queue.h>
 
 #include "api/core/context.h"
+#include "api/core/private_replies.h"
 #include "api/core/zones.h"
 #include "api/services/rules.h"
 #include "base/assert.h"
 #include "base/text/line.h"
 #include "proto/arena.h"
+#include "proto/placeholder.h"
 #include "proto/wire.h"
 #include "state/wording/descriptions.h"
 #include "watchfire/v1/log.pb-c.h"
@@ -47,7 +49,8 @@ struct item {
     uint64_t seq;
     size_t at, len;
     char incident_id[INCIDENT_ID_MAX];
-    bool has_time; // its description has a time, in UTC
+    bool has_time;   // its description has a time, in UTC
+    bool is_private; // it has placeholders
 };
 
 struct wf_watches {
@@ -133,6 +136,7 @@ static bool keep(void *ctx, uint64_t seq, const uint8_t *canonical, size_t len,
         return false;
     snprintf(item->incident_id, sizeof item->incident_id, "%s", e->incident_id);
     item->len = w->bytes.len - item->at;
+    item->is_private = wf_may_have_placeholder(canonical, len);
     w->n_items++;
     w->last_seq = seq;
     memcpy(w->last_hash, hash, WF_HASH_SIZE);
@@ -180,6 +184,17 @@ static void send_event(struct subscriber *s, const uint8_t *data, size_t len, ui
         block(s);
 }
 
+// Sends the event in the scratch buffer, with its private texts if the subscriber is a member now.
+static void send_scratch(struct subscriber *s, uint64_t seq)
+{
+    struct wf_buf *b = &s->api->scratch;
+    struct wf_err err;
+    if (wf_reveal_scratch(s->api, s->call, &err) == WF_OK)
+        send_event(s, b->data, b->len, seq);
+    else
+        block(s); // the watch ends as a slow one, and its client resumes
+}
+
 static void sign_of_life(struct subscriber *s)
 {
     Wf__WatchEventsResponse r = WF__WATCH_EVENTS_RESPONSE__INIT;
@@ -193,19 +208,21 @@ static void sign_of_life(struct subscriber *s)
         block(s);
 }
 
-// All subscribers share the chunk's bytes, except for the few events that mention a time.
+// All subscribers share the chunk's bytes, except for the few events that mention a time or are private.
 static void send_item(struct subscriber *s, const struct item *item)
 {
     struct wf_watches *w = s->api->watches;
     struct wf_bytes packed = {w->bytes.data + item->at, item->len};
     struct wf_buf *b = &s->api->scratch;
-    if (item->has_time && *s->time_zone) {
+    if (item->is_private || (item->has_time && *s->time_zone)) {
         wf_arena_reset(&w->arena);
         wf_buf_reset(b);
         Wf__WatchEventsResponse *r = wf_arena_unpack(
             &w->arena, &wf__watch_events_response__descriptor, packed.len, packed.data);
-        if (r && append_response(s->api, b, r->event, item->seq, s->time_zone, NULL) == WF_OK)
-            packed = (struct wf_bytes){b->data, b->len};
+        if (r && append_response(s->api, b, r->event, item->seq, s->time_zone, NULL) == WF_OK) {
+            send_scratch(s, item->seq);
+            return;
+        }
     }
     send_event(s, packed.data, packed.len, item->seq);
 }
@@ -234,7 +251,7 @@ static bool send_from_table(void *ctx, uint64_t seq, const uint8_t *canonical, s
     Wf__Event *e = unpack(s->api->watches, canonical, len, hash);
     if (append_response(s->api, b, e, seq > last ? seq : last, s->time_zone, NULL) != WF_OK)
         return false;
-    send_event(s, b->data, b->len, seq);
+    send_scratch(s, seq);
     return !s->blocked && s->api->watches->spent < TURN_BYTES;
 }
 

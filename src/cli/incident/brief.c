@@ -190,6 +190,10 @@ static void put_brief(struct wf_cli *cli, const Wf__GetBriefResponse *b)
     wf_cli_put_health(cli, b->health, b->n_health);
     if (b->incident) {
         put_incident(cli, b->incident);
+        if (b->incident->visibility == WF__INCIDENT_VISIBILITY__PRIVATE)
+            put_filled(cli, "PRIVATE: only its members can read it: {members}\n", &b->base);
+        else if (b->incident->visibility)
+            fputs("QUIET: stakeholders, chat and webhooks are not notified\n", cli->out);
         put_list(cli, "Roles", &b->incident->base, "roles");
     }
     if (b->n_called > 0) {

@@ -3,6 +3,7 @@
 #include "cli/core/commands/command_params.h"
 #include "cli/incident/details.h"
 #include "cli/incident/runs.h"
+#include "cli/paging/declare.h"
 #include "cli/paging/runs.h"
 #include "cli/paging/triage.h"
 #include "watchfire/v1/incident.pb-c.h"
@@ -27,7 +28,8 @@ static const struct wf_cli_command commands[] = {
               "an affected status page component; may be repeated"),
          FLAG("responder", 0, "first_responder", STRING, "the first responder, when it is not you"),
          FLAG("call", 0, "call_url", STRING, "call link to include in pages"), FILE_FLAG,
-         WITHOUT_QUORUM_FLAG),
+         VISIBILITY_FLAGS, WITHOUT_QUORUM_FLAG),
+     .send = wf_cli_send_declaration,
      VIEW("incident", "id"),
      .done = "Declared {incident.id} ({incident.severity}): {incident.title}\n"
              "IC is {incident.commander}",
@@ -119,6 +121,38 @@ static const struct wf_cli_command commands[] = {
      .done = "Updated {incident.id}: {incident.title}",
      .next = "watchfire incident show {incident.id}"},
     {.noun = "incident",
+     .verb = "announce",
+     .summary = "Announce a quiet incident to stakeholders, chat and webhooks",
+     INCIDENT_CALL("AnnounceIncident"),
+     .params = PARAMS(INCIDENT_ARG, EPOCH_FLAG),
+     VIEW("incident", "id"),
+     .done = "{incident.id} is no longer quiet: {incident.title}"},
+    {.noun = "incident",
+     .verb = "disclose",
+     .summary = "Open a private incident to everyone, and announce it",
+     INCIDENT_CALL("DiscloseIncident"),
+     .params = PARAMS(INCIDENT_ARG, EPOCH_FLAG),
+     CONFIRM("Every user will be able to read all of {INCIDENT}. Unless it is resolved, it is also "
+             "announced to stakeholders, chat and webhooks. This cannot be undone."),
+     VIEW("incident", "id"),
+     .done = "{incident.id} is open to everyone: {incident.title}"},
+    {.noun = "incident",
+     .verb = "add-member",
+     .summary = "Add people or teams to a private incident",
+     INCIDENT_CALL("AddIncidentMembers"),
+     .params =
+         PARAMS(INCIDENT_ARG, OPT_ARG("USERS", "users", LIST, "user names, separated by commas"),
+                FLAG("team", 0, "teams", LIST, "add this team's current members; may be repeated")),
+     .id = "members",
+     .done = "Members of {INCIDENT}: {members}"},
+    {.noun = "incident",
+     .verb = "remove-member",
+     .summary = "Remove a member from a private incident",
+     INCIDENT_CALL("RemoveIncidentMember"),
+     .params = PARAMS(INCIDENT_ARG, ARG("USER", "user", STRING, "the member's user name")),
+     .id = "members",
+     .done = "Members of {INCIDENT}: {members}"},
+    {.noun = "incident",
      .verb = "alert",
      .summary = "Open an alert for an incident, which pages by a service's policy",
      .service = &wf__alert_service__descriptor,
@@ -170,9 +204,9 @@ const struct wf_cli_part wf_cli_incident = {
     .tables = TABLES(
         {&wf__incident__descriptor,
          COLUMNS(TEXT("ID", "id"), TEXT("STATE", "state"), TEXT("SEVERITY", "severity"),
-                 TEXT("GOES ON AS", "duplicate_of"), TEXT("IC", "commander"),
-                 AGO("DECLARED", "declared_at"), AGO("UPDATED", "updated_at"),
-                 TEXT("TITLE", "title"))},
+                 TEXT("VISIBILITY", "visibility"), TEXT("GOES ON AS", "duplicate_of"),
+                 TEXT("IC", "commander"), AGO("DECLARED", "declared_at"),
+                 AGO("UPDATED", "updated_at"), TEXT("TITLE", "title"))},
         {&wf__timeline_line__descriptor,
          COLUMNS(NUMBER("SEQ", "seq"), UTC("TIME", "at"), DESCRIBED("WHO", "actor_name", "actor"),
                  NUMBER("CORRECTED IN", "corrected_by"),

@@ -13,7 +13,12 @@ static void put_summary(struct wf_cli *cli, const Wf__IncidentSummary *s)
 {
     const ProtobufCMessage *msg = &s->base;
     const Google__Protobuf__Timestamp *due = s->incident->next_sitrep_due_at;
-    wf_cli_line(cli, "{incident.id} {incident.state} {incident.severity}: {incident.title}", msg);
+    wf_cli_line(cli,
+                s->incident->visibility
+                    ? "{incident.id} {incident.state} {incident.severity} {incident.visibility}: "
+                      "{incident.title}"
+                    : "{incident.id} {incident.state} {incident.severity}: {incident.title}",
+                msg);
     wf_cli_line(cli,
                 s->incident->commander[0]
                     ? "  IC {incident.commander}, declared {incident.declared_at}"

@@ -3,6 +3,7 @@
 #include "cli/core/commands/command_params.h"
 #include "cli/core/input/team_flags.h"
 #include "cli/event/runs.h"
+#include "cli/paging/declare.h"
 #include "cli/paging/runs.h"
 #include "cli/paging/triage.h"
 #include "watchfire/v1/alert.pb-c.h"
@@ -166,7 +167,8 @@ static const struct wf_cli_command commands[] = {
          ALERT_ARG, OPT_ARG("TITLE", "title", TEXT, "one line (the alert's summary)"),
          FLAG("severity", 's', "severity", ENUM, "how bad for customers (by the alert's severity)"),
          FLAG("call", 0, "call_url", STRING, "where people talk; pages carry this link"), FILE_FLAG,
-         WITHOUT_QUORUM_FLAG),
+         VISIBILITY_FLAGS, WITHOUT_QUORUM_FLAG),
+     .send = wf_cli_send_declaration,
      VIEW("incident", "id"),
      .done = "Declared {incident.id} ({incident.severity}): {incident.title}\n"
              "IC is {incident.commander}",

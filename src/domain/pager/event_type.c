@@ -43,6 +43,7 @@ const char *wf_event_type(const Wf__Event *e)
     case WF__EVENT__WHAT_PAGER:
         return e->pager->shadow ? NULL : alert_type(e->pager);
     case WF__EVENT__WHAT_DECLARED:
+    case WF__EVENT__WHAT_ANNOUNCED:
         return "incident.declared";
     case WF__EVENT__WHAT_UPDATED:
         return "incident.updated";

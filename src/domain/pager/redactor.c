@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "base/limits/alerts.h"
+#include "proto/placeholder.h"
 #include "proto/wire.h"
 
 enum { MARKER = sizeof WF_REDACTED - 1, SHORT_STRING = 100, TELLING_PREFIX = 12, DEPTH_MAX = 16 };
@@ -253,6 +254,10 @@ size_t wf_redactor_next(struct wf_redactor *r, const char *s, size_t *at, const 
     for (size_t i = *at; s[i]; i++, r->steps++) {
         size_t n = 0;
         *replacement = WF_REDACTED;
+        if (r->keeps_placeholders && wf_starts_with_placeholder(s + i)) {
+            i += WF_PLACEHOLDER_LEN - 1;
+            continue;
+        }
         if (r->longest_identifier > 0 && ((uint8_t)s[i] & 0xc0) != 0x80 && !follows_letter(s, i))
             n = match_identifier(r, s, i, replacement);
         for (size_t k = 0; r->starts[flat(s[i])] && k < r->sweep->n_texts; k++) {

@@ -37,7 +37,8 @@ struct wf_redactor {
     // May veto the match of a fingerprint at text[at..at + len). NULL: none.
     bool (*spare)(void *ctx, const char *text, size_t at, size_t len);
     void *ctx;
-    size_t steps; // about one per byte compared
+    bool keeps_placeholders; // of private texts (proto/placeholder.h)
+    size_t steps;            // about one per byte compared
     size_t longest_identifier;
     bool starts[256]; // the first bytes of the texts
 };

@@ -40,7 +40,8 @@ static const char *sentence(struct wf_audience *to, const Wf__Event *e)
     if (mark && !(in.stored = wf_arena_copy(to->arena, e->text, (size_t)(mark - e->text))))
         return e->text;
     // An admin may have redacted only the sentence, so the fields must not bring its text back.
-    const char *text = e->redacted_by == 0 ? wf_phrases_apply(to, phrases, &in) : NULL;
+    const char *text =
+        e->redacted_by == 0 || e->disclosed ? wf_phrases_apply(to, phrases, &in) : NULL;
     if (!text && e->what_case == WF__EVENT__WHAT_NOTE && !*e->text)
         text = wf_arena_cut(to->arena, e->note->text, WF_FIELD_SHOWN);
     if (!text)

@@ -173,7 +173,13 @@ static const struct wf_phrase cluster[] = {
     {0}};
 
 static const struct wf_phrase *const by_kind[] = {
-    ON(DECLARED, {NULL, "{actor} declared {id}: {title} ({severity})"}),
+    ON(DECLARED, {NULL, "{actor} declared {id}: {title_placeholder} ({severity})"},
+       {NULL, "{actor} declared {id}: {title} ({severity})"}),
+    ON(ANNOUNCED, {NULL, "{actor} announced {id}: {title} ({severity})"}),
+    ON(PRIVACY, {NULL, "{?action=MEMBERS_ADDED}{actor} added {users:user} to {/incident_id}"},
+       {NULL, "{?action=MEMBER_REMOVED}{actor} removed {users:user} from {/incident_id}"},
+       {NULL, "{?action=ADMIN_JOINED}{actor} joined {/incident_id} as an admin"},
+       {NULL, "{?action=DISCLOSED}{actor} opened {/incident_id} to everyone"}),
     ON(STATE_CHANGED, {NULL, "{actor} merged {/incident_id} into {duplicate_of}<: {reason}>"},
        {NULL, "{?from=RESOLVED}{actor} reopened {/incident_id}<: {reason}>"},
        {NULL, "{?to=MAJOR}{actor} escalated {/incident_id}<: {reason}>"},

@@ -20,4 +20,9 @@ static void end(struct wf_call *call, const struct wf_err *err, const struct wf_
         wf_exchange_reply(call->http.ex, 200, "application/json", body.data, body.len, NULL, 0);
 }
 
+bool wf_call_is_enveloped(const struct wf_call *call)
+{
+    return call->envelope != NULL;
+}
+
 const struct wf_codec wf_codec_envelope = {.content_type = {NULL, "application/json"}, .end = end};

@@ -20,4 +20,7 @@ void wf_rpc_server_call_enveloped(struct wf_rpc_server *s, struct wf_request *r,
                                   const char *json, const struct wf_envelope *envelope,
                                   const void *context);
 
+// True if wf_rpc_server_call_enveloped() has started the call.
+bool wf_call_is_enveloped(const struct wf_call *call);
+
 #endif

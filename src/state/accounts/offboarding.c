@@ -10,6 +10,7 @@
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
 #include "state/auth/leaving.h"
+#include "state/core/private_texts.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/savepoint.h"
@@ -262,9 +263,10 @@ static void notify_of_roles(const struct handover *h, const char *user, const Wf
         const Wf__RoleAssignment *r = inc->roles[i];
         bool offered = r->offer && strcmp(r->offer->to, user) == 0;
         if (offered || strcmp(r->holder, user) == 0)
-            list = wf_arena_printf(a, "%s%s%s%s", list, *list ? ", " : "",
-                                   wf_role_label(a, (int)r->role, r->group),
-                                   offered ? " (offered)" : "");
+            list =
+                wf_arena_printf(a, "%s%s%s%s", list, *list ? ", " : "",
+                                wf_role_label(a, (int)r->role, wf_is_private(inc) ? "" : r->group),
+                                offered ? " (offered)" : "");
     }
     if (*list)
         wf_notices_warn(h->op, user,

@@ -358,6 +358,8 @@ Wf__RevokeRoleResponse *wf_role_revoke(struct wf_op *op, const Wf__RevokeRoleReq
     if (wf_has_schema(op, WF_SCHEMA_3))
         close_account(op, r->name);
     wf_db_run(&op->s->db, "DELETE FROM users WHERE name = ?", "s", r->name);
+    if (wf_has_schema(op, WF_SCHEMA_6)) // somebody else may get this name
+        wf_db_run(&op->s->db, "DELETE FROM incident_members WHERE user = ?", "s", r->name);
     wf_marks_drop(&op->s->db, WF_MARK_WRITTEN, r->name);
     if (*r->successor) {
         wf_grants_transfer(op, r->name, r->successor, WF__ROLE__UNSPECIFIED);

@@ -14,6 +14,7 @@
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/incident/incident.h"
+#include "state/incident/private_writes.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/spool/posts.h"
@@ -245,7 +246,9 @@ const Wf__Incident *wf_typed_incident(struct wf_typed *t)
         return NULL;
     }
     if (n == 1)
-        return incident_at(t, (uint64_t)open[0]);
+        return wf_need_not_private(op, "incident_id", (uint64_t)open[0])
+                   ? incident_at(t, (uint64_t)open[0])
+                   : NULL;
     if (n == 0 && wf_has_schema(op, WF_SCHEMA_4) && (inc = incident_at(t, t->channel)))
         return inc;
     wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED, "%s: name one behind the verb, like INC-42",

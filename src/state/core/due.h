@@ -78,6 +78,8 @@ enum wf_due {
     WF_DUE_RESEND = 145,       // an incident's recipients get its current state after a merge
     WF_DUE_RESEND_STORY = 146, // likewise, the subscribers of a story on the status page
 
+    WF_DUE_DISCLOSURE = 147, // more events of an incident that was private get their texts
+
     WF_DUE_PROMISE = 1520,   // an incident's promised status update is near, or overdue
     WF_DUE_CUSTOMERS = 1521, // an incident's key customers are listed, and their owners notified
     WF_DUE_TICKETS = 1522,   // an incident's support tickets are counted

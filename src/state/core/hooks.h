@@ -86,6 +86,7 @@ struct wf_hooks {
     void (*notices_check)(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s);
     void (*notices_look)(struct wf_op *op, const Wf__Schedule *s);
     void (*notices_warn)(struct wf_op *op, const char *user, const struct wf_notice *notice);
+    bool (*notices_assigned)(struct wf_op *op, const char *user, const struct wf_notice *notice);
 
     // state/paging/delivery/shift_notices.h, for overrides, shift_report
     void (*notify_cover)(struct wf_op *op, int event, Wf__Override *const *list, size_t n);

@@ -166,6 +166,8 @@ struct wf_op {
     wf_unix_ms due_at;      // when the thing that is being settled was due
     Wf__Incident *incident; // loaded by the rule, or NULL
     int64_t request_caller; // id in table request_callers; 0: not there yet
+    // The private incident that the rule may use, because the request's texts are hidden; or 0.
+    uint64_t private_incident;
     Wf__Result result;
     Wf__ErrorDetail detail;
     const ProtobufCMessage *response; // response of a successful command

@@ -42,6 +42,11 @@
 // (AccessService.SetCommandRole).
 #define WF_METHODS(WRITE, MAKE, READ, LOOK, HANDLE, NODE) \
     WRITE(Incident, DeclareIncident, RESPONDER, DECLARE_INCIDENT, declare_incident, wf_incident_declare) \
+    MAKE(Incident, DeclareRestrictedIncident, RESPONDER, DECLARE_RESTRICTED, declare_restricted, wf_incident_declare_restricted, wf_declare_restricted) \
+    WRITE(Incident, AnnounceIncident, RESPONDER, ANNOUNCE_INCIDENT, announce_incident, wf_incident_announce) \
+    WRITE(Incident, DiscloseIncident, RESPONDER, DISCLOSE_INCIDENT, disclose_incident, wf_incident_disclose) \
+    WRITE(Incident, AddIncidentMembers, RESPONDER, ADD_INCIDENT_MEMBERS, add_incident_members, wf_incident_add_members) \
+    WRITE(Incident, RemoveIncidentMember, RESPONDER, REMOVE_INCIDENT_MEMBER, remove_incident_member, wf_incident_remove_member) \
     WRITE(Incident, ChangeIncidentState, RESPONDER, CHANGE_INCIDENT_STATE, change_incident_state, wf_incident_change_state) \
     WRITE(Incident, MergeIncident, RESPONDER, MERGE_INCIDENT, merge_incident, wf_incident_merge) \
     WRITE(Incident, UpdateIncident, RESPONDER, UPDATE_INCIDENT, update_incident, wf_incident_update) \

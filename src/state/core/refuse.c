@@ -12,8 +12,10 @@
 #include "base/limits/state.h"
 #include "base/text/span.h"
 #include "domain/pager/match/signal.h"
+#include "domain/pager/redactor.h"
 #include "proto/time.h"
 #include "state/core/methods.h"
+#include "state/core/private_texts.h"
 #include "state/core/released_wording.h"
 
 static char *sentence(struct wf_op *op, const char *fmt, va_list ap)
@@ -163,7 +165,7 @@ bool wf_need_message(struct wf_op *op, const char *field, const void *message)
 
 bool wf_need_text(struct wf_op *op, const char *field, const char *s, size_t min, size_t max)
 {
-    size_t n = strlen(s);
+    size_t n = strlen(wf_private_original(op, s));
 
     if (n < min)
         return wf_refuse_field(op, WF_WHY_REQUIRED, field, 0, "%s is missing", field);
@@ -177,6 +179,7 @@ bool wf_need_line(struct wf_op *op, const char *field, const char *s, size_t min
 {
     if (!wf_need_text(op, field, s, min, max))
         return false;
+    s = wf_private_original(op, s);
     for (const char *p = s; *p != '\0'; p++)
         if ((unsigned char)*p < 0x20 || *p == 0x7f)
             return wf_refuse_field(op, WF_WHY_NOT_ONE_LINE, field, 0,
@@ -187,8 +190,11 @@ bool wf_need_line(struct wf_op *op, const char *field, const char *s, size_t min
 
 bool wf_need_url(struct wf_op *op, const char *field, const char *url, size_t min)
 {
+    const char *text = wf_private_original(op, url);
+    bool redacted = text != url && strcmp(text, WF_REDACTED) == 0;
+
     return wf_need_line(op, field, url, min, WF_URL_MAX) &&
-           (url[0] == '\0' || wf_is_web_url(url) ||
+           (url[0] == '\0' || wf_is_web_url(text) || redacted ||
             wf_refuse_field(op, WF_WHY_BAD_URL, field, 0,
                             "%s must begin with https:// or http://, and have no spaces", field));
 }

@@ -415,7 +415,8 @@ void wf_affected_fall_due(struct wf_op *op, const char *incident)
         wf_due_count_rows(op);
         return;
     }
-    if (!(l.inc = wf_incident_read(db, op->arena, (uint64_t)l.incident, false)))
+    if (!(l.inc = wf_incident_read(db, op->arena, (uint64_t)l.incident, false)) ||
+        l.inc->visibility)
         return;
     l.change = WF_NEW(op->arena, Wf__CustomersListed, wf__customers_listed__init);
     if (*l.inc->duplicate_of) {

@@ -236,7 +236,7 @@ static const Wf__Incident *choose_incident(struct wf_op *op)
         ids + n, CANDIDATES);
     for (size_t i = 0; i < n; i++) {
         const Wf__Incident *inc = wf_incident_read(db, op->arena, (uint64_t)ids[i], false);
-        if (inc && !inc->drill)
+        if (inc && !inc->drill && !inc->visibility)
             return inc;
     }
     return NULL;

@@ -16,10 +16,12 @@
 #include "state/core/events/events.h"
 #include "state/core/hooks.h"
 #include "state/core/incident_ids.h"
+#include "state/core/private_texts.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/update.h"
 #include "state/incident/notes.h"
+#include "state/incident/private_writes.h"
 #include "state/incident/roles.h"
 #include "state/incident/spooled_post.h"
 
@@ -29,7 +31,7 @@ uint64_t wf_need_incident_at(struct wf_op *op, const char *field, const char *id
 
     if (n != 0 && (op->s->alone ? wf_incident_read(&op->s->db, op->arena, n, false) != NULL
                                 : n <= op->s->meta.incidents))
-        return n;
+        return wf_need_not_private(op, field, n) ? n : 0;
     wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_INCIDENT, field, 0, "there is no incident \"%s\"",
                  wf_arena_cut(op->arena, id, 40));
     return 0;
@@ -218,6 +220,15 @@ static const char *add_provisional_id(struct wf_op *op, Wf__Incident *inc)
     return id;
 }
 
+// Pages and lists quote the title, so it does without the hash.
+static void set_title_aside(Wf__Incident *inc)
+{
+    if (!wf_is_private(inc))
+        return;
+    inc->title_placeholder = inc->title;
+    inc->title = WF_PRIVATE_TEXT;
+}
+
 void wf_incident_open(struct wf_op *op, Wf__Incident *inc, const char *commander)
 {
     uint64_t number = op->s->alone ? op->spooled->id : ++op->s->meta.incidents;
@@ -225,6 +236,9 @@ void wf_incident_open(struct wf_op *op, Wf__Incident *inc, const char *commander
     inc->id = wf_arena_printf(op->arena, "INC-%" PRIu64, number);
     if (op->spooled)
         add_provisional_id(op, inc);
+    inc->visibility = wf_incident_visibility(&op->s->db, number);
+    if (wf_is_private(inc)) // the title may be an alert's summary
+        inc->title = wf_private_hide(op, wf_private_original(op, inc->title));
     inc->state = WF__INCIDENT_STATE__INVESTIGATING;
     inc->declared_at = wf_arena_time(op->arena, wf_when(op));
     inc->declared_by = (Wf__Actor *)op->actor;
@@ -237,6 +251,7 @@ void wf_incident_open(struct wf_op *op, Wf__Incident *inc, const char *commander
     Wf__Event *e =
         wf_event_new(op, WF__EVENT__WHAT_DECLARED, "%s declared %s: %s (%s)", op->display, inc->id,
                      inc->title, wf_enum_name(&wf__severity__descriptor, (int)inc->severity));
+    set_title_aside(inc);
     e->declared = inc;
     wf_post_record(op, number, wf_event_append(op, number, e));
     wf_role_event(op, inc, inc->roles[0], WF__ROLE_ACTION__TAKEN, "", commander, "declared");
@@ -279,7 +294,7 @@ static Wf__Incident *merge_declaration(struct wf_op *op, const Wf__DeclareIncide
         return NULL;
     int64_t alert = op->s->hooks->declared_alert(op, r->alert_id, &number);
     Wf__Incident *other = wf_incident_read(&op->s->db, op->arena, number, false);
-    if (other && (!other->resolved_at || number > post->known_incidents)) {
+    if (other && !other->visibility && (!other->resolved_at || number > post->known_incidents)) {
         join_declaration(op, other, inc->title);
         return other;
     }
@@ -395,7 +410,8 @@ static void enter(struct wf_op *op, Wf__Incident *inc, int to)
         inc->resolved_at = wf_arena_time(op->arena, op->time);
         inc->next_sitrep_due_at = NULL;
         inc->rotation = NULL;
-        op->s->hooks->postmortem_begin(op, inc);
+        if (!wf_is_private(inc))
+            op->s->hooks->postmortem_begin(op, inc);
         wf_roles_settle(op, inc, "the incident was resolved");
     } else if (was_over) {
         inc->resolved_at = NULL;
@@ -504,6 +520,11 @@ static Wf__Incident *merge_into(struct wf_op *op, const Wf__Incident *inc, const
     Wf__Incident *other = wf_incident_read(&op->s->db, op->arena, number, false);
     if (!other || !wf_need_real(op, inc, "be merged") || !wf_need_real(op, other, "be merged"))
         return NULL;
+    if (other->visibility && !inc->visibility) { // the duplicate's recipients would hear no more
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_ILLEGAL_EDGE,
+                  "%s is quiet, and %s is not: announce %s first", other->id, inc->id, other->id);
+        return NULL;
+    }
     return wf_need_open(op, other, "merge another into it") ? other : NULL;
 }
 
@@ -562,6 +583,8 @@ void wf_incident_update(struct wf_op *op, const Wf__UpdateIncidentRequest *r)
     Wf__Incident *inc = wf_incident_load(op, r->incident->id);
     if (!inc)
         return;
+    if (wf_is_private(inc))
+        inc->title = inc->title_placeholder;
     uint32_t changed = wf_update(op, &inc->base, &r->incident->base, r->update_mask, facts);
     if (inc->drill && inc->title[0] != '\0')
         inc->title = wf_drill_marked(op->arena, inc->title);
@@ -572,6 +595,7 @@ void wf_incident_update(struct wf_op *op, const Wf__UpdateIncidentRequest *r)
         return;
     Wf__Event *e = wf_event_new(op, WF__EVENT__WHAT_UPDATED, "%s corrected %s: %s", op->display,
                                 inc->id, changes(op, inc, changed));
+    set_title_aside(inc);
     e->updated = inc;
     wf_event_append(op, wf_incident_number(inc->id), e);
     wf_incident_store(op, inc);

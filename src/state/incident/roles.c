@@ -14,6 +14,7 @@
 #include "state/core/methods.h"
 #include "state/core/db/rows.h"
 #include "state/incident/incident.h"
+#include "state/incident/membership.h"
 
 const char *wf_role_label(struct wf_arena *a, int role, const char *group)
 {
@@ -142,6 +143,8 @@ void wf_role_event(struct wf_op *op, const Wf__Incident *inc, Wf__RoleAssignment
                        ? claim_sentence(op, label, to, reason)
                        : role_sentence(op, label, action, who, wf_display_name(op, from));
 
+    if (action == WF__ROLE_ACTION__OFFERED || action == WF__ROLE_ACTION__TAKEN)
+        wf_incident_admit(op, inc, &to, 1);
     c->action = (Wf__RoleAction)action;
     c->role = role;
     c->from = from;

@@ -7,6 +7,7 @@
 #include "base/limits/state.h"
 #include "state/auth/access.h"
 #include "state/core/events/events.h"
+#include "state/core/private_texts.h"
 #include "state/core/refuse.h"
 #include "state/core/resources/update.h"
 #include "state/incident/incident.h"
@@ -15,6 +16,11 @@ static void check_owner(struct wf_op *op, const char *owner)
 {
     if (owner[0] != '\0' && wf_need_line(op, "owner", owner, 0, WF_USER_NAME_MAX))
         wf_need_recipient(op, "owner", owner, WF__INCIDENT_ROLE__LIAISON);
+    if (*owner && wf_fits(op) && op->private_incident != 0 &&
+        !wf_incident_has_member(&op->s->db, op->private_incident, owner))
+        wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_PRIVATE_INCIDENT, "owner", 0,
+                     "%s cannot read this private incident: add them as a member first",
+                     wf_display_name(op, owner));
 }
 
 static void tell(struct wf_op *op, uint64_t incident, Wf__Task *t, Wf__Event *e)

@@ -7,6 +7,7 @@
 #include "state/auth/grants.h"
 #include "state/core/incident_ids.h"
 #include "state/core/db/rows.h"
+#include "state/core/private_texts.h"
 #include "state/incident/incident.h"
 #include "state/outbound/queue.h"
 #include "state/outbound/stakeholder.h"
@@ -139,6 +140,10 @@ const char **wf_audience_of_post(struct wf_db *db, struct wf_arena *a,
     const Wf__Incident *inc = wf_incident_read(db, a, number, false);
     Wf__PostKind kind = req->post_kind;
 
+    if (wf_is_private(inc) && kind != WF__POST_KIND__STATUS) { // such a post needs a quorum
+        *n = 0;
+        return to.lines;
+    }
     if (!inc)
         inc = planned_incident(&to, req);
     if (kind == WF__POST_KIND__STATUS) {
@@ -150,7 +155,7 @@ const char **wf_audience_of_post(struct wf_db *db, struct wf_arena *a,
         add_webhooks(&to, inc,
                      kind == WF__POST_KIND__SITREP ? "incident.sitrep" : "incident.declared");
     }
-    if (kind != WF__POST_KIND__NOTE)
+    if (kind != WF__POST_KIND__NOTE && !inc->visibility)
         add_chat(&to, number);
     to.lines[to.n_lines++] = "People who open the incident on this server";
     *n = to.n_lines;

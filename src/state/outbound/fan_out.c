@@ -7,6 +7,7 @@
 #include "state/core/due.h"
 #include "state/core/events/events.h"
 #include "state/core/db/rows.h"
+#include "state/core/private_texts.h"
 #include "state/paging/rules/memo.h"
 #include "state/outbound/filter.h"
 #include "state/outbound/stakeholder.h"
@@ -35,7 +36,8 @@ void wf_outbound_event(struct wf_op *op, const Wf__Event *e)
     bool sent = e->no_quorum ? !e->no_quorum->superseded : !op->s->alone;
 
     if (!wf_has_schema(op, WF_SCHEMA_3) || !sent || !wf_event_type(e) ||
-        *(const int64_t *)wf_memo_value(op, read_last_kind) < first)
+        *(const int64_t *)wf_memo_value(op, read_last_kind) < first ||
+        wf_incident_is_quiet(db, wf_incident_number(e->incident_id)))
         return;
     wf_db_run(db, "REPLACE INTO outbound_events VALUES(?, ?, '')", "ii", (int64_t)e->seq, first);
     wf_due_by(op, WF_DUE_OUTBOUND, "", op->time + PAUSE_MS);

@@ -43,7 +43,8 @@ bool wf_filter_matches(struct wf_db *db, const struct wf_incident_filter *f,
 
     for (size_t i = 0; !affected && i < inc->n_services; i++)
         affected = includes(db, f, inc->services[i]);
-    return !inc->drill && ((severe && affected) || known_severity(db, f->of, inc) >= 0);
+    return !inc->drill && !inc->visibility &&
+           ((severe && affected) || known_severity(db, f->of, inc) >= 0);
 }
 
 bool wf_filter_follow(struct wf_op *op, struct wf_subscription s, const Wf__Event *e,
@@ -69,6 +70,8 @@ const Wf__Incident *wf_incident_of_event(struct wf_db *db, struct wf_arena *a, c
 {
     if (e->what_case == WF__EVENT__WHAT_DECLARED)
         return e->declared;
+    if (e->what_case == WF__EVENT__WHAT_ANNOUNCED)
+        return e->announced;
     if (e->what_case == WF__EVENT__WHAT_UPDATED)
         return e->updated;
     Wf__Incident *inc = wf_incident_read(db, a, wf_incident_number(e->incident_id), false);

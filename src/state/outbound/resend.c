@@ -22,12 +22,12 @@ static int64_t current_update(struct wf_op *op, const Wf__Incident *inc)
     uint64_t number = wf_incident_number(inc->id);
     const Wf__Event *sitrep =
         inc->resolved_at ? NULL : wf_sitrep_current(&op->s->db, op->arena, number);
-    int64_t change =
-        wf_db_int(&op->s->db, 0,
-                  "SELECT max(seq) FROM (SELECT seq, kind FROM events WHERE incident = ?"
-                  " ORDER BY seq DESC LIMIT ?) WHERE kind IN (?, ?)",
-                  "iiii", (int64_t)number, (int64_t)WF_SCAN_ROWS, (int64_t)WF__EVENT__WHAT_DECLARED,
-                  (int64_t)WF__EVENT__WHAT_STATE_CHANGED);
+    int64_t change = wf_db_int(
+        &op->s->db, 0,
+        "SELECT max(seq) FROM (SELECT seq, kind FROM events WHERE incident = ?"
+        " ORDER BY seq DESC LIMIT ?) WHERE kind IN (?, ?, ?)",
+        "iiiii", (int64_t)number, (int64_t)WF_SCAN_ROWS, (int64_t)WF__EVENT__WHAT_ANNOUNCED,
+        (int64_t)WF__EVENT__WHAT_DECLARED, (int64_t)WF__EVENT__WHAT_STATE_CHANGED);
 
     return MAX(change, sitrep ? (int64_t)sitrep->seq : 0);
 }

@@ -280,7 +280,8 @@ int wf_query_recipients(struct wf_state_reader *r, const Wf__GetRecipientsReques
         if (s && wf_stakeholder_wants(r->db, s, inc ? inc : &planned))
             add_recipients(r, s, answer);
     }
-    add_channels(r, number, answer);
+    if (!inc || !inc->visibility)
+        add_channels(r, number, answer);
     if (req->post_kind && wf_schema_version(r->db) >= WF_SCHEMA_6)
         answer->audience = wf_audience_of_post(r->db, &r->arena, req, &answer->n_audience);
     *out = &answer->base;

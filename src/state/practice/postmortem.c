@@ -10,6 +10,7 @@
 #include "state/auth/access.h"
 #include "state/core/due.h"
 #include "state/core/events/events.h"
+#include "state/core/private_texts.h"
 #include "state/core/queries/page.h"
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
@@ -568,6 +569,11 @@ int wf_query_postmortem(struct wf_state_reader *r, const Wf__GetPostmortemReques
         return rc;
     const Wf__Incident *inc = wf_incident_read(r->db, a, number, false);
     Wf__Postmortem *p = wf_postmortem_read(r->db, a, inc);
+    if (wf_is_private(inc))
+        return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_PRIVATE_INCIDENT,
+                              "%s is private, and everyone can read post-mortems: its commander "
+                              "must open it to everyone first",
+                              inc->id);
     if (!p)
         return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_NO_POSTMORTEM, NONE_YET, q->incident_id);
     p->timeline = wf_reader_rows(r, p->n_timeline_seqs + 1);

@@ -24,6 +24,9 @@ static bool reads_events(const ProtobufCMessage *request)
 bool wf_state_depends_on_caller(struct wf_state_reader *r, const struct wf_principal *who,
                                 const ProtobufCMessage *request)
 {
+    if (request->descriptor == &wf__get_redactable_text_request__descriptor ||
+        request->descriptor == &wf__preview_redaction_request__descriptor)
+        return true;
     if (reads_events(request))
         return !who || wf_reads_part_of_log(who);
     if (!is_personal(request))
@@ -84,7 +87,9 @@ int wf_state_query_for(struct wf_state_reader *r, const struct wf_principal *who
                        struct wf_err *err)
 {
     if (!is_personal(request)) {
+        r->caller = who;
         int rc = wf_state_query(r, request, response, err);
+        r->caller = NULL;
         if (rc == WF_OK && reads_events(request))
             drop_unreadable(r, who, *response);
         return wf_reader_finish(r, rc, err);

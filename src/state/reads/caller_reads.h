@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reads whose answers depend on who asks: GetAlert and MatchAlerts once a team is restricted, and ListEvents and
-// GetBrief for an assistant's token.
+// GetBrief for an assistant's token. The reads of a redaction show private incidents only to their members.
 #ifndef WF_STATE_CALLER_READS_H
 #define WF_STATE_CALLER_READS_H
 

@@ -29,7 +29,8 @@ struct wf_sweep_batch {
     struct wf_db *db;
     struct wf_arena *arena;
     int schema;
-    uint64_t last_seq; // of a preview
+    const struct wf_principal *who; // plans the job or asks for the preview; may be NULL
+    uint64_t last_seq;              // of a preview
     Wf__RedactionJob *job;
     Wf__Sweep *sweep;
     struct wf_redactor redactor;
@@ -41,7 +42,7 @@ struct wf_sweep_batch {
 static inline struct wf_sweep_batch wf_sweep_batch_of(struct wf_op *op)
 {
     return (struct wf_sweep_batch){
-        .op = op, .db = &op->s->db, .arena = op->arena, .schema = op->s->schema};
+        .op = op, .who = op->who, .db = &op->s->db, .arena = op->arena, .schema = op->s->schema};
 }
 
 static inline bool wf_sweep_has_time(const struct wf_sweep_batch *b)

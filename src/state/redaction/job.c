@@ -32,6 +32,7 @@ static void prepare(struct wf_sweep_batch *b)
     b->redactor.steps = steps;
     b->redactor.spare = wf_erasure_spares;
     b->redactor.ctx = b;
+    b->redactor.keeps_placeholders = b->schema >= WF_SCHEMA_6;
     b->redactor.short_ends = b->schema >= WF_SCHEMA_4 && b->job->everywhere;
     b->archive.db = b->db;
 }

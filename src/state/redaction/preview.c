@@ -172,6 +172,7 @@ int wf_query_redaction_preview(struct wf_state_reader *r, const Wf__PreviewRedac
     struct wf_preview preview = {0};
     struct wf_sweep_batch b = {.preview = &preview,
                                .db = r->db,
+                               .who = r->caller,
                                .arena = &r->arena,
                                .schema = wf_schema_version(r->db),
                                .last_seq =

@@ -195,6 +195,7 @@ void wf_sweep_event(struct wf_sweep_batch *b, uint64_t seq)
     }
     bool reported = b->kept && wf_sweep_report(b, place);
     if (changed) {
+        e->disclosed = false;
         wf_event_rewrite_add(&b->rewrite, e);
         b->redactor.steps += WF_SWEEP_WRITE;
         b->job->events++;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "state/core/events/events.h"
+#include "state/core/private_texts.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
@@ -24,6 +25,7 @@ struct target {
     struct wf_db *db;
     struct wf_arena *arena;
     int schema;
+    const struct wf_principal *who;
     int64_t incident, alert;
     Wf__RedactableField **fields;
     bool *quoted; // for each field: Watchfire copies it into sentences
@@ -115,6 +117,10 @@ static int load_event(struct target *t, uint64_t seq, struct wf_err *err)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_NOT_CHANGEABLE,
                               "event %" PRIu64 " records a redaction, and cannot be redacted", seq);
     t->incident = (int64_t)wf_incident_number(e->incident_id);
+    int rc = wf_check_incident_member(t->db, (uint64_t)t->incident, t->who, err);
+    if (rc != WF_OK)
+        return rc;
+    wf_private_reveal(t->db, t->arena, wf_member_name(t->who), 0, &e->base);
     add_message(t, &e->base, "");
     if (e->what_case == WF__EVENT__WHAT_PAGER) {
         t->alert = wf_alert_number(e->pager->alert_id);
@@ -171,7 +177,8 @@ int wf_query_redactable_text(struct wf_state_reader *r, const Wf__GetRedactableT
 {
     Wf__GetRedactableTextResponse *answer =
         WF_NEW(&r->arena, Wf__GetRedactableTextResponse, wf__get_redactable_text_response__init);
-    struct target t = {.db = r->db, .arena = &r->arena, .schema = wf_schema_version(r->db)};
+    struct target t = {
+        .db = r->db, .who = r->caller, .arena = &r->arena, .schema = wf_schema_version(r->db)};
     int rc = load(&t, q->seq, q->alert_id, err);
 
     answer->fields = t.fields;
@@ -253,7 +260,7 @@ static Wf__Sweep *plan(struct wf_op *op, const struct target *t, const Wf__Redac
 
 bool wf_redaction_plan(struct wf_op *op, struct wf_sweep_batch *b, const Wf__RedactTextRequest *r)
 {
-    struct target t = {.db = b->db, .arena = b->arena, .schema = b->schema};
+    struct target t = {.db = b->db, .who = b->who, .arena = b->arena, .schema = b->schema};
     struct wf_err why;
 
     wf_need_line(op, "reason", r->reason, 0, REASON_MAX);

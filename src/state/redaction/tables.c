@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "state/core/db/rows.h"
+#include "state/core/private_texts.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/chat.h"
 #include "state/redaction/batch.h"
@@ -20,6 +21,7 @@ enum treatment {
     RESULT,   // a remembered Result, whose response has an unknown type
     BROWSER,  // cleared for an erased user
     REPORT,   // in use, so it stays
+    PRIVATE,  // only members may learn that it has matched
 };
 
 struct column {
@@ -113,6 +115,7 @@ static const struct column columns[] = {
      .since = WF_SCHEMA_4},
     {BY1("support_tickets", "doc", "id", OF_INCIDENT("incident"), "'INC-' || incident"), &wf__support_ticket__descriptor,
      .since = WF_SCHEMA_4},
+    {INCIDENT_PART(BY2, "private_texts", "text", ", placeholder"), .treatment = PRIVATE, .since = WF_SCHEMA_6},
 };
 _Static_assert(WF_MARK_PUBLISHED == 76, "the statement above has this number");
 
@@ -172,6 +175,9 @@ static const struct wf_text_columns other_columns[] = {
     {"handoff_notes", .columns = "schedule author"},
     {"identifiers", .columns = "user"},
     {"incidents", .columns = "commander"},
+    {"incident_members", .columns = "user"},
+    {"private_texts", .columns = "placeholder"},
+    {"restricted_incidents", .columns = "salt"},
     {"lapsed", .columns = "ops_group recipient"},
     {"leaders", .columns = "service likeness"},
     {"left_behind", .columns = "name"},
@@ -311,6 +317,10 @@ static bool edit_row(struct wf_sweep_batch *b, const struct column *c, sqlite3_s
     struct wf_arena *a = b->arena;
     bool own = *b->sweep->user && strcmp(wf_db_text(q, USER), b->sweep->user) == 0;
 
+    if (c->treatment == PRIVATE && b->preview &&
+        !wf_incident_has_member(b->db, (uint64_t)sqlite3_column_int64(q, INCIDENT),
+                                wf_member_name(b->who)))
+        return false;
     if (own && (c->treatment == BROWSER || c->treatment == RESULT)) {
         if (c->treatment == BROWSER)
             wf_preview_match(b, c->name, row->value, "");
@@ -381,7 +391,7 @@ static void store(struct wf_sweep_batch *b, const struct column *c, const struct
         wf_story_revised(b->op,
                          wf_db_int(db, 0, "SELECT story FROM bulletins WHERE id = ?", "s", key[0]));
     b->redactor.steps += WF_SWEEP_WRITE;
-    b->job->records++;
+    b->job->records += c->treatment != PRIVATE; // every user can read the count
 }
 
 // Advances to the next match, or until time is up. False at the end of the table.

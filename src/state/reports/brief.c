@@ -5,6 +5,7 @@
 #include "state/core/events/events.h"
 #include "state/customers/summary.h"
 #include "state/customers/unreached.h"
+#include "state/incident/membership.h"
 #include "state/incident/notes.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/triage/service_changes.h"
@@ -84,6 +85,7 @@ void wf_brief_fill(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__
     b->unreached = unreached.all;
     b->n_unreached = unreached.n;
     b->unreached_cut = unreached.cut;
+    b->n_members = wf_incident_members(db, a, b->incident, &b->members);
     b->customers = wf_customer_summary(db, a, b->incident);
     tasks(db, a, (int64_t)incident, b);
     tickets(db, a, (int64_t)incident, b);

@@ -224,7 +224,22 @@ static bool same_chain(struct wf_db *events, const struct covered *c)
     return same;
 }
 
-static void take_in(struct wf_db *db, sqlite3_stmt *q, struct wf_arena *a, struct wf_buf *text)
+// The pinned events were indexed with their placeholders.
+static void index_disclosed(struct wf_db *db, struct wf_db *events, struct wf_arena *a,
+                            const Wf__Event *opening, struct wf_buf *text)
+{
+    for (size_t i = 0; i < opening->n_pins; i++) {
+        const Wf__Event *e = wf_event_read(events, a, opening->pins[i]->seq);
+        if (!e)
+            continue;
+        put_event(text, e);
+        wf_db_run(db, "UPDATE words SET text = ? WHERE rowid = ?", "si", wf_buf_text(text),
+                  (int64_t)e->seq);
+    }
+}
+
+static void take_in(struct wf_db *db, struct wf_db *events, sqlite3_stmt *q, struct wf_arena *a,
+                    struct wf_buf *text)
 {
     wf_arena_reset(a);
     const Wf__Event *e = wf_arena_unpack(
@@ -232,6 +247,8 @@ static void take_in(struct wf_db *db, sqlite3_stmt *q, struct wf_arena *a, struc
 
     if (!e)
         return; // damaged; a check of the log reports this
+    if (e->what_case == WF__EVENT__WHAT_PRIVACY)
+        index_disclosed(db, events, a, e, text);
     put_event(text, e);
     wf_db_run(db, "INSERT INTO words(rowid, text, incident) VALUES(?, ?, ?)", "isi",
               sqlite3_column_int64(q, 0), wf_buf_text(text), sqlite3_column_int64(q, 1));
@@ -264,7 +281,7 @@ static bool take_in_new(struct wf_db *db, struct wf_db *events, struct wf_arena 
         more = n == WF_SEARCH_STEP || (n > 0 && limit->over(limit->ctx));
         if (more)
             break;
-        take_in(db, q, a, &text);
+        take_in(db, events, q, a, &text);
         c->seq = sqlite3_column_int64(q, 0);
         wf_db_blob(q, 3, c->hash, WF_HASH_SIZE);
         n++;

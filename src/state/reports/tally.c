@@ -13,6 +13,7 @@
 #include "state/core/events/event_store.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
+#include "state/core/private_texts.h"
 #include "state/incident/incident.h"
 #include "state/oncall/holidays.h"
 #include "state/paging/alerts/alerts.h"
@@ -307,7 +308,7 @@ static struct wf_tally_row *team_of_request(struct wf_tally *t, const char *aler
             ? wf_incident_read(t->r->db, &a, wf_incident_number(m->incident_id), false)
             : NULL;
     const struct wf_tally_row *service =
-        inc && inc->n_services > 0
+        inc && !wf_is_private(inc) && inc->n_services > 0
             ? row_of(t, &t->services, wf_tally_current_name(t, inc->services[0]))
             : NULL;
     wf_arena_free(&a);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "state/core/compaction_marks.h"
+#include "state/core/private_texts.h"
 #include "state/core/queries/reader.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
@@ -188,7 +189,8 @@ static void read_draft(struct wf_state_reader *r, const Wf__PreviewStatusPostReq
     post.body = q->body;
     post.component_groups = own ? q->component_groups : inc->component_groups;
     post.n_component_groups = own ? q->n_component_groups : inc->n_component_groups;
-    if (!own && wf_components_are_kept(wf_schema_version(r->db), client_schema))
+    if (!own &&
+        (wf_is_private(inc) || wf_components_are_kept(wf_schema_version(r->db), client_schema)))
         post.component_groups = wf_components_kept(r->db, &r->arena, inc, &post.n_component_groups);
     post.next_update_at = q->next_update_at;
     post.states = q->states;

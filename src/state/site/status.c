@@ -8,6 +8,7 @@
 #include "state/auth/access.h"
 #include "state/core/events/events.h"
 #include "state/core/hooks.h"
+#include "state/core/private_texts.h"
 #include "state/core/refuse.h"
 #include "state/core/resources/update.h"
 #include "state/core/db/rows.h"
@@ -94,7 +95,7 @@ static void fill(struct wf_op *op, const Wf__Incident *inc, const Wf__PostStatus
     post->next_update_at = r->next_update_at;
     post->component_groups = own ? r->component_groups : inc->component_groups;
     post->n_component_groups = own ? r->n_component_groups : inc->n_component_groups;
-    if (!own && wf_components_are_kept(op->s->schema, wf_client_schema(op)))
+    if (!own && (wf_is_private(inc) || wf_components_are_kept(op->s->schema, wf_client_schema(op))))
         post->component_groups =
             wf_components_kept(&op->s->db, op->arena, inc, &post->n_component_groups);
     post->states = r->states;

@@ -3,6 +3,7 @@
 import {
   IncidentRole,
   IncidentState,
+  IncidentVisibility,
   type GetBriefResponse,
   type Incident,
   type RoleAssignment,
@@ -17,6 +18,11 @@ export const roomOf = (id: string) => `/i/${numberOf(id)}`;
 export const idOf = (name: string) => `INC-${numberOf(name)}`;
 
 export const isOpen = (incident: Incident) => incident.state !== IncidentState.RESOLVED;
+
+export const isPrivate = (incident: Incident) => incident.visibility === IncidentVisibility.PRIVATE;
+// The user gets placeholders instead of its texts.
+export const isLocked = (incident: Incident) => isPrivate(incident) && !incident.callerIsMember;
+export const visibilityOf = (incident: Incident) => ['', 'Quiet', 'Private'][incident.visibility];
 
 export const stateNames = ['', 'Investigating', 'Confirmed', 'Major incident', 'Resolved'];
 export const stateOf = ({ state, drill }: Incident) =>

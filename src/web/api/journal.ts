@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The writes whose outcome the user has not seen yet. An entry is stored before its request leaves, so it survives a
 // reload. It cannot be sent again from here: the request itself is not stored.
-import { StoredList } from './store';
+import { StoredList, showsPrivate } from './store';
 import { MINUTE, clock } from './time';
 
 export interface Entry {
   requestId: string;
+  tabOnly?: boolean;
   method: string;
   subject: string; // what the user recognises it by
   checksum: number;
@@ -39,10 +40,17 @@ export function entryFor(method: string, message: object): Entry {
   );
   const repeats = (old: Entry) =>
     old.method === method &&
-    (method === 'DeclareIncident' ||
+    (method.startsWith('Declare') ||
       (old.outcome && old.checksum === checksum && (old.outcome !== 'saved' || clock() - old.at < REPEAT_MS)));
   const earlier = journal.value.find(repeats);
   if (earlier?.outcome === 'failed' || earlier?.outcome === 'expired') journal.remove(earlier.requestId);
   else if (earlier) return { ...earlier, outcome: earlier.outcome ?? 'unknown' };
-  return { requestId: crypto.randomUUID(), method, subject: subject.join(', '), checksum, at: clock() };
+  return {
+    requestId: crypto.randomUUID(),
+    method,
+    subject: subject.join(', '),
+    checksum,
+    at: clock(),
+    tabOnly: showsPrivate(),
+  };
 }

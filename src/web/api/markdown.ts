@@ -2,6 +2,7 @@
 // Has the server render Markdown. Texts that are requested together share one call, and results are cached.
 import { IncidentService } from '$proto/incident_pb';
 import { client } from './client';
+import { showsPrivate } from './store';
 
 type Policies = { createPolicy(name: string, rules: object): { createHTML(html: string): string } };
 const policy = (window as { trustedTypes?: Policies }).trustedTypes?.createPolicy('markdown', {
@@ -61,8 +62,11 @@ function copy(node: Node): Node | string {
   return element;
 }
 
+// A random blank line. The server's cache is shared, and its speed must not confirm a guess of a private text.
+const SALT = Array.from(crypto.getRandomValues(new Uint8Array(96)), (byte) => ' \t'[byte & 1]).join('') + '\n';
+
 export async function render(text: string, heading: number) {
-  const html = await fetchHtml(text, heading);
+  const html = await fetchHtml(showsPrivate() ? SALT + text : text, heading);
   const parsed = new DOMParser().parseFromString(policy?.createHTML(html) ?? html, 'text/html');
   return Array.from(parsed.body.childNodes, copy);
 }

@@ -5,13 +5,14 @@ import { callerName, incidents } from './cluster';
 import { pause } from './link';
 import { listen } from './live';
 import { REMEMBERED_MS } from './outcomes';
-import { StoredList } from './store';
+import { StoredList, showsPrivate } from './store';
 import { clock, wire } from './time';
 
 const RETRY_MS = 3000;
 
 export interface Note {
   requestId: string;
+  tabOnly?: boolean;
   incidentId: string;
   text: string;
   at: number;
@@ -57,7 +58,7 @@ async function flush() {
 }
 
 export function sendNote(incidentId: string, text: string) {
-  outbox.put({ requestId: crypto.randomUUID(), incidentId, text, at: clock() });
+  outbox.put({ requestId: crypto.randomUUID(), incidentId, text, at: clock(), tabOnly: showsPrivate() });
   void flush();
 }
 

@@ -33,23 +33,27 @@ export class Store<T> implements Readable<T> {
 // What this browser keeps: drafts and settings. A browser that refuses to store only forgets them.
 export function recall<T>(key: string, otherwise: T): T {
   try {
-    return JSON.parse(localStorage.getItem(key) ?? 'null') ?? otherwise;
+    return JSON.parse(sessionStorage.getItem(key) ?? localStorage.getItem(key) ?? 'null') ?? otherwise;
   } catch {
     return otherwise;
   }
 }
 
-export function keep(key: string, value: unknown) {
+// What is typed beside the mark of a private incident is kept only until the tab closes.
+export const showsPrivate = (within: ParentNode = document) => !!within.querySelector('[data-private]');
+
+export function keep(key: string, value: unknown, tabOnly = false) {
   try {
-    if (value === undefined) localStorage.removeItem(key);
-    else localStorage.setItem(key, JSON.stringify(value));
+    sessionStorage.removeItem(key);
+    if (value === undefined || tabOnly) localStorage.removeItem(key);
+    if (value !== undefined) (tabOnly ? sessionStorage : localStorage).setItem(key, JSON.stringify(value));
   } catch {
     // See above.
   }
 }
 
 // A list of requests that survives a reload, and that all tabs share once open() has named it.
-export class StoredList<T extends { requestId: string }> extends Store<T[]> {
+export class StoredList<T extends { requestId: string; tabOnly?: boolean }> extends Store<T[]> {
   #key = '';
 
   constructor() {
@@ -57,14 +61,23 @@ export class StoredList<T extends { requestId: string }> extends Store<T[]> {
   }
 
   open(key: string) {
-    const load = () => this.set(recall((this.#key = key), []));
+    this.#key = key;
+    const load = () => this.set(this.#stored([]));
     addEventListener('storage', (event) => event.key === key && load());
     load();
   }
 
+  #stored(otherwise: T[]) {
+    return [false, true].flatMap((tabOnly) => recall(...this.#part(otherwise, tabOnly)));
+  }
+
+  #part(items: T[], tabOnly: boolean): [key: string, items: T[]] {
+    return [this.#key + (tabOnly ? ' private' : ''), items.filter((item) => !!item.tabOnly === tabOnly)];
+  }
+
   #change(how: (items: T[]) => T[]) {
-    const items = how(recall(this.#key, this.value));
-    if (this.#key) keep(this.#key, items);
+    const items = how(this.#stored(this.value));
+    if (this.#key) for (const tabOnly of [false, true]) keep(...this.#part(items, tabOnly), tabOnly);
     this.set(items);
   }
 

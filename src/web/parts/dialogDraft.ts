@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Keeps the text and the menu choices of a dialog that an outage has kept from being sent.
-import { keep, recall } from '../api/store';
+import { keep, recall, showsPrivate } from '../api/store';
 import { DAY, clock } from '../api/time';
 import { me } from '../shell/who.svelte';
 
@@ -19,6 +19,8 @@ export function dialogDraft(dialog: HTMLElement, title: string) {
       field.value = saved[i];
       for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
     });
-  const store = (wanted: boolean) => keep(key, wanted ? [clock(), values()] : undefined);
+  const onPrivateScreen = showsPrivate();
+  const store = (wanted: boolean) =>
+    keep(key, wanted ? [clock(), values()] : undefined, onPrivateScreen || showsPrivate(dialog));
   return fields.length ? { restored, store } : undefined;
 }

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { consoleBase } from '../api/bases';
-  import { briefOf, idOf, roomOf } from '../api/incident';
+  import { briefOf, idOf, isLocked, roomOf } from '../api/incident';
   import { local, moment, zoneName } from '../api/time';
   import { Timeline, correctedAmong } from '../api/timeline';
   import Health from '../parts/Health.svelte';
@@ -28,9 +28,14 @@
   const LINES = 20;
   const id = idOf(untrack(() => name)),
     answer = briefOf(id),
-    timeline = new Timeline(id),
     copying = new Sending();
   const brief = $derived($answer.data);
+  const locked = $derived(!!brief?.incident && isLocked(brief.incident));
+  // A new member reads the events again, with their texts.
+  const timeline = $derived.by(() => {
+    void locked;
+    return new Timeline(id);
+  });
   const rows = $derived(rowsOf($timeline, brief?.alertTimeline ?? []));
   const corrected = $derived(correctedAmong($timeline.events));
   let copied = $state(false);
@@ -42,7 +47,10 @@
 
 <Title text="Brief · {id}" />
 
-{#if brief?.incident}
+{#if brief?.incident && isLocked(brief.incident)}
+  {#await import('./room/Locked.svelte') then { default: Locked }}<Locked {brief} incident={brief.incident} />{:catch}
+    <Problem text="This incident is private." />{/await}
+{:else if brief?.incident}
   {const { incident, sitrep, status, health } = $derived({ ...brief, incident: brief.incident })}
   <main>
     <Head {incident} {status} promised={customersOf(brief).updateDueAt} brief>

@@ -1,7 +1,7 @@
 <!-- One incident: what is known, what is due next, its timeline and its responders. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { briefOf, idOf, roomOf, stateOf } from '../api/incident';
+  import { briefOf, idOf, isLocked, roomOf, stateOf } from '../api/incident';
   import { link } from '../api/link';
   import Problem from '../parts/Problem.svelte';
   import Title from '../parts/Title.svelte';
@@ -27,7 +27,10 @@
 
 <Title text="{brief?.incident ? `${stateOf(brief.incident)} · ` : ''}{id}" />
 
-{#if brief?.incident}
+{#if brief?.incident && isLocked(brief.incident)}
+  {#await import('./room/Locked.svelte') then { default: Locked }}<Locked {brief} incident={brief.incident} />{:catch}
+    <Problem text="This incident is private." />{/await}
+{:else if brief?.incident}
   <Incident {brief} incident={brief.incident} />
 {:else}
   <main class="page">

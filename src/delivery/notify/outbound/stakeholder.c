@@ -47,6 +47,8 @@ static const char *headline(struct wf_arena *a, const Wf__Event *e)
     if (e->what_case == WF__EVENT__WHAT_SITREP)
         return wf_arena_printf(a, "%s%s", wf_numbered(a, "Sitrep", e->sitrep->number),
                                e->sitrep->version > 1 ? " (corrected)" : "");
+    if (e->what_case == WF__EVENT__WHAT_ANNOUNCED)
+        return "Declared";
     if (e->what_case != WF__EVENT__WHAT_STATE_CHANGED)
         return e->what_case == WF__EVENT__WHAT_DECLARED ? "Declared" : "Updated";
     const Wf__StateChanged *change = e->state_changed;

@@ -491,6 +491,15 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         // state/paging/spool/updates.h
         "CREATE TABLE spooled_receipts(key INTEGER PRIMARY KEY, at INTEGER NOT NULL) STRICT",
         "CREATE INDEX spooled_receipts_at ON spooled_receipts(at)",
+        // state/core/private_texts.h. disclosed_seq: the last event that an opening has rewritten.
+        "CREATE TABLE restricted_incidents(incident INTEGER PRIMARY KEY,"
+        " visibility INTEGER NOT NULL, salt BLOB NOT NULL, disclosed_seq INTEGER NOT NULL) STRICT",
+        "CREATE TABLE private_texts(incident INTEGER NOT NULL, placeholder TEXT NOT NULL,"
+        " text TEXT NOT NULL, PRIMARY KEY(incident, placeholder)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX private_texts_text ON private_texts(incident, text)",
+        "CREATE TABLE incident_members(incident INTEGER NOT NULL, user TEXT NOT NULL,"
+        " PRIMARY KEY(incident, user)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX incident_members_user ON incident_members(user)",
     },
 };
 

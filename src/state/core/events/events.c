@@ -13,6 +13,7 @@
 #include "proto/wire.h"
 #include "state/core/allowance.h"
 #include "state/core/hooks.h"
+#include "state/core/private_texts.h"
 
 Wf__Event *wf_event_new(struct wf_op *op, int what, const char *fmt, ...)
 {
@@ -98,7 +99,8 @@ uint64_t wf_event_append(struct wf_op *op, uint64_t incident, Wf__Event *e)
     e->incident_id = incident != 0 ? wf_id_text("INC-", incident, id) : "";
     e->at = &at;
     e->actor = (Wf__Actor *)op->actor;
-    e->request_id = op->cmd->request_id;
+    // A client may derive the ID from its text.
+    e->request_id = op->private_incident != 0 ? "" : op->cmd->request_id;
     e->via = op->via;
     e->no_quorum = incident != 0 ? op->no_quorum : NULL;
     if (incident != 0)

@@ -12,13 +12,14 @@ struct wf_search {
 };
 
 struct wf_state_reader {
-    struct wf_db own;        // its own connection, unless the state is in memory
-    struct wf_db *db;        // own, or the writer's connection
-    struct wf_arena arena;   // of the current query
-    struct wf_search search; // opened by the first search
-    char *dir;               // NULL: in memory
-    struct wf_state *state;  // only damaged and hooks are used; it must outlive the reader
-    wf_unix_ms now;          // see state/core/queries/read_time.h
+    const struct wf_principal *caller; // during wf_state_query_for(); otherwise NULL
+    struct wf_db own;                  // its own connection, unless the state is in memory
+    struct wf_db *db;                  // own, or the writer's connection
+    struct wf_arena arena;             // of the current query
+    struct wf_search search;           // opened by the first search
+    char *dir;                         // NULL: in memory
+    struct wf_state *state; // only damaged and hooks are used; it must outlive the reader
+    wf_unix_ms now;         // see state/core/queries/read_time.h
     bool used_now;
 };
 

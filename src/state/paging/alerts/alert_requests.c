@@ -6,10 +6,12 @@
 #include "state/auth/access.h"
 #include "state/core/hooks.h"
 #include "state/core/incident_ids.h"
+#include "state/core/private_texts.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
 #include "state/incident/incident.h"
+#include "state/incident/membership.h"
 #include "state/paging/alerts/commanders.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/escalation.h"
@@ -125,7 +127,7 @@ void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
         return;
     if (inc && s->summary[0] == '\0')
         s->summary = wf_arena_printf(op->arena, "%s: %s", inc->id, inc->title);
-    if (inc && s->url[0] == '\0')
+    if (inc && !wf_is_private(inc) && s->url[0] == '\0')
         s->url = inc->call_url;
     keep_restricted_content(op, name, s);
     Wf__Alert *m = *s->key && wf_route_reaches_restricted(op, service)
@@ -136,6 +138,8 @@ void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
         if (op->actor->kind == WF__ACTOR_KIND__USER &&
             wf_role_suffices(op->actor->role, WF__ROLE__RESPONDER))
             wf_alert_insist(op, &a);
+        for (size_t i = 0; i < a.m->n_people; i++)
+            wf_incident_admit(op, inc, &a.m->people[i]->user, 1);
         m = a.m;
     }
     WF_ANSWER(op, Wf__TriggerAlertResponse, wf__trigger_alert_response__init)->alert = m;
@@ -260,6 +264,7 @@ void wf_people_call(struct wf_op *op, const Wf__CallPeopleRequest *r)
         !wf_need_alert_room(op, wf_arena_printf(op->arena, "@%s", call.whose), 1) ||
         !wf_need_somebody(op, &c, WF__URGENCY__HIGH))
         return;
+    wf_incident_admit(op, call.incident, c.user, c.n);
     Wf__Alert *m = wf_muster_call(op, &call, &c);
     WF_ANSWER(op, Wf__CallPeopleResponse, wf__call_people_response__init)->alert = m;
 }

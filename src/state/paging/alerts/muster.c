@@ -10,6 +10,7 @@
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/methods.h"
+#include "state/core/private_texts.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/incident/incident.h"
@@ -60,9 +61,9 @@ Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,
     s.summary = drill ? wf_drill_marked(op->arena, call->summary) : call->summary;
     s.severity = drill ? WF__ALERT_SEVERITY__INFO : WF__ALERT_SEVERITY__CRITICAL;
     s.source = call->by == &wf_the_pager ? "Watchfire" : wf_display_name(op, call->by->name);
-    s.url = call->url && call->url[0] != '\0' ? call->url
-            : call->incident                  ? call->incident->call_url
-                                              : "";
+    s.url = call->url && call->url[0] != '\0'                  ? call->url
+            : call->incident && !wf_is_private(call->incident) ? call->incident->call_url
+                                                               : "";
     wf_alert_new(op, wf_arena_printf(op->arena, "@%s", call->whose), NULL, wf_alert_fit(op, &s),
                  &a);
     if ((a.m->for_commander = call->escalates_at != 0))

@@ -9,6 +9,7 @@
 #include "state/core/due.h"
 #include "state/core/hooks.h"
 #include "state/core/db/rows.h"
+#include "state/core/private_texts.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
 #include "state/paging/alerts/ledger.h"
@@ -68,7 +69,8 @@ static const char *line_for(const struct causes *c, const Wf__RoleAssignment *r,
 
     if (r->role == WF__INCIDENT_ROLE__COMMANDER)
         return wf_arena_printf(a, "watchfire ic %s %s", verb, c->inc->id);
-    if (r->group[0] != '\0' && !strchr(r->group, '\'')) // people paste it into a shell
+    if (r->group[0] != '\0' && !wf_is_private(c->inc) &&
+        !strchr(r->group, '\'')) // people paste it into a shell
         role = wf_arena_printf(a, "'ops/%s'", r->group);
     return wf_arena_printf(a, "watchfire role %s %s %s", verb, c->inc->id, role);
 }
@@ -76,7 +78,7 @@ static const char *line_for(const struct causes *c, const Wf__RoleAssignment *r,
 static void for_role(struct causes *c, const Wf__RoleAssignment *r)
 {
     struct wf_arena *a = c->op->arena;
-    const char *label = wf_role_label(a, (int)r->role, r->group);
+    const char *label = wf_role_label(a, (int)r->role, wf_is_private(c->inc) ? "" : r->group);
     const char *role = r->role == WF__INCIDENT_ROLE__COMMANDER ? "" : label;
 
     if (r->offer)

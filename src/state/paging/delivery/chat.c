@@ -6,6 +6,7 @@
 #include "domain/pager/delivery/channel.h"
 #include "state/core/due.h"
 #include "state/core/db/rows.h"
+#include "state/core/private_texts.h"
 #include "state/core/resources/things.h"
 #include "state/incident/incident.h"
 #include "state/paging/delivery/chat_refusals.h"
@@ -150,6 +151,7 @@ static bool changes_brief(const Wf__Event *e)
 {
     switch (e->what_case) {
     case WF__EVENT__WHAT_DECLARED:
+    case WF__EVENT__WHAT_ANNOUNCED:
     case WF__EVENT__WHAT_STATE_CHANGED:
     case WF__EVENT__WHAT_UPDATED:
     case WF__EVENT__WHAT_ROLE:
@@ -167,10 +169,15 @@ static bool changes_brief(const Wf__Event *e)
     }
 }
 
+static bool introduces_incident(const Wf__Event *e)
+{
+    return e->what_case == WF__EVENT__WHAT_DECLARED || e->what_case == WF__EVENT__WHAT_ANNOUNCED;
+}
+
 static void follow_incident(struct wf_op *op, uint64_t incident, const Wf__Event *e)
 {
     static const Wf__Channel chats[] = {WF__CHANNEL__SLACK, WF__CHANNEL__MATTERMOST};
-    const Wf__Provider *creator = e->what_case == WF__EVENT__WHAT_DECLARED && !op->s->alone
+    const Wf__Provider *creator = introduces_incident(e) && !op->s->alone
                                       ? wf_room_hosts(op, WF__CHANNEL__SLACK).creator
                                       : NULL;
 
@@ -180,6 +187,9 @@ static void follow_incident(struct wf_op *op, uint64_t incident, const Wf__Event
         wf_incident_channel_store(&op->s->db, incident,
                                   &(struct wf_incident_channel){"", creator->name, ""});
         invite(op, incident, &op->actor->name, 1);
+        for (size_t i = 0; e->what_case == WF__EVENT__WHAT_ANNOUNCED && i < e->announced->n_roles;
+             i++)
+            invite(op, incident, &e->announced->roles[i]->holder, 1);
     }
     if (e->what_case == WF__EVENT__WHAT_ROLE && (e->role->role->offer || *e->announcement))
         invite(op, incident, &e->role->to, 1);
@@ -361,13 +371,16 @@ void wf_chat_paged(struct wf_op *op, const struct wf_alert *a, const struct wf_c
 
     if (!op->s->chat)
         return;
-    struct wf_rooms r = wf_rooms_of(op, wf_incident_number(a->m->incident_id), true);
+    uint64_t incident = wf_incident_number(a->m->incident_id);
+    if (a->service && wf_incident_is_quiet(db, incident))
+        incident = 0; // the alert still appears where it would without the incident
+    struct wf_rooms r = wf_rooms_of(op, incident, true);
     const Wf__Team *team =
         a->service ? (void *)wf_thing_find(db, op->arena, &wf_kind_team, a->service->team) : NULL;
     if (team)
         wf_rooms_add(&r, wf_room_named(op, team->chat_channel));
     op->work += (unsigned)r.n / 2;
-    invite(op, wf_incident_number(a->m->incident_id), c->user, c->n);
+    invite(op, incident, c->user, c->n);
     for (size_t i = 0; i < r.n; i++) {
         const char *room = r.name[i];
         if (waits(op, room, CARD, a->number))
@@ -404,9 +417,10 @@ void wf_chat_follow(struct wf_op *op, const struct wf_alert *a)
 
 void wf_chat_announce(struct wf_op *op, uint64_t incident, const Wf__Event *e)
 {
-    bool declared = e->what_case == WF__EVENT__WHAT_DECLARED;
+    bool declared = introduces_incident(e);
 
-    if (e->no_quorum ? e->no_quorum->superseded : !op->s->chat)
+    if ((e->no_quorum ? e->no_quorum->superseded : !op->s->chat) ||
+        wf_incident_is_quiet(&op->s->db, incident))
         return;
     if (wf_has_schema(op, WF_SCHEMA_4))
         follow_incident(op, incident, e);

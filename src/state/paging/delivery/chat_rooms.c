@@ -5,6 +5,7 @@
 
 #include "domain/pager/delivery/channel.h"
 #include "state/core/db/rows.h"
+#include "state/core/private_texts.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/provider.h"
 
@@ -170,6 +171,8 @@ struct wf_rooms wf_rooms_of(struct wf_op *op, uint64_t incident, bool general)
     struct wf_rooms r = {.n = 0};
     const char *created = wf_room_created(op, incident, &(struct wf_incident_channel){0});
 
+    if (wf_incident_is_quiet(&op->s->db, incident))
+        return r;
     for (int i = 0; i < CHANNELS; i++) {
         Wf__Channel c = channels[i];
         struct wf_room_hosts h = wf_room_hosts(op, c);
@@ -216,14 +219,20 @@ bool wf_chat_is_shared(struct wf_op *op, Wf__Channel chat, uint64_t incident)
     if (!pool || wf_mark(db, WF_MARK_INCIDENT, wf_room_prefix(chat),
                          shared_channel(op, chat, pool, (int64_t)incident)) != (int64_t)incident)
         return false;
-    return wf_db_int(db, 0,
-                     "SELECT 1 FROM incidents WHERE state <> 4"
-                     " AND NOT EXISTS(SELECT 1 FROM drills WHERE incident = incidents.id)"
-                     " AND NOT EXISTS(SELECT 1 FROM marks WHERE kind = ? AND name = ?"
-                     " AND n = incidents.id) AND NOT EXISTS(SELECT 1 FROM chat_incidents"
-                     " WHERE incident = incidents.id AND ?)",
-                     "isi", (int64_t)WF_MARK_INCIDENT, wf_room_prefix(chat),
-                     (int64_t)(chat == WF__CHANNEL__SLACK));
+    sqlite3_stmt *q =
+        wf_db_query(db,
+                    "SELECT id FROM incidents WHERE state <> 4"
+                    " AND NOT EXISTS(SELECT 1 FROM drills WHERE incident = incidents.id)"
+                    " AND NOT EXISTS(SELECT 1 FROM marks WHERE kind = ? AND name = ?"
+                    " AND n = incidents.id) AND NOT EXISTS(SELECT 1 FROM chat_incidents"
+                    " WHERE incident = incidents.id AND ?)",
+                    "isi", (int64_t)WF_MARK_INCIDENT, wf_room_prefix(chat),
+                    (int64_t)(chat == WF__CHANNEL__SLACK));
+    bool shared = false;
+    while (!shared && wf_db_next(db, q))
+        shared = !wf_incident_is_quiet(db, (uint64_t)sqlite3_column_int64(q, 0));
+    wf_db_done(q);
+    return shared;
 }
 
 const char *wf_room_own(struct wf_op *op, Wf__Channel c, uint64_t incident)

@@ -131,6 +131,7 @@ static const struct {
     {"events", "seq = (SELECT max(seq) FROM events)"},
     {"incidents", "id IN (" INCIDENTS ") AND fits(?2, id)"},
     {"chat_incidents", "incident IN (" INCIDENTS ") AND fits(?2, incident)"},
+    {"incident_members", "incident IN (" INCIDENTS ") AND fits(?2, incident)"},
     {"spooled_posts", "incident IN (" INCIDENTS ")"},
     {"drills", "incident IN (" INCIDENTS ") AND fits(?2, incident)"},
     // A command whose answer was lost with the quorum comes again. Each caller's newest of the last ten
@@ -165,6 +166,7 @@ static const struct {
     {"postmortems", "0"},
     {"primary_events", "0"},
     {"primary_links", "0"},
+    {"private_texts", "0"},
     {"redaction_jobs", "0"},
     {"identifiers", "0"},
     {"former_makers", "0"},
@@ -198,6 +200,7 @@ static const struct {
     {"members", "1"},
     {"meta", "1"},
     {"named", "1"},
+    {"restricted_incidents", "1"}, // an incident that is left out stays private
     {"noticed", "1"},
     {"oidc", "1"},
     {"outbound_status", "1"},

@@ -10,6 +10,7 @@
 #include "base/limits/state.h"
 #include "domain/pager/delivery/reply.h"
 #include "domain/pager/match/signal.h"
+#include "proto/placeholder.h"
 #include "proto/time.h"
 #include "proto/validate.h"
 #include "state/core/hooks.h"
@@ -18,6 +19,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/skips.h"
 #include "state/core/resources/things.h"
+#include "state/incident/private_writes.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/ledger.h"
@@ -427,6 +429,8 @@ static void tell_of_refusal(struct wf_op *op, const Wf__Command *c, const char *
     wf_unix_ms at = wf_when(op);
     char when[WF_RFC3339_SIZE];
 
+    if (alarm && wf_private_incident_of(&op->s->db, c) != 0)
+        what = alarm = WF_PRIVATE_TEXT;
     wf_rfc3339(at, when);
     if (!alarm && *person)
         what = wf_arena_printf(op->arena, "%s's %s", person, word);

@@ -1,7 +1,7 @@
 <!-- Open incidents, and resolved ones that the status page still shows as open. -->
 <script lang="ts">
   import type { GetOverviewResponse } from '$proto/incident_pb';
-  import { roomOf, severityLook, stateLook, stateOf } from '../../api/incident';
+  import { isPrivate, roomOf, severityLook, stateLook, stateOf, visibilityOf } from '../../api/incident';
   import { age, duration, moment, now } from '../../api/time';
   import Deadlines from '../../parts/Deadlines.svelte';
   import Icon from '../../parts/Icon.svelte';
@@ -35,8 +35,9 @@
               </h3>
               <span class={['badge', severityLook(incident)]}>SEV{incident.severity}</span>
               <span class={['badge', stateLook(incident)]}>{stateOf(incident)}</span>
+              {#if incident.visibility}<span class="badge">{visibilityOf(incident)}</span>{/if}
             </div>
-            {#if sitrep}
+            {#if sitrep && !isPrivate(incident)}
               <div class="sitrep">
                 <small>Sitrep, {age($now - moment(sitrep.postedAt))}</small>
                 {#await import('../../parts/Markdown.svelte') then { default: Markdown }}

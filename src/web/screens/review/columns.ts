@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A table of incidents, for the incident list and for reports.
 import { IncidentState, type Incident } from '$proto/incident_pb';
-import { isOpen, roomOf, stateOf } from '../../api/incident';
+import { isOpen, roomOf, stateOf, visibilityOf } from '../../api/incident';
 import { clock, duration, local, moment, wallClock } from '../../api/time';
 import type { Cell, Column } from '../../forms/resource';
 import { nameOf } from '../../shell/who.svelte';
@@ -27,7 +27,14 @@ export const nextSitrepColumn: Column<Incident> = {
 };
 
 export const incidentColumns: Column<Incident>[] = [
-  { label: 'Incident', cell: ({ id, title }) => ({ text: title, note: id, href: roomOf(id) }) },
+  {
+    label: 'Incident',
+    cell: (incident) => ({
+      text: incident.title,
+      note: [incident.id, visibilityOf(incident)].filter(Boolean).join(' · '),
+      href: roomOf(incident.id),
+    }),
+  },
   { label: 'Severity', cell: severity },
   { label: 'State', cell: status },
   { label: 'Incident commander', cell: ({ commander }) => nameOf(commander) },

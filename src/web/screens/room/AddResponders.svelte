@@ -7,6 +7,7 @@
   import type { Incident } from '$proto/incident_pb';
   import { ScheduleService } from '$proto/schedule_pb';
   import { all, client } from '../../api/client';
+  import { isPrivate } from '../../api/incident';
   import { clock, localDate, MINUTE, moment, startOfDay, wallClock, wire } from '../../api/time';
   import { matches } from '../../forms/pages';
   import Picker from '../../forms/Picker.svelte';
@@ -141,6 +142,9 @@
 
 <Dialog title="Add responders" {verb} {submit} {onclose}>
   <p class="dim">Watchfire pages them until they accept or decline.</p>
+  {#if isPrivate(incident)}<p class="notice">
+      They become members. The page says only “Private incident”, and your message goes into the timeline.
+    </p>{/if}
   <div class="field">
     <span><label for={id}>People, teams, schedules or services</label></span>
     <Picker

@@ -1,6 +1,7 @@
 <!-- The form for a sitrep or a status update, in place of the next step. -->
 <script lang="ts">
   import type { GetBriefResponse, Incident } from '$proto/incident_pb';
+  import { isPrivate } from '../../api/incident';
   import Problem from '../../parts/Problem.svelte';
 
   interface Props {
@@ -35,7 +36,11 @@
       {@attach (card) => card.querySelector('textarea')?.focus()}
     >
       {#if writing === 'sitrep'}<Sitrep {incident} last={brief.sitrep} {close} />
-      {:else}<Post {incident} last={brief.status} {close} />{/if}
+      {:else}<Post
+          incident={isPrivate(incident) ? { ...incident, componentGroups: [] } : incident}
+          last={brief.status}
+          {close}
+        />{/if}
     </section>
   {/key}
 {:catch}

@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte';
   import type { Incident } from '$proto/incident_pb';
   import type { StatusPost } from '$proto/status_pb';
-  import { isOpen, roomOf, severityLook, stateLook, stateOf } from '../../api/incident';
+  import { isOpen, isPrivate, roomOf, severityLook, stateLook, stateOf, visibilityOf } from '../../api/incident';
   import { duration, local, moment, now } from '../../api/time';
   import Avatar from '../../parts/Avatar.svelte';
   import Deadlines from '../../parts/Deadlines.svelte';
@@ -44,6 +44,11 @@
       {#if brief}<a href={roomOf(incident.id)}>{incident.id}</a>/<span>Brief</span>{:else}<span>
           {incident.id}
         </span>{/if}
+      {#if incident.visibility}
+        <span class="badge warn" data-private={isPrivate(incident) || undefined}>
+          <Icon name={isPrivate(incident) ? 'key' : 'mute'} />{visibilityOf(incident)}
+        </span>
+      {/if}
       <span class="narrow end">{open ? 'Open for' : 'Lasted'} {lasted}</span>
     </nav>
     <h1><bdi>{incident.title}</bdi></h1>

@@ -201,7 +201,9 @@
     {#if incident.callUrl && isOpen(incident)}
       <a class="button" href={incident.callUrl} target="_blank" rel="noreferrer"><Icon name="video" />Join call</a>
     {/if}
-    {#if !isOpen(incident) && !isPrivate(incident)}<a class="button" href="{roomOf(n)}/review"><Icon name="doc" />Post-mortem</a>
+    {#if !isOpen(incident) && !isPrivate(incident)}<a class="button" href="{roomOf(n)}/review">
+        <Icon name="doc" />Post-mortem
+      </a>
     {:else if leads && works}
       <button class="wide" onclick={() => ask((q) => q.changeState(incident, IncidentState.RESOLVED))}>
         <Icon name="check" />Resolve

@@ -71,7 +71,7 @@
 <div id="timeline" tabindex="-1">
   {#each $outbox
     .filter(({ incidentId }) => incidentId === id)
-    .reverse() as { requestId, text, at, refused, withoutQuorum } (requestId)}
+    .reverse() as { requestId, text, at, refused, withoutQuorum, tabOnly } (requestId)}
     <div class={['notice', { fire: refused }]}>
       <p>
         <time class="dim">{timeOfDay(at)}</time> <bdi>{text}</bdi> · {#if refused}<b role="alert">
@@ -79,7 +79,7 @@
           </b>{:else}sending{$link.state === 'no quorum' && !withoutQuorum ? ' when the quorum is back' : ''}{/if}
       </p>
       {#if refused}<button class="compact" onclick={() => outbox.remove(requestId)}>Discard</button>
-      {:else if $link.state === 'no quorum' && !withoutQuorum}<button
+      {:else if $link.state === 'no quorum' && !withoutQuorum && !tabOnly}<button
           class="compact"
           onclick={() => confirmNote(requestId)}
         >

@@ -42,7 +42,13 @@
   const componentGroups = untrack(() => (last && last.kind !== RESOLVED ? last : incident).componentGroups);
   // Nothing is prefilled for a private incident.
   const { fields, drop } = untrack(() =>
-    draft(`post ${incident.id} ${isOpen(incident)}`, { title: '', componentGroups, minutes: 30, ...template(), ...(incident.callerIsMember && { body: '' }) }),
+    draft(`post ${incident.id} ${isOpen(incident)}`, {
+      title: '',
+      componentGroups,
+      minutes: 30,
+      ...template(),
+      ...(incident.callerIsMember && { body: '' }),
+    }),
   );
   // The promised time is a multiple of five minutes. 0: nothing is promised.
   const nextUpdate = $derived(

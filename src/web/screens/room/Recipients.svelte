@@ -1,6 +1,7 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Names who receives an incident update, or says that nobody does. -->
 <script lang="ts">
+  import { IncidentVisibility } from '$proto/incident_pb';
   import { StakeholderService, type UpdateRecipient } from '$proto/stakeholder_pb';
   import { client } from '../../api/client';
   import { query } from '../../api/live';
@@ -11,7 +12,8 @@
   interface Props {
     incidentId?: string;
     severity?: number; // of an incident that is about to be declared
-    service?: string; // likewise
+    services?: string[]; // likewise
+    visibility?: IncidentVisibility;
     sitrep?: boolean; // the providers' chat channels do not receive sitreps
     drill?: boolean;
     internalPostmortem?: boolean; // not every stakeholder gets it, and all who do are named
@@ -19,7 +21,8 @@
   const {
     incidentId = '',
     severity = 0,
-    service = '',
+    services = [],
+    visibility = IncidentVisibility.UNSPECIFIED,
     sitrep = false,
     drill = false,
     internalPostmortem = false,
@@ -29,8 +32,8 @@
     next = encodeURIComponent(location.pathname);
   const level = $derived(severity);
   const answer = query(
-    () => client(StakeholderService).getRecipients({ incidentId, severity, services: service ? [service] : [] }),
-    (event) => configured(event) || event.what.case === 'updated',
+    () => client(StakeholderService).getRecipients({ incidentId, severity, services }),
+    (event) => configured(event) || event.what.case === 'updated' || event.what.case === 'announced',
   );
   $effect(() => {
     if (level) answer.reload();
@@ -39,7 +42,7 @@
   // A chat without channels has its provider's ID as the address.
   const destination = ({ address, provider }: UpdateRecipient) =>
     address === provider ? resourceName('provider', provider) : address;
-  const subscribed = $derived($answer.data?.recipients ?? []);
+  const subscribed = $derived(visibility ? [] : ($answer.data?.recipients ?? []));
   const recipients = $derived(subscribed.filter((one) => !(internalPostmortem && one.noInternalPostmortems)));
   // An address can belong to several stakeholders.
   const excluded = $derived(subscribed.filter((one) => !recipients.some(({ address }) => address === one.address)));
@@ -57,7 +60,14 @@
 </script>
 
 <div class="recipients stack tight" aria-live="polite">
-  {#if !$answer.data}
+  {#if visibility === IncidentVisibility.PRIVATE}
+    <p class="notice" data-private>
+      Only members can read this. Stakeholders, chat and webhooks get nothing. The incident’s people, times and alerts
+      stay visible.
+    </p>
+  {:else if visibility}
+    <p class="notice">Stakeholders, chat and webhooks get nothing until the commander announces the incident.</p>
+  {:else if !$answer.data}
     <p class="notice">{$answer.error ? 'The recipients could not be loaded.' : 'Loading recipients…'}</p>
   {:else if reached.length}
     <div class="notice">

@@ -34,4 +34,4 @@
 {:else if failed}
   <small>The incident's alerts could not be loaded, and stay open.</small>
 {/if}
-<Recipients incidentId={incident.id} drill={incident.drill} />
+<Recipients incidentId={incident.id} drill={incident.drill} visibility={incident.visibility} />

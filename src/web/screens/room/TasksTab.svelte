@@ -24,7 +24,7 @@
   const answer = query(
     () =>
       postmortems.getPostmortem({ incidentId: incident.id }).catch((error: unknown) => {
-        if (reasonOf(error) !== 'NO_POSTMORTEM') throw error;
+        if (!['NO_POSTMORTEM', 'PRIVATE_INCIDENT'].includes(reasonOf(error))) throw error;
         return null;
       }),
     ({ incidentId }) => incidentId === incident.id,

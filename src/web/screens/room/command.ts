@@ -2,6 +2,7 @@
 // What the incident screen has to know about commanding before any dialog is loaded.
 import { IncidentState, type Incident } from '$proto/incident_pb';
 import { overview } from '../../api/cluster';
+import { isPrivate } from '../../api/incident';
 import { MINUTE, moment } from '../../api/time';
 import type { Questionnaire } from '../../parts/Questions.svelte';
 import { me } from '../../shell/who.svelte';
@@ -42,9 +43,13 @@ export const mayBeTwins = (one: Incident, other: Incident): boolean =>
   one.id !== other.id &&
   !one.drill &&
   !other.drill &&
+  !one.visibility &&
+  !other.visibility &&
   one.provisionalIds.length + other.provisionalIds.length > 0 &&
   Math.abs(moment(one.declaredAt) - moment(other.declaredAt)) < 120 * MINUTE;
 
 // The incidents into which this one can be merged.
-export const others = ({ id }: Incident) =>
-  (overview.value.data?.open ?? []).map(({ incident }) => incident!).filter((other) => other.id !== id);
+export const others = (one: Incident) =>
+  (overview.value.data?.open ?? [])
+    .map(({ incident }) => incident!)
+    .filter((other) => other.id !== one.id && !isPrivate(one) && !isPrivate(other));

@@ -9,6 +9,9 @@ import type { Questionnaire } from '../../parts/Questions.svelte';
 import { go } from '../../shell/router.svelte';
 import { me, nameOf } from '../../shell/who.svelte';
 
+// By IncidentVisibility.
+const VISIBILITIES: [string, string][] = [['0', 'Open: announced as usual'], ['1', 'Quiet: not announced yet'], ['2', 'Private: only members can read it']];
+
 // The people who get a responder request, by the rule in state/paging/alerts/muster.c.
 function kept(alert?: Alert) {
   if (!alert?.escalatedSeq || alert.state !== AlertState.TRIGGERED || alert.urgency !== Urgency.HIGH) return [];
@@ -24,10 +27,15 @@ export function declaration(alert?: Alert): Questionnaire {
     title: alert ? `Declare an incident from ${alert.id}` : 'Declare an incident', text: `You become the incident commander.${also}`, verb: 'Declare',
     fields: [{ label: 'What is wrong, in one line', value: summary },
       // SEV1 reaches the most stakeholders, so somebody has to choose it.
-      { label: 'Severity', choices: severities, value: how === AlertSeverity.CRITICAL || how === AlertSeverity.ERROR ? '2' : '3' }, { label: '', type: 'groups' }],
-    extra: { load: () => import('./Recipients.svelte'), props: (_, severity) => ({ severity: +severity, service: alert?.service }) },
+      { label: 'Severity', choices: severities, value: how === AlertSeverity.CRITICAL || how === AlertSeverity.ERROR ? '2' : '3' }, { label: '', type: 'groups' },
+      { label: 'Visibility', choices: VISIBILITIES }],
+    extra: { load: () => import('./Recipients.svelte'), props: (_title, severity, _groups, visibility) =>
+      ({ severity: +severity, services: alert ? [alert.service] : [], visibility: +visibility }) },
     // Without a title the cluster cuts the alert's summary to one.
-    submit: async (title, severity, groups) => go(roomOf((await incidents.declareIncident(
-      { title: title === summary ? '' : title, severity: +severity, componentGroups: lines(groups), alertId: alert?.id })).incident!.id)),
+    async submit(title, severity, groups, visibility) {
+      const facts = { title: title === summary ? '' : title, severity: +severity, componentGroups: lines(groups), alertId: alert?.id };
+      const { incident } = await (+visibility ? incidents.declareRestrictedIncident({ ...facts, visibility: +visibility }) : incidents.declareIncident(facts));
+      go(roomOf(incident!.id));
+    },
   };
 }

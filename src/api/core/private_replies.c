@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/core/private_replies.h"
+
+#include "api/core/write.h"
+#include "base/text/utf8.h"
+#include "net/rpc/envelope.h"
+#include "proto/fields.h"
+#include "proto/wire.h"
+#include "state/core/private_texts.h"
+
+const char *wf_call_member_name(struct wf_call *call, const struct wf_principal *who)
+{
+    if (wf_call_is_enveloped(call)) // MCP also accepts ordinary tokens
+        return "";
+    int schema = wf_call_client_schema(call);
+    return schema != 0 && schema < WF_SCHEMA_6 ? "" : wf_member_name(who);
+}
+
+static const char *current_member_name(struct wf_api *api, struct wf_call *call)
+{
+    const struct wf_principal *who;
+    struct wf_err err;
+
+    return !wf_call_over(call) && wf_api_judge_again(api, call, &who, &err) == WF_OK
+               ? wf_call_member_name(call, who)
+               : "";
+}
+
+static const char *incident_of(struct wf_call *call)
+{
+    return wf_field_text(wf_call_request(call), "incident_id");
+}
+
+int wf_reveal_packed(struct wf_state_reader *reader, struct wf_call *call, const char *member,
+                     struct wf_buf *response, struct wf_err *err)
+{
+    struct wf_arena a;
+    int rc = WF_OK;
+
+    if (!wf_may_have_placeholder(response->data, response->len))
+        return WF_OK;
+    if (!wf_arena_try_sure(&a))
+        return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY, "out of memory");
+    ProtobufCMessage *m =
+        wf_arena_unpack(&a, wf_call_method(call)->response, response->len, response->data);
+    wf_buf_reset(response);
+    if (!m || !wf_state_reveal(reader, &a, member, incident_of(call), m))
+        rc = wf_fail(err, WF_UNAVAILABLE, "this server cannot read its state: try another server");
+    else if (wf_wire_pack(response, m) != WF_OK)
+        rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "the response is too large: ask for fewer rows");
+    wf_arena_free(&a);
+    return rc;
+}
+
+int wf_reveal_scratch(struct wf_api *api, struct wf_call *call, struct wf_err *err)
+{
+    if (!wf_may_have_placeholder(api->scratch.data, api->scratch.len))
+        return WF_OK;
+    return wf_reveal_packed(api->reader, call, current_member_name(api, call), &api->scratch, err);
+}
+
+void wf_reveal_error(struct wf_api *api, struct wf_call *call, struct wf_err *refusal)
+{
+    Wf__Violation holder = WF__VIOLATION__INIT;
+    struct wf_arena a;
+
+    if (!strstr(refusal->msg, WF_PLACEHOLDER_PREFIX) || !wf_arena_try_sure(&a))
+        return;
+    holder.message = wf_arena_text(&a, refusal->msg);
+    // Denied requests are logged and audited with their message.
+    const char *member =
+        refusal->code == WF_PERMISSION_DENIED ? "" : current_member_name(api, call);
+    if (wf_state_reveal(api->reader, &a, member, incident_of(call), &holder.base))
+        wf_utf8_copy(refusal->msg, sizeof refusal->msg, holder.message);
+    wf_arena_free(&a);
+}

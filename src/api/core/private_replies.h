@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// Returns a private incident's texts to its members. Queries, caches, remembered responses and
+// the events that watches share all hold placeholders, which are replaced in the bytes for one call.
+#ifndef WF_API_PRIVATE_REPLIES_H
+#define WF_API_PRIVATE_REPLIES_H
+
+#include "api/core/context.h"
+
+// Returns the name by which the caller can be a member. It is "" for assistants, and for clients of releases
+// that cannot mark an incident as private. On the loop.
+const char *wf_call_member_name(struct wf_call *call, const struct wf_principal *who);
+
+// Rewrites the call's packed response for that name. On the reader's thread.
+int wf_reveal_packed(struct wf_state_reader *reader, struct wf_call *call, const char *member,
+                     struct wf_buf *response, struct wf_err *err);
+// The same on the loop, for the response in api->scratch and the call's current credential.
+int wf_reveal_scratch(struct wf_api *api, struct wf_call *call, struct wf_err *err);
+// Likewise for the message of a refusal.
+void wf_reveal_error(struct wf_api *api, struct wf_call *call, struct wf_err *refusal);
+
+#endif

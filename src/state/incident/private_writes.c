@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/incident/private_writes.h"
+
+#include <inttypes.h>
+
+#include "base/limits/state.h"
+#include "base/text/words.h"
+#include "proto/fields.h"
+#include "state/core/db/rows.h"
+#include "state/core/db/savepoint.h"
+#include "state/core/private_texts.h"
+#include "state/core/refuse.h"
+#include "state/incident/notes.h"
+
+enum { TEXTS_MAX = 1024 }; // in one request: several times those of a whole incident
+
+// IDs, names of users and teams, and field masks. All other strings of a request are hidden.
+#define VISIBLE_FIELDS                                                                             \
+    "request_id incident_id alert_id id first_responder to owner user users paths"
+
+enum treatment {
+    UNSUPPORTED,
+    HIDE,
+    PAGE,   // the page gets no text, which becomes a note instead
+    PUBLIC, // the text is meant for customers
+};
+
+static enum treatment treatment_of(const Wf__Command *c)
+{
+    switch (c->request_case) {
+    case WF__COMMAND__REQUEST_CHANGE_INCIDENT_STATE:
+    case WF__COMMAND__REQUEST_UPDATE_INCIDENT:
+    case WF__COMMAND__REQUEST_OFFER_ROLE:
+    case WF__COMMAND__REQUEST_ACCEPT_ROLE:
+    case WF__COMMAND__REQUEST_DECLINE_ROLE:
+    case WF__COMMAND__REQUEST_WITHDRAW_OFFER:
+    case WF__COMMAND__REQUEST_CLAIM_ROLE:
+    case WF__COMMAND__REQUEST_REFUSE_CLAIM:
+    case WF__COMMAND__REQUEST_RELEASE_ROLE:
+    case WF__COMMAND__REQUEST_ROTATE_COMMAND:
+    case WF__COMMAND__REQUEST_ANSWER_PROMPT:
+    case WF__COMMAND__REQUEST_SET_LOOP:
+    case WF__COMMAND__REQUEST_POST_SITREP:
+    case WF__COMMAND__REQUEST_AMEND_SITREP:
+    case WF__COMMAND__REQUEST_ADD_NOTE:
+    case WF__COMMAND__REQUEST_ADD_LINK:
+    case WF__COMMAND__REQUEST_ADD_VENDOR_TICKET:
+    case WF__COMMAND__REQUEST_UPDATE_VENDOR_TICKET:
+    case WF__COMMAND__REQUEST_UPDATE_IMPACT:
+    case WF__COMMAND__REQUEST_ADD_TASK:
+    case WF__COMMAND__REQUEST_UPDATE_TASK:
+    case WF__COMMAND__REQUEST_CORRECT_EVENT:
+    case WF__COMMAND__REQUEST_ATTACH_ALERT:
+    case WF__COMMAND__REQUEST_REMOVE_INCIDENT_MEMBER:
+    case WF__COMMAND__REQUEST_DISCLOSE_INCIDENT:
+        return HIDE;
+    case WF__COMMAND__REQUEST_CALL_PEOPLE:
+    case WF__COMMAND__REQUEST_TRIGGER_ALERT:
+        return PAGE;
+    case WF__COMMAND__REQUEST_POST_STATUS:
+    case WF__COMMAND__REQUEST_EDIT_STATUS_POST:
+    case WF__COMMAND__REQUEST_WITHDRAW_STATUS_POST:
+        return PUBLIC;
+    default:
+        return UNSUPPORTED;
+    }
+}
+
+static ProtobufCMessage *request_of(const Wf__Command *c)
+{
+    return (ProtobufCMessage *)c->add_note; // any member of the oneof
+}
+
+uint64_t wf_private_incident_of(struct wf_db *db, const Wf__Command *c)
+{
+    if (treatment_of(c) == UNSUPPORTED)
+        return 0;
+    const ProtobufCMessage *wrapped = wf_field_message(request_of(c), "request");
+    const char *id = wf_field_text(wrapped ? wrapped : request_of(c), "incident_id");
+    if (c->request_case == WF__COMMAND__REQUEST_UPDATE_INCIDENT && c->update_incident->incident)
+        id = c->update_incident->incident->id;
+    uint64_t incident = wf_incident_number(id);
+    return wf_incident_is_private(db, incident) ? incident : 0;
+}
+
+bool wf_need_not_private(struct wf_op *op, const char *field, uint64_t incident)
+{
+    if (incident == op->private_incident || !wf_incident_is_private(&op->s->db, incident))
+        return true;
+    return wf_refuse_at(
+        op, WF_FAILED_PRECONDITION, WF_WHY_PRIVATE_INCIDENT, field, 0,
+        "INC-%" PRIu64 " is private, and %s", incident,
+        op->contact ? "chat commands would copy its text to the chat: use the console or the CLI"
+                    : "this would put its text where everyone can read it: its commander must open "
+                      "it to everyone first");
+}
+
+// NOLINTNEXTLINE(misc-no-recursion): requests do not contain themselves
+static void hide_fields(struct wf_op *op, ProtobufCMessage *m, size_t *texts)
+{
+    for (struct wf_field_iter it = wf_fields_of(m); wf_field_next(&it);)
+        if (!it.text)
+            hide_fields(op, it.nested, texts);
+        else if (!wf_word_among(it.field->name, VISIBLE_FIELDS) && ++*texts <= TEXTS_MAX)
+            *it.text = wf_private_hide(op, *it.text);
+}
+
+bool wf_hide_request(struct wf_op *op, ProtobufCMessage *request)
+{
+    size_t texts = 0;
+
+    hide_fields(op, request, &texts);
+    return texts <= TEXTS_MAX ||
+           wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_TOO_MANY,
+                     "the request has %zu texts, at most %d: shorten its lists", texts, TEXTS_MAX);
+}
+
+static const char *join_lines(struct wf_arena *a, const char *first, const char *second)
+{
+    return wf_arena_printf(a, "%s%s%s", first, *first && *second ? "\n\n" : "", second);
+}
+
+// Removes the text from a page, and returns it. An alert keeps what routes and deduplicates it.
+static const char *take_page_text(struct wf_op *op)
+{
+    if (op->cmd->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE) {
+        Wf__CallPeopleRequest *r = op->cmd->call_people;
+        const char *text = join_lines(op->arena, r->why, r->url);
+        r->why = WF_PRIVATE_TEXT;
+        r->url = "";
+        return text;
+    }
+    Wf__Signal *s = op->cmd->trigger_alert->signal;
+    if (!s)
+        return "";
+    const char **fields[] = {&s->summary, &s->details,     &s->source,
+                             &s->url,     &s->runbook_url, &s->runbook_text};
+    const char *text = "";
+    for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
+        text = join_lines(op->arena, text, *fields[i]);
+        *fields[i] = "";
+    }
+    return text;
+}
+
+static void run_page(struct wf_op *op, void (*rule)(struct wf_op *op))
+{
+    const char *text = take_page_text(op);
+
+    rule(op);
+    if (!wf_fits(op) || !*text)
+        return;
+    text = wf_arena_printf(op->arena, "Paged responders: %s", text);
+    wf_note_append(op, op->private_incident,
+                   wf_private_hide(op, wf_arena_cut(op->arena, text, WF_BODY_MAX)));
+}
+
+static void run_hidden(struct wf_op *op, void (*rule)(struct wf_op *op))
+{
+    if (op->spooled) { // a post that is rejected at the merge is quoted in the event log
+        wf_refuse(
+            op, WF_FAILED_PRECONDITION, WF_WHY_PRIVATE_INCIDENT,
+            "INC-%" PRIu64
+            " is private, so notes and sitreps need a quorum: post this when the quorum is back",
+            op->private_incident);
+        return;
+    }
+    struct wf_meta before = wf_apply_try(op);
+    if (wf_hide_request(op, request_of(op->cmd)))
+        rule(op);
+    if (wf_fits(op))
+        wf_apply_keep(op);
+    else
+        wf_apply_take_back(op, &before);
+}
+
+void wf_run_with_privacy(struct wf_op *op, void (*rule)(struct wf_op *op))
+{
+    struct wf_err why;
+
+    op->private_incident = wf_private_incident_of(&op->s->db, op->cmd);
+    if (op->private_incident == 0) {
+        rule(op);
+        return;
+    }
+    wf_private_salt_digest(op);
+    if (wf_check_incident_member(&op->s->db, op->private_incident, op->who, &why) != WF_OK)
+        wf_refuse_err(op, &why);
+    else if (treatment_of(op->cmd) == PUBLIC)
+        rule(op);
+    else if (treatment_of(op->cmd) == PAGE)
+        run_page(op, rule);
+    else
+        run_hidden(op, rule);
+}

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// Runs commands about private incidents. Their texts become placeholders before the rule sees them, so no
+// rule can copy them anywhere. wf_need_incident() refuses a private incident to every command that has not
+// come this way, such as a chat command, a merge, or a method that is added later.
+#ifndef WF_STATE_PRIVATE_WRITES_H
+#define WF_STATE_PRIVATE_WRITES_H
+
+#include "state/core/machine.h"
+
+// Runs the rule of op->cmd. For a private incident, first checks that the caller is a member, and hides the texts.
+void wf_run_with_privacy(struct wf_op *op, void (*rule)(struct wf_op *op));
+
+// Replaces the request's texts with placeholders of op->private_incident. False after refusing. Call it
+// within wf_apply_try().
+bool wf_hide_request(struct wf_op *op, ProtobufCMessage *request);
+
+// Refuses a private incident other than op->private_incident (PRIVATE_INCIDENT).
+bool wf_need_not_private(struct wf_op *op, const char *field, uint64_t incident);
+
+// Returns the private incident that wf_run_with_privacy() would hide the command's texts for, or 0.
+uint64_t wf_private_incident_of(struct wf_db *db, const Wf__Command *c);
+
+#endif

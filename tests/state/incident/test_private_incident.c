@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: Apache-2.0
+// The rules of private incidents. compat.private_incident searches real servers for leaks.
+#include "world.h"
+
+#include <stdio.h>
+
+#include "base/limits/state.h"
+#include "state/core/private_texts.h"
+
+static int declare_private(struct world *w, const char *title, uint8_t seed)
+{
+    Wf__DeclareRestrictedCommand c = WF__DECLARE_RESTRICTED_COMMAND__INIT;
+    Wf__DeclareIncidentRequest r = WF__DECLARE_INCIDENT_REQUEST__INIT;
+    uint8_t salt[WF_HASH_SIZE] = {seed};
+
+    r.title = title;
+    c.request = &r;
+    c.visibility = WF__INCIDENT_VISIBILITY__PRIVATE;
+    c.salt = (ProtobufCBinaryData){sizeof salt, salt};
+    return world_do(w, "ricardo", &c.base);
+}
+
+static void setup(struct world *w)
+{
+    world_open(w);
+    assert_int_equal(declare_private(w, "Secret", 1), WF_OK);
+}
+
+static int add(struct world *w, const char *who, const char *user)
+{
+    Wf__AddIncidentMembersRequest r = WF__ADD_INCIDENT_MEMBERS_REQUEST__INIT;
+
+    r.incident_id = INC;
+    r.users = &user;
+    r.n_users = 1;
+    return world_do(w, who, &r.base);
+}
+
+static int remove_member(struct world *w, const char *user)
+{
+    Wf__RemoveIncidentMemberRequest r = WF__REMOVE_INCIDENT_MEMBER_REQUEST__INIT;
+
+    r.incident_id = INC;
+    r.user = user;
+    return world_do(w, "ricardo", &r.base);
+}
+
+static int disclose(struct world *w, const char *who)
+{
+    Wf__DiscloseIncidentRequest r = WF__DISCLOSE_INCIDENT_REQUEST__INIT;
+
+    r.incident_id = INC;
+    return world_do(w, who, &r.base);
+}
+
+static int64_t stored_texts(struct world *w)
+{
+    return wf_db_int(&w->s->db, 0, "SELECT count(*) FROM private_texts", "");
+}
+
+static void texts_are_validated_and_a_refusal_stores_nothing(void **state)
+{
+    char longer[WF_TITLE_MAX + 2] = "";
+    struct world w;
+
+    (void)state;
+    world_open(&w);
+    memset(longer, 'x', WF_TITLE_MAX + 1);
+    assert_int_equal(declare_private(&w, longer, 1), WF_INVALID_ARGUMENT);
+    refused(&w, "TOO_LONG", "title has 201 bytes");
+    assert_int_equal(declare_private(&w, "two\nlines", 1), WF_INVALID_ARGUMENT);
+    assert_int_equal(stored_texts(&w), 0);
+    assert_int_equal(declare(&w, "sam", "Ordinary"), WF_OK);
+    assert_int_equal(note(&w, "tia", "The number is not marked as private"), WF_OK);
+    world_close(&w);
+}
+
+static void the_hash_depends_on_the_salt(void **state)
+{
+    struct world w[2];
+
+    (void)state;
+    for (uint8_t i = 0; i < 2; i++) {
+        world_open(&w[i]);
+        assert_int_equal(declare_private(&w[i], "Secret", i), WF_OK);
+    }
+    assert_string_not_equal(incident(&w[0], INC)->title_placeholder,
+                            incident(&w[1], INC)->title_placeholder);
+    world_close(&w[0]);
+    world_close(&w[1]);
+}
+
+static void a_copied_placeholder_is_not_revealed_elsewhere(void **state)
+{
+    char copied[WF_PLACEHOLDER_LEN + 1];
+    struct world w;
+
+    (void)state;
+    setup(&w);
+    (void)snprintf(copied, sizeof copied, "%s", incident(&w, INC)->title_placeholder);
+    assert_int_equal(declare(&w, "sam", copied), WF_OK);
+    assert_false(
+        wf_private_reveal(&w.s->db, &w.s->arena, "ricardo", 1, &incident(&w, "INC-2")->base));
+    world_close(&w);
+}
+
+static void only_members_add_and_admins_add_themselves(void **state)
+{
+    struct world w;
+
+    (void)state;
+    setup(&w);
+    assert_int_equal(add(&w, "sam", "sam"), WF_PERMISSION_DENIED);
+    assert_int_equal(add(&w, "ada", "sam"), WF_PERMISSION_DENIED);
+    assert_int_equal(disclose(&w, "ada"), WF_PERMISSION_DENIED);
+    assert_int_equal(add(&w, "ada", "ada"), WF_OK);
+    assert_int_equal(newest_event(&w)->privacy->action, WF__PRIVACY_ACTION__ADMIN_JOINED);
+    assert_int_equal(add(&w, "ada", "sam"), WF_OK);
+    assert_int_equal(disclose(&w, "sam"), WF_PERMISSION_DENIED);
+    refused(&w, "NOT_COMMANDER", "Ricardo");
+    world_close(&w);
+}
+
+static void a_team_adds_its_members_until_their_accounts_end(void **state)
+{
+    Wf__AddIncidentMembersRequest r = WF__ADD_INCIDENT_MEMBERS_REQUEST__INIT;
+    Wf__CreateTeamRequest create = WF__CREATE_TEAM_REQUEST__INIT;
+    Wf__RevokeRoleRequest offboard = WF__REVOKE_ROLE_REQUEST__INIT;
+    Wf__Team team = WF__TEAM__INIT;
+    struct world w;
+
+    (void)state;
+    setup(&w);
+    team.name = "security";
+    team.members = (const char *[]){"sam"};
+    team.n_members = 1;
+    create.team = &team;
+    assert_int_equal(world_do(&w, "ada", &create.base), WF_OK);
+    r.incident_id = INC;
+    r.teams = &team.name;
+    r.n_teams = 1;
+    assert_int_equal(world_do(&w, "ricardo", &r.base), WF_OK);
+    assert_int_equal(note(&w, "sam", "x"), WF_OK);
+    offboard.name = "sam";
+    offboard.successor = "tia";
+    assert_int_equal(world_do(&w, "ada", &offboard.base), WF_OK);
+    assert_false(wf_incident_has_member(&w.s->db, 1, "sam"));
+    assert_int_equal(note(&w, "tia", "x"), WF_PERMISSION_DENIED);
+    offboard.name = "ricardo"; // the command goes to the successor
+    assert_int_equal(world_do(&w, "ada", &offboard.base), WF_OK);
+    assert_int_equal(note(&w, "tia", "x"), WF_OK);
+    world_close(&w);
+}
+
+static void no_claim_or_rotation_brings_a_removed_member_back(void **state)
+{
+    Wf__RotateCommandRequest rotate = WF__ROTATE_COMMAND_REQUEST__INIT;
+    Wf__RemoveIncidentMemberRequest leave = WF__REMOVE_INCIDENT_MEMBER_REQUEST__INIT;
+    struct world w;
+
+    (void)state;
+    setup(&w);
+    rotate.incident_id = leave.incident_id = INC;
+    leave.user = "sam";
+    rotate.users = &leave.user;
+    rotate.n_users = 1;
+    rotate.turn = SECONDS(60);
+    assert_int_equal(world_do(&w, "ricardo", &rotate.base), WF_OK);
+    assert_int_equal(offer(&w, "ricardo", WF__INCIDENT_ROLE__SCRIBE, "", "sam"), WF_OK);
+    assert_int_equal(accept_role(&w, "sam", WF__INCIDENT_ROLE__SCRIBE, ""), WF_OK);
+    assert_int_equal(claim(&w, "sam", WF__INCIDENT_ROLE__COMMANDER, "", "no answer"), WF_OK);
+    assert_int_equal(world_do(&w, "sam", &leave.base), WF_OK);
+    world_pass(&w, 600);
+    assert_int_equal(world_tick(&w), WF_OK);
+    assert_int_equal(note(&w, "sam", "x"), WF_PERMISSION_DENIED);
+    assert_string_equal(incident(&w, INC)->roles[1]->holder, "");
+    assert_int_equal(remove_member(&w, "ricardo"), WF_FAILED_PRECONDITION);
+    world_close(&w);
+}
+
+static void a_long_resolved_incident_opens_in_batches(void **state)
+{
+    Wf__GetPostmortemRequest postmortem = WF__GET_POSTMORTEM_REQUEST__INIT;
+    struct world w;
+
+    (void)state;
+    setup(&w);
+    for (int i = 0; i < 450; i++)
+        assert_int_equal(note(&w, "ricardo", "Secret note"), WF_OK);
+    assert_int_equal(change(&w, "ricardo", WF__INCIDENT_STATE__RESOLVED), WF_OK);
+    postmortem.incident_id = INC;
+    assert_null(query(&w, &postmortem.base));
+    assert_int_equal(disclose(&w, "ricardo"), WF_OK);
+    assert_true(stored_texts(&w) > 0);
+    for (int i = 0; i < 4; i++) {
+        world_pass(&w, 1);
+        assert_int_equal(world_tick(&w), WF_OK);
+    }
+    assert_int_equal(stored_texts(&w), 0);
+    assert_int_equal(
+        wf_db_int(&w.s->db, 0,
+                  "SELECT count(*) FROM events WHERE instr(canonical, CAST('Secret note' AS BLOB))",
+                  ""),
+        450);
+    assert_string_equal(
+        ((Wf__GetPostmortemResponse *)query(&w, &postmortem.base))->postmortem->title, "Secret");
+    world_close(&w);
+}
+
+static void an_unfinished_upgrade_refuses_the_declaration(void **state)
+{
+    struct world w;
+
+    (void)state;
+    world_schema = WF_SCHEMA_5;
+    world_open(&w);
+    world_schema = WF_SCHEMA_VERSION;
+    assert_int_equal(declare_private(&w, "Secret", 1), WF_FAILED_PRECONDITION);
+    refused(&w, "UPGRADE_PENDING", "finish the upgrade");
+    world_close(&w);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(texts_are_validated_and_a_refusal_stores_nothing),
+        cmocka_unit_test(the_hash_depends_on_the_salt),
+        cmocka_unit_test(a_copied_placeholder_is_not_revealed_elsewhere),
+        cmocka_unit_test(only_members_add_and_admins_add_themselves),
+        cmocka_unit_test(a_team_adds_its_members_until_their_accounts_end),
+        cmocka_unit_test(no_claim_or_rotation_brings_a_removed_member_back),
+        cmocka_unit_test(a_long_resolved_incident_opens_in_batches),
+        cmocka_unit_test(an_unfinished_upgrade_refuses_the_declaration),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
