@@ -303,6 +303,30 @@ static void transfer_roles(struct handover *h)
     }
 }
 
+// A private incident's task becomes unassigned, unless the successor is a member.
+static void transfer_task(struct handover *h, uint64_t incident, uint32_t number)
+{
+    struct wf_op *op = h->op;
+    Wf__UpdateTaskRequest request = WF__UPDATE_TASK_REQUEST__INIT;
+    Google__Protobuf__FieldMask mask = GOOGLE__PROTOBUF__FIELD_MASK__INIT;
+    Wf__Task task = WF__TASK__INIT;
+    bool is_private = wf_incident_is_private(&op->s->db, incident);
+    bool inherits = !is_private || wf_incident_has_member(&op->s->db, incident, h->owner);
+
+    request.incident_id = wf_arena_printf(op->arena, "INC-%lld", (long long)incident);
+    request.task = &task;
+    request.update_mask = &mask;
+    mask.paths = (const char *[]){"owner"};
+    mask.n_paths = 1;
+    task.number = number;
+    task.owner = inherits ? h->owner : "";
+    if (!take(h, inherits ? "incident task" : REMOVED "task assignment", request.incident_id, 1))
+        return;
+    op->private_incident = is_private ? incident : 0; // the request has no text
+    wf_task_update(op, &request);
+    op->private_incident = 0;
+}
+
 static void transfer_tasks(struct handover *h)
 {
     struct wf_op *op = h->op;
@@ -314,8 +338,6 @@ static void transfer_tasks(struct handover *h)
                                  "i", (int64_t)WF_SCAN_ROWS);
 
     while (wf_fits(op)) {
-        Wf__UpdateTaskRequest request = WF__UPDATE_TASK_REQUEST__INIT;
-        Wf__Task task = WF__TASK__INIT;
         sqlite3_stmt *q = wf_db_query(db,
                                       "SELECT incident, number FROM tasks INDEXED BY tasks_open"
                                       " WHERE closed = 0 AND (incident, number) > (?, ?)"
@@ -326,12 +348,7 @@ static void transfer_tasks(struct handover *h)
         incident = sqlite3_column_int64(q, 0);
         number = sqlite3_column_int64(q, 1);
         wf_db_done(q);
-        request.incident_id = wf_arena_printf(op->arena, "INC-%lld", (long long)incident);
-        request.task = &task;
-        task.number = (uint32_t)number;
-        task.owner = h->owner;
-        if (take(h, "incident task", request.incident_id, 1))
-            wf_task_update(op, &request);
+        transfer_task(h, (uint64_t)incident, (uint32_t)number);
     }
 }
 

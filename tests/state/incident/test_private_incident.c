@@ -127,6 +127,7 @@ static void a_team_adds_its_members_until_their_accounts_end(void **state)
     Wf__CreateTeamRequest create = WF__CREATE_TEAM_REQUEST__INIT;
     Wf__RevokeRoleRequest offboard = WF__REVOKE_ROLE_REQUEST__INIT;
     Wf__Team team = WF__TEAM__INIT;
+    Wf__AddTaskRequest task = WF__ADD_TASK_REQUEST__INIT;
     struct world w;
 
     (void)state;
@@ -140,7 +141,10 @@ static void a_team_adds_its_members_until_their_accounts_end(void **state)
     r.teams = &team.name;
     r.n_teams = 1;
     assert_int_equal(world_do(&w, "ricardo", &r.base), WF_OK);
-    assert_int_equal(note(&w, "sam", "x"), WF_OK);
+    task.incident_id = INC;
+    task.title = "Must not block the offboarding";
+    task.owner = "sam";
+    assert_int_equal(world_do(&w, "sam", &task.base), WF_OK);
     offboard.name = "sam";
     offboard.successor = "tia";
     assert_int_equal(world_do(&w, "ada", &offboard.base), WF_OK);
