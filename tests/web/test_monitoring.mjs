@@ -174,6 +174,6 @@ await withServer(async (server) => {
     await press(page, `Delete ${noun}`);
     await page.waitForURL('/monitors');
     await page.getByRole('radio', { name: noun }).check();
-    await page.locator('.empty').getByRole('button', { name: 'Add monitor' }).waitFor();
+    await page.locator('.empty').getByRole('button', { name: 'Create monitor' }).waitFor();
   }
 });
