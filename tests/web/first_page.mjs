@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // From an empty server to an acknowledged page, with a browser only. A mock ntfy server plays the phone.
 import assert from 'node:assert/strict';
+import { showProblems } from './forms.mjs';
 import { look, navigate, PHONE, receiver, sees, step } from './harness.mjs';
 import { shownText } from './plain_text.mjs';
 
@@ -117,6 +118,7 @@ export async function firstPage(server) {
   await click('button', 'Acknowledge my alert');
   await sees(page, 'Acknowledged by you');
   await sees(page, 'No triggered alerts');
+  await showProblems(page);
   assert.doesNotMatch(await page.getByRole('region', { name: 'Problems' }).innerText(), /Critical/);
   return page;
 }

@@ -2,10 +2,10 @@
 // Steps for tests of the console's forms.
 import { goTo, sees } from './harness.mjs';
 
-// Chooses a type in the dialog "Add integration" or "Add monitor".
+// Chooses a type in the dialog "Create integration" or "Create monitor".
 export async function add(page, noun, type) {
   await page
-    .getByRole('button', { name: `Add ${noun}` })
+    .getByRole('button', { name: `Create ${noun}` })
     .first()
     .click();
   await page.getByRole('dialog').getByRole('link', { name: type }).click();
@@ -16,6 +16,9 @@ export async function changeShift(page, kind, within = page) {
   await within.getByRole('button', { name: 'Change shift' }).first().click();
   await page.getByRole('dialog').getByRole('radio', { name: kind }).check();
 }
+
+// Unfolds the dashboard's line of problems.
+export const showProblems = (page) => page.locator('summary', { hasText: /\d+ problem/ }).click();
 
 // From now on, answers "Save anyway" whenever a dry run warns. For tests about something else: whether a change of shifts
 // warns depends on the day, and on whether its dialog has shown the warning yet.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the dashboard and the list of services show to an admin, a responder and a viewer.
 import assert from 'node:assert/strict';
+import { showProblems } from './forms.mjs';
 import { goTo, look, receiver, sees, step, until, withServer } from './harness.mjs';
 import { assertPlain } from './plain_text.mjs';
 import { DAY, times } from './setups.mjs';
@@ -44,9 +45,12 @@ async function company(server) {
 }
 
 async function findings(admin, dana, viewer) {
-  step('a person who cannot be paged leads in red, even weeks before their shift');
+  step('a person who cannot be paged is named in the folded line of problems, even weeks before their shift');
   for (const page of [admin, dana, viewer]) {
-    await sees(page.locator('main section').first(), /Priya Nair. cannot be paged/);
+    await sees(page.locator('main section').first(), 'No triggered alerts');
+    await sees(page.locator('details:not([open]) > summary'), /Priya Nair. cannot be paged/);
+    await showProblems(page);
+    await region(page, 'People who cannot be paged').waitFor();
     assert.equal(await region(page, 'People who cannot be paged').locator('li .tile.fire').count(), 1);
     await assertPlain(page, IDS);
   }
@@ -70,6 +74,7 @@ async function findings(admin, dana, viewer) {
   await sees(rows(admin), 'Prepare for the loss of a region');
   assert.deepEqual([await rows(dana).count(), await rows(viewer).count()], [1, 1]);
   await look(admin, 'dashboard-admin');
+  await dana.reload();
 }
 
 async function duties(server, dana) {

@@ -56,6 +56,7 @@ await withServer(async (server) => {
   await goTo(admin, '/oncall');
   await admin.getByRole('link', { name: 'Create schedule' }).click();
   await admin.getByLabel('Name', { exact: true }).fill('Platform');
+  await press(admin, 'Open full editor');
   await admin.getByLabel('First handoff').fill(`${day(-2)}T09:00`);
   await pick(admin.getByLabel('People, in rotation order'), 'Ana');
   await sees(admin, /Saving notifies .Ana Lima/);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The dashboard shows a lasting problem's alert, and an operator accepts the problem there.
 import assert from 'node:assert/strict';
+import { showProblems } from './forms.mjs';
 import { freePort, look, sees, step, until, withServer } from './harness.mjs';
 
 await withServer(
@@ -15,6 +16,7 @@ await withServer(
     const click = (name) => page.getByRole('button', { name, exact: true }).click();
 
     step('accepting resolves the alert, and keeps the finding');
+    await showProblems(page);
     await click('Accept problem');
     await page.getByLabel('Accept for').selectOption('1 week');
     await look(page, 'problem-accept');

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // From triggered alerts on the dashboard to the post-mortem and the reports, in the console and the CLI.
 import assert from 'node:assert/strict';
+import { showProblems } from './forms.mjs';
 import fs from 'node:fs';
 import { goTo, look, navigate, receiver, sees, step, until, withServer } from './harness.mjs';
 import { usual } from './setups.mjs';
@@ -28,6 +29,7 @@ await withServer(async (server) => {
 
   step('people without a contact method are flagged until they have one');
   await sees(region('On call now'), 'Chris Okafor No contact method');
+  await showProblems(page);
   await region('People who cannot be paged').getByRole('link', { name: 'Create override' }).first().waitFor();
   await sees(page, 'Pages cannot reach you');
   const contacts = {};

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A team's timeline on a desktop, a phone and the command line; handoff notes, reminders, and reordering.
 import assert from 'node:assert/strict';
-import { acceptWarnings, changeShift } from './forms.mjs';
+import { acceptWarnings } from './forms.mjs';
 import { DESK, goTo, look, PHONE, sees, step, until, withServer } from './harness.mjs';
 import { mailbox } from './mailbox.mjs';
 
@@ -85,19 +85,19 @@ async function timeline({ server, dana, call }) {
 
   step('her own shift offers cover for the days off, and names who is free');
   await shift(dana, 'Secondary', /Dana Novak.*Conflict: Time off/).click();
-  await sees(dana.getByRole('dialog'), /Free: .*Blake Turner/);
+  await sees(dana.getByRole('group', { name: 'Suggestions' }), 'Blake Turner');
   await look(dana, 'timeline-shift');
-  await changeShift(dana, 'Request cover', dana.getByRole('dialog'));
+  await dana.getByRole('radio', { name: 'Request cover' }).check();
   assert.equal(await dana.getByRole('dialog').getByLabel('From').inputValue(), `${day(5)}T00:00`);
   await dana.keyboard.press('Escape');
 
   step("a colleague's shift can be swapped or overridden");
   await shift(dana, 'Secondary', /Priya Nair.*Own backup/).click();
-  await changeShift(dana, 'Swap', dana.getByRole('dialog'));
+  await dana.getByRole('radio', { name: 'Swap' }).check();
   assert.equal(await dana.getByLabel('Swap with').inputValue(), 'priya');
   await dana.keyboard.press('Escape');
   await shift(dana, 'Secondary', /Priya Nair.*Own backup/).click();
-  await changeShift(dana, 'Override', dana.getByRole('dialog'));
+  await dana.getByRole('radio', { name: 'Override' }).check();
   await dana.getByRole('button', { name: 'Save override' }).waitFor();
   await dana.keyboard.press('Escape');
 
@@ -121,7 +121,7 @@ async function timeline({ server, dana, call }) {
   await region(dana, 'Timeline')
     .getByRole('button', { name: /Dana Novak.*Time off/ })
     .click();
-  await dana.getByRole('dialog').getByRole('button', { name: 'Change shift' }).waitFor();
+  await dana.getByRole('dialog', { name: 'Change shift' }).waitFor();
   await dana.keyboard.press('Escape');
   await goTo(dana, '/oncall/sun');
   await region(dana, 'Calendar').getByText('Priya Nair').first().waitFor();
@@ -170,7 +170,7 @@ async function handoff({ server, mail, dana, call }) {
 
   await goTo(dana, '/oncall');
   await shift(dana, 'Primary', /Maria Keller/).click();
-  await changeShift(dana, 'Take over', dana.getByRole('dialog'));
+  await dana.getByRole('radio', { name: 'Take over' }).check();
   await press(dana.getByRole('dialog'), 'Take over');
   const email = await mail.takeEmail('dana@example.org', (one) => one.subject === 'You are on call for Primary');
   console.log(email.body);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the service page, the conflicts and the dashboard say about who would be woken, and that they say it once.
 import assert from 'node:assert/strict';
+import { showProblems } from './forms.mjs';
 import { goTo, look, receiver, sees, step, withServer } from './harness.mjs';
 
 const region = (page, name) => page.getByRole('region', { name, exact: true });
@@ -54,6 +55,7 @@ await withServer(async (server) => {
 
   step('the owner of a shadow service sees its problems, and others only once it is live');
   await goTo(admin, '/');
+  await showProblems(admin);
   await region(admin, 'People who cannot be paged').waitFor();
   await sees(region(admin, 'Problems'), /Every day, \d+ times in all/);
   await look(admin, 'woken-dashboard');
@@ -61,6 +63,7 @@ await withServer(async (server) => {
   const { url } = await call('SessionService/CreateLoginLink', { owner: 'blake', next: '/' });
   await blake.goto(url.slice(url.indexOf('/login/')));
   await blake.getByRole('button', { name: 'Log in as' }).click();
+  await showProblems(blake);
   await sees(region(blake, 'Problems'), 'You depend on one provider');
   assert.equal(await region(blake, 'Problems').getByRole('listitem').count(), 1);
   assert.equal(await region(blake, 'People who cannot be paged').count(), 0);

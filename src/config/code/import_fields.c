@@ -90,7 +90,7 @@ const struct wf_dump_kind wf_pagerduty_kinds[] = {
     {"/rulesets", "rulesets", "ruleset", .fields = "type routing_keys team creator updater"},
     {"/rulesets/*/rules", "rules", "event rule", .fields = PAGERDUTY_EVENT_RULE},
     {"/alert_grouping_settings", "alert_grouping_settings", "alert grouping",
-     .advice = "each alert pages separately unless you set the service's group_by"},
+     .advice = "each alert pages separately unless the service groups its alerts by labels"},
     {"/incident_workflows", "incident_workflows", "incident workflow",
      .advice = "the responders that it adds are not paged"},
     {"/extensions", "extensions", "extension",

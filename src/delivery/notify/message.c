@@ -7,6 +7,7 @@
 #include "base/text/utf8.h"
 #include "delivery/notify/gsm.h"
 #include "domain/pager/alert_kind.h"
+#include "domain/pager/delivery/channel.h"
 #include "proto/time.h"
 #include "domain/wording/describe.h"
 #include "domain/wording/problems.h"
@@ -223,11 +224,15 @@ static struct wf_wording card(struct wf_arena *a, const Wf__Delivery *d, const c
                            ? wf_arena_printf(a, "%s %s adds responders%s%s: %s", al->id,
                                              al->signal->source, *al->incident_id ? " to " : "",
                                              al->incident_id, wf_message_summary(al))
+                       : is_duty(d)
+                           ? wf_arena_printf(a, "%s: %s", al->kind_label, wf_message_summary(al))
                            : headline(a, d);
     struct wf_wording w = {
         .text = "", .link = "", .repeat = is_repeat(d->page) && !*d->page->post->message};
     w.title = line(a, wf_arena_printf(a, "%s%s", w.repeat ? "(may be a repeat) " : "", what));
-    if (al->state == WF__ALERT_STATE__RESOLVED)
+    if (is_duty(d))
+        add(a, &w.text, "Status", al->state == WF__ALERT_STATE__RESOLVED ? "closed" : "pending");
+    else if (al->state == WF__ALERT_STATE__RESOLVED)
         add(a, &w.text, "Resolved by", al->resolved_by);
     else if (*al->merged_into)
         add(a, &w.text, "Merged into", al->merged_into);
@@ -304,6 +309,23 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
     return w;
 }
 
+struct wf_chat_link wf_message_chat_link(struct wf_arena *a, const Wf__Delivery *d,
+                                         const char *console_url)
+{
+    const Wf__ChatPost *post = d->page->post;
+    const Wf__Alert *m = d->alert;
+
+    if (!post || !console_url || (!m && post->incident == 0))
+        return (struct wf_chat_link){0};
+    bool to_incident = !m || (*m->incident_id && (is_duty(d) || by_hand(d)));
+    const char *id = !m ? wf_arena_printf(a, "INC-%llu", (unsigned long long)post->incident)
+                     : to_incident ? m->incident_id
+                                   : m->id;
+    return (struct wf_chat_link){
+        wf_arena_printf(a, "Open %s", id),
+        wf_arena_printf(a, "%s/%s/%s", console_url, to_incident ? "i" : "alerts", id)};
+}
+
 void wf_message_add_console_link(struct wf_arena *a, struct wf_wording *w, const Wf__Delivery *d,
                                  const char *console_url)
 {
@@ -313,6 +335,10 @@ void wf_message_add_console_link(struct wf_arena *a, struct wf_wording *w, const
     if (needed && console_url && d->notice && *d->notice->path)
         add(a, &w->text, d->notice->button,
             wf_arena_printf(a, "%s%s", console_url, d->notice->path));
+    struct wf_chat_link link = wf_message_chat_link(a, d, console_url);
+    if (link.url &&
+        !wf_channel_of(d->page->channel)->chat) // Slack and Mattermost have it in an attachment
+        add(a, &w->text, link.label, link.url);
 }
 
 void wf_message_drop_console_hint(struct wf_arena *a, struct wf_wording *w)

@@ -31,7 +31,15 @@ struct wf_push_title {
     bool abridged;       // the problem is only a notice's subject, so the body needs the sentence
 };
 struct wf_push_title wf_message_push_title(struct wf_arena *a, const Wf__Delivery *d);
-// Adds the link to the console, if a person's page needs one. console_url may be NULL.
+// Where a post in a chat channel leads. Both are NULL if it has no alert or incident, or if
+// console_url is NULL.
+struct wf_chat_link {
+    const char *label; // "Open INC-4"
+    const char *url;
+};
+struct wf_chat_link wf_message_chat_link(struct wf_arena *a, const Wf__Delivery *d,
+                                         const char *console_url);
+// Adds the link to the console, if the page needs one in its text. console_url may be NULL.
 void wf_message_add_console_link(struct wf_arena *a, struct wf_wording *w, const Wf__Delivery *d,
                                  const char *console_url);
 // Drops the line that sends the reader to the console to acknowledge, for a page that has a button.

@@ -63,6 +63,17 @@ enum wf_impact wf_states_impact(const Wf__ComponentStates *states, const char *g
     return among(states->degraded, states->n_degraded, group) ? WF_IMPACT_DEGRADED : WF_IMPACT_NONE;
 }
 
+static enum wf_impact worst_state(const Wf__ComponentStates *states)
+{
+    if (!states)
+        return WF_IMPACT_NONE;
+    if (states->n_major_outage > 0)
+        return WF_IMPACT_MAJOR;
+    if (states->n_partial_outage > 0)
+        return WF_IMPACT_PARTIAL;
+    return states->n_degraded > 0 ? WF_IMPACT_DEGRADED : WF_IMPACT_NONE;
+}
+
 static enum wf_impact impact_on(const Wf__Bulletin *b, const char *group)
 {
     static const enum wf_impact by_level[] = {
@@ -72,7 +83,7 @@ static enum wf_impact impact_on(const Wf__Bulletin *b, const char *group)
         [WF__STORY_LEVEL__MAJOR] = WF_IMPACT_MAJOR,
     };
     enum wf_impact usual = by_level[(size_t)b->level <= WF__STORY_LEVEL__MAJOR ? b->level : 0];
-    enum wf_impact chosen = group ? wf_states_impact(b->states, group) : WF_IMPACT_NONE;
+    enum wf_impact chosen = group ? wf_states_impact(b->states, group) : worst_state(b->states);
 
     return usual >= WF_IMPACT_DEGRADED && chosen != WF_IMPACT_NONE ? chosen : usual;
 }

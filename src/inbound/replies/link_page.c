@@ -529,7 +529,8 @@ static void put_actions(struct page *p)
     if (commander && !d->commander_callable && *p->alert->commander_call_id)
         wf_buf_puts(p->out, "<small>An incident commander was paged.</small>\n");
     if (can_respond(p) && p->task == ALERTS && p->alert->state == WF__ALERT_STATE__ACKNOWLEDGED) {
-        wf_buf_puts(p->out, "<details><summary class=\"dim link\">False alarm?</summary>");
+        wf_buf_puts(p->out,
+                    "<details><summary class=\"dim link\">Resolve as a false alarm</summary>");
         put_button(p, WF_LINK_NO_ACTION, "compact", "Resolve: no action needed");
         wf_buf_puts(p->out, "</details>\n");
     }

@@ -331,12 +331,23 @@ static const char *complete_action(struct draft *d, Wf__Delivery *delivery)
     }
 }
 
+// An announcement stores only its event, but its message links to the incident.
+static void find_incident(struct wf_db *db, struct wf_arena *a, Wf__ChatPost *post)
+{
+    const Wf__Event *e = post->event != 0 ? wf_event_read(db, a, post->event) : NULL;
+
+    if (e)
+        post->incident = wf_incident_number(e->incident_id);
+}
+
 void wf_chat_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *delivery)
 {
     const Wf__ChatPost *post = delivery->page->post;
     const Wf__Alert *m = delivery->alert;
     bool acts = post && post->action;
 
+    if (post && !acts)
+        find_incident(db, a, delivery->page->post);
     if (!wf_is_chat(delivery->page->channel) || (!acts && !m))
         return;
     delivery->legacy_buttons = wf_schema_version(db) < WF_SCHEMA_4;

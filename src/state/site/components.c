@@ -313,6 +313,14 @@ void wf_components_inherit_states(const Wf__Site *site, struct wf_arena *a, Wf__
         return;
     if (b->states)
         own = *b->states;
+    // If its components have recovered or are deleted, the incident is no worse than it was posted.
+    if (b->n_groups == 0) {
+        if (earlier && own.n_degraded + own.n_partial_outage + own.n_major_outage == 0)
+            b->states = before->states;
+        return;
+    }
+    if (earlier && before->n_groups == 0)
+        earlier = NULL;
     own.degraded = wf_components_current(site, a, own.degraded, own.n_degraded);
     own.partial_outage = wf_components_current(site, a, own.partial_outage, own.n_partial_outage);
     own.major_outage = wf_components_current(site, a, own.major_outage, own.n_major_outage);

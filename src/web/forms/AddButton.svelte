@@ -1,4 +1,4 @@
-<!-- "Add monitor" or "Add integration": asks for the type, and opens its form. -->
+<!-- "Create monitor" or "Create integration": asks for the type, and opens its form. -->
 <script lang="ts">
   import Dialog from '../parts/Dialog.svelte';
   import Icon from '../parts/Icon.svelte';
@@ -14,9 +14,11 @@
   let open = $state(false);
 </script>
 
-{#if me.responds}<button class={look} onclick={() => (open = true)}><Icon name="plus" />Add {family.noun}</button>{/if}
+{#if me.responds}<button class={look} onclick={() => (open = true)}>
+    <Icon name="plus" />Create {family.noun}
+  </button>{/if}
 {#if open}
-  <Dialog title="Add {family.noun}" onclose={() => (open = false)}>
+  <Dialog title="Create {family.noun}" onclose={() => (open = false)}>
     <div class="choices">
       {#each family.members.filter(({ adminsOnly }) => me.admin || !adminsOnly) as member (member.path)}
         <a href="{member.path}/new{query?.(member) ?? ''}">

@@ -3,6 +3,7 @@
   import type { HTMLInputAttributes } from 'svelte/elements';
   import { explain } from '../api/client';
   import Icon from '../parts/Icon.svelte';
+  import Popup from '../parts/Popup.svelte';
   import { matches, PageCache } from './pages';
   import type { Option, Source } from './sources';
 
@@ -45,6 +46,8 @@
   const expanded = $derived(open && options.length > 0);
   const isTyped = ({ name, displayName }: Option) =>
     [name, displayName].some((one) => one && one.toLowerCase() === text.trim().toLowerCase());
+
+  $effect(() => void document.getElementById(`${id}-${active}`)?.scrollIntoView({ block: 'nearest' }));
 
   // An ID is shown if it tells namesakes apart, or is what the search has found.
   const needsId = (shown: string) =>
@@ -153,9 +156,9 @@
     {onkeydown}
   />
   {#if expanded || (open && note)}
-    <div class="popup" role="presentation" onmousedown={(event) => event.preventDefault()}>
+    <Popup>
       {#if expanded}
-        <ul {id} role="listbox" aria-label={source?.plural}>
+        <ul {id} role="listbox" aria-label={source?.plural} tabindex="-1">
           {#each options as { name, displayName, note }, i (name)}
             <!-- svelte-ignore a11y_click_events_have_key_events (the input handles the keys) -->
             <li id="{id}-{i}" role="option" aria-selected={i === active} onclick={() => add(name)}>
@@ -165,7 +168,7 @@
         </ul>
       {/if}
       {#if note}<small role="status">{note}</small>{/if}
-    </div>
+    </Popup>
   {/if}
 </div>
 
@@ -191,35 +194,5 @@
   }
   input:disabled::placeholder {
     color: transparent;
-  }
-  .popup {
-    position: absolute;
-    inset: calc(100% + 0.25rem) 0 auto;
-    z-index: 6;
-    padding: 0.25rem;
-    border: 1px solid var(--line-2);
-    border-radius: 0.5rem;
-    background: var(--paper);
-    box-shadow: var(--float);
-  }
-  :global(:is(.card, dialog)):has(.popup) {
-    overflow: visible;
-  }
-  li,
-  .popup > small {
-    display: flex;
-    align-items: center;
-    gap: 0.5rem;
-    min-height: var(--touch);
-    padding: 0 0.5rem;
-  }
-  li {
-    border-radius: var(--round);
-    color: var(--ink);
-    cursor: pointer;
-  }
-  li:hover,
-  [aria-selected='true'] {
-    background: var(--you-wash);
   }
 </style>

@@ -1,6 +1,6 @@
 <!-- A labelled choice of one option: a menu for a short list, and a search for a long list. -->
 <script lang="ts">
-  import Problem from './Problem.svelte';
+  import Combobox from './Combobox.svelte';
 
   interface Props {
     label: string;
@@ -12,21 +12,8 @@
   }
   let { label, choices, value = $bindable(), required = false, bare = false, focus = false }: Props = $props();
   const id = $props.id(),
-    MENU_MAX = 100;
-  const labels = $derived(new Map(choices));
-  const source = {
-    plural: 'options',
-    label: (name: string) => labels.get(name) ?? name,
-    page: async () => ({
-      items: choices.filter(([name]) => name).map(([name, displayName]) => ({ name, displayName })),
-      next: '',
-    }),
-  };
+    MENU_MAX = 8; // so many are read at a glance
   const takeFocus = (control: HTMLElement) => (focus ? control.focus() : undefined);
-
-  function onchange([chosen = '']: string[]) {
-    if (!chosen || labels.has(chosen)) value = chosen;
-  }
 </script>
 
 {#snippet menu()}
@@ -38,19 +25,9 @@
 {#if choices.length > MENU_MAX}
   <div class={bare ? 'bare' : 'field'}>
     <span class={{ off: bare }}><label for={id}>{label}</label></span>
-    {#await import('../forms/Picker.svelte') then { default: Picker }}
-      <Picker
-        {id}
-        {source}
-        {required}
-        {onchange}
-        values={value ? [value] : []}
-        placeholder={labels.get('') ?? 'Search'}
-        {@attach takeFocus}
-      />
-    {:catch}
-      <Problem text="The search could not be loaded. Check your connection and reload." />
-    {/await}
+    <Combobox {id} {choices} {required} bind:value {@attach takeFocus} />
+    <!-- For a dialog's draft. -->
+    <input hidden bind:value />
   </div>
 {:else if bare}{@render menu()}
 {:else}<label>{label} {@render menu()}</label>{/if}

@@ -153,7 +153,7 @@ const failing = (provider: Provider) => Number(statusOf(provider).tone === 'fire
 
 export default screen<Provider>({
   schema: ProviderSchema,
-  title: 'Providers',
+  title: 'Notification providers',
   about: 'A provider is the account through which Watchfire sends push, SMS, voice, email or chat notifications.',
   api: {
     ...crud(ProviderService, 'createProvider', 'updateProvider', 'deleteProvider', 'getProvider', 'listProviders'),

@@ -17,7 +17,7 @@ export default [
   },
   { path: '/schedules', load: schedules, title: 'Schedules' },
   { path: '/oncall/settings/commanders', load: schedules, title: 'Commander rotation', under: '/schedules' },
-  { path: '/oncall/new', load: editor },
+  { path: '/oncall/new', load: () => import('../screens/patterns/NewSchedule.svelte') },
   { path: '/oncall/*/edit', load: editor },
   { path: '/oncall/*', load: () => import('../screens/Schedule.svelte') },
   { path: paths.policy, load: policies, title: 'Escalation policies' },

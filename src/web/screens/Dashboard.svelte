@@ -1,11 +1,10 @@
-<!-- Triggered alerts first, then incidents, risks to paging, and who is on call. -->
+<!-- What needs the viewer now: alerts, requests and incidents. Problems and who is on call follow. -->
 <script lang="ts">
   import type { DoctorFinding } from '$proto/doctor_pb';
   import { overview } from '../api/cluster';
   import { link } from '../api/link';
   import { myShift } from '../api/shift';
   import { local, localDate, moment, now } from '../api/time';
-  import { triggeredAlerts } from '../api/triggered';
   import Empty from '../parts/Empty.svelte';
   import Health from '../parts/Health.svelte';
   import Icon from '../parts/Icon.svelte';
@@ -15,17 +14,16 @@
   import { myTeams } from '../shell/teams.svelte';
   import { me } from '../shell/who.svelte';
   import Alerts from './dashboard/Alerts.svelte';
+  import CoverRequests from './dashboard/CoverRequests.svelte';
   import DeclareButton from './dashboard/DeclareButton.svelte';
   import { findings, needsSetup, subjectsOf } from './dashboard/findings';
-  import Findings from './dashboard/Findings.svelte';
   import FollowUps from './dashboard/FollowUps.svelte';
   import OnCallNow from './dashboard/OnCallNow.svelte';
   import OpenIncidents from './dashboard/OpenIncidents.svelte';
   import { lackedAtFirst } from './dashboard/problems';
+  import Warnings from './dashboard/Warnings.svelte';
 
   let paging = $state(false);
-  // Triggered alerts and open incidents come before the people who cannot be paged.
-  const burning = $derived(!!$triggeredAlerts.data?.counts?.triggered || !!$overview.data?.open.length);
   // "My teams" hides other teams' schedules and escalation policies, unless the finding is about the viewer.
   const subjects = $derived(myTeams.on ? subjectsOf(myTeams.filter) : undefined);
   const ofOtherTeam = (subject: string) =>
@@ -41,17 +39,6 @@
     return start <= $now ? ' · You are on call' : ` · Your next shift: ${local(start)}`;
   });
 </script>
-
-{#snippet obstacles()}
-  {#if unfinished}
-    <section class="card">
-      <Empty title="Watchfire cannot page anyone yet" text="A short checklist takes you to a test page on your phone.">
-        <a class="button go" href="/setup">Set up Watchfire</a>
-      </Empty>
-    </section>
-  {/if}
-  <Findings title="People who cannot be paged" show="people" {hide} />
-{/snippet}
 
 <main class="page">
   <PageHead title="Dashboard" text="{localDate($now)}, {local($now)}{duty}">
@@ -69,17 +56,26 @@
   {/if}
   <div class="columns">
     <div class="stack">
-      {#if !burning}{@render obstacles()}{/if}
       <Alerts />
       {#if $overview.data}<OpenIncidents overview={$overview.data} />{/if}
-      {#if burning}{@render obstacles()}{/if}
+      <CoverRequests />
+      {#if unfinished}
+        <section class="card">
+          <Empty
+            title="Watchfire cannot page anyone yet"
+            text="A short checklist takes you to a test page on your phone."
+          >
+            <a class="button go" href="/setup">Set up Watchfire</a>
+          </Empty>
+        </section>
+      {/if}
+      {#if $findings.error || ($findings.data && !untouched)}<Warnings {hide} />{/if}
       {#if $overview.data?.health.length}
         <section class="card">
           <header><h2>Health metrics</h2></header>
           <div class="body"><Health readings={$overview.data.health} /></div>
         </section>
       {/if}
-      {#if $findings.error || ($findings.data && !untouched)}<Findings title="Problems" show="others" {hide} />{/if}
     </div>
     <div class="stack">
       <OnCallNow />

@@ -1,7 +1,7 @@
 <!-- A team's timeline, with the viewer's handoffs, cover requests and shifts. -->
 <script lang="ts">
-  import { TeamService } from '$proto/team_pb';
-  import { client } from '../api/client';
+  import { TeamService, type Team } from '$proto/team_pb';
+  import { all, client } from '../api/client';
   import { query } from '../api/live';
   import {
     clock,
@@ -18,6 +18,7 @@
     zoneName,
   } from '../api/time';
   import { changes } from '../api/words';
+  import Choose from '../parts/Choose.svelte';
   import Empty from '../parts/Empty.svelte';
   import Icon from '../parts/Icon.svelte';
   import Loading from '../parts/Loading.svelte';
@@ -40,7 +41,7 @@
   const team = param('team'),
     date = param('from'),
     rangeParam = param('range');
-  const NAMED_SHIFTS = 42, // in three weeks; more are too narrow for names
+  const SHIFTS_MAX = 70, // in three weeks; more are too narrow to click
     HANDOFFS = 3;
   let width = $state(innerWidth);
   const narrow = $derived(width < 768);
@@ -64,7 +65,7 @@
     (event) => concernsShifts(event) || changes('timeOff')(event),
     MINUTE / 2,
   );
-  const teams = query(() => client(TeamService).listTeams({ pageSize: 100 }), changes('team'));
+  const teams = query(() => all((pageToken) => client(TeamService).listTeams({ pageToken, pageSize: 1000 }), (page) => page.teams), changes('team'), 0, ({ length }) => length);
   let asked: string | undefined;
   $effect(() => {
     const before = asked;
@@ -77,7 +78,7 @@
     requests = $derived($personal.data?.[1].requests ?? []);
   const held = $derived(shifts.filter((shift) => moment(shift.startsAt) <= clock()));
   const range = $derived(
-    chosenRange ?? (narrow || board?.lanes.some((lane) => lane.shifts.length > NAMED_SHIFTS) ? 'week' : 'weeks'),
+    chosenRange ?? (narrow || board?.lanes.some((lane) => lane.shifts.length > SHIFTS_MAX) ? 'week' : 'weeks'),
   );
   // A phone lists the days from now on, so its first week must not end on Sunday.
   const period = $derived.by(() => {
@@ -86,13 +87,11 @@
     return { from, until: startOfDay(from, 7) };
   });
   const scope = $derived(team.value || (board?.scope ?? ALL));
-  const teamNames = $derived([
-    ...new Set(
-      [...myTeams.list, ...($teams.data?.teams ?? []), { name: scope }]
-        .map(({ name }) => name)
-        .filter((name) => name[0] !== '@'),
-    ),
-  ]);
+  const scopes = $derived.by(() => {
+    const titled = ({ name, displayName }: Team): [string, string] => [name, displayName || name];
+    const own = myTeams.list.map(({ name }): [string, string] => [name, teamTitle(name)]);
+    return [...new Map([...own, [MINE, 'Your schedules'], [ALL, 'All schedules'], ...($teams.data ?? []).map(titled)])];
+  });
   const title = $derived(scope[0] === '@' ? 'On-call' : `${teamTitle(scope)} on-call`);
 
   const summary = $derived.by(() => {
@@ -151,17 +150,13 @@
     {const empty = $derived(!board.lanes.length && board.scope === ALL)}
     <PageHead {title} text={empty ? undefined : summary}>
       {#if !empty}
-        <select aria-label="Team" bind:value={() => scope, (name) => (team.value = name)}>
-          {#each teamNames as name (name)}<option value={name}>{teamTitle(name)}</option>{/each}
-          <option value={MINE}>Your schedules</option>
-          <option value={ALL}>All schedules</option>
-        </select>
+        <Choose label="Team" choices={scopes} bare bind:value={() => scope, (name) => (team.value = name)} />
         {#if me.responds}<button onclick={() => (dialog = 'time off')}><Icon name="plus" />Add time off</button>{/if}
         {#if mayOverride}<button onclick={() => (dialog = 'shift')}><Icon name="repeat" />Change shift</button>{/if}
       {/if}
     </PageHead>
-    <ConflictCard conflicts={board.conflicts} note={narrow ? undefined : periodTitle(board.period)} />
     <Requests {requests} titleOf={(name) => resourceName('schedule', name)} />
+    <ConflictCard conflicts={board.conflicts} note={narrow ? undefined : periodTitle(board.period)} />
     {#if board.lanes.length}
       <section class="card" aria-label="Timeline">
         <header class="wrap">
@@ -210,8 +205,8 @@
 </main>
 
 {#if picked}
-  {#await import('./timeline/ShiftMenu.svelte') then { default: ShiftMenu }}
-    <ShiftMenu {picked} onclose={() => (picked = undefined)} />
+  {#await import('./timeline/PickedShift.svelte') then { default: PickedShift }}
+    <PickedShift {picked} onclose={() => (picked = undefined)} />
   {/await}
 {:else if dialog === 'time off'}
   {#await import('./oncall/TimeOff.svelte') then { default: TimeOff }}<TimeOff {onclose} />{/await}
@@ -231,7 +226,7 @@
   main > :global(.page-head > :first-child) {
     flex: 1 1 20rem;
   }
-  select {
+  main :global(.page-head select) {
     max-width: 14rem;
   }
   h2 {

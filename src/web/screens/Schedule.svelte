@@ -94,6 +94,7 @@
       {#if manages}<a class="button" href="/oncall/{name}/edit">Edit schedule</a>{/if}
       {#if me.responds}<button class="go" onclick={() => add()}><Icon name="repeat" />Change shift</button>{/if}
     </PageHead>
+    <Requests {requests} {manages} titleOf={() => titleOf(on)} />
     <ConflictCard conflicts={data.conflicts} />
     {#if gaps.length}
       <div class="notice fire">
@@ -102,8 +103,7 @@
       </div>
     {/if}
     <Handoff schedule={name} />
-    <Month bind:month={() => month, show} turns={replaced(turns, preview)} onpick={(turn, button) => (picked = { lane: data.lane, turn, button })} />
-    <Requests {requests} {manages} titleOf={() => titleOf(on)} />
+    <Month bind:month={() => month, show} turns={replaced(turns, preview)} onpick={(turn, selected) => (picked = { lane: data.lane, turn, selected })} />
     <MyShifts shifts={data.own} {requests} />
 
     <Problem text={sending.error} />
@@ -152,7 +152,7 @@
     <Problem text="The dialog could not be loaded. Check your connection and reload." />
   {/await}
 {:else if picked}
-  {#await import('./timeline/ShiftMenu.svelte') then { default: ShiftMenu }}
-    <ShiftMenu {picked} onclose={() => (picked = undefined)} />
+  {#await import('./timeline/PickedShift.svelte') then { default: PickedShift }}
+    <PickedShift {picked} onclose={() => (picked = undefined)} />
   {/await}
 {/if}

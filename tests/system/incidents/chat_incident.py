@@ -52,6 +52,7 @@ def in_slack():
     says(slack.choose(ada, menus, "Communications", "Chris Stolt"), "You have offered Chris Stolt")
     says(slack.command(ada, "offer comms <@%s|chris>" % chris, room.name), r"until \d{4}-\d\d-\d\d [\d:]+ JST")
     offer = slack.message(room.name, button="Accept role")
+    check("ALT-" not in offer.fields["text"] and "Status: pending" in offer.content, "a handoff looks like an alert")
     says(slack.press(ada, offer, "Accept role"), "not to you")
     says(slack.press(chris, offer, "Accept role"), "You now have the role Communications")
     wait_for("the brief and the card", lambda: "Communications: Chris Stolt" in brief.content and not offer.buttons, 60)

@@ -78,6 +78,7 @@ def behaviour_27():
     alert = wf("alert trigger web -q " + shlex.quote(HOSTILE)).strip()
     cards = [c.take("#web"), c.take("pages")]
     check("<!" not in cards[0].text and "@all" not in cards[1].text and "/a/" not in str(cards), str(cards))
+    check(all(attachment(m)["title_link"] == PUBLIC + "/alerts/" + alert for m in cards), "the links")
     wf("alert escalate " + alert)
     check(all(c.take(m.to).fields["thread"] is m for m in cards), "the page is not in the thread")
     ack, resolve = buttons_of(cards[0])[0], buttons_of(cards[1])[1]["integration"]
@@ -101,7 +102,9 @@ def behaviour_27():
     wf("provider update bot --chat none")
     wf("provider update slack --incident-chat '#inc-a,#inc-b'")
     c.call("IncidentService/DeclareIncident", title="Down", severity=1)
-    check("Down" in c.take("#inc-a").text and c.take("#inc-a").text.startswith("<!channel>: IC"), "the lines")
+    lines = [c.take("#inc-a"), c.take("#inc-a")]
+    check("Down" in lines[0].text and lines[1].text.startswith("<!channel>: IC"), "the lines")
+    check(all(attachment(m)["title_link"] == PUBLIC + "/i/INC-1" for m in lines), "the links of the lines")
     wf("provider update slack --incident-chat none")
 
 

@@ -44,6 +44,7 @@ def posts():
     cards = {channel: c.take(room) for channel, room in ROOMS.items()}
     for m in [*cards.values(), c.take("team-9")]:
         check("replica lags" in m.text and "/a/" not in m.text, str(m))
+        check("/alerts/" + alert in m.text, "no link in %s" % m)
 
     step("a card's button works for responders only, and the cards follow the alert")
     keys = buttons(cards["telegram"].fields)

@@ -76,7 +76,7 @@ static json_t *alert_actions(const struct wf_letter *l, bool heard)
 }
 
 // Returns the coloured part of a message, or NULL.
-static json_t *attachments(const struct wf_letter *l, bool heard)
+static json_t *content_of(const struct wf_letter *l, bool heard)
 {
     const Wf__Delivery *d = l->delivery;
     const Wf__Alert *a = d->alert;
@@ -104,6 +104,24 @@ static json_t *attachments(const struct wf_letter *l, bool heard)
         return all;
     json_decref(all);
     return NULL;
+}
+
+// Returns the message's attachments with the link to its alert or incident, or NULL.
+static json_t *attachments(const struct wf_letter *l, bool heard)
+{
+    json_t *all = content_of(l, heard), *first = json_array_get(all, 0);
+    struct wf_chat_link link = wf_message_chat_link(l->arena, l->delivery, l->console_url);
+    if (!link.url)
+        return all;
+    json_t *title = json_pack("{ss ss ss}", "fallback", link.label, "title", link.label,
+                              "title_link", link.url);
+    if (!all)
+        return json_pack("[o]", title);
+    if (first && !json_object_get(first, "blocks")) // Slack allows no title beside blocks
+        json_object_update_missing_new(first, title);
+    else
+        json_array_insert_new(all, 0, title);
+    return all;
 }
 
 // Returns the id of the message that the page edits or answers, or NULL.

@@ -77,11 +77,7 @@
             {/if}
           </li>
         {:else}
-          <li class="dim">
-            No {show === 'others' && unreachableRows($findings.data!.all.filter((finding) => !hide?.(finding))).length
-              ? 'other '
-              : ''}problems found.
-          </li>
+          <li class="dim">No problems found.</li>
         {/each}
       </ul>
       {#if rows.length > limit}<footer>

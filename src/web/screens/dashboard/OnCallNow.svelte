@@ -1,4 +1,4 @@
-<!-- Who is on call, the viewer's schedules first, and the cover requests that concern the viewer. -->
+<!-- Who is on call, the viewer's schedules first. -->
 <script lang="ts">
   import { ScheduleService, type OnCall } from '$proto/schedule_pb';
   import { client } from '../../api/client';
@@ -8,7 +8,6 @@
   import Avatar from '../../parts/Avatar.svelte';
   import Crew from '../../parts/Crew.svelte';
   import Icon from '../../parts/Icon.svelte';
-  import Name from '../../parts/Name.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { myTeams } from '../../shell/teams.svelte';
   import { me, myName, nameOf } from '../../shell/who.svelte';
@@ -32,14 +31,6 @@
       MINUTE,
     );
   const onCall = $derived(follow(myTeams.filter));
-  const cover = query(
-    async () =>
-      (await schedules.listCoverRequests({ user: await myName() })).requests.filter(
-        ({ timeOff }, i, all) => !timeOff || all.findIndex((other) => other.timeOff === timeOff) === i,
-      ),
-    changed,
-    MINUTE,
-  );
 </script>
 
 <section class="card" aria-label="On call now">
@@ -80,29 +71,3 @@
       </footer>{/if}
   {/if}
 </section>
-
-{#if me.responds && $cover.data?.length}
-  <section class="card">
-    <header>
-      <h2>Cover requests</h2>
-      <span class="count">{$cover.data.length}</span><a class="see" href="/oncall">Review<Icon name="right" /></a>
-    </header>
-    <ul class="list">
-      {#each $cover.data.slice(0, ROWS) as { id, insteadOf, inReturn, schedule, startsAt, endsAt, timeOff } (id)}
-        <li>
-          <Avatar user={insteadOf} />
-          <a class="grow" href="/oncall">
-            <b>
-              <bdi>{insteadOf === me.name ? 'You' : nameOf(insteadOf)}</bdi> requested {inReturn ? 'a swap' : 'cover'}
-            </b>
-            <small>
-              <Name kind="schedule" id={schedule} /> · {timeOff ? 'Time off, from ' : ''}{wallClock(
-                moment(startsAt),
-              )}{timeOff ? '' : ` to ${wallClock(moment(endsAt))}`}
-            </small>
-          </a>
-        </li>
-      {/each}
-    </ul>
-  </section>
-{/if}

@@ -1,7 +1,7 @@
 <!-- Every way to change who has a shift: cover, swap, override and take over. -->
 <script lang="ts">
   import { timestampFromMs } from '@bufbuild/protobuf/wkt';
-  import { untrack } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import type { OnCall } from '$proto/schedule_pb';
   import { query } from '../../api/live';
   import { clock, DAY, moment, wire } from '../../api/time';
@@ -14,7 +14,8 @@
   import { me } from '../../shell/who.svelte';
   import Cover from './Cover.svelte';
   import Override from './Override.svelte';
-  import { names, period, schedules, titleOf, turnOf, type Turn } from './shifts';
+  import { schedules, titleOf, turnOf, type Turn } from './shifts';
+  import ShiftSummary from './ShiftSummary.svelte';
   import Swap from './Swap.svelte';
   import Take from './Take.svelte';
 
@@ -24,17 +25,18 @@
     hours?: Turn; // what to propose instead of the whole shift, such as the days of time off
     way?: 'override' | 'take'; // by default, cover for the user's own shift
     onpreview?: (turns: Turn[]) => void; // who would be on call with the override
+    notice?: Snippet; // about the shift
     onclose: () => void;
   }
   const props: Props = $props();
-  const { among, shift, hours, way: preferred, onpreview, onclose } = untrack(() => ({ ...props }));
+  const { among, shift, hours, way: preferred, onpreview, notice, onclose } = untrack(() => ({ ...props }));
   const WAYS: Record<string, { label: string; verb: string; hint: string }> = {
     cover: {
       label: 'Request cover',
       verb: 'Send request',
       hint: 'Ask a colleague to take your shift, or a part of it.',
     },
-    swap: { label: 'Swap', verb: 'Send request', hint: 'Offer your shift in return for a shift of a colleague.' },
+    swap: { label: 'Swap', verb: 'Send request', hint: 'Trade a shift, or a whole week, with a colleague.' },
     override: { label: 'Override', verb: 'Save override', hint: 'Change who is on call. Nobody has to accept.' },
     take: { label: 'Take over', verb: 'Take over', hint: 'Go on call yourself, starting now.' },
   };
@@ -90,12 +92,9 @@
 
 {#if open}<Dialog title="Change shift" verb={data && WAYS[way].verb} noDraft submit={fields?.submit} {onclose}>
     {#if among.length > 1}<Choose label="Schedule" {choices} required bind:value={schedule} />
-    {:else}
-      <p>
-        Schedule: <b><bdi>{resourceName('schedule', schedule)}</bdi></b>
-        {#if shift}<small>{names(shift.users)} · {period(shift.from, shift.until)}</small>{/if}
-      </p>
-    {/if}
+    {:else if shift}<ShiftSummary {schedule} {shift} />
+    {:else}<p>Schedule: <b><bdi>{resourceName('schedule', schedule)}</bdi></b></p>{/if}
+    {@render notice?.()}
     <Problem text={$answer.error} />
     {#if data && data.on.schedule === schedule}
       <div class="stack tight">
@@ -111,11 +110,7 @@
       {#if way === 'cover' && data.mine}
         <Cover bind:this={fields} shift={spanOf(own && hours ? hours : data.mine)} />
       {:else if way === 'swap' && data.mine}
-        <Swap
-          bind:this={fields}
-          shift={spanOf(data.mine)}
-          wanted={shift && !own ? { user: shift.users[0], from: shift.from } : undefined}
-        />
+        <Swap bind:this={fields} {schedule} shift={shift ?? data.mine} />
       {:else if way === 'take'}
         <Take bind:this={fields} on={data.on} />
       {:else}

@@ -4,7 +4,12 @@
   import { clock, fromField, HOUR, isoDate, MINUTE, startOfDay, timeOfDay, zone } from '../../api/time';
   import Icon from '../../parts/Icon.svelte';
   import Person from '../../parts/Person.svelte';
-  import { nameOf } from '../../shell/who.svelte';
+  import { me } from '../../shell/who.svelte';
+  import type { Period } from '../timeline/board';
+  import { selectedTurn, shareOf } from '../timeline/lanes';
+  import { Selection, shiftAround } from '../timeline/selection.svelte';
+  import SelectionHint from '../timeline/SelectionHint.svelte';
+  import ShiftName from './ShiftName.svelte';
   import { addMonths, coloursOf, cut, gridOf, names, period, thisMonth, type Turn } from './shifts';
 
   interface Props {
@@ -12,7 +17,7 @@
     turns: Turn[];
     before?: Turn[];
     note?: string;
-    onpick?: (turn: Turn, button: HTMLElement) => void; // makes the shifts buttons
+    onpick?: (turn: Turn, selected?: boolean) => void; // makes the shifts buttons
     children?: Snippet; // further controls
   }
   let { month = $bindable(), turns, before = [], note = '', onpick, children }: Props = $props();
@@ -44,10 +49,25 @@
     cut(before, Math.max(turn.from, clock() + MINUTE), turn.until).find(
       (old) => old.users.toSorted().join() !== turn.users.toSorted().join(),
     );
+
+  // Dragging selects whole days, or whole shifts if they are listed.
+  function at({ target, x }: PointerEvent): Period | undefined {
+    const week = (target as Element).closest<HTMLElement>('[data-week]');
+    if (listed || !week) return shiftAround(target);
+    const { left, width } = week.getBoundingClientRect(),
+      from = startOfDay(Number(week.dataset.week), Math.floor((7 * (x - left)) / width));
+    return cut([{ from: 0, until: Infinity, users: [], ...shiftAround(target) }], from, startOfDay(from, 1)).at(0);
+  }
+  const selection = new Selection(at, (...chosen) => {
+    const turn = selectedTurn(turns, ...chosen);
+    if (turn) onpick?.(turn, true);
+  });
+  const selectable = $derived(!!onpick && me.responds);
+  const selected = $derived(selection.period && selectedTurn(turns, selection.period, selection.start!));
 </script>
 
 {#snippet bar(turn: Turn, from: number, until: number)}
-  {const share = (ms: number) => `${(100 * (Math.min(Math.max(ms, from), until) - from)) / (until - from)}%`}
+  {const share = (ms: number) => shareOf({ from, until }, ms)}
   {const was = $derived(previous(turn))}
   {const change = $derived(was ? `Was ${names(was.users)}` : turn.mark)}
   {const label = $derived(`${names(turn.users)}: ${period(turn.from, turn.until)}${change ? ` (${change})` : ''}`)}
@@ -59,12 +79,14 @@
     title={label}
     style:--from={share(turn.from)}
     style:--until={share(turn.until)}
-    onclick={(event: MouseEvent) => onpick?.(turn, event.currentTarget as HTMLElement)}
+    data-from={turn.from}
+    data-until={turn.until}
+    onclick={() => onpick?.(turn)}
   >
     {#if onpick}<span class="off">{label}</span>{/if}
     {#each turn.users as user (user)}
       <span class={['shift', colours.get(user), { changed: change || turn.preview }]} aria-hidden="true">
-        <b><bdi>{listed ? nameOf(user).split(' ')[0] : nameOf(user)}</bdi></b>
+        <ShiftName {user} />
         {#if turn.users.length === 1}
           <span>
             {listed
@@ -83,6 +105,11 @@
     {:else}
       <span class="shift gap" aria-hidden="true"><b>Gap</b></span>
     {/each}
+    {#if selected && selected.users[0] === turn.users[0] && selected.from < Math.min(until, turn.until) && selected.until > Math.max(from, turn.from)}
+      {const [part] = $derived(cut([turn], from, until))}
+      <span class="selected" style:--from={shareOf(part, selected.from)} style:--until={shareOf(part, selected.until)}
+      ></span>
+    {/if}
   </svelte:element>
 {/snippet}
 
@@ -90,7 +117,9 @@
   <header class="wrap">
     <div class="grow title-block">
       <h2 aria-live="polite">{format(month, { month: 'long', year: 'numeric' })}</h2>
-      <small>{note}Times in {zone.value}</small>
+      <small aria-live="polite">
+        {selected ? period(selected.from, selected.until) : `${note}Times in ${zone.value}`}
+      </small>
     </div>
     {@render children?.()}
     <button type="button" class="compact" onclick={() => (month = thisMonth())}>Today</button>
@@ -104,41 +133,55 @@
   <div class="weekdays" aria-hidden="true">
     {#each WEEKDAYS as day (day)}<span>{day}</span>{/each}
   </div>
-  {#each weeks as { from, until } (from)}
-    {const shown = $derived(turns.filter((turn) => turn.until > from && turn.from < until))}
-    <div class="week">
-      {#each WEEKDAYS as day, i (day)}
-        {const date = $derived(isoDate(startOfDay(from, i)))}
-        <time datetime={date} aria-hidden="true" aria-current={date === isoDate(clock()) ? 'date' : undefined}>
-          {format(date, { day: 'numeric', month: date.endsWith('-01') ? 'short' : undefined })}
-        </time>
-      {/each}
-      {#if listed}
+  <div class="weeks" {@attach selectable && selection.area}>
+    {#each weeks as { from, until } (from)}
+      {const shown = $derived(turns.filter((turn) => turn.until > from && turn.from < until))}
+      <div class="week" data-week={from}>
         {#each WEEKDAYS as day, i (day)}
-          {const [start, end] = $derived([startOfDay(from, i), startOfDay(from, i + 1)])}
-          {const ofDay = $derived(turnsOfDay(start, end))}
-          <div class="listed">
-            {#each ofDay.slice(0, PER_DAY) as turn (turn.from)}{@render bar(turn, start, end)}{/each}
-            {#if ofDay.length > PER_DAY}+{ofDay.length - PER_DAY}{/if}
-          </div>
+          {const date = $derived(isoDate(startOfDay(from, i)))}
+          <time datetime={date} aria-hidden="true" aria-current={date === isoDate(clock()) ? 'date' : undefined}>
+            {format(date, { day: 'numeric', month: date.endsWith('-01') ? 'short' : undefined })}
+          </time>
         {/each}
-      {:else if shown.length}
-        <div class="bars" style:--rows={Math.max(2, ...shown.map((turn) => turn.users.length))}>
-          {#each shown as turn (turn.from)}{@render bar(turn, from, until)}{/each}
-        </div>
-      {/if}
-    </div>
-  {/each}
+        {#if listed}
+          {#each WEEKDAYS as day, i (day)}
+            {const [start, end] = $derived([startOfDay(from, i), startOfDay(from, i + 1)])}
+            {const ofDay = $derived(turnsOfDay(start, end))}
+            <div class="listed">
+              {#each ofDay.slice(0, PER_DAY) as turn (turn.from)}{@render bar(turn, start, end)}{/each}
+              {#if ofDay.length > PER_DAY}+{ofDay.length - PER_DAY}{/if}
+            </div>
+          {/each}
+        {:else if shown.length}
+          <div class="bars" style:--rows={Math.max(2, ...shown.map((turn) => turn.users.length))}>
+            {#each shown as turn (turn.from)}{@render bar(turn, from, until)}{/each}
+          </div>
+        {/if}
+      </div>
+    {/each}
+  </div>
   <footer>
     {#each colours as [user, colour] (user)}
       <span><i class={colour}></i><Person {user} /> <span class="num">· {hoursOf(user)} h</span></span>
     {:else}No shifts in this month. Shifts are planned 400 days ahead.{/each}
+    {#if selectable}<SelectionHint />{/if}
   </footer>
 </section>
 
 <style>
   .title-block {
     flex-basis: 9rem;
+  }
+  .weeks {
+    -webkit-user-select: none;
+    user-select: none;
+  }
+  .selected {
+    position: absolute;
+    inset: 0 calc(100% - var(--until)) 0 var(--from);
+    border: 2px solid var(--you);
+    border-radius: 0.3125rem;
+    background: color-mix(in srgb, var(--you) 14%, transparent);
   }
   .bars {
     position: relative;
@@ -185,7 +228,8 @@
     min-height: 1.5rem;
     padding: 0 0.1875rem;
   }
-  .listed .shift b {
+  .listed .shift :global(b) {
+    flex: 1;
     font-size: inherit;
   }
   .listed .shift span {

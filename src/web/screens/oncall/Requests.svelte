@@ -15,7 +15,14 @@
   }: { requests: Override[]; titleOf: (schedule: string) => string; manages?: boolean } = $props();
   const SHOWN = 4;
   const sending = new Sending();
-  const groups = $derived(groupRequests(requests));
+  // Requests to the viewer come first, then those to everyone, then the viewer's own.
+  function rank([{ user, insteadOf, declinedBy }]: Override[]): number {
+    if (insteadOf === me.name) return 2;
+    return user === me.name ? 0 : user || declinedBy.includes(me.name) ? 3 : 1;
+  }
+  const groups = $derived(groupRequests(requests).sort((a, b) => rank(a) - rank(b)));
+  let expanded = $state(false);
+  const listed = $derived(groups.filter((group, i) => expanded || i < SHOWN || rank(group) === 0));
   const who = (user: string) => (user === me.name ? 'you' : user ? names([user]) : 'everyone');
   let accepting = $state.raw<{ requests: Override[]; checked?: AcceptShiftResponse }>();
 
@@ -39,7 +46,7 @@
       <span class="count">{groups.length}</span>
     </header>
     <ul class="list">
-      {#each groups as group (group[0].id)}
+      {#each listed as group (group[0].id)}
         {const { user, insteadOf, inReturn, reason, schedule } = $derived(group[0])}
         {const mine = $derived(insteadOf === me.name)}
         {const many = $derived(group.length > 1)}
@@ -55,7 +62,9 @@
             </b>
             {#each group.slice(0, SHOWN) as part (part.id)}
               <small>
-                {#if many}<bdi>{titleOf(part.schedule)}</bdi>&nbsp;·&#32;{/if}{periodOf(part)}
+                {#if many}<bdi>{titleOf(part.schedule)}</bdi>&nbsp;·&#32;{/if}{inReturn && user
+                  ? `${user === me.name ? 'You take' : `${names([user])} takes`} `
+                  : ''}{periodOf(part)}
               </small>
             {/each}
             {#if group.length > SHOWN}<small>and {group.length - SHOWN} more</small>{/if}
@@ -69,7 +78,7 @@
           {#if me.responds}
             <div class="row wrap">
               {#if !mine && (!user || user === me.name)}
-                <button class="compact" onclick={() => sending.run(() => accept(group))}>
+                <button class={['compact', { you: user }]} onclick={() => sending.run(() => accept(group))}>
                   {many ? 'Accept all' : 'Accept'}
                 </button>
                 {#if !inReturn}
@@ -89,6 +98,9 @@
         </li>
       {/each}
     </ul>
+    {#if listed.length < groups.length}<footer>
+        <button class="link" onclick={() => (expanded = true)}>Show all {groups.length}</button>
+      </footer>{/if}
   </section>
 {/if}
 {#if accepting}

@@ -1,81 +1,79 @@
-<!-- Asks a colleague to swap one of their shifts for one of the viewer's. -->
+<!-- Asks a colleague to swap their shifts in one period for the viewer's shifts in another. -->
 <script lang="ts">
+  import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+  import { Code, ConnectError } from '@connectrpc/connect';
   import { untrack } from 'svelte';
-  import { clock, DAY, moment, wire } from '../../api/time';
+  import { query } from '../../api/live';
   import Choose from '../../parts/Choose.svelte';
   import Problem from '../../parts/Problem.svelte';
   import Unreachable from '../../parts/Unreachable.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
+  import type { Period } from '../timeline/board';
   import { Candidates, DryRun } from './checks.svelte';
   import Conflicts from './Conflicts.svelte';
   import Free from './Free.svelte';
   import { Preview } from './preview.svelte';
-  import { overlaps, periodOf, schedules, type Span } from './shifts';
+  import { schedules, type Turn } from './shifts';
+  import SwapPeriod from './SwapPeriod.svelte';
+  import { counterpart, readSwappable, shiftsIn, swapProblem, type Swappable } from './swaps';
 
-  interface Props {
-    shift: Span & { schedule: string };
-    wanted?: { user: string; from: number }; // the colleague's shift that is chosen at first
-  }
-  let { shift, wanted }: Props = $props();
-  let to = $state(untrack(() => wanted?.user ?? '')),
+  // The shift is the viewer's or a colleague's. The other half follows it, until the viewer chooses that too.
+  const props: { schedule: string; shift: Turn } = $props();
+  const { schedule, shift } = untrack(() => ({ ...props }));
+  const isOwn = shift.users.includes(me.name);
+  let to = $state(isOwn ? '' : shift.users[0]),
+    chosen = $state.raw<[user: string, period: Period][]>([[isOwn ? me.name : shift.users[0], shift]]),
     reason = $state('');
+  const answer = query(
+    () => readSwappable(schedule, me.name),
+    () => false,
+  );
   const found = new Preview(
     () => to,
-    async (user, options) => ({
-      user,
-      ...(await schedules.listUserShifts(
-        { user, schedule: shift.schedule, endsAt: wire(clock() + 400 * DAY), pageSize: 1000 },
-        options,
-      )),
-    }),
+    (user, options) => readSwappable(schedule, user, options),
   );
-  const theirs = $derived(
-    found.result?.user === to ? found.result.shifts.filter((one) => !overlaps(one, shift)) : undefined,
-  );
-  let chosen = $derived(
-    theirs?.find((one) =>
-      to === wanted?.user ? moment(one.endsAt) > wanted.from : moment(one.startsAt) > moment(shift.startsAt),
-    ) ?? theirs?.at(-1),
-  );
+  const own = $derived($answer.data),
+    partner = $derived(found.result?.user === to ? found.result : undefined);
 
-  const candidates = new Candidates(() => ({
-    schedule: shift.schedule,
-    from: moment(shift.startsAt),
-    until: moment(shift.endsAt),
-    insteadOf: me.name,
-  }));
-  const request = $derived({
-    schedule: shift.schedule,
-    to,
-    startsAt: shift.startsAt,
-    endsAt: shift.endsAt,
-    inReturn: { startsAt: chosen?.startsAt, endsAt: chosen?.endsAt },
-  });
+  const chosenFor = (user: string): Period | undefined => new Map(chosen).get(user);
+  const matching = (of?: Swappable, other?: Swappable, period: Period = shift): Period | undefined =>
+    of && counterpart(of, period, !!other && shiftsIn(other, period).length > 1);
+  const mine = $derived(chosenFor(me.name) ?? matching(own, partner, chosenFor(to))),
+    theirs = $derived(chosenFor(to) ?? matching(partner, own, mine));
+  const problem = $derived(mine && theirs && partner ? swapProblem(mine, theirs, partner) : '');
+
+  const candidates = new Candidates(() => mine && { ...mine, schedule, insteadOf: me.name });
+  const spanOf = ({ from, until }: Period) => ({ startsAt: timestampFromMs(from), endsAt: timestampFromMs(until) });
+  const request = $derived(
+    mine && theirs && partner && !problem ? { schedule, to, ...spanOf(mine), inReturn: spanOf(theirs) } : undefined,
+  );
   const check = new DryRun(
-    () => chosen && { ...request, dryRun: true },
+    () => request && { ...request, dryRun: true },
     schedules.offerShift,
     (response) => response,
   );
 
   export async function submit() {
+    if (!request) throw new ConnectError('Nothing was sent. Check both periods.', Code.InvalidArgument);
     await check.confirm();
     await schedules.offerShift({ ...request, reason });
   }
 </script>
 
-<p>Your shift: <b>{periodOf(shift)}</b></p>
+{#snippet half(label: string, of?: Swappable, value?: Period)}
+  {#if of && value}<SwapPeriod {label} {of} {value} onchange={(period) => (chosen = [...chosen, [of.user, period]])} />
+  {:else if of}
+    <p class="warn" role="status">
+      <bdi>{nameOf(of.user)}</bdi> has no other shifts in this schedule. Choose someone else, or request cover.
+    </p>
+  {/if}
+{/snippet}
+
+{@render half('You give', own, mine)}
 <Choose label="Swap with" choices={candidates.choices(me.name)} required bind:value={to} />
-<Free users={candidates.free} onchoose={(user) => (to = user)} />
-<label>
-  Shift that you take in return
-  <select required bind:value={chosen}>
-    {#each theirs ?? [] as one (one)}<option value={one}>{periodOf(one)}</option>{/each}
-  </select>
-</label>
-{#if theirs?.length === 0}<p class="warn" role="status">
-    <bdi>{nameOf(to)}</bdi> has no shifts in this schedule. Choose someone else, or request cover.
-  </p>{/if}
-<Problem text={found.error} />
+{#if !to || check.conflicts.length}<Free users={candidates.free} onchoose={(user) => (to = user)} />{/if}
+{@render half('You take in return', partner, theirs)}
+<Problem text={$answer.error || found.error || problem} />
 <Conflicts of={check.result} />
 <label>Reason (optional) <input maxlength="200" dir="auto" bind:value={reason} /></label>
 {#if to}<p class="dim">

@@ -172,7 +172,8 @@ export default screen<Schedule>({
   },
   columns: [],
   fields,
-  initial: () => ({ timeZone: zone.value, layers: [newLayer([me.name])], notices: true }),
+  // A pattern leaves its answers in the history entry.
+  initial: () => ({ timeZone: zone.value, layers: [newLayer([me.name])], notices: true, ...history.state?.schedule }),
   deleting: 'Its shifts, overrides and cover requests are deleted too.',
   aside: SchedulePreview,
   detail: Detail,

@@ -7,8 +7,7 @@
   import { Code, ConnectError } from '@connectrpc/connect';
   import { untrack } from 'svelte';
   import { consoleBase, isLoopback } from '../../api/bases';
-  import { all, client, explain } from '../../api/client';
-  import { DAY, wire } from '../../api/time';
+  import { all, client } from '../../api/client';
   import { count } from '../../api/words';
   import { freeId } from '../../forms/ids';
   import Picker from '../../forms/Picker.svelte';
@@ -19,7 +18,8 @@
   import { Sending } from '../../parts/sending.svelte';
   import { nameOf, people } from '../../shell/who.svelte';
   import { availableChannels } from '../me/channels';
-  import { accounts, roles } from './accounts';
+  import { roles } from './accounts';
+  import { Batch } from './batch.svelte';
   import { parseInvitees, type Invitee } from './invitees';
   import { Preview } from './preview.svelte';
 
@@ -32,9 +32,11 @@
     days = $state(7),
     copyLinks = $state(false);
   let errors = $state<string[]>([]),
-    teamError = $state(''),
     finished = $state(false);
-  const invited = $state<{ name: string; email: string; url: string }[]>([]);
+  const batch = new Batch(untrack(() => !account)),
+    { invited } = batch;
+  const plan = $derived(account ? undefined : batch.plan);
+  const links = $derived(invited.filter(({ url }) => url));
 
   const base = consoleBase();
   const canEmail = $derived(!!$availableChannels.data?.some(({ channel }) => channel === Channel.EMAIL));
@@ -53,19 +55,6 @@
       : `Create ${count(invitees.length || 1, 'invitation')}`,
   );
 
-  async function invite(invitee: Invitee) {
-    const { name, displayName, email } = invitee;
-    const { url } = await accounts.inviteUser({
-      name,
-      displayName,
-      email,
-      role: account ? undefined : role,
-      sendEmail: emailed(invitee),
-      expiresIn: wire(days * DAY),
-    });
-    invited.push({ name, email, url });
-  }
-
   // The picker gives a team's ID, or else the text as it was typed.
   async function findTeam(typed: string) {
     const candidates = await all(
@@ -82,31 +71,27 @@
     team = [name];
   }
 
-  async function addToTeam(name: string) {
-    const { members, revision } = (await teamService.getTeam({ name })).team!;
-    const added = invited.map((person) => person.name).filter((user) => !members.includes(user));
-    if (added.length)
-      await teamService.updateTeam({
-        team: { name, revision, members: [...members, ...added] },
-        updateMask: { paths: ['members'] },
-      });
-  }
-
-  async function submit() {
-    const failed: string[] = [];
-    errors = [];
+  async function prepare() {
     const target = team.length ? await findTeam(team[0]) : undefined;
     if (team.length && !target)
       throw new ConnectError('Nobody was invited yet. Create the team, or remove it from the form.', Code.NotFound);
-    for (const invitee of invitees) {
-      await invite(invitee).catch((error) => {
-        failed.push(invitee.entry);
-        errors.push(`${invitee.entry}: ${explain(error)}`);
-      });
-    }
-    text = failed.join('\n');
-    teamError = '';
-    if (target) await addToTeam(target.name).catch((error) => (teamError = explain(error)));
+    const entries = invitees.map((one) => ({ ...one, sendEmail: emailed(one), requestId: crypto.randomUUID() }));
+    batch.plan = { entries, role: account ? undefined : role, team: target?.name, days };
+  }
+
+  function close() {
+    batch.stop();
+    if (invited.length || batch.running) finished = true;
+    else onclose();
+  }
+
+  async function submit() {
+    errors = [];
+    if (plan) [role, team, days] = [plan.role ?? role, plan.team ? [plan.team] : [], plan.days];
+    else await prepare();
+    const failed = await batch.run(batch.plan!);
+    text = failed.map(({ entry }) => entry).join('\n');
+    errors = failed.map(({ entry, error }) => `${entry}: ${error}`);
     if (failed.length)
       throw new ConnectError(`${invited.length} invited, ${failed.length} not invited. See above.`, Code.Aborted);
   }
@@ -114,6 +99,10 @@
 
 {#if finished}
   <Dialog title="{count(invited.length, 'invitation')} created" {onclose}>
+    {#if plan && !batch.running}<p class="notice warn">
+        Stopped with {count(plan.entries.length, 'invitation')} left. To continue, choose Invite people again.
+      </p>{/if}
+    {#each errors as error, i (i)}<small class="warn">{error}</small>{/each}
     {#each invited as { name, email, url } (name)}
       <div>
         <b><bdi>{nameOf(name)}</bdi></b>
@@ -122,89 +111,121 @@
           </small>{/if}
       </div>
     {/each}
-    <Problem text={teamError && `They were invited, but not added to the team. ${teamError}`} />
-    {#if invited.some(({ url }) => url)}<p class="dim">
+    <Problem text={batch.teamError && `They were invited, but not added to the team. ${batch.teamError}`} />
+    {#if links.length}<p class="dim">
         Links are shown only now. Send each privately: it logs in whoever uses it first.
       </p>{/if}
   </Dialog>
 {:else}
   <Dialog
     title={account ? `Invite ${nameOf(account.user!.name)}` : 'Invite people'}
-    {verb}
+    verb={plan ? 'Continue' : verb}
+    noDraft
     {submit}
-    onclose={() => (invited.length ? (finished = true) : onclose())}
+    onclose={close}
   >
-    <div class="field">
-      <span><label for={id}>{account ? 'Login email' : 'Email addresses or names'}</label></span>
-      {#if account}
-        <input {id} type="email" aria-invalid={errors.length > 0} bind:value={email} />
-        <small>The new link replaces an unused invitation.</small>
-      {:else}
-        <textarea
-          {id}
-          required
-          rows="3"
-          autocapitalize="off"
-          spellcheck="false"
-          aria-invalid={errors.length > 0}
-          placeholder="noor@example.org, Felix Braun <felix@example.org>"
-          bind:value={text}></textarea>
-        <small>
-          {invitees.length
-            ? `Invites ${invitees.map(({ name, displayName }) => displayName || name).join(', ')}`
-            : 'Separate people with commas or line breaks.'}
-        </small>
-      {/if}
-      {#each errors as error, i (i)}<small class="warn" role="alert">{error}</small>{/each}
-    </div>
-    {#if !account}
-      <fieldset>
-        <legend>Role</legend>
-        <div class="choices">
-          {#each roles as { value, label, hint } (value)}
-            <label class="check">
-              <input type="radio" name="role" {value} bind:group={role} /><span>
-                <b>{label}</b><small>{hint}</small>
-              </span>
-            </label>
-          {/each}
-        </div>
-      </fieldset>
-    {/if}
-    <div class="fields">
-      {#if !account}
-        <div class="field">
-          <span><label for="{id}-team">Team (optional)</label></span>
-          <Picker id="{id}-team" source={teams} values={team} onchange={(values) => (team = values)} />
-        </div>
-      {/if}
-      <label class="field">
-        <span>Invitation expires in</span>
-        <select bind:value={days}>
-          {#each [1, 3, 7, 14, 30] as n (n)}<option value={n}>{count(n, 'day')}</option>{/each}
-        </select>
-      </label>
-    </div>
-    {#if unknownTeam.data}
-      <div class="notice warn" role="status">
-        <p>There is no team called <b><bdi>{team[0]}</bdi></b>.</p>
-        <button type="button" class="compact" aria-disabled={creating.busy} onclick={() => creating.run(createTeam)}>
-          Create team
-        </button>
+    {#if plan}
+      {const done = $derived(plan.entries.filter(({ state }) => state === 'invited').length)}
+      <div class="stack tight">
+        <p role="status"><b>{done} of {plan.entries.length} invited</b></p>
+        <progress aria-label="Invitations" value={done} max={plan.entries.length}></progress>
+        {#if batch.running}<small>If you close or reload this page, you can continue later.</small>
+        {:else}
+          <p>
+            This batch was interrupted. Continue to invite the others, and to add everyone to the team if you chose one.
+          </p>
+          <div><button type="button" class="compact" onclick={() => batch.discard()}>Discard the rest</button></div>
+        {/if}
       </div>
-      <Problem text={creating.error} />
-    {/if}
-    {#if $base.data && isLoopback($base.data)}
-      <div class="notice warn">
-        <p>
-          The links lead to {$base.data}, which other computers cannot open. Set a public URL in the cluster settings
-          first.
-        </p>
-      </div>
-    {/if}
-    {#if canEmail}<label class="check">
-        <input type="checkbox" bind:checked={copyLinks} />Copy links instead of sending emails
-      </label>
-    {:else}<div class="notice"><p>There is no email provider, so you get links to send yourself.</p></div>{/if}
+    {:else}{@render form()}{/if}
   </Dialog>
 {/if}
+
+{#snippet form()}
+  <div class="field">
+    <span><label for={id}>{account ? 'Login email' : 'Email addresses or names'}</label></span>
+    {#if account}
+      <input {id} type="email" aria-invalid={errors.length > 0} bind:value={email} />
+      <small>The new link replaces an unused invitation.</small>
+    {:else}
+      <textarea
+        {id}
+        required
+        rows="3"
+        autocapitalize="off"
+        spellcheck="false"
+        aria-invalid={errors.length > 0}
+        placeholder="noor@example.org, Felix Braun <felix@example.org>"
+        bind:value={text}></textarea>
+      <small class="two">
+        {invitees.length
+          ? `Invites ${invitees.map(({ name, displayName }) => displayName || name).join(', ')}`
+          : 'Separate people with commas or line breaks.'}
+      </small>
+    {/if}
+    {#each errors as error, i (i)}<small class="warn" role="alert">{error}</small>{/each}
+  </div>
+  {#if !account}
+    <fieldset>
+      <legend>Role</legend>
+      <div class="choices">
+        {#each roles as { value, label, hint } (value)}
+          <label class="check">
+            <input type="radio" name="role" {value} bind:group={role} /><span>
+              <b>{label}</b><small>{hint}</small>
+            </span>
+          </label>
+        {/each}
+      </div>
+    </fieldset>
+  {/if}
+  <div class="fields">
+    {#if !account}
+      <div class="field">
+        <span><label for="{id}-team">Team (optional)</label></span>
+        <Picker
+          id="{id}-team"
+          source={teams}
+          placeholder="Search, or name a new team"
+          free
+          values={team}
+          onchange={(values) => (team = values)}
+        />
+      </div>
+    {/if}
+    <label class="field">
+      <span>Invitation expires in</span>
+      <select bind:value={days}>
+        {#each [1, 3, 7, 14, 30] as n (n)}<option value={n}>{count(n, 'day')}</option>{/each}
+      </select>
+    </label>
+  </div>
+  {#if unknownTeam.data}
+    <div class="notice warn" role="status">
+      <p>There is no team called <b><bdi>{team[0]}</bdi></b>.</p>
+      <button type="button" class="compact" aria-disabled={creating.busy} onclick={() => creating.run(createTeam)}>
+        Create team
+      </button>
+    </div>
+    <Problem text={creating.error} />
+  {/if}
+  {#if $base.data && isLoopback($base.data)}
+    <div class="notice warn">
+      <p>
+        The links lead to {$base.data}, which other computers cannot open. Set a public URL in the cluster settings
+        first.
+      </p>
+    </div>
+  {/if}
+  {#if canEmail}<label class="check">
+      <input type="checkbox" bind:checked={copyLinks} />Copy links instead of sending emails
+    </label>
+  {:else}<div class="notice"><p>There is no email provider, so you get links to send yourself.</p></div>{/if}
+{/snippet}
+
+<style>
+  progress {
+    width: 100%;
+    accent-color: var(--you-fill);
+  }
+</style>

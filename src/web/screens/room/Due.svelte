@@ -143,7 +143,7 @@
       yield {
         name: 'offer',
         text: prompt.text,
-        verb: 'Offer command',
+        verb: 'Hand off command',
         run: () => ask((q) => q.offerRole(incident, incident.roles[0])),
         prompt,
       };

@@ -2,13 +2,15 @@
 <script lang="ts">
   import { Code, ConnectError } from '@connectrpc/connect';
   import { untrack } from 'svelte';
+  import { SvelteMap } from 'svelte/reactivity';
   import type { Incident } from '$proto/incident_pb';
   import { StatusService, type StatusPost } from '$proto/status_pb';
   import { client } from '../../api/client';
   import { isOpen } from '../../api/incident';
   import Dialog from '../../parts/Dialog.svelte';
   import Groups from '../../parts/Groups.svelte';
-  import ComponentStates, { type States } from '../status/ComponentStates.svelte';
+  import ComponentStates from '../status/ComponentStates.svelte';
+  import { hasComponent, postedState, proposedState, statesOf, type State } from '../status/states';
   import { asCommander } from './command';
 
   let { incident, post, onclose }: { incident: Incident; post: StatusPost; onclose: () => void } = $props();
@@ -16,8 +18,12 @@
     saved = untrack(() => post);
   let body = $state(saved.body),
     title = $state(saved.title),
-    components = $state.raw(saved.componentGroups),
-    states = $state.raw<States | undefined>(saved.states);
+    components = $state.raw(saved.componentGroups);
+  const chosen = new SvelteMap<string, State>();
+  const stateOf = (name: string) =>
+    chosen.get(name) ??
+    (hasComponent(saved.componentGroups, name) ? postedState([saved], name) : proposedState(incident, [], name));
+  const restated = $derived(isOpen(incident) && (chosen.size > 0 || components !== saved.componentGroups));
   let advised = $state(false),
     overrideFindings = $state(false);
 
@@ -29,7 +35,7 @@
       body: body === saved.body ? '' : body,
       title: title === saved.title ? '' : title,
       componentGroups: components === saved.componentGroups ? [] : components,
-      states: states === saved.states ? undefined : (states ?? {}),
+      states: restated ? statesOf(components, stateOf) : undefined,
     };
     if (!changes.body && !changes.title && !changes.componentGroups.length && !changes.states) return;
     advised = changes.body !== '' && (await api.checkStatusDraft({ body })).findings.length > 0;
@@ -44,7 +50,7 @@
   </label>
   <Groups chosen={components} onchange={(names) => (components = names)} />
   {#if isOpen(incident)}
-    <ComponentStates {components} {states} continued={saved.number > 1} onchange={(chosen) => (states = chosen)} />
+    <ComponentStates {components} {stateOf} onchange={(name, state) => chosen.set(name, state)} />
   {/if}
   {#if advised}<label class="tick">
       <input type="checkbox" bind:checked={overrideFindings} /> Save despite the wording advice

@@ -107,9 +107,12 @@
   const forRoles = $derived(
     some(
       works &&
+        incident.commander === me.name &&
+        asks('Hand off command', `ic offer ${n} NAME`, (q) => q.offerRole(incident, incident.roles[0])),
+      works &&
         (leads || own) &&
         asks('Offer a role', `role offer ${n} ROLE NAME`, (q) => q.offerRole(incident, leads ? undefined : own), 'o'),
-      works && asks('Take over', `role claim ${n} ROLE`, (q) => q.claimRole(incident)),
+      works && asks('Take a role', `role claim ${n} ROLE`, (q) => q.claimRole(incident)),
     ),
   );
   const forWriting = $derived(

@@ -7,6 +7,7 @@
   import { client, reasonOf } from '../../api/client';
   import { pieces, rewrite } from '../../api/draft';
   import { isOpen } from '../../api/incident';
+  import { query } from '../../api/live';
   import { sendNote } from '../../api/outbox';
   import { MINUTE, now, wire } from '../../api/time';
   import { draft } from '../../parts/draft.svelte';
@@ -14,7 +15,8 @@
   import Questions from '../../parts/Questions.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import WithoutQuorum from '../../parts/WithoutQuorum.svelte';
-  import ComponentStates, { type States } from '../status/ComponentStates.svelte';
+  import ComponentStates from '../status/ComponentStates.svelte';
+  import { hasComponent, proposedState, statesOf, type State } from '../status/states';
   import { postKinds } from './feed';
   import { asCommander } from './command';
 
@@ -81,8 +83,16 @@
   // A post without components would keep those of the previous post.
   const recovered = $derived(unnamed && noComponent ? { operational: components } : undefined);
   const lacksComponent = () => (asked = unnamed && !noComponent);
-  let overriding = $state(false),
-    states = $state.raw<States>();
+  const earlier = query(
+    () => status.listStatusPosts({ incidentId: incident.id, pageSize: 1000 }),
+    ({ incidentId, what }) => incidentId === incident.id && (what.case === 'status' || what.case === 'statusChanged'),
+  );
+  const posts = $derived([...(last ? [last] : []), ...($earlier.data?.posts ?? [])]);
+  const choice = untrack(() => draft(`states ${incident.id}`, { states: [] as [string, State][] }));
+  const stateOf = (name: string) => new Map(choice.fields.states).get(name) ?? proposedState(incident, posts, name);
+  const stated = $derived(isOpen(incident) ? affected.filter((name) => hasComponent(components, name)) : []);
+  const states = $derived(stated.length ? statesOf(stated, stateOf) : undefined);
+  let overriding = $state(false);
   let field: HTMLTextAreaElement;
 
   // Posting checks again, so a check that fails loses nothing.
@@ -100,9 +110,12 @@
     const request = { ...asCommander(incident), ...content(), overrideFindings };
     await status.postStatus(request).catch((error) => {
       // Until an upgrade from 0.3.0 is finished, a post without components gets the incident's.
-      if (!recovered || incident.componentGroups.length || reasonOf(error) !== 'UPGRADE_PENDING') throw error;
-      return status.postStatus({ ...request, states });
+      // During an upgrade from 0.2.0, a post can have no states.
+      const needsStates = recovered ? incident.componentGroups.length : choice.fields.states.length;
+      if (needsStates || reasonOf(error) !== 'UPGRADE_PENDING') throw error;
+      return status.postStatus({ ...request, states: undefined });
     });
+    choice.drop();
     drop();
   }
 
@@ -157,9 +170,7 @@
       </small>
     </p>
   {/if}
-  {#if isOpen(incident) && components.length}
-    <ComponentStates components={affected} {states} continued={!!last} onchange={(chosen) => (states = chosen)} />
-  {/if}
+  <ComponentStates components={stated} {stateOf} onchange={(...chosen) => (choice.fields.states = [...choice.fields.states, chosen])} />
   {#if !last}<input dir="auto" aria-label="Heading" placeholder="Heading (optional)" bind:value={fields.title} />{/if}
   <div class="marked">
     <div dir="auto" aria-hidden="true">

@@ -3,16 +3,15 @@
   import { untrack } from 'svelte';
   import type { Incident, Sitrep } from '$proto/incident_pb';
   import { incidents } from '../../api/cluster';
-  import { roleName } from '../../api/incident';
   import { link } from '../../api/link';
   import { MINUTE, wire } from '../../api/time';
   import { draft } from '../../parts/draft.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import WithoutQuorum from '../../parts/WithoutQuorum.svelte';
-  import { nameOf } from '../../shell/who.svelte';
   import { asCommander } from './command';
   import { parts } from './SitrepParts.svelte';
+  import { whoIsWorking } from './sitrepWho';
 
   let { incident, last, close }: { incident: Incident; last?: Sitrep; close: () => void } = $props();
   const sending = new Sending();
@@ -21,21 +20,30 @@
       whatIsBroken: last?.whatIsBroken ?? incident.title,
       impact: last?.impact ?? '',
       beingDone: last?.beingDone ?? '',
-      who:
-        last?.who ??
-        incident.roles
-          .filter(({ holder }) => holder)
-          .map((post) => `${nameOf(post.holder)} (${roleName(post)})`)
-          .join(', '),
+      who: whoIsWorking(incident, last),
+      commander: incident.commander,
       minutes: 60,
     }),
   );
 
+  // A draft may be older than a handoff, too.
+  $effect(() => {
+    if (fields.commander !== incident.commander) [fields.commander, fields.who] = [incident.commander, whoIsWorking(incident)];
+  });
+
   let amending = $state(false);
+
+  // A correction keeps what was true when the sitrep was posted.
+  function amend(on: boolean) {
+    const texts = [whoIsWorking(incident, last), last!.who];
+    if (texts.includes(fields.who)) fields.who = texts[+on];
+    amending = on;
+  }
 
   async function onsubmit(event: Event) {
     event.preventDefault();
-    const { minutes, ...four } = fields,
+    const { minutes, whatIsBroken, impact, beingDone, who } = fields,
+ four = { whatIsBroken, impact, beingDone, who },
       updateMask = { paths: ['what_is_broken', 'impact', 'being_done', 'who'] };
     const send = () =>
       amending
@@ -66,7 +74,7 @@
     {/each}
   </div>
   {#if last?.number}<label class="tick">
-      <input type="checkbox" bind:checked={amending} /> Only correct sitrep {last.number}
+      <input type="checkbox" bind:checked={() => amending, amend} /> Only correct sitrep {last.number}
     </label>{/if}
   {#await import('./Recipients.svelte') then { default: Recipients }}
     <Recipients incidentId={incident.id} drill={incident.drill} sitrep />

@@ -69,7 +69,7 @@ export function offerRole(incident: Incident, own?: RoleAssignment): Questionnai
   const text = 'Nothing changes until they accept. The offer expires in ten minutes.';
   if (own)
     return {
-      title: `Offer ${roleInWords(own)}`,
+      title: `Hand off ${roleInWords(own)}`,
       text,
       verb: 'Offer',
       fields: [to],
@@ -85,9 +85,9 @@ export function offerRole(incident: Incident, own?: RoleAssignment): Questionnai
 }
 
 export const claimRole = ({ id }: Incident): Questionnaire => ({
-  title: 'Take over a role',
+  title: 'Take a role',
   text: 'You get a vacant role immediately, and any other role after five minutes unless its holder responds.',
-  verb: 'Take over',
+  verb: 'Take role',
   fields: [
     { label: 'Role', choices: roles, value: String(IncidentRole.SCRIBE) },
     { label: 'Reason (required if the role is taken)', optional: true },

@@ -1,37 +1,13 @@
 <!-- How badly each component of a status post is affected. -->
-<script lang="ts" module>
-  const labels = { degraded: 'Degraded performance', partialOutage: 'Partial outage', majorOutage: 'Major outage' };
-  type State = keyof typeof labels;
-  export type States = Record<State, string[]>;
-  const all = Object.keys(labels) as State[];
-</script>
-
 <script lang="ts">
+  import { LABELS, type State } from './states';
+
   interface Props {
     components: string[];
-    states?: States;
-    // The incident has an earlier post, whose states still apply.
-    continued?: boolean;
-    // Gets undefined if no state is chosen.
-    onchange: (states?: States) => void;
+    stateOf: (component: string) => State | undefined; // undefined: a published post has set none
+    onchange: (component: string, state: State) => void;
   }
-  const { components, states, continued = false, onchange }: Props = $props();
-
-  const stateOf = (component: string) => all.find((one) => states?.[one].includes(component)) ?? '';
-
-  function report(choice: (component: string) => string) {
-    const chosen = (one: State) => components.filter((component) => choice(component) === one);
-    onchange(
-      components.some(choice)
-        ? { degraded: chosen('degraded'), partialOutage: chosen('partialOutage'), majorOutage: chosen('majorOutage') }
-        : undefined,
-    );
-  }
-
-  // A state would add its component to the post again.
-  $effect(() => {
-    if (all.some((one) => states?.[one].some((component) => !components.includes(component)))) report(stateOf);
-  });
+  const { components, stateOf, onchange }: Props = $props();
 </script>
 
 {#if components.length}
@@ -39,12 +15,9 @@
     {#each components as component (component)}
       <label class="field">
         <span>State of <bdi>{component}</bdi></span>
-        <select
-          value={stateOf(component)}
-          onchange={({ currentTarget }) => report((one) => (one === component ? currentTarget.value : stateOf(one)))}
-        >
-          <option value="">{continued ? 'Unchanged' : 'Follows the incident'}</option>
-          {#each all as value (value)}<option {value}>{labels[value]}</option>{/each}
+        <select bind:value={() => stateOf(component) ?? '', (state) => state && onchange(component, state)}>
+          {#if !stateOf(component)}<option value="">As published</option>{/if}
+          {#each Object.entries(LABELS) as [value, label] (value)}<option {value}>{label}</option>{/each}
         </select>
       </label>
     {/each}

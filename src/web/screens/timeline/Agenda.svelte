@@ -38,7 +38,7 @@
       .filter((day) => day.shifts.length || day.timeOff.length || day.holiday),
   );
 
-  const conflictsOf = ({ lane, turn }: Omit<Picked, 'button'>) =>
+  const conflictsOf = ({ lane, turn }: Picked) =>
     new Set(
       board.conflicts
         .filter((c) => c.schedule === lane.schedule && turn.users.includes(c.user) && touches(c, turn))
@@ -58,7 +58,7 @@
   <ul>
     {#each day.shifts as { lane, turn } (`${lane.schedule} ${turn.from}`)}
       <li>
-        <button aria-haspopup="dialog" onclick={({ currentTarget }) => onpick({ lane, turn, button: currentTarget })}>
+        <button aria-haspopup="dialog" onclick={() => onpick({ lane, turn })}>
           <span class="when">{turn.from <= start && current ? 'Now' : timeOfDay(Math.max(turn.from, start))}</span>
           {#if turn.users.length}<Avatar user={turn.users[0]} />{:else}<span class="tile fire">
               <Icon name="warning" />

@@ -8,9 +8,12 @@
   import Icon from '../../parts/Icon.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
   import { daysOf } from '../oncall/availability';
+  import ShiftName from '../oncall/ShiftName.svelte';
   import { coloursOf, names, period as inWords, schedulePath, titleOf, type Turn } from '../oncall/shifts';
   import { CONFLICTS, dateAs, daysIn, holidayOn, type Board, type Period } from './board';
-  import { touches, turnsOf, type Picked } from './lanes';
+  import { selectedTurn, shareOf, touches, turnsOf, type Picked } from './lanes';
+  import SelectionHint from './SelectionHint.svelte';
+  import Track from './Track.svelte';
 
   const { board, period, onpick }: { board: Board; period: Period; onpick: (picked: Picked) => void } = $props();
   const days = $derived(daysIn(period));
@@ -31,8 +34,25 @@
   const holidays = $derived(days.filter(({ date }) => holidayOn(board, date)));
   const minute = $derived(Math.ceil($now / MINUTE) * MINUTE);
 
-  const share = (ms: number) =>
-    `${(100 * (Math.min(Math.max(ms, period.from), period.until) - period.from)) / (period.until - period.from)}%`;
+  // If most shifts are too narrow for a name, each person gets a row, with the name before it.
+  const NAME_PX = 72;
+  let width = $state(0);
+  const isNarrow = ({ from, until }: Turn) => (width * (until - from)) / (period.until - period.from) < NAME_PX;
+  const isCrowded = (turns: Turn[]) => turns.filter(isNarrow).length > Math.max(2, turns.length / 2);
+
+  function rowsOf(turns: Turn[]): { user: string; own: Turn[] }[] {
+    const holders = ({ users }: Turn) => (users.length ? users : ['']);
+    return [...new Set(turns.flatMap(holders))].map((user) => ({
+      user,
+      own: turns.filter((turn) => holders(turn).includes(user)).map((turn) => ({ ...turn, users: user ? [user] : [] })),
+    }));
+  }
+
+  function select(lane: ScheduleLane, turn?: Turn): void {
+    if (turn) onpick({ lane, turn, selected: true });
+  }
+
+  const share = (ms: number) => shareOf(period, ms);
   const isNow = ({ from, until }: Period) => from < minute && minute <= until;
   const conflictsIn = ({ schedule }: ScheduleLane, part: Period) =>
     board.conflicts.filter((c) => [c.schedule, c.otherSchedule].includes(schedule) && touches(c, part));
@@ -66,11 +86,46 @@
       .join('. ');
 </script>
 
-{#snippet person(user: string)}
-  {const name = $derived(nameOf(user))}
-  <b class="full"><bdi>{name}</bdi>{user === me.name ? ' (you)' : ''}</b>
-  <b class="first"><bdi>{name.split(' ')[0]}</bdi></b>
-  <b class="initial">{[...name][0]}</b>
+{#snippet track(lane: ScheduleLane, turns: Turn[], person?: string)}
+  {const slim = $derived(person !== undefined)}
+  <Track {period} {turns} onselect={(...selected) => select(lane, selectedTurn(turns, ...selected))}>
+    <div class={['track shifts', { slim }]} style:--rows={Math.max(2, ...turns.map(({ users }) => users.length))}>
+      {#each turns as turn (turn.from)}
+        <button
+          aria-haspopup="dialog"
+          title={labelOf(lane, turn)}
+          style:--from={share(turn.from)}
+          style:--until={share(turn.until)}
+          data-from={turn.from}
+          data-until={turn.until}
+          onclick={() => onpick({ lane, turn })}
+        >
+          <span class="off">{labelOf(lane, turn)}</span>
+          {#each turn.users as user (user)}
+            <span class={['shift', colours.get(user), { changed: turn.mark }]} aria-hidden="true">
+              {#if !slim}<ShiftName {user} you />{#if turn.users.length === 1}<span>{noteOf(turn)}</span>{/if}{/if}
+            </span>
+          {:else}
+            <span class="shift gap" aria-hidden="true">
+              {#if !slim}<b>Gap</b><span>Nobody on call</span>{/if}
+            </span>
+          {/each}
+        </button>
+      {/each}
+      {#each conflictsIn(lane, period).filter(({ user }) => !slim || user === person) as conflict, i (i)}
+        <span
+          class={['clash', { echo: isEcho(conflict, lane) }]}
+          aria-hidden="true"
+          style:--from={share(moment(conflict.startsAt))}
+          style:--until={share(moment(conflict.endsAt))}
+        >
+          {#if !isEcho(conflict, lane)}
+            <span class="badge solid"><Icon name="warning" /><span>{CONFLICTS[conflict.kind]}</span></span>
+          {/if}
+        </span>
+      {/each}
+    </div>
+  </Track>
 {/snippet}
 
 <div class="lanes">
@@ -95,7 +150,7 @@
   </div>
   <div class="lane" aria-hidden="true">
     <div><small>Schedule</small></div>
-    <div class="track dates">
+    <div class="track dates" bind:clientWidth={width}>
       {#each hours as at (at)}
         <span class="hour" style:--from={share(at)}>{timeOfDay(at)}</span>
       {:else}
@@ -111,44 +166,25 @@
     </div>
   </div>
   {#each lanes as { lane, turns } (lane.schedule)}
-    <div class="lane" role="group" aria-label={titleOf(lane)}>
-      <div>
-        <a class="two" href={schedulePath(lane.schedule)} data-row><b><bdi>{titleOf(lane)}</bdi></b></a>
-        <small>{lane.truncated ? 'Choose a shorter range' : stepOf(lane)}</small>
+    {const crowded = $derived(width > 0 && isCrowded(turns))}
+    <div class={{ crowded }} role="group" aria-label={titleOf(lane)}>
+      <div class="lane">
+        <div>
+          <a class="two" href={schedulePath(lane.schedule)} data-row><b><bdi>{titleOf(lane)}</bdi></b></a>
+          <small>{lane.truncated ? 'Choose a shorter range' : stepOf(lane)}</small>
+        </div>
+        {#if width && !crowded}{@render track(lane, turns)}{/if}
       </div>
-      <div class="track shifts" style:--rows={Math.max(2, ...turns.map(({ users }) => users.length))}>
-        {#each turns as turn (turn.from)}
-          <button
-            aria-haspopup="dialog"
-            title={labelOf(lane, turn)}
-            style:--from={share(turn.from)}
-            style:--until={share(turn.until)}
-            onclick={({ currentTarget }) => onpick({ lane, turn, button: currentTarget })}
-          >
-            <span class="off">{labelOf(lane, turn)}</span>
-            {#each turn.users as user (user)}
-              <span class={['shift', colours.get(user), { changed: turn.mark }]} aria-hidden="true">
-                {@render person(user)}
-                {#if turn.users.length === 1}<span>{noteOf(turn)}</span>{/if}
-              </span>
-            {:else}
-              <span class="shift gap" aria-hidden="true"><b>Gap</b><span>Nobody on call</span></span>
-            {/each}
-          </button>
-        {/each}
-        {#each conflictsIn(lane, period) as conflict, i (i)}
-          <span
-            class={['clash', { echo: isEcho(conflict, lane) }]}
-            aria-hidden="true"
-            style:--from={share(moment(conflict.startsAt))}
-            style:--until={share(moment(conflict.endsAt))}
-          >
-            {#if !isEcho(conflict, lane)}
-              <span class="badge solid"><Icon name="warning" /><span>{CONFLICTS[conflict.kind]}</span></span>
-            {/if}
-          </span>
-        {/each}
-      </div>
+      {#each crowded ? rowsOf(turns) : [] as { user, own } (user)}
+        <div class="lane member">
+          <div>
+            <span class={{ you: user === me.name, fire: !user }}>
+              <bdi>{nameOf(user) || 'Nobody'}</bdi>{user === me.name ? ' (you)' : ''}
+            </span>
+          </div>
+          {@render track(lane, own, user)}
+        </div>
+      {/each}
     </div>
   {/each}
   {#if away.length}<h3>Time off</h3>{/if}
@@ -176,9 +212,10 @@
       <i class="key holiday"></i>{dateAs(date, { day: 'numeric', month: 'short' })}: <bdi>{holidayOn(board, date)}</bdi>
     </span>
   {/each}
-  <span class="end"><i class="key changed"></i>Override or swap</span>
+  <span><i class="key changed"></i>Override or swap</span>
   <span><i class="key absence"></i>Time off</span>
   <span><Icon name="warning" class="fire" /> Conflict</span>
+  <SelectionHint />
 </footer>
 
 <style>
@@ -190,8 +227,7 @@
     display: grid;
     grid-template-columns: 11.5rem minmax(0, 1fr);
   }
-  .lane:nth-child(n + 3),
-  h3 {
+  .lanes > :nth-child(n + 3) {
     border-top: 1px solid var(--line);
   }
   .lane > :first-child {
@@ -199,6 +235,17 @@
     grid-template-columns: minmax(0, 1fr);
     align-content: center;
     padding: 0.25rem 0.5rem 0.25rem var(--pad);
+  }
+  .crowded {
+    padding-block: 0.375rem 0.625rem;
+  }
+  .lane.member > :first-child {
+    padding-block: 0;
+    font-size: var(--small);
+    line-height: 1.2;
+  }
+  .member:hover {
+    background: color-mix(in srgb, var(--you) 6%, transparent);
   }
   .person bdi {
     overflow: hidden;
@@ -288,6 +335,18 @@
     border-radius: 0.3125rem;
     container-type: inline-size;
   }
+  .slim {
+    min-height: 1.75rem;
+  }
+  .slim > * {
+    inset-block: 0.125rem;
+  }
+  .slim .shift:not(.gap) {
+    background: color-mix(in srgb, var(--solid) 30%, var(--tint));
+  }
+  .slim .badge {
+    align-self: center;
+  }
   button {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
@@ -332,10 +391,6 @@
     border: 1px solid var(--fire);
     background: var(--fire-wash);
     color: var(--fire);
-  }
-  .first,
-  .initial {
-    display: none;
   }
   .clash {
     display: flex;
@@ -382,14 +437,6 @@
   .key.holiday {
     border: 1px solid var(--warn);
   }
-  @container (max-width: 7.5rem) {
-    .full {
-      display: none;
-    }
-    .first {
-      display: block;
-    }
-  }
   @container (5rem < width < 6.5rem) {
     .badge :global(.icon) {
       display: none;
@@ -399,21 +446,14 @@
     .shift {
       padding-left: 0.1875rem;
     }
-    .shift > * {
-      text-overflow: clip;
-    }
+    .shift > span,
     .badge span {
       display: none;
     }
   }
   @container (max-width: 2.25rem) {
-    .first,
-    .shift > span,
     .gap b {
       display: none;
-    }
-    .initial {
-      display: block;
     }
     .shift,
     .badge {

@@ -3,7 +3,8 @@
 import { ShiftOrigin, ShiftService, type ScheduleLane } from '$proto/shift_pb';
 import { client } from '../../api/client';
 import { moment } from '../../api/time';
-import { turnOf, type Span, type Turn } from '../oncall/shifts';
+import { cut, turnOf, type Span, type Turn } from '../oncall/shifts';
+import type { Period } from './board';
 
 export const shiftService = client(ShiftService);
 
@@ -11,7 +12,7 @@ export const shiftService = client(ShiftService);
 export interface Picked {
   lane: ScheduleLane;
   turn: Turn;
-  button: HTMLElement;
+  selected?: boolean; // the user has selected this period, which may have several shifts
 }
 
 const MARKS: Partial<Record<ShiftOrigin, string>> = {
@@ -24,3 +25,15 @@ export const turnsOf = (lane: ScheduleLane): Turn[] =>
 
 export const touches = ({ startsAt, endsAt }: Span, { from, until }: Pick<Turn, 'from' | 'until'>) =>
   moment(startsAt) < until && from < moment(endsAt);
+
+// Where a moment lies in a period, as a length for CSS.
+export const shareOf = ({ from, until }: Period, ms: number): string =>
+  `${(100 * (Math.min(Math.max(ms, from), until) - from)) / (until - from)}%`;
+
+// A selected period belongs to whoever has the shift in which it was begun, and is trimmed to their shifts.
+export function selectedTurn(turns: Turn[], { from, until }: Period, start: Period): Turn | undefined {
+  const inside = cut(turns, from, until),
+    first = inside.at(start.from > from ? -1 : 0);
+  const theirs = inside.filter(({ users }) => (first?.users.length ? users.includes(first.users[0]) : !users.length));
+  return first && { from: theirs[0].from, until: theirs.at(-1)!.until, users: first.users };
+}

@@ -1,0 +1,25 @@
+<!-- The cover and swap requests that the viewer can answer, or has sent. -->
+<script lang="ts">
+  import { ScheduleService } from '$proto/schedule_pb';
+  import { client } from '../../api/client';
+  import { query } from '../../api/live';
+  import { MINUTE } from '../../api/time';
+  import { changes } from '../../api/words';
+  import { resourceName } from '../../shell/names.svelte';
+  import { me, myName } from '../../shell/who.svelte';
+
+  const answer = query(
+    async () => client(ScheduleService).listCoverRequests({ user: await myName() }),
+    changes('schedule', 'override'),
+    MINUTE,
+  );
+  const requests = $derived($answer.data?.requests.filter(({ declinedBy }) => !declinedBy.includes(me.name)) ?? []);
+</script>
+
+{#if me.responds && requests.length}
+  {#await import('../oncall/Requests.svelte') then { default: Requests }}
+    <Requests {requests} titleOf={(name) => resourceName('schedule', name)} />
+  {:catch}
+    <a class="link" href="/oncall">Review cover requests</a>
+  {/await}
+{/if}
