@@ -43,7 +43,7 @@ await withServer(async (server) => {
   await page.getByRole('button', { name: 'Post to customers' }).click();
   await shows('/', 'Pay by bank transfer.');
   assert.deepEqual(await customer.locator('.component > .state').allInnerTexts(), [
-    'Partial outage',
+    'Major outage',
     'Degraded performance',
     'Operational',
   ]);
@@ -59,7 +59,7 @@ await withServer(async (server) => {
   const phone = await server.stranger({ baseURL: local, viewport: PHONE, hasTouch: true, javaScriptEnabled: false });
   await phone.goto('/');
   await phone.locator('.bars .down').tap();
-  await sees(phone, /Partial outage, \d+ min/);
+  await sees(phone, /Major outage, \d+ min/);
 
   step('with an https URL, the local preview still takes a subscription');
   await cli('site', 'update', 'status', '--url', 'https://status.example.com');

@@ -46,6 +46,11 @@
     [open, typed] = [false, undefined];
   }
 
+  // Typing replaces the label instead of adding to it.
+  function selectLabel(input: HTMLInputElement): void {
+    if (label && !open && document.activeElement === input) input.select();
+  }
+
   // Leaving takes what the text means without doubt.
   function onblur(): void {
     if (typed === '') close(choices.find(([name]) => !name));
@@ -80,6 +85,7 @@
     onclick={() => open || show()}
     {onblur}
     {onkeydown}
+    {@attach selectLabel}
   />
   <Icon name={open ? 'search' : 'down'} class="dim" />
   {#if open}

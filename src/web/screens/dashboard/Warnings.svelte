@@ -21,7 +21,7 @@
   <details class="fold" bind:open>
     <summary class="card">
       <Icon name="warning" class={urgent ? 'fire' : 'warn'} />
-      <span class="grow">
+      <span class="grow two">
         <b>{count(people.length + others.length, 'problem')}</b>
         <span class={urgent ? 'fire' : 'dim'}>
           {people.length > 1 ? `${people.length} people cannot be paged` : (urgent ?? others[0]).title()}
@@ -50,10 +50,7 @@
     min-height: 3rem;
   }
   .grow {
-    overflow: hidden;
     font-size: var(--small);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   b {
     margin-right: 0.25rem;

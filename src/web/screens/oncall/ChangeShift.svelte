@@ -49,7 +49,7 @@
     wanted = $state<string>(preferred ?? 'cover'),
     fields = $state.raw<{ submit: () => Promise<unknown> }>();
 
-  async function read(name: string): Promise<{ on: OnCall; manages: boolean; mine?: Turn }> {
+  async function read(name: string): Promise<{ on: OnCall; manages: boolean; peers: string[]; mine?: Turn }> {
     const [{ onCall }, saved, { shifts }] = await Promise.all([
       schedules.getOnCall({ schedule: name }),
       schedules.getSchedule({ name }),
@@ -58,6 +58,7 @@
     const next = shifts.find(({ startsAt }) => !shift || moment(startsAt) > clock());
     return {
       on: onCall[0],
+      peers: saved.schedule!.layers.flatMap(({ users }) => (users.includes(me.name) ? users : [])),
       manages: mayChange(saved.schedule),
       mine: own ? shift : next && turnOf({ ...next, users: [me.name] }),
     };
@@ -110,7 +111,7 @@
       {#if way === 'cover' && data.mine}
         <Cover bind:this={fields} shift={spanOf(own && hours ? hours : data.mine)} />
       {:else if way === 'swap' && data.mine}
-        <Swap bind:this={fields} {schedule} shift={shift ?? data.mine} />
+        <Swap bind:this={fields} {schedule} peers={data.peers} shift={shift ?? data.mine} />
       {:else if way === 'take'}
         <Take bind:this={fields} on={data.on} />
       {:else}

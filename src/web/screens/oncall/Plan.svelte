@@ -5,6 +5,7 @@
   import { isolate } from '../../api/words';
   import Fault from '../../parts/Fault.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
+  import ShiftName from './ShiftName.svelte';
   import { cut, lanes, replaced, turnOf, type Turn } from './shifts';
 
   let { shifts, from, length, preview }: { shifts: GetShiftsResponse; from: number; length: number; preview: Turn[] } = $props();
@@ -22,12 +23,14 @@
   const overridden = (t: Turn) => !cut(final, t.until > $now ? Math.max(t.from, $now) : t.from, t.until).some((f) => f.users.includes(t.users[0]));
 </script>
 
+{#snippet who(turn: Turn)}<span class="who">{#each turn.users as user (user)}<ShiftName {user} />{/each}</span>{/snippet}
+
 {#snippet lane(title: string, turns: (Turn & { out: boolean })[])}
   <h2 class="beneath"><bdi>{title}</bdi></h2>
   <ol class="strip beneath">
     {#each turns as turn, i (i)}
       <li class={{ over: turn.out, mine: !turn.out && turn.users.includes(me.name) }} title={hint(turn)}
-        style:--from={share(turn.from)} style:--until={share(turn.until)}><bdi dir="ltr">{names(turn)}</bdi></li>
+        style:--from={share(turn.from)} style:--until={share(turn.until)}>{@render who(turn)}</li>
     {/each}
   </ol>
 {/snippet}
@@ -42,7 +45,7 @@
     {#each final as turn (turn.from)}
       <li class={{ gap: !turn.users.length, mine: turn.users.includes(me.name), preview: turn.preview, past: turn.until <= $now + MINUTE && from <= $now && $now < until }} title={hint(turn)}
         style:--from={share(turn.from)} style:--until={share(turn.until)}>
-        {#if turn.users.length}<bdi dir="ltr">{names(turn)}</bdi>{:else}<Fault><b>Nobody</b></Fault>{/if}
+        {#if turn.users.length}{@render who(turn)}{:else}<Fault><b>Nobody</b></Fault>{/if}
         <small>{turn.from <= $now && $now < turn.until ? `Now, until ${wallClock(turn.until)}` : wallClock(turn.from)}{turn.preview ? ' (new)' : ''}</small>
       </li>
     {/each}
@@ -61,6 +64,7 @@
   .strip { position: relative; height: 1.75rem; font-size: var(--small); line-height: 1.75rem; }
   .result { height: 2.75rem; font-size: var(--text); line-height: 2.75rem; }
   li { position: absolute; left: var(--from); width: max(1px, var(--until) - var(--from) - 2px); border-radius: .25rem; background: var(--wash); text-indent: var(--s2); white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
+  .who { display: grid; flex: 1; grid-auto-columns: minmax(0, 1fr); grid-auto-flow: column; padding-left: min(8%, var(--s2)); text-indent: 0; }
   .days li { background: none; color: var(--ink-2); text-indent: 0; }
   .mine { background: var(--you-wash); color: var(--you); font-weight: 600; }
   .over { color: var(--ink-2); text-decoration: line-through; }
@@ -73,7 +77,7 @@
     small { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
     /* A shift that is too short for a name shows none. */
     li { container-type: inline-size; }
-    @container (max-width: 2.25rem) { bdi, b { opacity: 0; } }
+    @container (max-width: 2.25rem) { b { opacity: 0; } }
   }
   @media (max-width: 63.99rem) {
     .weeks { display: block; }

@@ -63,7 +63,7 @@
             {#each group.slice(0, SHOWN) as part (part.id)}
               <small>
                 {#if many}<bdi>{titleOf(part.schedule)}</bdi>&nbsp;·&#32;{/if}{inReturn && user
-                  ? `${user === me.name ? 'You take' : `${names([user])} takes`} `
+                  ? `${user === me.name ? 'You take' : `${names([user])} takes`} the shifts from `
                   : ''}{periodOf(part)}
               </small>
             {/each}
@@ -71,7 +71,7 @@
             {#if reason}<small>“<bdi>{reason}</bdi>”</small>{/if}
             {#if inReturn}<small>
                 In return, {mine ? 'you take' : `${names([insteadOf])} takes`}
-                {periodOf(inReturn)}
+                the shifts from {periodOf(inReturn)}
               </small>{/if}
             {#if declinedBy.length}<small class="warn">Declined by {declinedBy.map(who).join(', ')}</small>{/if}
           </div>

@@ -18,8 +18,9 @@
   import { counterpart, readSwappable, shiftsIn, swapProblem, type Swappable } from './swaps';
 
   // The shift is the viewer's or a colleague's. The other half follows it, until the viewer chooses that too.
-  const props: { schedule: string; shift: Turn } = $props();
-  const { schedule, shift } = untrack(() => ({ ...props }));
+  // Peers share a layer with the viewer, and so have the same hours.
+  const props: { schedule: string; shift: Turn; peers: string[] } = $props();
+  const { schedule, shift, peers } = untrack(() => ({ ...props }));
   const isOwn = shift.users.includes(me.name);
   let to = $state(isOwn ? '' : shift.users[0]),
     chosen = $state.raw<[user: string, period: Period][]>([[isOwn ? me.name : shift.users[0], shift]]),
@@ -43,6 +44,7 @@
   const problem = $derived(mine && theirs && partner ? swapProblem(mine, theirs, partner) : '');
 
   const candidates = new Candidates(() => mine && { ...mine, schedule, insteadOf: me.name });
+  const suggested = $derived(candidates.free?.filter((user) => peers.includes(user)));
   const spanOf = ({ from, until }: Period) => ({ startsAt: timestampFromMs(from), endsAt: timestampFromMs(until) });
   const request = $derived(
     mine && theirs && partner && !problem ? { schedule, to, ...spanOf(mine), inReturn: spanOf(theirs) } : undefined,
@@ -71,7 +73,10 @@
 
 {@render half('You give', own, mine)}
 <Choose label="Swap with" choices={candidates.choices(me.name)} required bind:value={to} />
-{#if !to || check.conflicts.length}<Free users={candidates.free} onchoose={(user) => (to = user)} />{/if}
+{#if suggested?.length && (!to || check.conflicts.length)}<Free
+    users={suggested}
+    onchoose={(user) => (to = user)}
+  />{/if}
 {@render half('You take in return', partner, theirs)}
 <Problem text={$answer.error || found.error || problem} />
 <Conflicts of={check.result} />

@@ -7,12 +7,11 @@
   import Icon from '../../parts/Icon.svelte';
   import { responderSource } from '../oncall/responders';
   import { cityOf, clockText, sinceMidnight, zoneChoices } from './clocks';
-  import { PATTERNS, shiftLength, timeProblem, WEEKDAYS, type Answers } from './patterns';
+  import { shiftLength, timeProblem, WEEKDAYS, type Answers } from './patterns';
 
   const { answers }: { answers: Answers } = $props();
   const id = $props.id(),
-    zones = zoneChoices(zone.value),
-    REGIONS_MAX = 6;
+    zones = zoneChoices(zone.value);
   const { pattern, regions } = $derived(answers);
 </script>
 
@@ -55,6 +54,7 @@
     {const city = $derived(cityOf(region.timeZone))}
     <div class="region" role="group" aria-label="Region {i + 1}">
       <div class="row">
+        <Icon name="globe" class="dim wide" />
         <div class="grow">
           <Combobox
             aria-label="Time zone of region {i + 1}"
@@ -103,18 +103,6 @@
       </label>{/if}
   </div>
 {/if}
-<div class="row">
-  <small class="grow about">{PATTERNS[pattern].about}</small>
-  {#if pattern === 'sun' && regions.length < REGIONS_MAX}
-    <button
-      type="button"
-      class="compact add"
-      onclick={() => regions.push({ timeZone: 'America/New_York', starts: '09:00', users: [] })}
-    >
-      <Icon name="plus" />Add region
-    </button>
-  {/if}
-</div>
 
 <style>
   .side-by-side {
@@ -129,7 +117,7 @@
     padding-top: 0.625rem;
     border-top: 1px solid var(--line);
   }
-  .about {
-    font-size: var(--tiny);
+  .region :global(.tokens input) {
+    flex-basis: 2.5rem;
   }
 </style>

@@ -5,6 +5,7 @@
   import { freeId } from '../../forms/ids';
   import { returnPath } from '../../forms/resource';
   import { draft } from '../../parts/draft.svelte';
+  import Icon from '../../parts/Icon.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
@@ -19,6 +20,8 @@
 
   const { team }: { team: string } = $props();
   const { fields: answers, drop } = draft('schedule', defaultAnswers(me.name, currentName(zone.value)));
+  Object.assign(answers, history.state?.answers);
+  const REGIONS_MAX = 6;
   const sending = new Sending();
   const problem = $derived(timeProblem(answers) || missingPeople(answers));
   const planned = $derived(timeProblem(answers) ? [] : schedulesOf($state.snapshot(answers)));
@@ -44,9 +47,11 @@
     leave(planned.length > 1 ? `/oncall?team=${team || '@all'}` : schedulePath(created['']));
   }
 
-  // The answers go with the history entry, so that they survive a reload.
+  // The answers move into the history entries, so that they survive a reload and the Back button.
   async function openEditor(): Promise<void> {
     const schedule = planned.length ? await complete(planned[0]) : undefined;
+    history.replaceState({ answers: $state.snapshot(answers) }, '');
+    drop();
     go(`/oncall/new${location.search ? `${location.search}&` : '?'}editor`);
     history.replaceState({ schedule }, '');
   }
@@ -69,13 +74,21 @@
         <Problem text={sending.error} />
       </div>
       <footer>
-        <button type="button" class="end" onclick={() => leave('/schedules')}>Cancel</button>
+        {#if answers.pattern === 'sun' && answers.regions.length < REGIONS_MAX}
+          <button
+            type="button"
+            onclick={() => answers.regions.push({ timeZone: 'America/New_York', starts: '09:00', users: [] })}
+          >
+            <Icon name="plus" />Add region
+          </button>
+        {/if}<span class="grow"></span>
+        <button type="button" class="wide" onclick={() => leave('/schedules')}>Cancel</button>
         <button class="go" aria-disabled={sending.busy}>
           {planned.length > 1 ? 'Create both schedules' : 'Create schedule'}
         </button>
       </footer>
     </form>
-    <PatternPreview {planned} {problem} hourly={['office', 'sun'].includes(answers.pattern)} />
+    <PatternPreview {planned} {problem} pattern={answers.pattern} />
   </div>
 </main>
 

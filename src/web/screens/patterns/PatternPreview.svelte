@@ -11,10 +11,11 @@
   import { dateAs, periodTitle } from '../timeline/board';
   import { shareOf } from '../timeline/lanes';
   import { cityOf } from './clocks';
-  import { WEEKDAYS, type PlannedSchedule } from './patterns';
+  import { PATTERNS, WEEKDAYS, type Pattern, type PlannedSchedule } from './patterns';
 
-  const { planned, problem, hourly }: { planned: PlannedSchedule[]; problem: string; hourly: boolean } = $props();
+  const { planned, problem, pattern }: { planned: PlannedSchedule[]; problem: string; pattern: Pattern } = $props();
   const UNUSED_NAME = `preview-${Date.now()}`;
+  const hourly = $derived(pattern === 'office' || pattern === 'sun');
   let page = $state(0);
   const columns = $derived(hourly ? ['00:00', '06:00', '12:00', '18:00'] : WEEKDAYS.map((day) => day.slice(0, 3)));
   const rows = $derived.by(() => {
@@ -57,7 +58,7 @@
     <div
       class="grid"
       style:--columns={columns.length}
-      style:--height={hourly || lanes.length > 1 ? '1.75rem' : '2.75rem'}
+      style:--height={hourly ? '1.75rem' : lanes.length > 1 ? '1.375rem' : '2.75rem'}
     >
       <span></span>
       <div class="axis" aria-hidden="true">
@@ -93,12 +94,13 @@
     </div>
     <footer>
       <p role="status">
-        {#if problem}{problem}
+        {#if problem}<span class="warn">{problem}</span>
         {:else if check.error}<span class="warn">No preview: {check.error}</span>
         {:else if gap}<span class="fire">Nobody is on call: {periodOf(gap)}.</span>
         {:else if results.length}<span class="ok"><Icon name="check" /> No gaps in the next 400 days.</span>
         {:else}Loading{/if}
       </p>
+      <p>{PATTERNS[pattern].about}</p>
     </footer>
   </section>
   <Risks users={unreachable.map(({ user }) => user)} />
@@ -106,6 +108,9 @@
 </div>
 
 <style>
+  footer p {
+    width: 100%;
+  }
   .grid {
     display: grid;
     grid-template-columns: auto minmax(0, 1fr);
@@ -124,6 +129,9 @@
     padding-block: 1px;
     border-top: 1px solid var(--line);
     background: linear-gradient(to right, var(--line) 1px, transparent 1px) 0 0 / calc(100% / var(--columns)) 100%;
+  }
+  .tracks:has(.track + .track) {
+    padding-block: 0.375rem;
   }
   .track {
     position: relative;

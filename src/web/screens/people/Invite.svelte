@@ -127,13 +127,12 @@
     {#if plan}
       {const done = $derived(plan.entries.filter(({ state }) => state === 'invited').length)}
       <div class="stack tight">
-        <p role="status"><b>{done} of {plan.entries.length} invited</b></p>
+        <!-- svelte-ignore a11y_autofocus (or else the focus would be on "Discard") -->
+        <p role="status" tabindex="-1" autofocus><b>{done} of {plan.entries.length} invited</b></p>
         <progress aria-label="Invitations" value={done} max={plan.entries.length}></progress>
         {#if batch.running}<small>If you close or reload this page, you can continue later.</small>
         {:else}
-          <p>
-            This batch was interrupted. Continue to invite the others, and to add everyone to the team if you chose one.
-          </p>
+          <p>This batch was interrupted. Continue to invite the others.</p>
           <div><button type="button" class="compact" onclick={() => batch.discard()}>Discard the rest</button></div>
         {/if}
       </div>
@@ -224,6 +223,9 @@
 {/snippet}
 
 <style>
+  [tabindex] {
+    outline: 0;
+  }
   progress {
     width: 100%;
     accent-color: var(--you-fill);

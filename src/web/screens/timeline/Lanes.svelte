@@ -2,7 +2,7 @@
 <script lang="ts">
   import { ConflictKind, type Conflict } from '$proto/availability_pb';
   import type { ScheduleLane } from '$proto/shift_pb';
-  import { DAY, fromField, localDate, MINUTE, moment, now, span, timeOfDay } from '../../api/time';
+  import { DAY, fromField, localDate, MINUTE, moment, now, span, timeOfDay, wallClock } from '../../api/time';
   import { count } from '../../api/words';
   import Avatar from '../../parts/Avatar.svelte';
   import Icon from '../../parts/Icon.svelte';
@@ -166,6 +166,7 @@
     </div>
   </div>
   {#each lanes as { lane, turns } (lane.schedule)}
+    {const current = $derived(turns.find(isNow))}
     {const crowded = $derived(width > 0 && isCrowded(turns))}
     <div class={{ crowded }} role="group" aria-label={titleOf(lane)}>
       <div class="lane">
@@ -173,7 +174,10 @@
           <a class="two" href={schedulePath(lane.schedule)} data-row><b><bdi>{titleOf(lane)}</bdi></b></a>
           <small>{lane.truncated ? 'Choose a shorter range' : stepOf(lane)}</small>
         </div>
-        {#if width && !crowded}{@render track(lane, turns)}{/if}
+        {#if width && !crowded}{@render track(lane, turns)}
+        {:else if crowded && current}<small class="current">
+            On call now: <b>{names(current.users)}</b>, until {wallClock(current.until)}
+          </small>{/if}
       </div>
       {#each crowded ? rowsOf(turns) : [] as { user, own } (user)}
         <div class="lane member">
@@ -343,6 +347,23 @@
   }
   .slim .shift:not(.gap) {
     background: color-mix(in srgb, var(--solid) 30%, var(--tint));
+  }
+  /* A short shift is easier to hit. */
+  .slim button {
+    overflow: visible;
+  }
+  .slim button::after {
+    content: '';
+    position: absolute;
+    inset: 0 min(0px, 50% - 0.75rem);
+  }
+  .current {
+    place-self: center start;
+    margin-left: 0.5rem;
+    padding: 0.125rem 0.5rem;
+    border: 1px solid var(--line);
+    border-radius: 1rem;
+    background: var(--paper);
   }
   .slim .badge {
     align-self: center;

@@ -4,8 +4,9 @@
 </script>
 
 {#if me.responds}<span class="wide">
-  Click a shift or drag across a period to change it. Keyboard: <kbd>Shift</kbd> + <kbd>→</kbd>, then <kbd>Enter</kbd>.
-</span>{/if}
+    Click a shift or drag across a period to change it. Keyboard: <kbd>Shift</kbd> + <kbd>→</kbd>, then
+    <kbd>Enter</kbd>.
+  </span>{/if}
 
 <style>
   span {

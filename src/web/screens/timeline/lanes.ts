@@ -30,10 +30,9 @@ export const touches = ({ startsAt, endsAt }: Span, { from, until }: Pick<Turn, 
 export const shareOf = ({ from, until }: Period, ms: number): string =>
   `${(100 * (Math.min(Math.max(ms, from), until) - from)) / (until - from)}%`;
 
-// A selected period belongs to whoever has the shift in which it was begun, and is trimmed to their shifts.
+// A selected period belongs to whoever has the shift in which it was begun.
 export function selectedTurn(turns: Turn[], { from, until }: Period, start: Period): Turn | undefined {
   const inside = cut(turns, from, until),
     first = inside.at(start.from > from ? -1 : 0);
-  const theirs = inside.filter(({ users }) => (first?.users.length ? users.includes(first.users[0]) : !users.length));
-  return first && { from: theirs[0].from, until: theirs.at(-1)!.until, users: first.users };
+  return first && { from: inside[0].from, until: inside.at(-1)!.until, users: first.users };
 }
