@@ -101,10 +101,10 @@ def behaviour_27():
     step("27: an incident's announcements are in its channel")
     wf("provider update bot --chat none")
     wf("provider update slack --incident-chat '#inc-a,#inc-b'")
-    c.call("IncidentService/DeclareIncident", title="Down", severity=1)
+    incident = c.call("IncidentService/DeclareIncident", title="Down", severity=1)["incident"]["id"]
     lines = [c.take("#inc-a"), c.take("#inc-a")]
     check("Down" in lines[0].text and lines[1].text.startswith("<!channel>: IC"), "the lines")
-    check(all(attachment(m)["title_link"] == PUBLIC + "/i/INC-1" for m in lines), "the links of the lines")
+    check(all(attachment(m)["title_link"] == PUBLIC + "/i/" + incident for m in lines), str(lines))
     wf("provider update slack --incident-chat none")
 
 
