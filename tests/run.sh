@@ -161,7 +161,7 @@ case ${1:-} in
   ;;
 --list) pool release "$@" ;;
 --quick) pool release --only 'unit|docs' --without full "${@:2}" ;;
---sanitize) pool asan --only unit --without full --slots $(($(nproc) + 2)) "${@:2}" ;;
+--sanitize) pool asan --only unit --without full --slots $(($(nproc) + 1)) "${@:2}" ;;
 --full) full "${@:2}" ;;
 *) pool release "$@" ;;
 esac
