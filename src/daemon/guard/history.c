@@ -162,6 +162,14 @@ static void find_cause(struct life *l, wf_unix_ms now)
         d->work = (struct wf_work){.kind = WF_WORK_UNKNOWN};
 }
 
+static bool has_crashed_once(const char *name)
+{
+    for (const struct wf_crash_row *r = file.table.rows; r < file.table.rows + file.table.n; r++)
+        if (strcmp(r->work.name, name) == 0)
+            return r->crashes == 1;
+    return false;
+}
+
 static void count_death(struct life *l, wf_unix_ms now)
 {
     static const struct wf_work applying = {.name = WF_APPLYING},
@@ -170,7 +178,9 @@ static void count_death(struct life *l, wf_unix_ms now)
     find_cause(l, now);
     if (d->at != 0) {
         add_report(l);
-        wf_crash_table_count(&file.table, d->parks ? &applying : &d->work, d->cause, now);
+        // Crashes in different entries park nothing, so they count as unexplained from the second on.
+        bool may_park = d->parks && (wf_crashes_repeated() || !has_crashed_once(WF_APPLYING));
+        wf_crash_table_count(&file.table, may_park ? &applying : &d->work, d->cause, now);
     } else if (l->running) {
         wf_crash_table_count(&file.table, &unclean_exit, WF_CAUSE_KILL, now);
     }

@@ -61,6 +61,11 @@ uint64_t wf_crashes_program(void)
     return earlier.program;
 }
 
+bool wf_crashes_repeated(void)
+{
+    return earlier.at_index >= WF_CRASHES_MAX;
+}
+
 // A fault comes again by itself, so that a core or a sanitizer shows its place.
 static void on_fatal(int number, siginfo_t *info, void *context)
 {

@@ -49,5 +49,7 @@ typedef void wf_crash_observer(int signal, bool external, bool counted);
 void wf_crashes_observe(wf_crash_observer *fn);
 // Returns wf_crashes.program.
 uint64_t wf_crashes_program(void);
+// True if the last entry that crashed has done so often enough to park the node.
+bool wf_crashes_repeated(void);
 
 #endif

@@ -15,9 +15,9 @@ def expect_set_aside(c, words, crashes=2):
     check(c.fired() == crashes, f"{c.fired()} crashes instead of {crashes}")
 
 
-def page_for(c, summary):
-    wait_for("a server to accept the alert", lambda: c.send_alert(0, summary, summary))
-    return wait_for("the page", lambda: [page for page in c.pager.pages(OWNER) if summary in page["text"]], 120)[0]
+def page_for(c, summary, service=0):
+    wait_for("a server to accept the alert", lambda: c.send_alert(service, summary, summary))
+    return wait_for("the page", lambda: [page for page in c.pager.pages() if summary in page["text"]], 120)[0]
 
 
 def restart(c):
@@ -36,7 +36,8 @@ def settings(c, cli):
     check(page_for(c, "disk full")["link"].startswith("https://old.test/"), "the last settings are lost")
     cli.ok("settings", "set", "--public-url", "https://new.test")
     wait_for("the retry", lambda: "WORK_SET_ASIDE" not in cli("doctor", "--json")[1])
-    check(page_for(c, "no memory")["link"].startswith("https://new.test/"), "the correction is ignored")
+    c.add_service(1, "pat")  # the owner's next page would wait for the rate limit
+    check(page_for(c, "no memory", 1)["link"].startswith("https://new.test/"), "the correction is ignored")
 
 
 def raft_log(c, cli):
@@ -111,7 +112,7 @@ def update(c, cli):
     cli.ok("webhook", "create", MARKER, c.remote.url + "/slow", "--event", "incident.declared")
     cli.ok("incident", "declare", "outage")
     wait_for("the update", lambda: "/slow" in c.remote.paths)
-    c.plant("crash", "sqlite3_bind_text wf-consensus")
+    c.plant("crash", "sqlite3_bind_text")
     c.remote.release.set()
     wait_for("the skip", lambda: c.fired() >= 2 and cli("cluster", "skip", "-y")[0] == 0)
     expect_set_aside(c, "all updates to " + MARKER)
