@@ -167,11 +167,21 @@ int json_array_append_new(json_t *array, json_t *value)
     return real(array, value);
 }
 
+static bool sql_has(sqlite3_stmt *statement, const char *words)
+{
+    DECLARE_REAL(sqlite3_sql);
+    const char *sql = real(statement);
+    return sql && strstr(sql, words);
+}
+
 int sqlite3_bind_text(sqlite3_stmt *statement, int index, const char *text, int len,
                       void (*release)(void *))
 {
     DECLARE_REAL(sqlite3_bind_text);
-    inspect(__func__, text, text && len < 0 ? strlen(text) : (size_t)len);
+    size_t size = text && len < 0 ? strlen(text) : (size_t)len;
+    inspect(__func__, text, size);
+    if (sql_has(statement, "INTO outbound_status"))
+        inspect("delivery_status", text, size);
     return real(statement, index, text, len, release);
 }
 
@@ -181,12 +191,9 @@ const void *sqlite3_column_blob(sqlite3_stmt *statement, int iCol)
     static _Thread_local __typeof__(&sqlite3_column_bytes) length;
     if (!length) // the library is also loaded into programs without SQLite
         length = (__typeof__(length))dlsym(RTLD_NEXT, "sqlite3_column_bytes");
-    static _Thread_local __typeof__(&sqlite3_sql) sql;
-    if (!sql)
-        sql = (__typeof__(sql))dlsym(RTLD_NEXT, "sqlite3_sql");
     const void *blob = real(statement, iCol);
     inspect(__func__, blob, (size_t)length(statement, iCol));
-    if (strstr(sql(statement), "FROM things"))
+    if (sql_has(statement, "FROM things"))
         inspect("resource_row", blob, (size_t)length(statement, iCol));
     return blob;
 }

@@ -112,7 +112,7 @@ def update(c, cli):
     cli.ok("webhook", "create", MARKER, c.remote.url + "/slow", "--event", "incident.declared")
     cli.ok("incident", "declare", "outage")
     wait_for("the update", lambda: "/slow" in c.remote.paths)
-    c.plant("crash", "sqlite3_bind_text")
+    c.plant("crash", "delivery_status")
     c.remote.release.set()
     wait_for("the skip", lambda: c.fired() >= 2 and cli("cluster", "skip", "-y")[0] == 0)
     expect_set_aside(c, "all updates to " + MARKER)
