@@ -103,12 +103,13 @@ static struct wf_bytes next_part(struct wf_reader *r)
 }
 
 // Publishes what read_stored() has written. False if that must be repeated with a newer encryption key.
-static bool apply(struct wf_settings_keeper *k, struct wf_arena *a, const struct wf_buf *packed)
+static bool apply(struct wf_settings_keeper *k, struct wf_arena *a, const struct wf_buf *packed,
+                  bool revoked)
 {
     struct wf_reader r = wf_reader_of(packed->data, packed->len);
     struct wf_bytes doc = next_part(&r), sealed = next_part(&r);
     struct wf_backup_key_state backup = {.sealed = next_part(&r)};
-    backup.suspended = backup.bucket_suspended = wf_get_u8(&r);
+    backup.suspended = backup.bucket_suspended = wf_get_u8(&r) || revoked;
     const Wf__ClusterSettings *cluster =
         r.failed ? NULL : wf_arena_unpack(a, &wf__cluster_settings__descriptor, doc.len, doc.data);
     if (!cluster)
@@ -149,12 +150,15 @@ static void refresh(struct wf_settings_keeper *k)
     bool has_fallback = !wf_is_set_aside(&previous); // a new version also ends its alert
     if (version != 0 && !wf_is_set_aside(&current)) {
         WF_WORKING_ON(&current);
-        k->stale = !read_stored(k, &a, &k->current) || !apply(k, &a, &k->current);
+        k->stale = !read_stored(k, &a, &k->current) || !apply(k, &a, &k->current, false);
     } else {
+        struct wf_backup_key_state live = {0}; // a revocation must still stop uploads
+        if (version != 0)
+            (void)wf_state_backup_key(k->reader, &a, &live, &(struct wf_err){0});
         WF_WORKING_ON(&previous);
         k->version = 0; // a retry begins a new trial
         if (has_fallback && k->saved.len > 0)
-            apply(k, &a, &k->saved);
+            apply(k, &a, &k->saved, live.suspended && live.bucket_suspended);
     }
     wf_arena_free(&a);
 }
