@@ -30,6 +30,7 @@
 #include "state/state.h"
 
 enum { PATH_SIZE = 4096 + WF_BACKUP_NAME_MAX };
+enum { WITNESS_MS = 86400000 }; // a node that has stored nothing for longer need not be compared
 
 struct restore {
     const struct wf_config *config;
@@ -465,11 +466,12 @@ static enum story story_of(struct restore *r, const struct wf_backup_name *file)
     bool ended;
     if (file->incarnation != r->incarnation || file->from > applied)
         return UNTOLD;
-    int rc = open_witness(r, file, &f, &ended, &err);
-    if (rc != WF_OK && wf_reason_is(err.reason, WF_WHY_DISK_FAILED))
-        printf("Skipped: %s\n", err.msg);
-    if (rc != WF_OK)
+    if (open_witness(r, file, &f, &ended, &err) != WF_OK) {
+        if (file->time > r->until - WITNESS_MS) // a false history can have any index
+            r->reading.incarnation = UINT64_MAX;
+        note_unread(r, (int)err.code, &err);
         return wf_reason_is(err.reason, WF_WHY_WRONG_KEY) ? SEALED_AWAY : UNTOLD;
+    }
     const struct wf_backup_event *last = &wf_backup_file_label(f)->last;
     enum story story = file->to > applied                                    ? story_within(r, f)
                        : wf_state_has_event(r->state, last->seq, last->hash) ? SAME

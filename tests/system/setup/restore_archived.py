@@ -41,9 +41,10 @@ server.stop()
 step("an old bundle and the backup of a former server are skipped")
 for files in old_bundles, {"20200101T000000Z.former.1.1-1.state.age"}:
     code, text = restore_without(files)
-    check(code == 0 and "Skipped" in text, text)
+    check(code == 0, text)
 
-step("the current key, the states and the newest log are needed")
-for files in names("*recovery*.age") - old_bundles, names("*.state.age"), {max(names("*.log.age"))}:
+step("the current key, the states, the newest log and a recent file of another server are needed")
+witness = max(names("*.state.age")).partition(".")[0] + ".other.1.1-1.state.age"
+for files in names("*recovery*.age") - old_bundles, names("*.state.age"), {max(names("*.log.age"))}, {witness}:
     code, text = restore_without(files)
     check(code != 0 and "Try again" in text, text)
