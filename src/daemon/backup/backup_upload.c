@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/version.h"
 #include "base/work/set_aside.h"
 #include "daemon/backup/backup_io.h"
 #include "daemon/backup/backup_keys.h"
@@ -84,6 +85,15 @@ static int64_t routine_ms(const struct wf_backup_upload *u)
     return MIN(CHECK_INTERVALS * interval_ms, WF_MARKER_MAX_MS);
 }
 
+// Until the migration, 0.4.0 can restore these backups, and it expects frequent markers.
+static int64_t marker_interval_ms(const struct wf_backup_upload *u)
+{
+    pthread_mutex_lock(&u->feed->lock);
+    bool migrated = u->feed->schema >= WF_SCHEMA_6;
+    pthread_mutex_unlock(&u->feed->lock);
+    return migrated ? MAX(routine_ms(u), WF_MARKER_MIN_MS) : WF_MARKER_MIN_MS;
+}
+
 // --- uploading ---
 
 static int put(struct wf_backup_upload *u, const char *name, bool *missing, struct wf_err *err)
@@ -154,7 +164,7 @@ static int send_logs(struct wf_backup_upload *u, struct wf_err *err)
 // not allow deletions, so failures are left to the uploads and checks.
 static void send_marker(struct wf_backup_upload *u)
 {
-    const int64_t interval_ms = MAX(routine_ms(u), WF_MARKER_MIN_MS);
+    const int64_t interval_ms = marker_interval_ms(u);
     char name[WF_BACKUP_NAME_MAX];
     struct wf_err err;
     if (!*u->sent.state.node || !u->feed->current || u->stop_at || now_ms() < u->marker_at)

@@ -3,12 +3,33 @@
 //
 // The proxy hides the target's address from on_socket(). Each origin is therefore vetted first, by a
 // transfer that resolves its name and opens no socket. A name that only the proxy knows passes.
+#include <string.h>
+
+#include "base/text/host.h"
 #include "inbound/probe/check_internal.h"
+
+// "127.0.0.1." resolves nowhere, but a proxy may ignore the dot. Returns NULL if out of memory.
+static const char *without_final_dots(struct wf_arena *a, const char *url)
+{
+    CURLU *u = curl_url();
+    char *host = NULL;
+
+    if (u && curl_url_set(u, CURLUPART_URL, url, 0) == CURLUE_OK &&
+        curl_url_get(u, CURLUPART_HOST, &host, 0) == CURLUE_OK) {
+        int len = (int)strlen(host);
+        while (len > 0 && host[len - 1] == '.')
+            len--;
+        url = wf_arena_printf(a, "http://%.*s/", len, host);
+    }
+    curl_free(host);
+    curl_url_cleanup(u);
+    return url;
+}
 
 bool wf_check_vet_target(struct wf_check *k)
 {
     k->proxy_step = WF_PROXY_VETTING;
-    return wf_check_dial(k, k->spec.target);
+    return wf_check_dial(k, without_final_dots(&k->arena, WF_HOST_ASCII(k->spec.target)));
 }
 
 void wf_check_target_vetted(struct wf_check *k, CURLcode code)

@@ -198,6 +198,8 @@ static void failures_say_whose_they_are(void **state)
     assert_false(judge(WF__CHANNEL__EMAIL, 535, "535 5.7.8 No").node_specific);
     assert_true(judge(WF__CHANNEL__EMAIL, 550, "550 5.1.1 Who?").recipient_specific);
     assert_true(judge(WF__CHANNEL__EMAIL, 550, "550 No Such User Here").recipient_specific);
+    assert_true(
+        judge(WF__CHANNEL__EMAIL, 550, "550 5.4.1 Recipient address rejected").recipient_specific);
     assert_false(
         judge(WF__CHANNEL__EMAIL, 550, "550 5.1.1 Sender address rejected").recipient_specific);
     assert_false(

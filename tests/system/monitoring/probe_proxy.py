@@ -75,6 +75,7 @@ with HttpMock(answer, (certificate, key)) as target, HttpMock(answer) as proxy:
 
     step("blocked addresses stay blocked")
     probe("blocked", "forbidden", f"http://{BLOCKED}:{closed}")
+    probe("dotted", "forbidden", f"http://{BLOCKED}.:{closed}")
     probe("detour", "forbidden", f"{PLAIN}/?to=https://{BLOCKED}:{closed}", "--redirects", "2", login=False)
     probe("blocked-proxy", "forbidden", PLAIN, via=f"http://{BLOCKED}:{closed}")
     check(BLOCKED not in str(tunnels + [r.headers["Host"] for r in proxy.requests]), "the proxy was asked")

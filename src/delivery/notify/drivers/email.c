@@ -163,7 +163,9 @@ static void mail_send(const struct wf_letter *l, struct wf_dispatch *e, struct w
 static bool is_mailbox_error(struct wf_bytes reply)
 {
     static const char mailbox[] =
-        "^5\\d\\d.(5\\.1\\.([1236]|10) |5\\.2\\.[12] |(?!5\\.\\d).*"
+        "^5\\d\\d.(5\\.1\\.([1236]|10) |5\\.2\\.[12] "
+        "|5\\.4\\.1 Recipient address rejected|5\\.5\\.0 .*mailbox unavailable" // Microsoft
+        "|(?!5\\.\\d).*"
         "((unknown|no such|invalid) (user|recipient|mailbox)|user unknown|unrouteable address))";
     static const char sender[] = "sender (address|verif)|Submission\\.Exception";
     g_autofree char *text = g_strndup(reply.len ? (const char *)reply.data : "", reply.len);
