@@ -391,7 +391,7 @@ static int answer(struct wf_op *op, size_t *kept, struct wf_err *err)
         return put_result(op, err);
     }
     // First, since the answer to an earlier request may show what its caller must not see by now.
-    if (!need_caller(op) || !may_ask(op, rule)) {
+    if (!need_caller(op) || !may_ask(op, rule) || !wf_need_no_assistant_in_private(op)) {
         wf_audit_refused(op, wf_target_of(request_of(op)));
         return put_result(op, err);
     }

@@ -4,7 +4,6 @@
 
 With --release, the release's CLI is one of the callers, and its server must refuse the declaration.
 """
-import contextlib
 import gzip
 import http.client
 import json
@@ -82,6 +81,7 @@ class Caller:
         self.headers = headers | ({"authorization": "Bearer " + self.token} if user and not certificate else {})
         self.client = rpc.Client(node.admin, c.ca, *certificate)
         self.client.metadata = list(self.headers.items())
+        self.connections = {}
         self.tls = ssl.create_default_context(cafile=c.ca)
         self.tls.load_verify_locations(public_ca.ca)
         if certificate:
@@ -113,14 +113,21 @@ class Caller:
         return "", received
 
     def fetch(self, address, verb, path, body=None):
-        with contextlib.closing(http.client.HTTPSConnection(address, context=self.tls, timeout=60)) as connection:
+        reused = self.connections.pop(address, None)
+        connection = reused or http.client.HTTPSConnection(address, context=self.tls, timeout=60)
+        try:
             connection.request(verb, path, body, self.headers | {"content-type": "application/json"})
-            response = connection.getresponse()
-            data = response.read()
-            return gzip.decompress(data) if data.startswith(b"\x1f\x8b") else data
+            data = connection.getresponse().read()
+        except (OSError, http.client.HTTPException):
+            if not reused:
+                raise
+            return self.fetch(address, verb, path, body)  # the server has closed the connection
+        self.connections[address] = connection
+        return gzip.decompress(data) if data.startswith(b"\x1f\x8b") else data
 
     def mcp(self, method, **params):
-        return self.fetch(node.admin, "POST", "/mcp", json.dumps(dict(jsonrpc="2.0", id=1, method=method, params=params)))
+        body = json.dumps(dict(jsonrpc="2.0", id=1, method=method, params=params))
+        return self.fetch(node.admin, "POST", "/mcp", body)
 
 
 def no_marker(where, data):
@@ -173,6 +180,11 @@ def run_incident():
 
 def check_refusals():
     c.wf("incident declare 'Quiet matter' --no-announce")
+    check("Quiet matter" not in c.wf("incident alert 3 web"), "an alert publishes the quiet title")
+    repeated = dict(service="web", signal=dict(key="repeated"))
+    admin.call("AcknowledgeAlert", alert_id=ada.call("TriggerAlert", incident_id="", **repeated).alert.id)
+    ada.call("TriggerAlert", **repeated)
+    check("boss" not in ada.call("GetBrief").members, "an acknowledgement makes a member")
     for name, request in [("MergeIncident", dict(into="INC-3", reason=MARKER)),
                           ("MergeIncident", dict(incident_id="INC-3", into=INC)), ("GetPostmortem", {}),
                           ("AddAction", dict(action=dict(title=MARKER))), ("WaivePostmortem", dict(reason=MARKER)),
@@ -228,8 +240,9 @@ def compare_guesses(caller, is_member):
         for field in {"query", "search"} & set(method.input_type.fields_by_name):
             right, wrong = (outcome(word, name, {field: word}) for word in (MARKER, WRONG))
             check(right == wrong, f"{name} tells {caller.name} of a match: {right}, {wrong}")
-    for (_, name, first), (_, _, second) in [] if is_member else zip(writes(MARKER)[1:], writes(WRONG)[1:]):
-        right, wrong = outcome(MARKER, name, first), outcome(WRONG, name, second)
+    for i, (_, name, _) in enumerate([] if is_member else writes(MARKER)[1:], 1):
+        retry = dict(request_id=f"{MARKER}-{i}") if caller is assistant else {}
+        right, wrong = (outcome(word, name, writes(word)[i][2] | retry) for word in (MARKER, WRONG))
         check(right == wrong and right[0], f"{name} by {caller.name}: {right}, {wrong}")
 
 
@@ -374,8 +387,10 @@ with SlackCluster() as c, HttpMock() as hook:
     cert, key = public_ca.issue("site", hosts=["127.0.0.1", "localhost"])
     sites = {server: f"127.0.0.1:{port}" for server, port in zip(c.nodes, procs.free_ports(3))}
     for server, address in sites.items():
-        with open(server.config, "a") as config:
-            config.write(f'public: {{name: localhost, cert: {cert}, key: {key}, listen: "{address}"}}\n')
+        config = pathlib.Path(server.config)
+        public_url = "https://" + sites[c.nodes[0]].replace("127.0.0.1", "localhost")
+        config.write_text(config.read_text().replace("pager:\n", f'pager:\n  public_url: "{public_url}"\n')
+                          + f'public: {{name: localhost, cert: {cert}, key: {key}, listen: "{address}"}}\n')
     c.start()
     cli, node = Cli(c), c.others(c.leader())[0]
     site = sites[node]
@@ -384,7 +399,8 @@ with SlackCluster() as c, HttpMock() as hook:
     ada, admin, viewer, nobody = members["ada"], Caller("boss"), Caller("vic"), Caller("")
     assistant, older = Caller("ada", "--scope", "mcp:write"), Caller("bob", **{"watchfire-schema": "5"})
     c.init("--ca", c.made, "--add-user", "eve")
-    others = [Caller("eve", certificate=c.user("eve")), Caller("ada", "--scope", "mcp:read", "--scope", "IncidentService")]
+    others = [Caller("eve", certificate=c.user("eve")),
+              Caller("ada", "--scope", "mcp:read", "--scope", "IncidentService")]
     c.settle()
 
     step("members write every kind of text, and read it")

@@ -83,6 +83,17 @@ uint64_t wf_private_incident_of(struct wf_db *db, const Wf__Command *c)
     return wf_incident_is_private(db, incident) ? incident : 0;
 }
 
+bool wf_need_no_assistant_in_private(struct wf_op *op)
+{
+    struct wf_db *db = &op->s->db;
+    struct wf_err why;
+
+    return *wf_member_name(op->who) ||
+           wf_check_incident_member(db, wf_private_incident_of(db, op->cmd), op->who, &why) ==
+               WF_OK ||
+           wf_refuse_err(op, &why);
+}
+
 bool wf_need_not_private(struct wf_op *op, const char *field, uint64_t incident)
 {
     if (incident == op->private_incident || !wf_incident_is_private(&op->s->db, incident))

@@ -10,6 +10,10 @@
 // Runs the rule of op->cmd. For a private incident, first checks that the caller is a member, and hides the texts.
 void wf_run_with_privacy(struct wf_op *op, void (*rule)(struct wf_op *op));
 
+// Refuses an assistant's command about a private incident. Call it before looking up the request ID: an assistant
+// shares its owner's IDs, and a retry would confirm a guessed text.
+bool wf_need_no_assistant_in_private(struct wf_op *op);
+
 // Replaces the request's texts with placeholders of op->private_incident. False after refusing. Call it
 // within wf_apply_try().
 bool wf_hide_request(struct wf_op *op, ProtobufCMessage *request);

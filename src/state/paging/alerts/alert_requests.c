@@ -126,9 +126,14 @@ void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
     if (names_incident(op, r->incident_id) && !(inc = wf_need_open_incident(op, r->incident_id)))
         return;
     if (inc && s->summary[0] == '\0')
-        s->summary = wf_arena_printf(op->arena, "%s: %s", inc->id, inc->title);
-    if (inc && !wf_is_private(inc) && s->url[0] == '\0')
+        s->summary = wf_arena_printf(
+            op->arena, "%s: %s", inc->id,
+            inc->visibility == WF__INCIDENT_VISIBILITY__QUIET ? "Quiet incident" : inc->title);
+    if (inc && !inc->visibility && s->url[0] == '\0')
         s->url = inc->call_url;
+    // Only a new alert's people become members: anybody can join an existing alert by acknowledging it.
+    int64_t admits_after =
+        wf_is_private(inc) ? wf_db_int(&op->s->db, 0, "SELECT max(id) FROM alerts", "") : INT64_MAX;
     keep_restricted_content(op, name, s);
     Wf__Alert *m = *s->key && wf_route_reaches_restricted(op, service)
                        ? route_for_outsider(op, service, s)
@@ -138,7 +143,7 @@ void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
         if (op->actor->kind == WF__ACTOR_KIND__USER &&
             wf_role_suffices(op->actor->role, WF__ROLE__RESPONDER))
             wf_alert_insist(op, &a);
-        for (size_t i = 0; i < a.m->n_people; i++)
+        for (size_t i = 0; a.number > admits_after && i < a.m->n_people; i++)
             wf_incident_admit(op, inc, &a.m->people[i]->user, 1);
         m = a.m;
     }

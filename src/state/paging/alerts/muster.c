@@ -230,6 +230,11 @@ void wf_muster_declared(struct wf_op *op, const Wf__Incident *inc, struct wf_ale
         return;
     call.summary = wf_arena_printf(op->arena, "Join %s: %s", inc->id, inc->title);
     wf_muster_call(op, &call, &wanted);
+    if (wf_is_private(
+            inc)) // they are not admitted, because anybody can reassign an alert to themselves
+        wf_note_append(op, wf_incident_number(inc->id),
+                       "The people whom the alert was paging were asked to join. Add them as "
+                       "members, so that they can read this incident.");
 }
 
 // --- the brief ----------------------------------------------------------------------------------
