@@ -142,7 +142,9 @@ await withServer(async (server) => {
   await look(blake, 'schedule');
   const bars = await blake
     .locator('.shift')
-    .evaluateAll((all) => all.map((bar) => [bar.firstElementChild.textContent, getComputedStyle(bar).backgroundColor]));
+    .evaluateAll((all) =>
+      all.map((bar) => [bar.parentElement.title.split(':')[0], getComputedStyle(bar).backgroundColor]),
+    );
   assert.deepEqual([new Set(bars.map(String)).size, new Set(bars.map(([, colour]) => colour)).size], [3, 3]);
 
   step('an escalation policy is created and edited with a preview');
