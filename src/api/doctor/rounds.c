@@ -497,7 +497,7 @@ static void stop(struct wf_api *api, void *state)
     g_free(r);
 }
 
-const struct wf_api_job wf_rounds_job = {.work = {.kind = WF_WORK_PAGING_JOB, .name = "path-tests"},
+const struct wf_api_job wf_rounds_job = {.work = {.kind = WF_WORK_JOB, .name = "path-tests"},
                                          .size = sizeof(struct wf_rounds *),
                                          .tick = tick,
                                          .stop = stop};

@@ -409,8 +409,8 @@ static struct wf_work work_of(struct wf_visit *v, const char *key, uint32_t *sen
 // requests are still read, as those of unidentified senders.
 static const char *identify(struct wf_visit *v, struct wf_intake in, uint32_t *sender)
 {
-    static const struct wf_work decoding = {.kind = WF_WORK_PAGING_JOB, .name = "decompression"},
-                                scanning = {.kind = WF_WORK_PAGING_JOB, .name = "sender-lookup"};
+    static const struct wf_work decoding = {.kind = WF_WORK_JOB, .name = "decompression"},
+                                scanning = {.kind = WF_WORK_JOB, .name = "sender-lookup"};
     const struct wf_protocol *protocol = wf_request_route(v->http)->with;
     struct wf_err err;
     const char *key = "";

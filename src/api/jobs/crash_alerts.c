@@ -92,6 +92,6 @@ static void tick(struct wf_api *api, void *state)
 }
 
 const struct wf_api_job wf_crash_alerts_job = {
-    .work = {.kind = WF_WORK_PAGING_JOB, .name = "crash-alerts"},
+    .work = {.kind = WF_WORK_JOB, .name = "crash-alerts"},
     .size = sizeof(struct reported),
     .tick = tick};

@@ -500,7 +500,7 @@ static void stop(struct wf_api *api, void *state)
 }
 
 const struct wf_api_job wf_mailbox_job = {
-    .work = {.kind = WF_WORK_PAGING_JOB, .name = "mailbox-scheduler"},
+    .work = {.kind = WF_WORK_JOB, .name = "mailbox-scheduler"},
     .size = sizeof(struct pollers),
     .tick = tick,
     .stop = stop};

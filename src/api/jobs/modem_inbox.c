@@ -185,7 +185,6 @@ static void tick(struct wf_api *api, void *state)
     }
 }
 
-const struct wf_api_job wf_modem_job = {
-    .work = {.kind = WF_WORK_PAGING_JOB, .name = "modem-replies"},
-    .size = WF_PROVIDERS_MAX * sizeof(struct wf_modem_inbox),
-    .tick = tick};
+const struct wf_api_job wf_modem_job = {.work = {.kind = WF_WORK_JOB, .name = "modem-replies"},
+                                        .size = WF_PROVIDERS_MAX * sizeof(struct wf_modem_inbox),
+                                        .tick = tick};

@@ -101,7 +101,7 @@ static void stop(struct wf_api *api, void *state)
 }
 
 const struct wf_api_job wf_refresh_tokens_job = {
-    .work = {.kind = WF_WORK_PAGING_JOB, .name = "refresh-tokens"},
+    .work = {.kind = WF_WORK_JOB, .name = "refresh-tokens"},
     .size = sizeof(struct job),
     .tick = tick,
     .stop = stop};

@@ -58,11 +58,10 @@ static void renew_clocks(struct wf_api *api, void *state)
     }
 }
 
-const struct wf_api_job wf_plans_job = {
-    .work = {.kind = WF_WORK_PAGING_JOB, .name = "shift-planning"},
-    .size = sizeof(struct planning),
-    .tick = extend_plans};
+const struct wf_api_job wf_plans_job = {.work = {.kind = WF_WORK_JOB, .name = "shift-planning"},
+                                        .size = sizeof(struct planning),
+                                        .tick = extend_plans};
 
-const struct wf_api_job wf_clocks_job = {.work = {.kind = WF_WORK_PAGING_JOB, .name = "time-zones"},
+const struct wf_api_job wf_clocks_job = {.work = {.kind = WF_WORK_JOB, .name = "time-zones"},
                                          .size = sizeof(struct planning),
                                          .tick = renew_clocks};

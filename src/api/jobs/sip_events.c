@@ -64,5 +64,5 @@ static void tick(struct wf_api *api, void *state)
         (*event.key ? store_key : store_result)(api, &event);
 }
 
-const struct wf_api_job wf_sip_job = {.work = {.kind = WF_WORK_PAGING_JOB, .name = "sip-replies"},
+const struct wf_api_job wf_sip_job = {.work = {.kind = WF_WORK_JOB, .name = "sip-replies"},
                                       .tick = tick};

@@ -330,8 +330,7 @@ static void stop(struct wf_api *api, void *state)
     }
 }
 
-const struct wf_api_job wf_slack_job = {
-    .work = {.kind = WF_WORK_PAGING_JOB, .name = "slack-socket"},
-    .size = sizeof(struct wf_slack_apps),
-    .tick = tick,
-    .stop = stop};
+const struct wf_api_job wf_slack_job = {.work = {.kind = WF_WORK_JOB, .name = "slack-socket"},
+                                        .size = sizeof(struct wf_slack_apps),
+                                        .tick = tick,
+                                        .stop = stop};

@@ -323,6 +323,6 @@ static void tick(struct wf_api *api, void *state)
 }
 
 const struct wf_api_job wf_telegram_job = {
-    .work = {.kind = WF_WORK_PAGING_JOB, .name = "telegram-replies"},
+    .work = {.kind = WF_WORK_JOB, .name = "telegram-replies"},
     .size = WF_PROVIDERS_MAX * sizeof(struct wf_telegram_bot),
     .tick = tick};

@@ -37,7 +37,6 @@ enum wf_work_kind {
     WF_WORK_PAGE,          // subject: the number of a page that is being read
     WF_WORK_PRIVATE_COPY,  // subject: "usual" or "fallback"
     WF_WORK_KINDS,
-    WF_WORK_PAGING_JOB = WF_WORK_JOB
 };
 
 enum { WF_WORK_TEXT_SIZE = 64, WF_WORK_DESCRIPTION_SIZE = 256 };

@@ -392,7 +392,7 @@ static void look(struct wf_key_rotator *r, const struct wf_view *view)
 
 static void beat(void *ctx, uint64_t count)
 {
-    static const struct wf_work job = {.kind = WF_WORK_PAGING_JOB, .name = "key-rotation"};
+    static const struct wf_work job = {.kind = WF_WORK_JOB, .name = "key-rotation"};
     struct wf_key_rotator *r = ctx;
     struct wf_view view;
     bool busy = r->rotating || r->thread.port.board->applied != r->applied;

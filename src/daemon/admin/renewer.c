@@ -491,7 +491,7 @@ static void tick(struct wf_renewer *r)
 
 static void *run(void *arg)
 {
-    static const struct wf_work job = {.kind = WF_WORK_PAGING_JOB, .name = "certificate-renewal"};
+    static const struct wf_work job = {.kind = WF_WORK_JOB, .name = "certificate-renewal"};
     for (struct wf_renewer *r = arg; !r->stopping; g_usleep(TICK_US)) {
         WF_WORKING_WITHIN(&job, WF_HANG_NEVER); // an expiring certificate opens an alert
         if (!wf_is_set_aside(&job))

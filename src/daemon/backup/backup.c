@@ -74,7 +74,7 @@ struct step {
 };
 
 static const struct wf_work state_job = {.kind = WF_WORK_JOB, .name = "backup"},
-                            log_job = {.kind = WF_WORK_PAGING_JOB, .name = "log-backup"};
+                            log_job = {.kind = WF_WORK_JOB, .name = "log-backup"};
 
 static void run_step(void *arg)
 {

@@ -29,7 +29,7 @@ enum {
 };
 
 // Listings are a job of their own, so that their crashes do not stop uploads.
-static const struct wf_work upload_job = {.kind = WF_WORK_PAGING_JOB, .name = "backup-upload"},
+static const struct wf_work upload_job = {.kind = WF_WORK_JOB, .name = "backup-upload"},
                             listing_job = {.kind = WF_WORK_JOB, .name = "bucket-check"};
 
 // What the node has stored in this run, or what the bucket has of that.

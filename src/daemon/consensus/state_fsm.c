@@ -40,7 +40,7 @@ static int apply_batch(struct wf_state_fsm *f, const struct wf_batch *b, struct 
                                          .trace = traced ? wf_crashes_trace : NULL};
     // An endless loop parks the node, also without systemd's watchdog. A migration may take any time.
     bool migrated = wf_state_schema(f->state) == WF_SCHEMA_VERSION;
-    static const struct wf_work work = {.kind = WF_WORK_PAGING_JOB, .name = WF_APPLYING};
+    static const struct wf_work work = {.kind = WF_WORK_JOB, .name = WF_APPLYING};
     WF_WORKING_WITHIN(&work, migrated ? WF_HANG_SLOW : WF_HANG_NEVER);
     note_applying(f, b->index);
     int rc = wf_state_apply(f->state, &batch, results, err);

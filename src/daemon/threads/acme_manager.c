@@ -178,7 +178,7 @@ static void refresh(struct wf_acme_manager *m)
 
 // --- the worker ----------------------------------------------------------------------------------
 
-static const struct wf_work job = {.kind = WF_WORK_PAGING_JOB, .name = "acme"};
+static const struct wf_work job = {.kind = WF_WORK_JOB, .name = "acme"};
 
 static void run_worker(void *ctx)
 {

@@ -128,7 +128,7 @@ static void follow_settings(struct wf_beacon *p)
 
 void wf_beacon_beat(struct wf_beacon *p)
 {
-    static const struct wf_work job = {.kind = WF_WORK_PAGING_JOB, .name = "external-heartbeat"};
+    static const struct wf_work job = {.kind = WF_WORK_JOB, .name = "external-heartbeat"};
     if (!p || p->flying || wf_is_set_aside(&job))
         return;
     WF_WORKING_ON(&job);

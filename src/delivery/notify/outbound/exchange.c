@@ -11,7 +11,7 @@
 #include "cluster/port/settings.h"
 #include "state/paging/spool/page_origin.h"
 
-const struct wf_work wf_outbound_reading = {.kind = WF_WORK_PAGING_JOB, .name = "update-queue"};
+const struct wf_work wf_outbound_reading = {.kind = WF_WORK_JOB, .name = "update-queue"};
 
 struct wf_work wf_outbound_work(const struct wf_outbound_job *job)
 {
