@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 
+#include "base/limits/alerts.h"
 #include "base/limits/state.h"
 #include "base/text/words.h"
 #include "proto/fields.h"
@@ -137,6 +138,8 @@ static const char *take_page_text(struct wf_op *op)
     if (op->cmd->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE) {
         Wf__CallPeopleRequest *r = op->cmd->call_people;
         const char *text = join_lines(op->arena, r->why, r->url);
+        wf_need_line(op, "why", r->why, 1, WF_SUMMARY_MAX);
+        wf_need_url(op, "url", r->url, 0);
         r->why = WF_PRIVATE_TEXT;
         r->url = "";
         return text;
@@ -158,7 +161,8 @@ static void run_page(struct wf_op *op, void (*rule)(struct wf_op *op))
 {
     const char *text = take_page_text(op);
 
-    rule(op);
+    if (wf_fits(op))
+        rule(op);
     if (!wf_fits(op) || !*text)
         return;
     text = wf_arena_printf(op->arena, "Paged responders: %s", text);

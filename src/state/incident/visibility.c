@@ -170,13 +170,25 @@ void wf_disclosure_fall_due(struct wf_op *op, const char *id)
                 wf_arena_printf(op->arena, "More events of %s were opened to everyone", id)));
 }
 
+// The announcement could send a text that the redaction has yet to reach.
+static bool need_finished_redactions(struct wf_op *op)
+{
+    return !wf_db_int(&op->s->db, 0,
+                      "SELECT length(sweep) FROM redaction_jobs"
+                      " WHERE id = (SELECT max(id) FROM redaction_jobs)",
+                      "") ||
+           wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_REDACTION_RUNNING,
+                     "a redaction is running: open the incident when it has finished");
+}
+
 void wf_incident_disclose(struct wf_op *op, const Wf__DiscloseIncidentRequest *r)
 {
     Wf__Incident *inc = wf_incident_load(op, r->incident_id);
     uint64_t incident = op->private_incident;
     struct wf_event_rewrite rewrite = {0};
 
-    if (!inc || !wf_need_private(op, inc) || !wf_need_command(op, inc, r->command_epoch))
+    if (!inc || !wf_need_private(op, inc) || !wf_need_command(op, inc, r->command_epoch) ||
+        !need_finished_redactions(op))
         return;
     disclose_rows(&op->s->db, incident);
     wf_private_reveal(&op->s->db, op->arena, "", incident, &inc->base);

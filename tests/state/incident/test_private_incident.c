@@ -211,6 +211,33 @@ static void a_long_resolved_incident_opens_in_batches(void **state)
     world_close(&w);
 }
 
+static void pages_leave_room_for_texts_and_opening_waits_for_a_redaction(void **state)
+{
+    Wf__ListEventsRequest list = WF__LIST_EVENTS_REQUEST__INIT;
+    Wf__RedactTextRequest redact = WF__REDACT_TEXT_REQUEST__INIT;
+    char text[WF_BODY_MAX + 1];
+    struct world w;
+
+    (void)state;
+    setup(&w);
+    assert_int_equal(add(&w, "ada", "ada"), WF_OK);
+    for (int i = 0; i < 600; i++) {
+        (void)snprintf(text, sizeof text, "%0*d", WF_BODY_MAX, i);
+        world_pass(&w, 60);
+        assert_int_equal(note(&w, "ricardo", text), WF_OK);
+    }
+    list.page_size = 1000;
+    ProtobufCMessage *page = query(&w, &list.base);
+    assert_true(wf_private_reveal(&w.s->db, &w.s->arena, "ada", 0, page));
+    assert_true(protobuf_c_message_get_packed_size(page) < WF_MESSAGE_MAX);
+    assert_int_equal(note(&w, "ricardo", "hunter2"), WF_OK);
+    redact.seq = w.result->seq;
+    assert_int_equal(world_do(&w, "ada", &redact.base), WF_OK);
+    assert_int_equal(disclose(&w, "ricardo"), WF_FAILED_PRECONDITION);
+    refused(&w, "REDACTION_RUNNING", "when it has finished");
+    world_close(&w);
+}
+
 static void an_unfinished_upgrade_refuses_the_declaration(void **state)
 {
     struct world w;
@@ -234,6 +261,7 @@ int main(void)
         cmocka_unit_test(a_team_adds_its_members_until_their_accounts_end),
         cmocka_unit_test(no_claim_or_rotation_brings_a_removed_member_back),
         cmocka_unit_test(a_long_resolved_incident_opens_in_batches),
+        cmocka_unit_test(pages_leave_room_for_texts_and_opening_waits_for_a_redaction),
         cmocka_unit_test(an_unfinished_upgrade_refuses_the_declaration),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
