@@ -154,7 +154,7 @@ def tests():
 
 with Pager() as c:
     c.start()
-    step("the node that has sent to Pushover dies for good")
+    step("the node that has sent to Pushover dies")
     c.provider("pushover", "pushover")
     c.person("bob", pushover="uBob")
     call = c.page("bob")
@@ -165,7 +165,11 @@ with Pager() as c:
     ringing.status = "acknowledged"
     behaviour_27()
     behaviour_31()
-    tests()
     step("another node has heard of the tap")
     wait_for("the tap", lambda: c.ledger(call, "ACKNOWLEDGED"), 60)
+    # Otherwise the admin's new phone could be paged about the lost region.
+    c.start_node(c.nodes[-1])
+    c.wait()
+    wait_for("the region's return", lambda: "lost" not in wf("alert list"), 60)
+    tests()
     check(not c.unread(), "more was sent: %s" % c.unread())
