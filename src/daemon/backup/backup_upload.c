@@ -66,8 +66,9 @@ struct wf_backup_upload {
     bool check_all; // the next check lists the files from before the newest state too
     bool repaired;  // files were uploaded again, and no check has found them yet
     struct wf_prefix_guard guard;
-    bool owns_prefix;  // the guard has allowed uploads, and a state has arrived
-    int64_t marker_at; // when a marker is due
+    bool owns_prefix;     // the guard has allowed uploads, and a state has arrived
+    int64_t marker_at;    // when a marker is due, unless a log is uploaded first
+    int64_t announced_ms; // the interval in the last marker
     bool marker_fails;
     char marker[WF_BACKUP_NAME_MAX]; // the last one, or ""
 };
@@ -156,6 +157,8 @@ static int send_logs(struct wf_backup_upload *u, struct wf_err *err)
             return WF_OK;
         if (rc == WF_OK)
             u->reach = log.to;
+        if (rc == WF_OK && u->marker_at != 0 && !u->marker_fails)
+            u->marker_at = now_ms() + u->announced_ms;
     }
     return rc;
 }
@@ -178,7 +181,8 @@ static void send_marker(struct wf_backup_upload *u)
     u->marker_at = now_ms() + (u->marker_fails ? WF_MARKER_MIN_MS : interval_ms);
     if (u->marker_fails)
         return;
-    if (*u->marker && now_ms() >= u->trim_at)
+    u->announced_ms = interval_ms;
+    if (*u->marker && strcmp(u->marker, name) != 0 && now_ms() >= u->trim_at)
         (void)wf_s3_delete(u->s3, u->marker, &err);
     g_strlcpy(u->marker, name, sizeof u->marker);
 }
@@ -457,6 +461,7 @@ static int catch_up(struct wf_backup_upload *u, struct wf_err *err)
     u->sent.state = state;
     u->owns_prefix = true;
     wf_prefix_guard_reset(&u->guard);
+    u->marker_at = 0; // a lifecycle rule would expire an old marker
     send_marker(u);
     u->sent.spared_due = true;
     u->check_at = 0;
@@ -574,7 +579,6 @@ static void follow_settings(struct wf_backup_upload *u)
         u->sent = (struct progress){.bundles = 0};
         u->owns_prefix = false;
         *u->marker = '\0';
-        u->marker_at = 0;
         u->reach = 0;
     }
 }

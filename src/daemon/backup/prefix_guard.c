@@ -70,7 +70,7 @@ static int64_t silence_ms(const char *name)
 }
 
 struct listing {
-    int64_t watch_ms;
+    int64_t silence_ms;
     GHashTable *seen;
     uint64_t incarnation;
     bool has_own, has_new;
@@ -93,9 +93,14 @@ static void note_name(void *ctx, const char *name)
         l->has_new = true;
     if (file.time >= l->latest.time)
         l->latest = file;
-    // A file's age shortens the watch only beyond the silence, because the two clocks may differ.
-    int64_t silence = silence_ms(name), age = wf_clock_unix_ms() - file.time;
-    l->watch_ms = MAX(l->watch_ms, MIN(silence, 2 * silence - age));
+    l->silence_ms = MAX(l->silence_ms, silence_ms(name));
+}
+
+// The latest file's age shortens the watch only beyond the silence, because the two clocks may differ.
+static int64_t watch_length_ms(const struct listing *l)
+{
+    int64_t age = wf_clock_unix_ms() - l->latest.time;
+    return MAX(WATCH_MIN_MS, MIN(l->silence_ms, 2 * l->silence_ms - age));
 }
 
 void wf_prefix_guard_reset(struct wf_prefix_guard *g)
@@ -142,14 +147,14 @@ int wf_prefix_guard_ask(struct wf_prefix_guard *g, const struct wf_prefix_reques
         return WF_OK;
     if (first)
         g->seen = g_hash_table_new(NULL, NULL);
-    struct listing l = {.watch_ms = WATCH_MIN_MS, .seen = g->seen, .incarnation = r->incarnation};
+    struct listing l = {.seen = g->seen, .incarnation = r->incarnation};
     int rc = r->may_list ? wf_s3_list(r->s3, "", note_name, &l, err) : WF_PERMISSION_DENIED;
     if (rc != WF_OK) { // an outage of the bucket also silences the other cluster
         wf_prefix_guard_reset(g);
         return rc == WF_PERMISSION_DENIED ? decide_without_listing(r, is_free, err) : rc;
     }
     if (first)
-        g->until = wf_clock_mono_ns() + (wf_mono_ns)l.watch_ms * 1000000;
+        g->until = wf_clock_mono_ns() + (wf_mono_ns)watch_length_ms(&l) * 1000000;
     bool taken = has_note(r->data_dir, TAKEN, address);
     if (!l.has_own && (taken || (l.has_new && !first))) {
         wf_prefix_guard_reset(g);
@@ -176,13 +181,11 @@ int wf_prefix_guard_prepare(const struct wf_backup_source *source, const char *d
     for (unsigned i = 0; i < source->names->len; i++) {
         if (!read_name(source->names->pdata[i], &file))
             continue;
-        int64_t silence = silence_ms(source->names->pdata[i]);
-        if (source->listed_at - file.time <= silence + WF_CLOCK_SKEW_MS)
-            watch_ms = MAX(watch_ms, silence);
+        watch_ms = MAX(watch_ms, silence_ms(source->names->pdata[i]));
         if (file.time > latest.time)
             latest = file;
     }
-    if (watch_ms == 0)
+    if (source->listed_at - latest.time > watch_ms + WF_CLOCK_SKEW_MS)
         return WF_OK;
     printf("Warning: %s wrote to %s at %s, and may still run.\n"
            "The restored cluster uploads there only if nothing else does for up to %d seconds.\n",

@@ -2,8 +2,8 @@
 // Keeps a restored copy from uploading into the prefix of a cluster that still runs. The copy may be unable
 // to reach that cluster, so the bucket is the evidence:
 //
-// - A node with a quorum adds markers to the bucket. Each marker's name says when the next is due.
-// - A restored cluster watches the prefix until then. If nothing is added, the prefix is free.
+// - A node with a quorum adds a backup or a marker within the interval that its last marker states.
+// - A restored cluster watches the prefix for that long. If nothing is added, the prefix is free.
 // - A node that has seen another cluster write remembers that, and keeps out during that cluster's outages.
 // - A node that may not list the bucket relies on what the restore saw.
 //
@@ -19,7 +19,7 @@ enum {
 };
 
 // Writes the name of a marker for the node and incarnation of state. In place of a range of indexes it
-// has "0-SECONDS", the time until the next marker.
+// has "0-SECONDS", the longest time between two of its files.
 void wf_prefix_marker_name(const struct wf_backup_name *state, int64_t interval_ms,
                            char out[WF_BACKUP_NAME_MAX]);
 
