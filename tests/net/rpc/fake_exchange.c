@@ -258,6 +258,11 @@ struct wf_holdings *wf_exchange_holdings(const struct wf_exchange *ex)
     return ex->address ? ex->address : (struct wf_holdings *)&ex->own;
 }
 
+uint64_t wf_exchange_client(const struct wf_exchange *ex)
+{
+    return wf_exchange_holdings(ex)->address;
+}
+
 bool wf_exchange_room(const struct wf_exchange *ex, size_t len)
 {
     return !ex->full || len == 0;
