@@ -224,10 +224,10 @@ static void operators_hear_of_another_users_silence(void **state)
     make_sam_the_operator();
     silence("tia", "'matchers':['severity=critical']");
     until(1);
-    got("0 sam NTFY Self-monitoring was silenced");
+    assert_non_null(strstr(next_message()->line, "sam NTFY tia has silenced self-monitoring"));
     lasts("region/x", true);
     until(500);
-    got("1 sam NTFY ALT-1 was silenced");
+    got("1 sam NTFY tia has silenced the self-monitoring alert ALT-1: It fails");
 }
 
 static void an_operators_own_silence_is_quiet(void **state)
@@ -251,9 +251,9 @@ static void operators_hear_of_another_users_snooze_and_merge(void **state)
     act("sam", "snooze", 1);
     got("nothing");
     act("tia", "snooze", 1);
-    got("100 sam NTFY ALT-1 was snoozed");
+    got("100 sam NTFY tia has snoozed the self-monitoring alert ALT-1: It fails");
     ok("tia", "merge_alert", "'alert_id':'ALT-1','into':'ALT-2'");
-    got("100 sam NTFY ALT-1 was merged");
+    got("100 sam NTFY tia has merged the self-monitoring alert ALT-1: It fails");
 }
 
 int main(void)
