@@ -54,6 +54,12 @@ int wf_state_delivery(struct wf_state_reader *r, uint64_t page, const Wf__Delive
     return WF_OK;
 }
 
+int wf_state_envelope(struct wf_state_reader *r, uint64_t page, const Wf__Delivery **out,
+                      struct wf_err *err)
+{
+    return wf_state_delivery(r, page, out, err);
+}
+
 const Wf__Delivery *wf_state_word_delivery(struct wf_state_reader *r, const Wf__Delivery *d,
                                            struct wf_time_zone zone, wf_unix_ms now)
 {
