@@ -190,12 +190,16 @@ struct wf_vote_count wf_poll_votes(const struct wf_poll *p, const struct wf_poll
 }
 
 // A changed vote may be this node's own fault. The links are stale if the targets have just changed.
-static void recheck_canaries(struct wf_poll *p, const struct wf_poll_target *changed)
+// A canary then confirms its failure at once, or the changed vote would count meanwhile.
+static void recheck_canaries(struct wf_poll *p, const struct wf_poll_target *changed, int64_t now)
 {
     for (size_t k = p->first_canary; k < p->n;) {
         struct wf_poll_target *t = p->targets[k];
-        if (t->canary && t != changed)
+        if (t->canary && t != changed) {
+            t->reported_at = now;
+            t->confirm_at = t->check_at = 0;
             check_soon(t);
+        }
         k = t->next_canary > k ? t->next_canary : k + 1;
     }
 }
@@ -208,7 +212,7 @@ static void cast(struct wf_poll *p, struct wf_poll_target *t, struct wf_ballot b
         t->tellings = TELLINGS;
     }
     if (fails(&b) != fails(own))
-        recheck_canaries(p, t);
+        recheck_canaries(p, t, now);
     *own = b;
     t->streak = 0;
     t->unconfirmed = (struct wf_ballot){0};
@@ -217,7 +221,7 @@ static void cast(struct wf_poll *p, struct wf_poll_target *t, struct wf_ballot b
 static void confirm_failure(struct wf_poll *p, struct wf_poll_target *t, struct wf_ballot result,
                             int64_t now)
 {
-    // Another node has just waited, so this is no blip.
+    // Another node or probe has just waited, so this is no blip.
     bool reported = t->reported_at != 0 && t->checked_at < t->reported_at + WF_CONFIRM_MS;
 
     if (t->streak++ == 0) {

@@ -122,7 +122,7 @@ static void only_chosen_regions_check_and_count(void **state)
     for (unsigned i = 0; i < 5; i++)
         assert_int_equal(w.nodes[i].checks, i == 1 || i == 2 ? 15 : 0);
     w.failing[0] = 1 << 1 | 1 << 2;
-    run(5000);
+    run(5000 + WF_CONFIRM_MS);
     is(0, DOWN);
 }
 
@@ -217,7 +217,7 @@ static void a_region_that_fails_most_abstains_but_an_outage_of_all_is_down(void 
     assert_true(wf_poll_is_impaired(&LAST->poll, "a"));
     assert_int_equal(w.told, 1 << V(UP));
     w.failing[0] = w.failing[1] = w.failing[2] = w.failing[3] = ~0u;
-    run(3000);
+    run(3000 + WF_CONFIRM_MS);
     assert_false(wf_poll_is_impaired(&LAST->poll, "a"));
     is(0, DOWN);
 }
@@ -256,14 +256,14 @@ static void canaries_take_a_vote_unless_they_fail_everywhere(void **state)
     is(0, UNKNOWN);
     assert_false(w.told & 1 << V(DOWN));
     w.failing[0] = w.failing[1] = ~0u;
-    run(5000);
+    run(5000 + WF_CONFIRM_MS);
     is(0, DOWN);
 }
 
 static void flap(void)
 {
     w.failing[0] = ~0u;
-    run(2000);
+    run(2000 + WF_CONFIRM_MS);
     w.failing[0] = 0;
     run(8000);
 }
@@ -283,7 +283,7 @@ static void flapping_keeps_an_alert_and_holds_none_back(void **state)
     flap();
     assert_int_equal(w.told, 1 << V(FLAPPING));
     w.failing[0] = ~0u;
-    run(WF_FLAP_LASTING_MS + 2000);
+    run(WF_FLAP_LASTING_MS + 2000 + WF_CONFIRM_MS);
     is(0, DOWN);
     w.failing[0] = 0;
     run(WF_FLAP_CALM_MS);

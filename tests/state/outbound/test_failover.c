@@ -335,7 +335,7 @@ static void subscribers_keep_off_the_paging_account(void **state)
     SENT("c@x.example: One.", "fra own");
     assert_int_equal(drain(), 0);
     CHECK("own", "FAILING");
-    ok("ada", "update_site", "'site':{'name':'status','mail_fallback_provider':'spare'}");
+    ok("ada", "update_site", "'site':{'name':'s','mail_fallback_provider':'spare'}");
     until(2);
     assert_non_null(strstr(got("c@x.example: One.")->way, " spare"));
 }
