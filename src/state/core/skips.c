@@ -399,7 +399,7 @@ bool wf_skips_has_verdicts(struct wf_db *db, const char *probe)
 {
     char name[2 * sizeof(uint64_t) + 1];
 
-    snprintf(name, sizeof name, "%016" PRIx64, key_of("probe_verdict", bytes_of(probe)));
+    snprintf(name, sizeof name, "%016" PRIx64, key_of("node/probe_verdict", bytes_of(probe)));
     return wf_mark(db, WF_MARK_SKIPPED, name, TOLD) != 0;
 }
 

@@ -110,7 +110,7 @@ static void a_skipped_escalation_waits_and_is_not_forgotten(void **state)
     got("300 ada NTFY ALT-2");
     act("ada", "resolve", 2);
     until(3910);
-    got("3900 ada NTFY ALT-3");
+    got("360 ada NTFY ALT-3"); // a lasting problem comes back
     assert_int_equal(ask("sam", "unskip_work", "%s", ""), WF_PERMISSION_DENIED);
     ok("ada", "unskip_work", "%s", "");
     assert_int_equal(alert(3)->state, WF__ALERT_STATE__RESOLVED);
