@@ -181,7 +181,8 @@ def links_blip(site):
     """isolated() also blocks new connections between the other servers, which faster checks would report."""
     site.start(3)
     play(site, link_cuts)
-    check(site.wf("log --limit 200").count("is back") == 2, "the cuts were not noticed")
+    log = site.wf("log show --since 1h --json")
+    check("Region fra is back" in log and "Region syd is back" in log, "the cuts were not noticed")
     yield
 
 
