@@ -22,7 +22,7 @@ import new_writes
 import recording
 from harness import certs, procs, rpc
 from harness.http_mock import HttpMock
-from harness.lib import Cli, Cluster, check, step, watchfire
+from harness.lib import Cli, Cluster, check, lose, restore, step, watchfire
 from harness.slack_cluster import SlackCluster
 from harness.waiting import wait_for
 
@@ -362,6 +362,21 @@ def check_without_quorum():
     no_marker("the log", b"".join(r.SerializeToString() for r in viewer.responses("ExportLog")))
 
 
+def check_restore():
+    with Cluster(1) as single:
+        single.start()
+        root, backup = Cli(single), f"{single.home}/backup.db"
+        root.ok("incident", "declare", MARKER, "--private")
+        root.ok("cluster", "backup", backup)
+        lose(single.nodes)
+        code, output = restore(single.nodes[0], "", backup, "-y")
+        check(code == 0, output)
+        single.start_node(single.nodes[0])
+        single.wait()
+        brief = root.ok("brief", INC)
+        check(MARKER in brief and "PRIVATE" in brief, brief)
+
+
 def check_opening():
     c.wf("incident announce 3")
     check("cannot be undone" in command(ada, "incident disclose 2"), "it does not ask")
@@ -431,3 +446,6 @@ with SlackCluster() as c, HttpMock() as hook:
     check_without_quorum()
     step("announcing and opening")
     check_opening()
+
+step("a restore keeps the texts and the members")
+check_restore()
