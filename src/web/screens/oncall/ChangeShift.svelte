@@ -93,7 +93,7 @@
 
 {#if open}<Dialog title="Change shift" verb={data && WAYS[way].verb} noDraft submit={fields?.submit} {onclose}>
     {#if among.length > 1}<Choose label="Schedule" {choices} required bind:value={schedule} />
-    {:else if shift}<ShiftSummary {schedule} {shift} />
+    {:else if shift && way !== 'swap'}<ShiftSummary {schedule} {shift} />
     {:else}<p>Schedule: <b><bdi>{resourceName('schedule', schedule)}</bdi></b></p>{/if}
     {@render notice?.()}
     <Problem text={$answer.error} />
