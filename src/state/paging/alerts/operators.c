@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "state/core/resources/things.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/low_urgency.h"
@@ -79,6 +80,15 @@ void wf_operators_note_suppression(struct wf_op *op, const Wf__Alert *m, const c
             op, m->urgency == WF__URGENCY__HIGH,
             WF_NOTICE(PROBLEM_SUPPRESSED, wf_arena_printf(op->arena, "%s was %s", m->id, action),
                       .id = m->id, .user = user, .detail = action, .text = m->signal->summary));
+}
+
+void wf_operators_note_hold(struct wf_op *op, const Wf__Alert *m, const Wf__Hold *h)
+{
+    if (h->kind != WF__HOLD_KIND__SILENCE || !wf_is_self_alert(m))
+        return;
+    const Wf__Silence *s = (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_silence, h->name);
+    if (s && !(s->author && s->author->admin))
+        wf_operators_note_suppression(op, m, s->author ? s->author->name : s->manager, "silenced");
 }
 
 void wf_operators_note_silence(struct wf_op *op, const char *name,

@@ -11,6 +11,8 @@ bool wf_is_operator(struct wf_op *op, const Wf__Actor *actor);
 // The user has "silenced", "snoozed" or "merged" an alert, which need not be a self-monitoring alert.
 void wf_operators_note_suppression(struct wf_op *op, const Wf__Alert *m, const char *user,
                                    const char *action);
+// The same for a new hold, if that is a silence.
+void wf_operators_note_hold(struct wf_op *op, const Wf__Alert *m, const Wf__Hold *h);
 // The caller has stored a silence that covers self-monitoring. A name of NULL stands for maintenance.
 void wf_operators_note_silence(struct wf_op *op, const char *name,
                                Google__Protobuf__Timestamp *ends_at);

@@ -14,6 +14,7 @@
 #include "state/paging/alerts/alert_text.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/operators.h"
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/notices.h"
@@ -227,6 +228,8 @@ void wf_owners_open(struct wf_op *op, const Wf__Signal *s, const Wf__MessageFact
     const Wf__Alert *m = !repeat && wf_has_schema(op, WF_SCHEMA_5) ? open_alert(op, s->key) : NULL;
     if (m && !m->hold)
         tell_resource_owners(op, m, subjects, n_subjects);
+    else if (m) // it got its hold before it was marked as a self-monitoring alert
+        wf_operators_note_hold(op, m, m->hold);
 }
 
 Wf__Signal wf_owners_new_signal(const char *key, bool urgent, const char *summary)

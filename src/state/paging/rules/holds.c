@@ -98,12 +98,7 @@ static bool has_begun(const Wf__Alert *m)
 static void note_hold(struct wf_op *op, const struct wf_alert *a, const Wf__Hold *h)
 {
     wf_alert_note(op, a, WF__PAGER_ACTION__SUPPRESSED, wf_hold_words(op->arena, h));
-    if (h->kind != WF__HOLD_KIND__SILENCE || !wf_is_self_alert(a->m))
-        return;
-    const Wf__Silence *s = (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_silence, h->name);
-    if (s && !(s->author && s->author->admin))
-        wf_operators_note_suppression(op, a->m, s->author ? s->author->name : s->manager,
-                                      "silenced");
+    wf_operators_note_hold(op, a->m, h);
 }
 
 Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
