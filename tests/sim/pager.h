@@ -47,6 +47,7 @@ struct sim_alert {
 struct sim_pager {
     struct sim_alert alerts[ALERTS];
     struct sim_page pages[2 * PEOPLE]; // for alerts, and then for the contacts' codes
+    int migrated_to;                   // the schema of the last migration, or 0
     // pager.c
     unsigned stage, asked; // of the setup, and its commands under way
     bool lost;             // one of them was

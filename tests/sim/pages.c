@@ -12,6 +12,7 @@
 
 #include "pager.h"
 #include "proto/time.h"
+#include "state/core/db/schema.h"
 
 #define NEED(condition, what)                                                                      \
     do {                                                                                           \
@@ -38,7 +39,8 @@ static void alert_event(struct sim *s, const Wf__Event *e)
         NEED(wf_timestamp_ms(r->meant_at) == a->due && at >= a->due, "a step has lost its time");
         pages[a->step++].due = at;
         int64_t late = at - a->due;
-        if (late > 45000 || (late > 10000 && late > a->wait_s * 500))
+        bool calm = s->profile.schema >= WF_SCHEMA_6 || s->pager->migrated_to >= WF_SCHEMA_6;
+        if (calm && (late > 45000 || (late > 10000 && late > a->wait_s * 500)))
             a->due = at; // a very late step has its whole wait
         a->due = a->step < STEPS ? a->due + a->wait_s * 1000 : 0;
     } else if (r->action == WF__PAGER_ACTION__NOT_NOTIFIED) {
@@ -114,6 +116,9 @@ void sim_pages_event(struct sim *s, const Wf__Event *e)
     if (e->what_case == WF__EVENT__WHAT_CLUSTER &&
         e->cluster->action == WF__CLUSTER_ACTION__CLOCK_SET_BACK)
         set_back(s->pager, atoll(e->cluster->detail));
+    if (e->what_case == WF__EVENT__WHAT_CLUSTER &&
+        e->cluster->action == WF__CLUSTER_ACTION__MIGRATED)
+        s->pager->migrated_to = atoi(e->cluster->detail);
     if (e->what_case != WF__EVENT__WHAT_PAGER)
         return;
     sim_trace(s, "PAGER %s", e->text);
