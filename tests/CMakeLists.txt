@@ -143,6 +143,9 @@ target_link_libraries(bench_questions PRIVATE wf_http)
 # What TLS and HTTP cost by themselves (tests/bench/http.sh), and the server that real clients meet.
 add_executable(http_echo bench/http_echo.c)
 target_link_libraries(http_echo PRIVATE wf_http wf_testcert)
+# Hundreds of handshakes must fit into the product's real dial timeout.
+set_tests_properties(tls.conn PROPERTIES RUN_SERIAL ON)
+
 add_test(NAME http.clients
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/net/http/clients.sh $<TARGET_FILE:http_echo>)
 set_tests_properties(http.clients PROPERTIES LABELS unit TIMEOUT 120)
