@@ -23,7 +23,8 @@ enum {
 struct life {
     uint64_t program;
     char version[32], build_id[WF_BUILD_ID_SIZE];
-    uint8_t reserved[12]; // keeps the layout of 0.4.0
+    int64_t unused_time; // these two keep the file's layout, with its alignment
+    unsigned unused_count;
     uint8_t running;
     struct wf_memory_note memory;
     struct wf_death death;
