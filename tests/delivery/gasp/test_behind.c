@@ -89,9 +89,9 @@ static void it_takes_back_what_the_thief_has_swallowed(void **state)
     assert_false(wf_gasp_holds(nodes[FRA].g));
     nodes[SYD].mute = true;
     tell(IAD, FRA, SYD);
-    run(110);
+    run(210);
     gasped(104, FRA, "sam");
-    gasped(105, FRA, "tia"); // after step 1
+    gasped(204, FRA, "tia"); // the overdue first step has its whole wait
 }
 
 static void also_another_members_alert(void **state)

@@ -9,6 +9,7 @@
 
 #include "check.h"
 #include "cluster/port/hub.h"
+#include "inbound/probe/poll.h"
 #include "state/probes/probe.h"
 #include "state/probes/vital.h"
 
@@ -276,7 +277,7 @@ static void five_thousand_probes_keep_their_interval_and_all_page(void **state)
         assert_int_equal(w.targets[i].checks, 1);
     assert_in_range(w.reads, 1, NODES * PROBES);
     set_all(WF_CHECK_CLOSED);
-    reaches(&COMMITTED(DOWN), 1, 2);
+    reaches(&COMMITTED(DOWN), 1, 2 + WF_CONFIRM_MS / 1000);
     reaches(&COMMITTED(DOWN), PROBES, 12);
     assert_int_equal(COMMITTED(UNKNOWN) + COMMITTED(PARTIAL) + w.signals, 0);
 }
