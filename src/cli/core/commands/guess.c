@@ -158,7 +158,8 @@ static void guess_verb(struct guess *g, const char *noun, const char *word)
     for (int looks = 1; looks >= 0; looks--)
         for (size_t i = 0; (c = wf_cli_command_at(i)); i++) {
             // Do not suggest a decision to a person who wanted to read.
-            bool decides = !reads(c) && c->presets && g->shown > 0;
+            bool decides =
+                !reads(c) && (c->presets || strcmp(noun, "incident") == 0) && g->shown > 0;
             if (strcmp(c->noun, noun) != 0 || reads(c) != (looks == 1) || decides)
                 continue;
             if ((is_id(word, "INC-") && c->params->kind == WF_PARAM_INCIDENT) ||
