@@ -65,7 +65,16 @@
     (event) => concernsShifts(event) || changes('timeOff')(event),
     MINUTE / 2,
   );
-  const teams = query(() => all((pageToken) => client(TeamService).listTeams({ pageToken, pageSize: 1000 }), (page) => page.teams), changes('team'), 0, ({ length }) => length);
+  const teams = query(
+    () =>
+      all(
+        (pageToken) => client(TeamService).listTeams({ pageToken, pageSize: 1000 }),
+        (page) => page.teams,
+      ),
+    changes('team'),
+    0,
+    ({ length }) => length,
+  );
   let asked: string | undefined;
   $effect(() => {
     const before = asked;

@@ -125,10 +125,11 @@ def getting_started(machine):
     machine.send_first_page(take("getting-started", "Send a page"))
     machine.stop()
 
-    [proxied] = take("serve", "Behind a proxy")
-    machine.serve(proxied)
-    check(machine.http("/login", Host="page.localhost").status == 200, "the proxy's hostname is not served")
-    machine.stop()
+    for proxied in take("serve", "Behind a proxy"):
+        machine.serve(proxied.replace("127.0.0.1:8411", "127.0.0.1:%d" % machine.http_port))
+        check(machine.http("/login", Host="page.localhost").status == 200, "the proxy's hostname is not served")
+        machine.stop()
+    take("serve", "Behind a proxy", "nginx")  # tools.nginx runs this block
 
     machine.serve(start)
     check("My first page" in machine.cli("alert", "list"), "the restart created another cluster")

@@ -225,12 +225,12 @@ static void only_self_monitoring_skips_the_wait_for_a_failing_channel(void **sta
     got("0 ada SMS ALT-1");
     act("ada", "resolve", 1);
     ok(NULL, "liveness", "'members':[{'name':'iad','health':'MEMBER_HEALTH_DOWN'}]");
-    until(100);
-    got("90 ada SMS ALT-2");
-    got("90 ada EMAIL ALT-2");
+    until(115);
+    got("105 ada SMS ALT-2");
+    got("105 ada EMAIL ALT-2");
     ok(NULL, "distress", "'text':'No quorum'");
-    got("100 ada SMS No quorum");
-    got("100 ada EMAIL No quorum");
+    got("115 ada SMS No quorum");
+    got("115 ada EMAIL No quorum");
 }
 
 static void the_fallback_starts_with_the_migration(void **state)
