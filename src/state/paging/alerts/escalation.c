@@ -382,7 +382,6 @@ static wf_unix_ms follow_policy(struct wf_op *op, struct wf_alert *a)
 {
     const struct wf_memo_policy *kept = wf_memo_policy(op, a->service);
     const Wf__Policy *policy = kept->m;
-    int64_t print = kept->print;
     Wf__Alert *m = a->m;
 
     if (m->shadow && !a->service->shadow)
@@ -390,13 +389,13 @@ static wf_unix_ms follow_policy(struct wf_op *op, struct wf_alert *a)
     wf_unix_ms extended = wf_ack_hold_follow(op, a);
     if (time_or_never(m->ack_ends_at) <= op->time)
         begin_again(op, a, wf_timestamp_ms(m->ack_ends_at), "its acknowledgement has ended");
-    else if (a->print != 0 && a->print != print &&
+    else if (a->print != 0 && a->print != kept->print &&
              (m->state == WF__ALERT_STATE__TRIGGERED || m->escalates_at))
         begin_again(op, a, op->time, "its policy has changed");
     wf_unix_ms rises = follow_hours(op, a);
     wf_unix_ms held = follow_holds(op, a);
     if (time_or_never(m->escalates_at) <= op->time) {
-        a->print = print;
+        a->print = kept->print;
         take_step(op, a, m->shadow ? wf_policy_in_shadow(op->arena, policy) : policy);
     }
     return sooner(extended, sooner(rises, held));
@@ -496,10 +495,9 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
     struct wf_alert a;
     bool known = wf_alert_load(op, number, &a);
 
-    if (!known) {
+    if (!known)
         wf_alert_new(op, service->name, service, s, &a);
-        a.m->leased = by == op->leasing;
-    }
+    a.m->leased |= !known && by == op->leasing;
     a.service = wf_service_with_policy(&op->s->db, op->arena, service, a.m->policy);
     a.m->count += known;
     wf_unix_ms fired = wf_taken(op);
