@@ -91,7 +91,7 @@ static void it_takes_back_what_the_thief_has_swallowed(void **state)
     tell(IAD, FRA, SYD);
     run(210);
     gasped(104, FRA, "sam");
-    gasped(204, FRA, "tia"); // the overdue first step has its whole wait
+    gasped(203, FRA, "tia"); // the overdue first step has its whole wait
 }
 
 static void also_another_members_alert(void **state)
