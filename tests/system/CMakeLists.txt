@@ -19,8 +19,8 @@ if(TARGET watchfired)
   set_tests_properties(system.contained_crash PROPERTIES LABELS "system;real;crash" TIMEOUT 600 ENVIRONMENT "${environment}")
 
   # These crash servers with planted bugs.
-  set_property(TEST system.crashes system.crash_blame system.parked system.skip_command system.skip_paging system.skip_single
-    APPEND PROPERTY LABELS crash)
+  set_property(TEST system.crashes system.crash_blame system.crash_loops system.parked system.skip_command system.skip_paging
+    system.skip_single APPEND PROPERTY LABELS crash)
 
   # Loaded into nodes, it plants faults. The nodes bring their own sanitizer.
   add_library(planted MODULE planted.c)
