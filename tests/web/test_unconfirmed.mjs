@@ -36,6 +36,6 @@ await withServer(async (server) => {
   await sees(page, 'alerts may be missing');
   assert.equal(await page.getByText('No triggered alerts').count(), 0);
   await look(page, 'dashboard-connecting');
-  await server.cli('ricardo', 'probe', 'update', 'tcp', '--service', 'web', '--down-after', '0s');
+  await server.cli('ricardo', 'probe', 'update', 'tcp', '--service', 'web', '--down-after', '1s');
   await sees(page, '1 triggered alert');
 });
