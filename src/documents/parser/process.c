@@ -8,13 +8,14 @@
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/clock.h"
 #include "base/spawn.h"
 #include "base/work/work.h"
 
-enum { STOP_CHECK_MS = 50, GREETING_MAX = 32 };
+enum { STOP_CHECK_MS = 50, GREETING_MAX = 32, BUSY_MACHINE_FACTOR = 4 };
 
 char *wf_parser_find(void)
 {
@@ -82,14 +83,37 @@ void wf_parser_close(struct wf_parser *p)
         reap(p);
 }
 
-static wf_mono_ns deadline_for(unsigned cpu_ms)
+struct deadline {
+    wf_mono_ns at, latest;
+    struct timespec cpu; // that the process had used at the last check
+};
+
+static struct deadline deadline_for(unsigned cpu_ms)
 {
-    return wf_clock_mono_ns() + (WF_PARSER_GRACE_MS + 2 * (wf_mono_ns)cpu_ms) * 1000000;
+    wf_mono_ns now = wf_clock_mono_ns();
+    wf_mono_ns wait = (WF_PARSER_GRACE_MS + 2 * (wf_mono_ns)cpu_ms) * 1000000;
+
+    return (struct deadline){.at = now + wait, .latest = now + BUSY_MACHINE_FACTOR * wait};
+}
+
+// A process that still uses the CPU is slowed by a busy machine, and not stuck. It gets more time.
+static bool is_overdue(const struct wf_parser *p, struct deadline *d)
+{
+    wf_mono_ns now = wf_clock_mono_ns();
+    struct timespec cpu;
+    clockid_t cpu_clock;
+
+    if (clock_getcpuclockid(p->pid, &cpu_clock) == 0 && clock_gettime(cpu_clock, &cpu) == 0 &&
+        (cpu.tv_sec != d->cpu.tv_sec || cpu.tv_nsec != d->cpu.tv_nsec)) {
+        d->cpu = cpu;
+        d->at = MAX(d->at, now + (wf_mono_ns)WF_PARSER_GRACE_MS * 1000000);
+    }
+    return now > MIN(d->at, d->latest);
 }
 
 // Sends len bytes from `from`, or receives them into `to` if that is not NULL.
 static bool transfer(const struct wf_parser *p, const uint8_t *from, uint8_t *to, size_t len,
-                     wf_mono_ns deadline)
+                     struct deadline *deadline)
 {
     for (size_t done = 0; done < len;) {
         wf_work_progress(); // a stuck process is not a hang of the node
@@ -97,8 +121,7 @@ static bool transfer(const struct wf_parser *p, const uint8_t *from, uint8_t *to
                        : send(p->socket, from + done, len - done, MSG_DONTWAIT | MSG_NOSIGNAL);
         if (n > 0)
             done += (size_t)n;
-        else if (n == 0 || errno != EAGAIN || (p->stop && *p->stop) ||
-                 wf_clock_mono_ns() > deadline)
+        else if (n == 0 || errno != EAGAIN || (p->stop && *p->stop) || is_overdue(p, deadline))
             return false;
         else
             (void)poll(&(struct pollfd){p->socket, to ? POLLIN : POLLOUT, 0}, 1, STOP_CHECK_MS);
@@ -106,7 +129,7 @@ static bool transfer(const struct wf_parser *p, const uint8_t *from, uint8_t *to
     return true;
 }
 
-static bool receive_frame(const struct wf_parser *p, struct wf_buf *out, wf_mono_ns deadline)
+static bool receive_frame(const struct wf_parser *p, struct wf_buf *out, struct deadline *deadline)
 {
     uint8_t head[sizeof(uint32_t)] = {0};
     struct wf_reader r = wf_reader_of(head, sizeof head);
@@ -131,7 +154,8 @@ static const char *start(struct wf_parser *p)
         return "the watchfire binary is missing";
     if (!spawn(p, path))
         return "the watchfire binary cannot be started";
-    const char *text = receive_frame(p, &greeting, deadline_for(0)) ? wf_buf_text(&greeting) : "";
+    struct deadline deadline = deadline_for(0);
+    const char *text = receive_frame(p, &greeting, &deadline) ? wf_buf_text(&greeting) : "";
     p->unconfined = strcmp(text, WF_PARSER_UNCONFINED) == 0;
     if (p->unconfined || strcmp(text, WF_PARSER_CONFINED) == 0)
         return NULL;
@@ -148,11 +172,11 @@ enum wf_parse_outcome wf_parser_ask(struct wf_parser *p, struct wf_bytes request
     p->failure = p->pid == 0 ? start(p) : NULL;
     if (p->failure)
         return WF_PARSE_NOT_STARTED;
-    wf_mono_ns deadline = deadline_for(wf_document_limits(p->kind).cpu_ms);
+    struct deadline deadline = deadline_for(wf_document_limits(p->kind).cpu_ms);
     wf_put_le(head, request.len, sizeof head);
-    if (transfer(p, head, NULL, sizeof head, deadline) &&
-        transfer(p, request.data, NULL, request.len, deadline) &&
-        receive_frame(p, response, deadline))
+    if (transfer(p, head, NULL, sizeof head, &deadline) &&
+        transfer(p, request.data, NULL, request.len, &deadline) &&
+        receive_frame(p, response, &deadline))
         return WF_PARSE_OK;
     bool too_complex = reap(p) || response->failed;
     p->failure = too_complex ? "the process crashed or exceeded a limit"
