@@ -425,6 +425,20 @@ void wf_news_over(struct wf_op *op, const Wf__Page *p, bool arrived)
     wf_news_look(op);
 }
 
+// A bulletin that was posted after the row that resends has its own turn, and must not arrive early.
+static Wf__Bulletin *resent_by(struct wf_db *db, struct wf_arena *a, const Wf__Bulletin *row)
+{
+    Wf__Bulletin *latest = wf_story_latest(db, a, row->story);
+
+    if (!latest || latest->number < row->number)
+        return latest;
+    return wf_bulletin_read(db, a,
+                            wf_db_int(db, 0,
+                                      "SELECT id FROM bulletins WHERE story = ? AND id < ?"
+                                      " AND length(doc) > 0 ORDER BY id DESC",
+                                      "ii", (int64_t)row->story, (int64_t)row->number));
+}
+
 void wf_news_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d)
 {
     const Wf__NewsOf *of = d->page->news;
@@ -435,7 +449,7 @@ void wf_news_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d)
     if (!site || !s || !key || is_withdrawn(db, d->page))
         return;
     Wf__Bulletin *b = wf_bulletin_read(db, a, (int64_t)of->bulletin);
-    if (b && b->resends && !(b = wf_story_latest(db, a, b->story)))
+    if (b && b->resends && !(b = resent_by(db, a, b)))
         return;
     Wf__Newsletter *n = d->newsletter = WF_NEW(a, Wf__Newsletter, wf__newsletter__init);
     d->address = s->address;

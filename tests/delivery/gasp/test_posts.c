@@ -5,6 +5,7 @@
 
 #include "gasp_rig.h"
 #include "proto/time.h"
+#include "state/core/due.h"
 #include "state/incident/incident.h"
 #include "state/incident/sitrep.h"
 #include "state/site/site_reading.h"
@@ -175,6 +176,32 @@ static void a_repeat_that_restores_the_order_keeps_its_key(void **state)
         if (!strstr(m->line, "incident.")) // an outgoing webhook's key is its event's ID instead
             assert_non_null(strstr(keys, m->key));
     assert_int_equal(repeats, 2);
+}
+
+static void a_repeat_does_not_carry_a_later_update(void **state)
+{
+    (void)state;
+    prepare();
+    ok("ricardo", "post_status", OUTAGE, "INC-1");
+    isolate_all();
+    post_outage(SYD);
+    run(15);
+    ok("ricardo", "post_status", OUTAGE, "INC-1"); // supersedes it
+    heal();
+    for (int second = 16; wf_due_at(DB, WF_DUE_RESEND_STORY, "1") == 0 && second < 28; second++)
+        run(second);
+    assert_int_equal(count("SELECT count(*) FROM bulletins"), 2);
+    while (count("SELECT count(*) FROM bulletins") == 2) { // until the repeat is queued
+        assert_true(rig.w.now < rig.began + 60000);
+        rig.w.now += 100;
+        assert_int_equal(world_tick(&rig.w), WF_OK);
+    }
+    ok("ricardo", "post_status", "'request':{'incident_id':'INC-1','kind':3,'body':'Later'}");
+    until(60);
+    collect();
+    n_seen = n_sent;
+    expect_sent("Later\n", true);
+    expect_sent("Later (repeat)", false);
 }
 
 static void what_the_node_refuses_is_not_spooled(void **state)
@@ -460,6 +487,7 @@ int main(void)
         CASE(only_the_accepting_node_sends),
         CASE(a_queued_update_is_sent_with_a_label),
         CASE(a_repeat_that_restores_the_order_keeps_its_key),
+        CASE(a_repeat_does_not_carry_a_later_update),
         CASE(what_the_node_refuses_is_not_spooled),
         CASE(a_handoff_supersedes_and_the_commander_is_told),
         CASE(customers_hear_of_a_resolution_that_nobody_posted),
