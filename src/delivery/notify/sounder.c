@@ -4,6 +4,7 @@
 #include <openssl/crypto.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/limits/probes.h"
 #include "base/telemetry/log.h"
@@ -71,6 +72,9 @@ static void conclude(struct trial *t, const struct wf_fate *f)
     if (!good && found.state != t->known)
         wf_log(WF_LOG_WARN, "a provider fails its health check", "provider", t->provider, "why",
                f->detail, NULL);
+    // An early second check keeps a short failure from being reported for a whole interval.
+    if (!good && t->known == WF__SOUNDING_STATE__GOOD)
+        s->next_round = MIN(s->next_round, uv_now(s->o.loop) + (uint64_t)s->every_ms / 2);
     if (found.state != t->known || t->old || refused) {
         wf_command_by_node(&c, s->o.node, "", WF__COMMAND__REQUEST_SOUNDING, &found);
         wf_port_ask(s->o.port, wf_ask_command(&c, wf_ask_free, NULL));
