@@ -112,7 +112,13 @@ def call(method, machine=None, **fields):
         fields["requestId"] = uuid.uuid4().hex
 
     def answered():
-        response = browse("/watchfire.v1." + method, json.dumps(fields), machine, Cookie=cookie)
+        path, body = "/watchfire.v1." + method, json.dumps(fields)
+        try:
+            response = browse(path, body, machine, Cookie=cookie)
+        except OSError:
+            if not (machine and machine.gone):
+                raise
+            response = browse(path, body, Cookie=cookie)  # a removed server may exit before it responds
         may_repeat = response.status == 503 or re.search("(CHANGE|TRANSFER)_PENDING", response.text)
         check(response.status == 200 or may_repeat, "%s: %d %s" % (method, response.status, response.text))
         return response.status == 200 and response

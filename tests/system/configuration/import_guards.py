@@ -70,7 +70,7 @@ def unreadable():
     said = cli.ok("import", "apply", "opsgenie", dump, "-y")
     check("policy/app differs, but its service is live" in said, said)
     said = cli.ok("simulate", "--service", "inbox", "--label", "responder=App", "--json")
-    check("goes to App" in said, said)
+    check("goes to App" in said or "policy night in App" in said, said)  # by the time of day
 
 
 for case in namesake, imported_files, emptied, unreadable:

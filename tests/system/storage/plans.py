@@ -40,7 +40,7 @@ with Cluster(1) as c:
     c.nodes[0].stop()
     db = sqlite3.connect(pathlib.Path(c.nodes[0].data, "state", "state.db"))
     texts = re.findall(rb"(?:SELECT|UPDATE|DELETE|INSERT|REPLACE|WITH) [ -~]+(?=\0)", pathlib.Path(c.program).read_bytes())
-    walking = {sql for sql in map(bytes.decode, texts) if walks(sql)}
+    walking = {sql for text in texts for sql in re.split(r"; (?=[A-Z]{4})", text.decode()) if walks(sql)}
     check(walking <= set(MAY_WALK), "these need an index, or a CROSS JOIN: %s" % (walking - set(MAY_WALK)))
     check(walking == set(MAY_WALK), "these were not found to walk: %s" % (set(MAY_WALK) - walking))
 print("ok")
