@@ -9,6 +9,7 @@ import os
 import pathlib
 import re
 import sys
+import tempfile
 import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
@@ -17,6 +18,7 @@ from harness import pages, procs, watchfire  # noqa: E402
 
 ALERTS, SERVICES, CONNECTIONS = 10000, 200, 60
 SHARES = (1, 2, 3, 4, 10, 30, 50, 100)  # of the services, one for each person
+LIMIT_MIB = 512
 PEAK_MAX_MIB = 320  # leaves 192 MiB of a 512 MiB machine to the system
 
 
@@ -37,13 +39,43 @@ def report_exits(cluster):
             print("%s has exited:\n%s" % (node.name, node.process.tail(60)), file=sys.stderr)
 
 
+def create_limited_cgroup(parent):
+    group = pathlib.Path(tempfile.mkdtemp(prefix="watchfire-storm.", dir=parent))
+    limit = group / ("memory.max" if (group / "memory.max").exists() else "memory.limit_in_bytes")  # v2 or v1
+    if not limit.exists():
+        group.rmdir()
+        sys.exit(f"{parent} is not a cgroup whose children have the memory controller")
+    limit.write_text(str(LIMIT_MIB << 20))
+    return group
+
+
+def remove_cgroup(group, node):
+    node.process.kill()
+    while (group / "cgroup.procs").read_text():  # its parser processes
+        time.sleep(0.1)
+    group.rmdir()
+
+
+class LimitedCluster(watchfire.Cluster):
+    parent_cgroup = None
+
+    def start_node(self, node, prefix=()):
+        if self.parent_cgroup:
+            group = create_limited_cgroup(self.parent_cgroup)
+            atexit.register(remove_cgroup, group, node)
+            prefix = "sh", "-c", 'echo $$ >"$0" && exec "$@"', str(group / "cgroup.procs"), *prefix
+        super().start_node(node, prefix)
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--seconds", type=int, default=600, help="how long to count messages")
     parser.add_argument("--people", type=int, default=3000, help="size of the company around them; 0 for none")
+    parser.add_argument("--cgroup", help=f"limit each node to {LIMIT_MIB} MiB, in a new cgroup below this folder")
     options = parser.parse_args()
     seconds = options.seconds
-    cluster = watchfire.Cluster(procs.directory("watchfire-storm."))
+    cluster = LimitedCluster(procs.directory("watchfire-storm."))
+    cluster.parent_cgroup = options.cgroup
     cluster.start()
     atexit.register(report_exits, cluster)  # runs before the harness stops the nodes
     pager = pages.Pager(cluster)
