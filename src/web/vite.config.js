@@ -154,6 +154,17 @@ function manualChunks(module, { getModuleIds, getModuleInfo }) {
   return chunks.get(module);
 }
 
+// The entry point lists the scripts to preload for each screen, and that list is part of every first load. So only the
+// screens that a paged responder opens have one. The others take one more round trip.
+const RESPONDER_SCREENS = /screens\/(Alerts?|Brief|Dashboard|Incidents|Room)\.svelte$/;
+let outputs;
+const rememberOutputs = {
+  name: 'remember-outputs',
+  generateBundle: { order: 'pre', handler: (_, bundle) => void (outputs = bundle) },
+};
+const resolveDependencies = (file, scripts, { hostId }) =>
+  !outputs[hostId]?.isEntry || outputs[file].moduleIds.some((id) => RESPONDER_SCREENS.test(id)) ? scripts : [];
+
 export default {
   plugins: [
     svelte({ configFile: false, compilerOptions: { runes: true, discloseVersion: false } }),
@@ -161,6 +172,7 @@ export default {
     proto3Only,
     binaryOnly,
     neverHydrates,
+    rememberOutputs,
     installable,
     worker,
   ],
@@ -169,7 +181,7 @@ export default {
     outDir: '../dist',
     emptyOutDir: true,
     assetsInlineLimit: 0, // the policy for content allows no data: URLs
-    modulePreload: { polyfill: false },
+    modulePreload: { polyfill: false, resolveDependencies },
     reportCompressedSize: false,
     target: ['chrome111', 'firefox114', 'safari16.4'],
     minify: 'terser', // esbuild's output is larger

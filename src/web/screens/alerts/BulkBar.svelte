@@ -6,7 +6,6 @@
   import Icon from '../../parts/Icon.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { offer } from '../../shell/actions.svelte';
-  import ActionDialog from './ActionDialog.svelte';
   import { updateAlerts, type Change, type Outcome } from './bulk';
   import More from './More.svelte';
 
@@ -75,12 +74,18 @@
 {/if}
 
 {#if asking}
-  <ActionDialog
-    {...asking}
-    candidates={list.filter(({ id }) => selected.has(id))}
-    {apply}
-    onclose={() => (asking = undefined)}
-  />
+  {#await import('./ActionDialog.svelte') then { default: ActionDialog }}
+    <ActionDialog
+      {...asking}
+      candidates={list.filter(({ id }) => selected.has(id))}
+      {apply}
+      onclose={() => (asking = undefined)}
+    />
+  {:catch}
+    <Dialog title="The form could not be loaded" onclose={() => (asking = undefined)}>
+      <p>Check your connection and reload.</p>
+    </Dialog>
+  {/await}
 {:else if sending.error}
   <Dialog title="The acknowledgement failed" onclose={() => (sending.error = '')}><p>{sending.error}</p></Dialog>
 {:else if failures.length}

@@ -12,7 +12,7 @@
   import { changes } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
-  import Questions, { type Questionnaire } from '../../parts/Questions.svelte';
+  import type { Questionnaire } from '../../parts/Questions.svelte';
   import RedactButton from '../../parts/RedactButton.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import Title from '../../parts/Title.svelte';
@@ -233,7 +233,13 @@
   {/if}
 {/if}
 
-{#if ask}<Questions {ask} onclose={() => (ask = undefined)} />{/if}
+{#if ask}
+  {#await import('../../parts/Questions.svelte') then { default: Questions }}
+    <Questions {ask} onclose={() => (ask = undefined)} />
+  {:catch}
+    <Problem text="The form could not be loaded. Check your connection and reload." />
+  {/await}
+{/if}
 {#if asking}
   {#await import('./ActionDialog.svelte') then { default: ActionDialog }}
     <ActionDialog

@@ -2,7 +2,8 @@
 <script lang="ts">
   import type { GetBriefResponse, Incident } from '$proto/incident_pb';
   import { isPrivate } from '../../api/incident';
-  import Problem from '../../parts/Problem.svelte';
+  import Post from './Post.svelte';
+  import Sitrep from './Sitrep.svelte';
 
   interface Props {
     brief: GetBriefResponse;
@@ -11,7 +12,6 @@
     close: () => void;
   }
   const { brief, incident, writing, close }: Props = $props();
-  const forms = import('./forms');
   let dock = $state<HTMLElement>();
 
   function onkeydown(event: KeyboardEvent) {
@@ -27,25 +27,16 @@
 
 <svelte:document {onkeydown} />
 
-{#await forms then { Post, Sitrep }}
-  {#key writing}
-    <section
-      class="card"
-      aria-label="Write"
-      bind:this={dock}
-      {@attach (card) => card.querySelector('textarea')?.focus()}
-    >
-      {#if writing === 'sitrep'}<Sitrep {incident} last={brief.sitrep} {close} />
-      {:else}<Post
-          incident={isPrivate(incident) ? { ...incident, componentGroups: [] } : incident}
-          last={brief.status}
-          {close}
-        />{/if}
-    </section>
-  {/key}
-{:catch}
-  <Problem text="The form could not be loaded. Check your connection and reload." />
-{/await}
+{#key writing}
+  <section class="card" aria-label="Write" bind:this={dock} {@attach (card) => card.querySelector('textarea')?.focus()}>
+    {#if writing === 'sitrep'}<Sitrep {incident} last={brief.sitrep} {close} />
+    {:else}<Post
+        incident={isPrivate(incident) ? { ...incident, componentGroups: [] } : incident}
+        last={brief.status}
+        {close}
+      />{/if}
+  </section>
+{/key}
 
 <style>
   section {

@@ -6,7 +6,6 @@
   import { holds, isOpen, isPrivate, numberOf, roomOf, severities } from '../../api/incident';
   import { link } from '../../api/link';
   import { Timeline } from '../../api/timeline';
-  import { draft } from '../../parts/draft.svelte';
   import Health from '../../parts/Health.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { lineOf, sentence } from '../../parts/line';
@@ -15,10 +14,9 @@
   import { offer, type Action } from '../../shell/actions.svelte';
   import { go, param } from '../../shell/router.svelte';
   import { me } from '../../shell/who.svelte';
-  import { edges, mayBeTwins, others, type Question } from './command';
+  import { edges, others, type Question } from './command';
   import Composer from './Composer.svelte';
   import Details from './Details.svelte';
-  import Dock from './Dock.svelte';
   import Due from './Due.svelte';
   import Head from './Head.svelte';
   import LatestSitrep from './LatestSitrep.svelte';
@@ -26,7 +24,6 @@
   import Menu from './Menu.svelte';
   import Responders from './Responders.svelte';
   import { rosterOf } from './roster';
-  import Unreached from './Unreached.svelte';
   import { Unread } from './unread.svelte';
   import { customersOf } from './waiting.svelte';
 
@@ -59,12 +56,7 @@
   const reports = $derived(works && (leads || holds(incident, me.name, IncidentRole.SCRIBE)));
   const posts = $derived(leads || (me.responds && holds(incident, me.name, IncidentRole.COMMUNICATIONS)));
   const own = $derived(incident.roles.find(({ holder }) => holder === me.name));
-  const distinct = draft(`distinct ${id}`, { ids: '' });
-  const twin = $derived(
-    $overview.data?.open
-      .map((open) => open.incident!)
-      .find((other) => mayBeTwins(incident, other) && !distinct.fields.ids.split(' ').includes(other.id)),
-  );
+  const anyProvisional = $derived($overview.data?.open.some((open) => open.incident!.provisionalIds.length));
   // The events of an incident that only this server has come through no stream.
   $effect(() => void (incident.provisionalIds.includes(id) && timeline.refresh()));
 
@@ -226,7 +218,12 @@
           <Problem text={NOT_LOADED} />
         {/await}
       {/if}
-      {#if writing}<Dock {brief} {incident} {writing} {close} />
+      {#if writing}
+        {#await import('./Dock.svelte') then { default: Dock }}
+          <Dock {brief} {incident} {writing} {close} />
+        {:catch}
+          <Problem text="The form could not be loaded. Check your connection and reload." />
+        {/await}
       {:else if me.responds}<Due
           {incident}
           status={brief.status}
@@ -236,17 +233,20 @@
           {write}
           {ask}
         />{/if}
-      {#if leads && works && twin && $link.state === 'live'}
-        <div class="notice warn">
-          <p>
-            <b>Is this the same incident as <a href={roomOf(twin.id)}>{twin.id}: <bdi>{twin.title}</bdi></a>?</b>
-            One of them was declared without a quorum.
-          </p>
-          <button class="compact" onclick={() => ask((q) => q.merge(incident, twin.id))}>Merge into {twin.id}</button>
-          <button class="compact plain" onclick={() => (distinct.fields.ids += ` ${twin.id}`)}>Keep both</button>
-        </div>
+      {#if leads && works && anyProvisional && $link.state === 'live'}
+        {#await import('./PossibleDuplicate.svelte') then { default: PossibleDuplicate }}
+          <PossibleDuplicate {incident} {ask} />
+        {:catch}
+          <Problem text={NOT_LOADED} />
+        {/await}
       {/if}
-      <Unreached {brief} />
+      {#if brief.unreached.length}
+        {#await import('./Unreached.svelte') then { default: Unreached }}
+          <Unreached {brief} />
+        {:catch}
+          <Problem text="Some recipients have not been reached. Reload to see them." />
+        {/await}
+      {/if}
       {#if brief.sitrep}<LatestSitrep sitrep={brief.sitrep} short />{/if}
       {#if !wide}{@render health()}{/if}
       <nav class="tabs" aria-label="Incident">

@@ -3,7 +3,6 @@
 import { IncidentState, type Incident } from '$proto/incident_pb';
 import { overview } from '../../api/cluster';
 import { isPrivate } from '../../api/incident';
-import { MINUTE, moment } from '../../api/time';
 import type { Questionnaire } from '../../parts/Questions.svelte';
 import { me } from '../../shell/who.svelte';
 
@@ -37,16 +36,6 @@ export const edges: [IncidentState, string, string][][] = [
   ],
   [[INVESTIGATING, 'Reopen', 'reopen']],
 ];
-
-// Servers without a quorum cannot see each other's declarations.
-export const mayBeTwins = (one: Incident, other: Incident): boolean =>
-  one.id !== other.id &&
-  !one.drill &&
-  !other.drill &&
-  !one.visibility &&
-  !other.visibility &&
-  one.provisionalIds.length + other.provisionalIds.length > 0 &&
-  Math.abs(moment(one.declaredAt) - moment(other.declaredAt)) < 120 * MINUTE;
 
 // The incidents into which this one can be merged.
 export const others = (one: Incident) =>

@@ -1,0 +1,31 @@
+<!-- Servers without a quorum cannot see each other's declarations, so the commander is offered a merge. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Incident } from '$proto/incident_pb';
+  import { overview } from '../../api/cluster';
+  import { roomOf } from '../../api/incident';
+  import { MINUTE, moment } from '../../api/time';
+  import { draft } from '../../parts/draft.svelte';
+  import type { Ask } from './command';
+
+  const { incident, ask }: { incident: Incident; ask: Ask } = $props();
+  const distinct = draft(`distinct ${untrack(() => incident.id)}`, { ids: '' });
+  const mayBeSame = (other: Incident): boolean =>
+    other.id !== incident.id &&
+    [incident, other].every(({ drill, visibility }) => !drill && !visibility) &&
+    incident.provisionalIds.length + other.provisionalIds.length > 0 &&
+    Math.abs(moment(incident.declaredAt) - moment(other.declaredAt)) < 120 * MINUTE &&
+    !distinct.fields.ids.split(' ').includes(other.id);
+  const twin = $derived($overview.data?.open.map((open) => open.incident!).find(mayBeSame));
+</script>
+
+{#if twin}
+  <div class="notice warn">
+    <p>
+      <b>Is this the same incident as <a href={roomOf(twin.id)}>{twin.id}: <bdi>{twin.title}</bdi></a>?</b>
+      One of them was declared without a quorum.
+    </p>
+    <button class="compact" onclick={() => ask((q) => q.merge(incident, twin.id))}>Merge into {twin.id}</button>
+    <button class="compact plain" onclick={() => (distinct.fields.ids += ` ${twin.id}`)}>Keep both</button>
+  </div>
+{/if}
