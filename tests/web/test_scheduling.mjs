@@ -109,9 +109,12 @@ async function swapWeek({ server, call, hook }) {
   await cancel();
   await drag(lena, shifts.nth(6), shifts.first());
   await proposes(6);
+  await cancel();
 
   step('the week is swapped in one request, which waits on the dashboard');
+  await shifts.first().click();
   await field('Swap').check();
+  await press('Whole week (7 shifts)');
   await pick('Swap with', 'Jack');
   await dialog.getByLabel('in return').selectOption('Other period');
   await field('From').fill(hers[0].startsAt.slice(0, 16));

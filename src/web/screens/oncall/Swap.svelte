@@ -56,6 +56,11 @@
   );
 
   export async function submit() {
+    if (to && !partner && !found.error)
+      throw new ConnectError(
+        'Nothing was sent yet. Check the shifts that you take, then send again.',
+        Code.FailedPrecondition,
+      );
     if (!request) throw new ConnectError('Nothing was sent. Check both periods.', Code.InvalidArgument);
     await check.confirm();
     await schedules.offerShift({ ...request, reason });
