@@ -89,9 +89,11 @@ void wf_deleted_key_used(struct wf_op *op, struct wf_bytes first, struct wf_byte
     if (!kept.with_service || wf_has_schema(op, WF_SCHEMA_6)) {
         // One stray request is expected when a key is replaced, but a deleted service has no new key.
         bool lost = kept.with_service && !r->no_alerts;
+        bool begins = wf_streak_count(db, WF_STREAK_DELETED_KEY, deleted->id) == 0;
         wf_streak_note_harm(op, WF_STREAK_DELETED_KEY, deleted->id, r->no_alerts);
         wf_streak_add(op, WF_STREAK_DELETED_KEY, deleted->id, r->count + lost);
-        return;
+        if (!lost || !begins) // self-monitoring opens and resolves the alert from the streak
+            return;
     }
     wf_unix_ms alerted =
         wf_db_int(db, 0, "SELECT alerted_at FROM deleted_keys WHERE number = ?", "i", number);
