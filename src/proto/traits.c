@@ -46,7 +46,7 @@ const struct wf_trait_row wf_trait_rows[] = {
     {"requests -TriggerAlertRequest -CallPeopleRequest -ListAlertsRequest -ListChangesRequest -GetRecipientsRequest "
      "-ListEventsRequest -WatchEventsRequest -SearchEventsRequest", "incident_id", REQUIRED, .example = "INC-42"},
     {"requests -ListChangesRequest -DeclareIncidentRequest -DeclareRestrictedIncidentRequest "
-     "-GetRedactableTextRequest -RedactTextRequest",
+     "-GetRedactableTextRequest -RedactTextRequest -GetRecipientsRequest",
      "alert_id", REQUIRED, .example = "ALT-42"},
     {"requests resources -ClusterSettings -RoutingKey -RevokeCertificateRequest -CreateRoutingKeyRequest "
      "-PreviewPolicyRequest -ListDependentsRequest", "name", REQUIRED},
