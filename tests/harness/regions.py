@@ -11,10 +11,10 @@ def invite(admin, name, server, *flags):
     return admin.cli("cluster", "invite", "%s@%s=%s" % (name, name[:3], server.address), "-q", *flags)
 
 
-def join(admin, name, server=None):
+def join(admin, name, server=None, flags=()):
     server = server or Server()
     server.token = invite(admin, name, server)
-    return server.start("--join", server.token)
+    return server.start("--join", server.token, *flags)
 
 
 def status(admin, *flags):

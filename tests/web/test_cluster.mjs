@@ -134,6 +134,8 @@ await withServer(
     await page.getByLabel('Remove the stored URL').check();
     assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /ping-secret|s3-secret/);
     await click('Save settings');
+    await sees(dialog(), 'The external heartbeat will stop');
+    await click('Save anyway');
     await until(
       'the heartbeat to be removed',
       async () => !(await call('SettingsService/GetSettings')).settings.hasHeartbeatUrl,

@@ -90,5 +90,6 @@ moved.stop()
 step("a first server that was off for over a year starts, and renews the admin's certificate")
 check(other.launch(prefix=clock_ahead(400 * DAY)), other.log.read_text())
 wait_for("the admin's certificate", lambda: other.printed("certificate renewed.*user.pem"), 60)
-subprocess.run(["openssl", "verify", "-attime", "%d" % (time.time() + 700 * DAY), "-CAfile", other.dir / "ca.pem",
-                other.dir / "admin/user.pem", other.dir / "node.pem"], check=True)
+verify = ["openssl", "verify", "-attime", "%d" % (time.time() + 700 * DAY), "-CAfile", other.dir / "ca.pem",
+          other.dir / "admin/user.pem", other.dir / "node.pem"]
+wait_for("the server's certificate", lambda: subprocess.run(verify).returncode == 0, 60, 0.5)

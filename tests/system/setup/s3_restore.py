@@ -12,6 +12,7 @@ import threading
 from harness.lib import check, covered, step, wait_for
 from harness.local_server import BUILD, Server
 from harness.regions import join, roles, status
+from harness.restoring import FAST
 from harness.s3_server import S3, SECRET
 
 URL = "s3://backups/prod"
@@ -56,11 +57,12 @@ threading.Thread(target=ntfy.serve_forever, daemon=True).start()
 s3 = S3()
 
 step("a cluster with a provider secret backs up to the bucket, and a joined server follows the cluster's target")
-first = Server().start("--name", "fra-1", "--admin", "ada", "--public-url", "https://one.example")
+# A restored cluster watches the bucket for ten check intervals of these servers.
+first = Server().start("--name", "fra-1", "--admin", "ada", "--public-url", "https://one.example", *FAST)
 first.cli("settings", "set", "--s3-url", URL, "--s3-endpoint", s3.endpoint, "--s3-access-key-id", "full")
 subprocess.run([BUILD / "watchfire", "settings", "s3-secret"], input=SECRET.encode(), env=first.env, check=True)
 key, = first.printed(r"AGE-SECRET-KEY-\w+")
-second = join(first, "iad-1")
+second = join(first, "iad-1", flags=FAST)
 first.cli("provider", "create", "push", "ntfy", "--url", "http://127.0.0.1:%d" % ntfy.server_port)
 subprocess.run([BUILD / "watchfire", "provider", "secret", "push"], input=b"tk_hunter2", env=first.env, check=True)
 contact = first.cli("contact", "add", "ntfy", "adas-topic", "-q")
