@@ -242,7 +242,11 @@ async function deletion({ page, call, press, remove }) {
     await call('AlertService/ResolveAlert', { alertId: id });
   for (const [list, noun] of kinds) {
     if (noun === 'service') await call('ServiceService/DeleteService', { name: 'db' });
-    await remove(paths[noun], noun, noun === 'checklist' ? 'Replace checklist' : `No ${list} yet`);
+    await remove(
+      paths[noun],
+      noun,
+      noun === 'checklist' ? 'Replace checklist' : new RegExp(`No (notification )?${list} yet`),
+    );
   }
 }
 

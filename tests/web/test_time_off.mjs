@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A holiday followed by a schedule edit, a swap that makes somebody their own backup, and the other places that warn.
 import assert from 'node:assert/strict';
-import { acceptWarnings, changeShift } from './forms.mjs';
+import { acceptWarnings, changeShift, showProblems } from './forms.mjs';
 import { DESK, goTo, look, PHONE, receiver, sees, step, withServer } from './harness.mjs';
 import { manage } from './people.mjs';
 
@@ -75,6 +75,7 @@ await withServer(async (server) => {
 
   step('the dashboard and the timeline show that conflict, and an override resolves it');
   await goTo(admin, '/');
+  await showProblems(admin);
   await sees(admin, /Blake Turner is their own backup: on call in both Primary and Secondary/);
   await goTo(admin, `/oncall?range=week&from=${day(12)}`); // ends before the conflict does
   await sees(region(admin, 'Conflicts'), new RegExp(`to \\w+ ${+day(19).slice(8)} \\w+ 09:00`));
