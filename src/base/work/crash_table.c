@@ -124,12 +124,14 @@ static bool group_was_set_aside(struct wf_crash_table *t, const struct wf_work *
 const struct wf_crash_row *wf_crash_table_unreported(struct wf_crash_table *t, wf_unix_ms now,
                                                      int64_t patience_ms)
 {
+    enum { HANG_FACTOR = 5 }; // the work may first hang each other server, until that aborts
     const struct wf_crash_row *latest = NULL;
     for (const struct wf_crash_row *r = t->rows; r < t->rows + t->n; r++) {
-        bool due = strcmp(r->work.name, WF_UNCLEAN_EXIT) == 0
-                       ? r->crashes >= UNCLEAN_EXITS_TO_REPORT
-                       : r->crashes == 1 && age_of(r, now) >= patience_ms &&
-                             !group_was_set_aside(t, &r->work);
+        int64_t wait_ms = r->cause == WF_CAUSE_HANG ? HANG_FACTOR * patience_ms : patience_ms;
+        bool due =
+            strcmp(r->work.name, WF_UNCLEAN_EXIT) == 0
+                ? r->crashes >= UNCLEAN_EXITS_TO_REPORT
+                : r->crashes == 1 && age_of(r, now) >= wait_ms && !group_was_set_aside(t, &r->work);
         if ((due || same_group(&r->work, &unknown)) && (!latest || r->since > latest->since))
             latest = r;
     }
