@@ -24,12 +24,15 @@ struct wf_visit_step {
     struct wf_visit *visit;
     struct wf_ask *ask;
     unsigned cost;
+    bool express;
     STAILQ_ENTRY(wf_visit_step) others;
 };
 
 // Senders fall into classes. One class may use only a part of the reserve.
 enum { CLASSES = 61, CLASS_PERCENT = 75 };
 enum { LANE_LISTS = 509 }; // a storm has hundreds of senders
+// Slots beside WF_VISITS_AT_WORK, each for a sender with one command of at most that cost.
+enum { EXPRESS_SLOTS = 16, EXPRESS_COST_MAX = 4 };
 
 struct wf_visits {
     struct wf_budget bytes;
@@ -37,6 +40,7 @@ struct wf_visits {
     size_t n_lanes;
     struct wf_line line; // visits with commands that were not sent yet
     unsigned at_work;    // cost of the commands under way
+    unsigned express;    // express slots in use
     // One read index is under way at a time. Whoever comes meanwhile shares the next one.
     STAILQ_HEAD(, wf_visit) asked, next;
     struct wf_visit_queue formatting;         // visits whose responses wait for Markdown
@@ -280,7 +284,9 @@ static void on_result(struct wf_ask *ask)
     struct wf_visit_step *s = ask->user;
     struct wf_visit *v = s->visit;
     v->api->visits->at_work -= s->cost;
+    v->api->visits->express -= s->express;
     s->cost = 0;
+    s->express = false;
     v->current = false;
     v->unsynced |= ask->unsynced;
     if (ask->port == v->api->o.spool) {
@@ -362,6 +368,7 @@ static void send_step(struct wf_visit *v)
         return;
     }
     all->at_work += s->cost;
+    all->express += s->express;
     v->under_way++;
     if (!STAILQ_EMPTY(&v->steps) && !v->alone)
         wf_line_enter(&all->line, &v->lane->line, &v->place);
@@ -377,6 +384,20 @@ static void take_turns(struct wf_visits *all)
             send_step(v);
         finish_if_done(v);
     }
+}
+
+// Lets a single alert pass other senders' batches. It must be its sender's only visit, so that the
+// sender's requests stay in order.
+static bool use_express_slot(struct wf_visit *v)
+{
+    const struct wf_visits *all = v->api->visits;
+    struct wf_visit_step *s = STAILQ_FIRST(&v->steps);
+    if (all->at_work < WF_VISITS_AT_WORK || all->express == EXPRESS_SLOTS ||
+        v->lane->bytes != v->bytes || STAILQ_NEXT(s, others) || s->cost > EXPRESS_COST_MAX)
+        return false;
+    s->express = true;
+    s->cost = 0;
+    return true;
 }
 
 // --- work on the pool ---
@@ -496,7 +517,7 @@ static void begin(struct wf_visit *v)
         STAILQ_INSERT_TAIL(v->waits, v, others);
     } else if (unsure) {
         STAILQ_INSERT_TAIL(&all->next, v, others);
-    } else if (STAILQ_EMPTY(&v->steps) || v->alone) {
+    } else if (STAILQ_EMPTY(&v->steps) || v->alone || use_express_slot(v)) {
         while (!STAILQ_EMPTY(&v->steps)) // a consensus thread that is stuck holds the line
             send_step(v);
         finish_if_done(v);

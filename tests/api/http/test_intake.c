@@ -202,6 +202,23 @@ static void a_flood_holds_up_only_its_own_key(void **state)
     assert_int_equal(w->proposed, n + 1); // the senders have left, and their alerts count
 }
 
+static void a_single_alert_does_not_wait_for_a_slot_in_a_flood(void **state)
+{
+    struct world *w = *state;
+    for (int round = 0; round < 2; round++) {
+        for (int i = 0; i <= WF_VISITS_AT_WORK; i++)
+            fake_close(event(w, OUTSIDE_KEY, "trigger"), WF_CANCELLED);
+        assert_int_equal(w->port.under_way, WF_VISITS_AT_WORK);
+        struct wf_exchange *first = event(w, OUTSIDE_OTHER_KEY, "trigger");
+        struct wf_exchange *second = event(w, OUTSIDE_OTHER_KEY, "resolve");
+        assert_int_equal(w->port.under_way, WF_VISITS_AT_WORK + 1);
+        outside_expect(w, first, 202, "success");
+        outside_expect(w, second, 202, "success");
+        while (!wf_api_idle(w->api))
+            world_turn(w);
+    }
+}
+
 static void an_alert_is_kept_if_its_sender_leaves_while_the_node_catches_up(void **state)
 {
     struct world *w = *state;
@@ -275,6 +292,8 @@ int main(void)
                                         outside_end),
         cmocka_unit_test_setup_teardown(a_flood_holds_up_only_its_own_key, outside_make,
                                         outside_end),
+        cmocka_unit_test_setup_teardown(a_single_alert_does_not_wait_for_a_slot_in_a_flood,
+                                        outside_make, outside_end),
         cmocka_unit_test_setup_teardown(
             an_alert_is_kept_if_its_sender_leaves_while_the_node_catches_up, outside_make,
             outside_end),
