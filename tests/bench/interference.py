@@ -21,7 +21,7 @@ import urllib.parse
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 from harness import pages, pb, procs, watchfire  # noqa: E402
 
-TARGET_MS, ALERT_EVERY_S, CLIENTS = 100, 0.07, 2
+TARGET_MS, ALERT_EVERY_S, CLIENTS = 50, 0.07, 2
 CONTACT_REST_S = 61  # a contact method gets one page a minute, so the alerts rotate through enough people
 NOISY = 9000  # the first of the services that have the open alerts
 DETAILS = ("Traceback (most recent call last): connection refused by café-db at port 5432. " * 40)[:3000]

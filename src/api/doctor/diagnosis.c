@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // DoctorService.Diagnose. The first page checks the members. Every page then checks at most one page
-// of each remaining list, so that a large configuration does not block a thread. Later pages are
+// of each remaining list, so that a large configuration does not block a thread. The lists are
 // read on the pool, because alerts arrive on the loop.
 #include "api/doctor/diagnosis.h"
 
@@ -31,6 +31,7 @@ enum { LISTS = sizeof lists / sizeof *lists };
 struct pending_call {
     struct wf_api *api;
     struct wf_call *call;
+    struct wf_principal who;
     struct wf_read_info info;
     wf_doctor_reply *reply;
 };
@@ -142,42 +143,20 @@ int wf_doctor_check_lists(struct wf_diagnosis *d, const char *token, struct wf_e
     return rc;
 }
 
-static void first_page(struct wf_api *api, struct wf_call *call, const struct wf_node_ask *status,
-                       Wf__ReadInfo info)
-{
-    struct wf_diagnosis d = {.api = api,
-                             .reader = api->reader,
-                             .now = wf_api_time(api),
-                             .response = WF__DIAGNOSE_RESPONSE__INIT};
-    struct wf_err err;
-    if (!wf_api_arena(call, &d.arena))
-        return;
-    d.response.read = &info;
-    d.status = &status->status;
-    wf_doctor_check_node(&d, status);
-    if (wf_doctor_check_lists(&d, "", &err) == WF_OK) {
-        wf_group_findings(&d.arena, &d.response);
-        wf_call_reply(call, &d.response.base);
-    } else {
-        wf_api_fail(api, call, &err);
-    }
-    wf_arena_free(&d.arena);
-}
-
 static void on_status(struct wf_ask *ask)
 {
     struct pending_call *p = ask->user;
     if (ask->err)
         wf_api_fail(p->api, p->call, ask->err);
     else if (!wf_call_over(p->call))
-        p->reply(p->api, p->call, wf_node_ask_of(ask), p->info.m);
+        p->reply(p->api, p->call, &p->who, wf_node_ask_of(ask), p->info.m);
     wf_call_unref(p->call);
     free(p);
     wf_ask_free(ask);
 }
 
-void wf_doctor_with_status(struct wf_api *api, struct wf_call *call, const Wf__ReadInfo *info,
-                           wf_doctor_reply *reply)
+void wf_doctor_with_status(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                           const Wf__ReadInfo *info, wf_doctor_reply *reply)
 {
     struct pending_call *p = malloc(sizeof *p);
     if (!p) {
@@ -185,7 +164,7 @@ void wf_doctor_with_status(struct wf_api *api, struct wf_call *call, const Wf__R
                        "the server is out of memory: try again");
         return;
     }
-    *p = (struct pending_call){.api = api, .call = wf_call_ref(call), .reply = reply};
+    *p = (struct pending_call){.api = api, .call = wf_call_ref(call), .who = *who, .reply = reply};
     wf_read_info_keep(&p->info, info);
     if (wf_api_ask(api, call, wf_node_ask_new(WF_ASK_STATUS, NULL, on_status, p)) != WF_OK) {
         wf_call_unref(call);
@@ -193,22 +172,29 @@ void wf_doctor_with_status(struct wf_api *api, struct wf_call *call, const Wf__R
     }
 }
 
-struct later_page {
+struct page {
     struct wf_pool_call base;
     const char *token; // in the request
     wf_unix_ms now;
+    // Only the first page has these.
+    struct wf_node_status status;
+    size_t found_len;
+    uint8_t found[]; // a packed response with the findings about the members
 };
 
-static int read_later_page(struct wf_pool_job *job, struct wf_state_reader *reader,
-                           struct wf_arena *unused)
+static int read_lists(struct wf_pool_job *job, struct wf_state_reader *reader,
+                      struct wf_arena *unused)
 {
-    struct later_page *p = (struct later_page *)job;
+    struct page *p = (struct page *)job;
     struct wf_diagnosis d = {.api = p->base.api,
                              .reader = reader,
                              .now = p->now,
-                             .response = WF__DIAGNOSE_RESPONSE__INIT};
+                             .status = *p->token ? NULL : &p->status};
     (void)unused;
     wf_arena_init_sure(&d.arena);
+    const Wf__DiagnoseResponse *found =
+        wf_arena_unpack(&d.arena, &wf__diagnose_response__descriptor, p->found_len, p->found);
+    d.response = *found;
     d.response.read = &p->base.info.m;
     int rc = wf_doctor_check_lists(&d, p->token, &job->err);
     if (rc == WF_OK) {
@@ -219,20 +205,48 @@ static int read_later_page(struct wf_pool_job *job, struct wf_state_reader *read
     return rc;
 }
 
+// Returns NULL if memory runs out.
+static struct page *new_page(struct wf_api *api, const char *token, size_t found_len)
+{
+    struct page *p = calloc(1, sizeof *p + found_len);
+    if (!p)
+        return NULL;
+    p->base.job.run = read_lists;
+    p->base.job.done = wf_pool_call_done;
+    p->now = wf_api_time(api);
+    p->token = token;
+    return p;
+}
+
+// The first page is short, so it does not wait behind searches.
+static void first_page(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                       const struct wf_node_ask *status, Wf__ReadInfo info)
+{
+    struct wf_diagnosis d = {.api = api,
+                             .reader = api->reader,
+                             .now = wf_api_time(api),
+                             .response = WF__DIAGNOSE_RESPONSE__INIT,
+                             .status = &status->status};
+    if (!wf_api_arena(call, &d.arena))
+        return;
+    wf_doctor_check_node(&d, status);
+    struct page *p = new_page(api, "", protobuf_c_message_get_packed_size(&d.response.base));
+    if (p) {
+        p->status = status->status;
+        p->found_len = protobuf_c_message_pack(&d.response.base, p->found);
+    }
+    wf_arena_free(&d.arena);
+    wf_pool_call_submit(api, WF_POOL_LISTS, p ? &p->base : NULL, call, who, &info);
+}
+
 void wf_diagnose(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                  const Wf__ReadInfo *info)
 {
     const Wf__DiagnoseRequest *request = (const void *)wf_call_request(call);
     if (!*request->page_token) {
-        wf_doctor_with_status(api, call, info, first_page);
+        wf_doctor_with_status(api, call, who, info, first_page);
         return;
     }
-    struct later_page *p = calloc(1, sizeof *p);
-    if (p) {
-        p->base.job.run = read_later_page;
-        p->base.job.done = wf_pool_call_done;
-        p->now = wf_api_time(api);
-        p->token = request->page_token;
-    }
+    struct page *p = new_page(api, request->page_token, 0);
     wf_pool_call_submit(api, WF_POOL_SCANS, p ? &p->base : NULL, call, who, info);
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The findings of one diagnosis, and the checks that add them. Front thread, except for the checks
-// of lists: these also run on the pool, so they use d->reader and only the options of d->api.
+// of lists: these run on the pool, so they use d->reader and only the options of d->api.
 #ifndef WF_API_DIAGNOSIS_H
 #define WF_API_DIAGNOSIS_H
 
@@ -75,9 +75,10 @@ void wf_doctor_propose(struct wf_api *api, int request_case, const void *request
 
 // Asks for the node's status, and then calls reply unless the call is over.
 typedef void wf_doctor_reply(struct wf_api *api, struct wf_call *call,
-                             const struct wf_node_ask *status, Wf__ReadInfo info);
-void wf_doctor_with_status(struct wf_api *api, struct wf_call *call, const Wf__ReadInfo *info,
-                           wf_doctor_reply *reply);
+                             const struct wf_principal *who, const struct wf_node_ask *status,
+                             Wf__ReadInfo info);
+void wf_doctor_with_status(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                           const Wf__ReadInfo *info, wf_doctor_reply *reply);
 
 // Checks the cluster and all its members, given the answer to a WF_ASK_STATUS.
 void wf_doctor_check_node(struct wf_diagnosis *d, const struct wf_node_ask *answer);

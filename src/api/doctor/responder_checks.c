@@ -113,7 +113,7 @@ static void check_first_responder(void *ctx, const char *service,
 
 int wf_doctor_check_first_responders(struct wf_diagnosis *d, const char **token, struct wf_err *err)
 {
-    enum { FIRST_PAGE = 500, LATER_PAGE = 3000 }; // the first may be read on the loop
+    enum { FIRST_PAGE = 500, LATER_PAGE = 3000 }; // the first shares a queue with short reads
     return wf_state_first_responders(d->reader, d->now, token, d->status ? FIRST_PAGE : LATER_PAGE,
                                      check_first_responder, d, err);
 }

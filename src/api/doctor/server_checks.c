@@ -77,13 +77,14 @@ static Wf__ServerChecks *describe(struct wf_diagnosis *d, const struct wf_node_s
     return server;
 }
 
-static void reply(struct wf_api *api, struct wf_call *call, const struct wf_node_ask *answer,
-                  Wf__ReadInfo info)
+static void reply(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                  const struct wf_node_ask *answer, Wf__ReadInfo info)
 {
     const struct wf_node_status *s = &answer->status;
     struct wf_diagnosis d = {.api = api};
     Wf__GetServerChecksResponse r = WF__GET_SERVER_CHECKS_RESPONSE__INIT;
     Wf__ServerChecks *servers[WF_MEMBERS_MAX];
+    (void)who;
     if (!wf_api_arena(call, &d.arena))
         return;
     wf_doctor_load_reports(&d, answer);
@@ -102,8 +103,7 @@ static void reply(struct wf_api *api, struct wf_call *call, const struct wf_node
 void wf_get_server_checks(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                           const Wf__ReadInfo *info)
 {
-    (void)who;
-    wf_doctor_with_status(api, call, info, reply);
+    wf_doctor_with_status(api, call, who, info, reply);
 }
 
 void wf_run_checks(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
