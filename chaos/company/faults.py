@@ -103,7 +103,7 @@ SERVER_FAULTS = [
     Kind(freeze, REGION_LOST, 60),
     Kind(isolate, REGION_LOST, 60, ["merge", "forwarding"], [NO_QUORUM]),
     Kind(kill_others, NO_QUORUM, 60, ["quorum", "forwarding"]),
-    Kind(no_way_out, "{node}.* reach|reach.*{node}", 180),
+    Kind(no_way_out, r"Provider (\S+)’s health check fails from {region}: .* It passes from other servers", 180),
     Kind(restart),
     Kind(packet_loss)]
 OUTSIDE_FAULTS = [
@@ -153,6 +153,10 @@ def injected(c: Company, planned: Planned) -> Iterator[None]:
     name = kind.inject.__name__ + (f" {node.name}" if kind in SERVER_FAULTS else "")
     alert, *others = (text.format(node=node.name, region=node.region) for text in (kind.alert, *kind.other_alerts))
     fault = Fault(name, c.now(), planned.end, kind.blocks, alert, kind.alert_within, others)
+    if kind.inject is kill_others:
+        fault.absent = [other.name for other in world.others(node)]
+    elif kind.inject in (kill, freeze, isolate):
+        fault.absent = [node.name]
     c.journal.faults.append(fault)
     world.say(f"fault: {name}, until {planned.end:.0f} s")
     with contextlib.contextmanager(kind.inject)(c, node):

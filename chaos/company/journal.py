@@ -37,9 +37,10 @@ class Fault:
     start: float
     end: float
     blocks: list[str] = field(default_factory=list)
-    alert: str = ""  # matches the operator's alert about this fault
+    alert: str = ""  # matches the operator's alert about this fault; each value of a group may have its own
     alert_within: float = 0  # a fault that lasts this long must be reported
     other_alerts: list[str] = field(default_factory=list)  # documented effects, each allowed once
+    absent: list[str] = field(default_factory=list)  # servers that leave the cluster without notice
 
 
 @dataclass

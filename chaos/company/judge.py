@@ -11,10 +11,12 @@ from company.journal import ON_TIME_S, OPERATOR, Arrival, Due, Fault, Journal, l
 FAILOVER_S = 45 - ON_TIME_S  # docs/reference/degraded-mode.md: a page leaves within 45 s of any stall
 RECOVERY_S = 15  # a fault still counts for this long after its repair
 ALERT_LAG_S = 180  # docs/operate/monitoring.md: a problem becomes an alert within three minutes
+FLAPPING_ABSENCES, FLAPPING_GAP_S = 3, 1800  # docs/runbooks/network.md
 LONG_RUN_S = 1200  # a shorter run neither warms up nor uses every feature
 MAX_GROWTH = dict(memory_mib=8, descriptors=8, threads=2, children=0)  # 8 MiB is the state's page cache
 
 Copies = dict[tuple[str, str], list[Arrival]]
+Cause = tuple[float, str, tuple[str, ...]]  # when it began, the kind of alert, and the resource if each has an alert
 
 
 def copies_of(journal: Journal) -> Copies:
@@ -81,21 +83,41 @@ def misdirected(journal: Journal, copies: Copies) -> Iterator[str]:
             yield f"misdirected: {a.marker} paged {a.to} at {a.at:.0f} s"
 
 
+def flapping_since(journal: Journal, alert: Arrival) -> float | None:
+    """If the alert is right that a server keeps disappearing, returns when that began."""
+    match = re.search(r"Server (\S+) keeps disappearing", alert.text)
+    series: list[Fault] = []
+    for fault in journal.faults:
+        if match and match[1] in fault.absent and fault.end <= alert.at:
+            series = [*series, fault] if series and fault.end - series[-1].end <= FLAPPING_GAP_S else [fault]
+    return series[0].start if len(series) >= FLAPPING_ABSENCES and alert.at <= series[-1].end + ALERT_LAG_S else None
+
+
+def causes_of(journal: Journal, alert: Arrival) -> Iterator[Cause]:
+    if (since := flapping_since(journal, alert)) is not None:
+        yield since, "flapping", ()
+    for fault in journal.faults:
+        if fault.start <= alert.at <= fault.end + ALERT_LAG_S:
+            for pattern in filter(None, (*fault.other_alerts, fault.alert)):
+                if match := re.search(pattern, alert.text):
+                    yield fault.start, pattern, match.groups()
+
+
 def operator_alerts(journal: Journal, copies: Copies) -> Iterator[str]:
     """The marker of an operator's message identifies its alert."""
-    heard: dict[tuple[float, str], Arrival] = {}
+    heard: dict[Cause, Arrival] = {}
     for arrivals in [found for (_, to), found in copies.items() if to == OPERATOR and found]:
         first = arrivals[0]
         what = f"{first.text.splitlines()[0]!r} at {first.at:.0f} s"
-        causes = [(fault.start, pattern) for fault in journal.faults for pattern in (*fault.other_alerts, fault.alert)
-                  if pattern and fault.start <= first.at <= fault.end + ALERT_LAG_S and re.search(pattern, first.text)]
+        causes = list(causes_of(journal, first))
         if not causes:
             yield f"false alarm: no fault explains {what}"
         elif heard.setdefault(causes[-1], first) is not first or sum(not a.labelled for a in arrivals) > 1:
             yield f"reported twice: {what}"
     for fault in journal.faults:
-        limit, report = fault.start + fault.alert_within, heard.get((fault.start, fault.alert))
-        if fault.alert and limit <= min(fault.end, journal.now) and (not report or report.at > limit):
+        limit = fault.start + fault.alert_within
+        reported = any(cause[:2] == (fault.start, fault.alert) and a.at <= limit for cause, a in heard.items())
+        if fault.alert and limit <= min(fault.end, journal.now) and not reported:
             yield f"unreported: no alert within {fault.alert_within:.0f} s of {fault.name} at {fault.start:.0f} s"
 
 

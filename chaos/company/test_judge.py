@@ -90,6 +90,27 @@ class JudgeTest(unittest.TestCase):
             self.arrivals.append(Arrival("ALT-2", OPERATOR, at, text))
             self.finds("false alarm")
 
+    def test_one_alert_for_each_resource(self) -> None:
+        self.journal.faults.append(Fault("no_way_out", 1000, 1200, [], r"(\w+) fails", 180))
+        self.finds("unreported")
+        self.arrivals += [Arrival("ALT-2", OPERATOR, 1100, "sms fails"), Arrival("ALT-3", OPERATOR, 1190, "sip fails")]
+        self.finds()
+        self.arrivals.append(Arrival("ALT-4", OPERATOR, 1195, "sms fails"))
+        self.finds("reported twice")
+
+    def test_flapping(self) -> None:
+        for absences, server, alerts, kind in (([100, 200, 300], "a", [400], ""),
+                                               ([100, 200, 300], "b", [400], "false alarm"),
+                                               ([100, 200, 300], "a", [290], "false alarm"),
+                                               ([100, 200, 300], "a", [900], "false alarm"),
+                                               ([100, 200, 2100], "a", [2200], "false alarm"),
+                                               ([100, 200, 300, 900], "a", [400, 1000], "reported twice")):
+            self.setUp()
+            self.journal.faults += [Fault("freeze", at, at + 10, absent=["a"]) for at in absences]
+            self.arrivals += [Arrival(f"ALT-{at}", OPERATOR, at, f"Server {server} keeps disappearing")
+                              for at in alerts]
+            self.finds(kind)
+
     def test_growth(self) -> None:
         for resource, allowed in judge.MAX_GROWTH.items():
             self.setUp()
