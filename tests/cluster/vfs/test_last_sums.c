@@ -16,7 +16,8 @@ enum { ROWS = 1200 }; // a page each: their sums take three blocks
 
 static char dir[] = "/tmp/watchfire-last-sums.XXXXXX";
 static sqlite3 *db;
-static unsigned writes, fail_at, syncs, sync_fails_at;
+static unsigned writes, fail_at, sync_fails_at;
+static _Atomic unsigned syncs; // other tests in this program sync from several threads
 
 // Counts only the writes of sums.
 static ssize_t counted_pwrite(int fd, const void *from, size_t n, off_t at)
