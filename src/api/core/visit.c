@@ -326,7 +326,7 @@ void wf_visit_signed(struct wf_visit *v, const char *provider, struct wf_bytes s
 int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsigned changes,
                  struct wf_err *err)
 {
-    struct wf_visit_step *s = malloc(sizeof *s);
+    struct wf_visit_step *s = calloc(1, sizeof *s);
     struct wf_command c;
     struct wf_view view;
     wf_board_view(v->api->o.port->board, &view);
