@@ -9,7 +9,7 @@
 // clang-format off
 #define TITLES(...) .titles = (const struct wf_phrase[]){__VA_ARGS__, {0}}
 #define ALERT(key, of_kind, ...) .alert = {key, .kind = WF__ALERT_KIND__##of_kind, __VA_ARGS__}
-#define RISK(of_kind, ...) .risk = {WF__RISK_KIND__##of_kind, __VA_ARGS__}
+#define RISK(of_kind, ...) .risk = {.kind = WF__RISK_KIND__##of_kind, __VA_ARGS__}
 #define HEADING(text)
 #define PROBLEM(name, check, severity, alerting, page, ...) \
     {.code = #name, WF__DOCTOR_CHECK__##check, WF__DOCTOR_SEVERITY__##severity, \
