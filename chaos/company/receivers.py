@@ -45,8 +45,9 @@ class Receivers(providers.World):
     def keep(self, provider: str, to: str, text: str, fields: Any = None, node: Any = None, status: Any = None) -> Any:
         """The harness's mocks call this for each message."""
         marker, details = marker_in(text), fields or {}
-        if to in (OPERATOR, OPERATOR_LOW):
+        if to == OPERATOR_LOW and details["alert"]:  # not its verification code
             to = OPERATOR
+        if to == OPERATOR:
             marker = details["alert"]["id"] if details["alert"] else details["key"]
         if provider == "telnyx":
             provider += "-voice" if "Texml" in details else "-sms"
