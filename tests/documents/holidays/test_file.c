@@ -194,8 +194,8 @@ static void a_range_with_an_incomplete_date_is_refused(void **state)
     static const char *const ranges[] = {"24.-26.12.2027 A",
                                          "24.12.-26.12.2027 A",
                                          "24 - 26 December 2027 A",
-                                         "A,24\xe2\x80\x93"
-                                         "26 December 2027",
+                                         ("A,24\xe2\x80\x93"
+                                          "26 December 2027"),
                                          "24 and 25 December 2027 A",
                                          "27 Dec - 31 Dec 2027 A",
                                          "Dec 27 to Jan 2, 2028 A",
