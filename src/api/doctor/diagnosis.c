@@ -36,12 +36,26 @@ struct pending_call {
     wf_doctor_reply *reply;
 };
 
+// The array doubles. With thousands of findings, wf_arena_grow()'s copies would take over 100 MB.
+void wf_doctor_append(struct wf_diagnosis *d, Wf__DoctorFinding *f)
+{
+    Wf__DiagnoseResponse *r = &d->response;
+    if (r->n_findings >= d->findings_capacity) {
+        d->findings_capacity = 2 * (r->n_findings + 1);
+        Wf__DoctorFinding **larger =
+            wf_arena_calloc(&d->arena, d->findings_capacity, sizeof(Wf__DoctorFinding *));
+        for (size_t i = 0; i < r->n_findings; i++)
+            larger[i] = r->findings[i];
+        r->findings = larger;
+    }
+    r->findings[r->n_findings++] = f;
+}
+
 static Wf__DoctorFinding *add(struct wf_diagnosis *d, enum wf_problem_code code,
                               const char *subject, const char *problem,
                               const Wf__MessageFacts *values, const char *fix)
 {
     const struct wf_problem *row = &wf_problems[code];
-    Wf__DiagnoseResponse *r = &d->response;
     Wf__DoctorFinding *f = wf_arena_message(&d->arena, &wf__doctor_finding__descriptor);
     f->code = row->code;
     f->check = row->check;
@@ -53,7 +67,7 @@ static Wf__DoctorFinding *add(struct wf_diagnosis *d, enum wf_problem_code code,
     f->fix = fix ? wf_arena_text(&d->arena, fix)
                  : WF_DOCTOR_TEXT(d, "%s; see %s", row->step, row->runbook);
     wf_state_describe_finding(d->reader, &d->arena, code, values, f);
-    r->findings = wf_arena_grow(&d->arena, r->findings, r->n_findings++, f);
+    wf_doctor_append(d, f);
     return f;
 }
 
@@ -78,7 +92,7 @@ Wf__DoctorFinding *wf_doctor_critical_if(bool critical, Wf__DoctorFinding *f)
 
 void wf_doctor_works(struct wf_diagnosis *d, const char *subject)
 {
-    if (!wf_state_has_worked(d->reader, subject))
+    if (d->n_working < WF_WORKING_BATCH && !wf_state_has_worked(d->reader, subject))
         d->working = (const char **)wf_arena_grow(&d->arena, (void *)d->working, d->n_working++,
                                                   wf_arena_text(&d->arena, subject));
 }

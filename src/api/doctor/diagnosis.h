@@ -22,6 +22,7 @@ struct wf_diagnosis {
     struct wf_arena arena; // holds the findings and their texts; allocations cannot fail
     wf_unix_ms now;
     Wf__DiagnoseResponse response;
+    size_t findings_capacity;
     Wf__MemberReport *reports[WF_MEMBERS_MAX]; // in the order of the status; NULL: none is recent
     bool no_provider;                          // found on this page
     const char **working;                      // the subjects that work for the first time
@@ -32,6 +33,8 @@ struct wf_diagnosis {
 
 #define WF_DOCTOR_TEXT(d, ...) wf_arena_printf(&(d)->arena, __VA_ARGS__)
 
+// Appends a finding that lives as long as the diagnosis.
+void wf_doctor_append(struct wf_diagnosis *d, Wf__DoctorFinding *f);
 // Adds a finding and returns it. The texts are copied. A NULL fix stands for the row's next step and
 // runbook. The caller may set the cause, by which findings share a group and an alert. Otherwise
 // faults are grouped by their code and resource, and other findings by their code and fix.
@@ -44,6 +47,7 @@ Wf__DoctorFinding *wf_doctor_report(struct wf_diagnosis *d, enum wf_problem_code
 // Sets the finding's severity, and returns it.
 Wf__DoctorFinding *wf_doctor_critical_if(bool critical, Wf__DoctorFinding *f);
 // Notes that the subject works, or has worked. See needs_to_have_worked in domain/wording/problems.h.
+// Keeps only as many as one command holds. The next scan finds the others.
 void wf_doctor_works(struct wf_diagnosis *d, const char *subject);
 
 // Returns the cause of the faults with that code of a resource, of a user, or of "".

@@ -62,8 +62,7 @@ static void add_reported(struct wf_diagnosis *d, const struct wf_member_status *
     }
     for (size_t i = 0; i < report->n_findings; i++)
         if (!is_listed(r, report->findings[i]))
-            r->findings =
-                wf_arena_grow(&d->arena, r->findings, r->n_findings++, report->findings[i]);
+            wf_doctor_append(d, report->findings[i]);
     for (size_t i = 0; i < report->n_skipped; i++)
         wf_doctor_skip(d, report->skipped[i]->check, report->skipped[i]->subject,
                        report->skipped[i]->reason);

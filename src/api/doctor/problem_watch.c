@@ -57,8 +57,7 @@ static void keep_page(struct watch *w)
             w->counts[row - wf_problems][f->severity == WF__DOCTOR_SEVERITY__CRITICAL]++;
         if (f->alerting > WF__DOCTOR_ALERTING__ADVICE &&
             (!row || w->kept[row - wf_problems]++ < FAULTS_MAX))
-            r->findings = wf_arena_grow(&all->arena, r->findings, r->n_findings++,
-                                        wf_arena_clone(&all->arena, &f->base));
+            wf_doctor_append(all, wf_arena_clone(&all->arena, &f->base));
     }
     for (size_t i = 0; i < w->page.n_working && all->n_working < WF_WORKING_BATCH; i++)
         all->working = wf_arena_grow(&all->arena, all->working, all->n_working++,

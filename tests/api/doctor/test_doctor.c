@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "api/core/context.h"
+#include "api/doctor/diagnosis.h"
 #include "check.h"
 #include "outside.h"
 #include "domain/pager/finding_groups.h"
@@ -214,6 +215,25 @@ static void people_who_depend_on_one_provider_are_one_group(void **state)
 
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, outside_end)
 
+static void a_large_company_needs_no_quadratic_memory(void **state)
+{
+    enum { MANY = 6000, BYTES_EACH = 2000 };
+    struct world *w = *state;
+    struct wf_diagnosis d = {
+        .api = w->api, .reader = w->api->reader, .response = WF__DIAGNOSE_RESPONSE__INIT};
+    wf_arena_init_sure(&d.arena);
+    for (int i = 0; i < MANY; i++) {
+        const char *subject = WF_DOCTOR_TEXT(&d, "user u%d", i);
+        wf_doctor_works(&d, subject);
+        wf_doctor_add(&d, WF_PROBLEM_NO_CONTACT_METHOD, subject, "cannot be paged", "add one");
+    }
+    assert_int_equal(d.response.n_findings, MANY);
+    assert_string_equal(d.response.findings[0]->subject, "user u0");
+    assert_string_equal(d.response.findings[MANY - 1]->subject, "user u5999");
+    assert_in_range(d.arena.total, 1, MANY * BYTES_EACH);
+    wf_arena_free(&d.arena);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -229,6 +249,7 @@ int main(void)
         TEST(the_heartbeat_must_exist_and_succeed),
         TEST(suppressed_services_are_warnings),
         TEST(a_long_list_continues_on_the_next_page),
+        TEST(a_large_company_needs_no_quadratic_memory),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
