@@ -42,6 +42,11 @@ def starts(kind):
     return re.findall(rf"(?m)^{node.process.pid} (\d+) {kind}", (folder / "starts").read_text())
 
 
+def cpu_seconds(process):
+    user, system = (process / "stat").read_text().rpartition(")")[2].split()[11:13]
+    return (int(user) + int(system)) / os.sysconf("SC_CLK_TCK")
+
+
 def render(text, at=None):
     status, got = c.post(at or node, "IncidentService/RenderMarkdown", dict(texts=[text], read=dict(stale=True)))
     check(status == 200, str(got))
@@ -132,12 +137,17 @@ def test_confinement():
     process = pathlib.Path("/proc", wait_for("the process", lambda: starts("holidays")[len(before):])[0])
     wait_for("its limits", lambda: re.search(r"Max open files +0 +0", (process / "limits").read_text()))
     wait_for("its filter", lambda: "Seccomp:\t2" in (process / "status").read_text())
+    # The greeting follows the filter. A process that stops before it counts as one that failed to start.
+    startup = cpu_seconds(process)
+    wait_for("it to parse", lambda: cpu_seconds(process) > startup + 0.1)
     os.kill(int(process.name), signal.SIGSTOP)
     if os.geteuid() == 0:  # others may not look into it
         check(sorted(os.listdir(process / "fd")) == ["0", "1", "2"], "it has inherited descriptors")
         check(b"proxy" not in (process / "environ").read_bytes().lower(), "it has inherited the environment")
     check("<em>" in render("*meanwhile*"), "a stuck file delays Markdown")
-    check(b"timed out" in connection.getresponse().read() and not process.exists(), "the stuck process stays")
+    response = connection.getresponse().read()
+    check(b"timed out" in response, f"the response does not report a timeout: {response}")
+    check(not process.exists(), "the stuck process stays")
 
 
 def test_emails():
