@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Each way in which a SIP call fails leads to the right next attempt."""
 import os
-import pathlib
 import signal
+import subprocess
 
 from harness.lib import check, step
 from harness import sip
@@ -68,11 +68,10 @@ with SipCluster() as c:
     phone.expect("INCOMING")
     name = c.logged(alert, "SENT", "calling")["node"]
     caller = next(node for node in c.nodes if node.name == name)
-    children = [int(stat.parent.name) for stat in pathlib.Path("/proc").glob("[0-9]*/stat")
-                if stat.read_text().split()[1:4:2] == ["(watchfire-sip)", str(caller.process.pid)]]
-    os.kill(max(children), signal.SIGSTOP)
+    child = int(subprocess.check_output(["pgrep", "--newest", "--parent", str(caller.process.pid), "watchfire-sip"]))
+    os.kill(child, signal.SIGSTOP)
     phone.hang_up()  # so that it can take the next call
-    os.kill(max(children), signal.SIGKILL)
+    os.kill(child, signal.SIGKILL)
     c.logged(alert, "FAILED", "ended without a result")
     phone.expect("INCOMING")
     c.acknowledge(phone, user, alert)
