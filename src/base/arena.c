@@ -11,7 +11,7 @@
 #include "base/memory.h"
 #include "base/text/utf8.h"
 
-enum { BLOCK = 4096, KEPT = 128 * 1024, ALIGN = _Alignof(max_align_t) };
+enum { BLOCK = 4096, KEPT = 128 * 1024, ALIGN = _Alignof(max_align_t), SHORT_ARRAY = 16 };
 
 struct wf_arena_block {
     struct wf_arena_block *older;
@@ -19,9 +19,16 @@ struct wf_arena_block {
     _Alignas(max_align_t) uint8_t data[];
 };
 
+// The arena lists its long arrays, because wf_arena_grow() also gets arrays that have no such header.
+struct wf_arena_array {
+    struct wf_arena_array *older;
+    size_t n, capacity;
+    void *items[];
+};
+
 void wf_arena_init(struct wf_arena *a, size_t max)
 {
-    a->start = a->now = (struct wf_arena_mark){NULL, a->first, a->first + sizeof a->first};
+    a->start = a->now = (struct wf_arena_mark){NULL, a->first, a->first + sizeof a->first, NULL};
     a->total = 0;
     a->max = max;
 }
@@ -37,7 +44,7 @@ static struct wf_arena_block *add_block(struct wf_arena *a, size_t size)
     b->older = a->now.block;
     b->size = size;
     a->total += size;
-    a->now = (struct wf_arena_mark){b, b->data, b->data + size};
+    a->now = (struct wf_arena_mark){b, b->data, b->data + size, a->now.array};
     return b;
 }
 
@@ -163,9 +170,28 @@ char *wf_arena_printf(struct wf_arena *a, const char *fmt, ...)
     return s;
 }
 
+static void **new_array(struct wf_arena *a, size_t n, size_t capacity)
+{
+    struct wf_arena_array *array = wf_arena_alloc(a, sizeof *array + capacity * sizeof(void *));
+    if (!array)
+        return NULL;
+    *array = (struct wf_arena_array){a->now.array, n, capacity};
+    a->now.array = array;
+    return array->items;
+}
+
 void *wf_arena_grow(struct wf_arena *a, void *items, size_t n, void *item)
 {
-    void **grown = wf_arena_alloc(a, (n + 1) * sizeof(void *));
+    struct wf_arena_array *own = n > SHORT_ARRAY ? a->now.array : NULL;
+    while (own && own->items != items)
+        own = own->older;
+    bool at_end = own && own->n == n; // otherwise the next slot may be in use
+    if (at_end && n < own->capacity) {
+        own->items[own->n++] = item;
+        return items;
+    }
+    void **grown = n < SHORT_ARRAY ? wf_arena_alloc(a, (n + 1) * sizeof(void *))
+                                   : new_array(a, n + 1, at_end ? 2 * n : n + 1);
     if (!grown)
         return NULL;
     if (n > 0)

@@ -15,6 +15,7 @@ enum { WF_ARENA_FIRST = 1536 }; // enough for most requests
 struct wf_arena_mark {
     struct wf_arena_block *block; // NULL: the built-in memory
     uint8_t *at, *end;            // what is free there
+    struct wf_arena_array *array; // the newest long array of wf_arena_grow()
 };
 
 struct wf_arena {
@@ -53,7 +54,9 @@ char *wf_arena_text(struct wf_arena *a, const char *s);
 char *wf_arena_cut(struct wf_arena *a, const char *s, size_t max);
 char *wf_arena_printf(struct wf_arena *a, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
-// Copies an array of n pointers and appends one. For short repeated fields of a message.
+// Returns an array with the n pointers of items, which may be any array, and one more. An array from this
+// function doubles as it grows, so the result may share its memory. Appending never changes what another
+// holder of items sees, but reordering the result can.
 void *wf_arena_grow(struct wf_arena *a, void *items, size_t n, void *item);
 
 #endif

@@ -36,19 +36,10 @@ struct pending_call {
     wf_doctor_reply *reply;
 };
 
-// The array doubles. With thousands of findings, wf_arena_grow()'s copies would take over 100 MB.
 void wf_doctor_append(struct wf_diagnosis *d, Wf__DoctorFinding *f)
 {
     Wf__DiagnoseResponse *r = &d->response;
-    if (r->n_findings >= d->findings_capacity) {
-        d->findings_capacity = 2 * (r->n_findings + 1);
-        Wf__DoctorFinding **larger =
-            wf_arena_calloc(&d->arena, d->findings_capacity, sizeof(Wf__DoctorFinding *));
-        for (size_t i = 0; i < r->n_findings; i++)
-            larger[i] = r->findings[i];
-        r->findings = larger;
-    }
-    r->findings[r->n_findings++] = f;
+    r->findings = wf_arena_grow(&d->arena, r->findings, r->n_findings++, f);
 }
 
 static Wf__DoctorFinding *add(struct wf_diagnosis *d, enum wf_problem_code code,

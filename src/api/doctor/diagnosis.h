@@ -22,7 +22,6 @@ struct wf_diagnosis {
     struct wf_arena arena; // holds the findings and their texts; allocations cannot fail
     wf_unix_ms now;
     Wf__DiagnoseResponse response;
-    size_t findings_capacity;
     Wf__MemberReport *reports[WF_MEMBERS_MAX]; // in the order of the status; NULL: none is recent
     bool no_provider;                          // found on this page
     const char **working;                      // the subjects that work for the first time
