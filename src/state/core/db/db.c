@@ -2,6 +2,7 @@
 #include "state/core/db/db.h"
 
 #include <stdarg.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/assert.h"
@@ -50,9 +51,9 @@ static void stick(struct wf_db *db, int rc, const char *doing)
 {
     if (db->broken)
         return;
-    const char *what = rc == SQLITE_IOERR_DATA ? "a page is not as it was written"
-                       : db->conn              ? sqlite3_errmsg(db->conn)
-                                               : sqlite3_errstr(rc);
+    const char *what = rc == SQLITE_IOERR_DATA          ? "a page is not as it was written"
+                       : db->conn && rc != SQLITE_NOMEM ? sqlite3_errmsg(db->conn)
+                                                        : sqlite3_errstr(rc);
 
     db->broken = true;
     wf_fail_reason(&db->fault, code_of(rc), reason_of(rc), "SQLite: %s (%d), in: %.80s", what, rc,
@@ -112,8 +113,9 @@ int wf_db_check_sums(struct wf_db *db, struct wf_err *err)
 
 void wf_db_close(struct wf_db *db)
 {
-    for (int i = 0; i < WF_DB_STATEMENTS; i++)
+    for (size_t i = 0; i < db->capacity; i++)
         sqlite3_finalize(db->statements[i].stmt);
+    free(db->statements);
     sqlite3_close_v2(db->conn);
     memset(db, 0, sizeof *db);
 }
@@ -201,17 +203,43 @@ void wf_db_exec(struct wf_db *db, const char *sql)
         stick(db, rc, sql);
 }
 
-static const struct wf_db_statement *prepared(struct wf_db *db, const char *sql)
+// Returns the statement's slot, or the free slot where it belongs.
+static struct wf_db_statement *slot_of(const struct wf_db *db, const char *sql)
 {
-    unsigned i = (unsigned)(((uintptr_t)sql * 0x9e3779b97f4a7c15u) >> 48) % WF_DB_STATEMENTS;
+    size_t mask = db->capacity - 1, i = (((uintptr_t)sql * 0x9e3779b97f4a7c15u) >> 32) & mask;
 
-    for (unsigned seen = 0;; i = (i + 1) % WF_DB_STATEMENTS, seen++) {
-        WF_ASSERT(seen < WF_DB_STATEMENTS);
-        if (db->statements[i].sql == sql)
-            return &db->statements[i];
-        if (!db->statements[i].sql)
-            break;
+    while (db->statements[i].sql && db->statements[i].sql != sql)
+        i = (i + 1) & mask;
+    return &db->statements[i];
+}
+
+static bool grow_table(struct wf_db *db)
+{
+    struct wf_db_statement *old = db->statements;
+    size_t n = db->capacity, capacity = n > 0 ? 2 * n : 64;
+    struct wf_db_statement *larger = calloc(capacity, sizeof *larger);
+
+    if (!larger)
+        return false;
+    db->statements = larger;
+    db->capacity = capacity;
+    for (size_t i = 0; i < n; i++)
+        if (old[i].sql)
+            *slot_of(db, old[i].sql) = old[i];
+    free(old);
+    return true;
+}
+
+// Returns a copy, because the next statement can move the table. Its stmt is NULL after a failure.
+static struct wf_db_statement prepared(struct wf_db *db, const char *sql)
+{
+    if (2 * db->n_statements >= db->capacity && !grow_table(db)) {
+        stick(db, SQLITE_NOMEM, sql);
+        return (struct wf_db_statement){0};
     }
+    struct wf_db_statement *slot = slot_of(db, sql);
+    if (slot->sql)
+        return *slot;
     struct wf_db_statement s = {.sql = sql,
                                 .needs_held = db->held.table && strstr(sql, db->held.table)};
     db->preparing = &s;
@@ -219,10 +247,10 @@ static const struct wf_db_statement *prepared(struct wf_db *db, const char *sql)
     db->preparing = NULL;
     if (rc != SQLITE_OK) {
         stick(db, rc, sql);
-        return NULL;
+        return (struct wf_db_statement){0};
     }
-    db->statements[i] = s;
-    return &db->statements[i];
+    db->n_statements++;
+    return *slot = s;
 }
 
 static int bind_one(sqlite3_stmt *q, int at, char type, va_list *ap)
@@ -250,14 +278,14 @@ static sqlite3_stmt *begin(struct wf_db *db, const char *sql, const char *types,
 {
     if (db->broken)
         return NULL;
-    const struct wf_db_statement *s = prepared(db, sql);
-    if (s && s->needs_held)
+    const struct wf_db_statement s = prepared(db, sql);
+    if (s.needs_held)
         wf_db_write_held(db);
-    if (!s || db->broken)
+    if (db->broken)
         return NULL;
-    sqlite3_stmt *q = s->stmt;
-    db->edits += s->edits;
-    db->strays += s->strays;
+    sqlite3_stmt *q = s.stmt;
+    db->edits += s.edits;
+    db->strays += s.strays;
     WF_ASSERT(!sqlite3_stmt_busy(q));
     WF_ASSERT(sqlite3_bind_parameter_count(q) == (int)strlen(types));
     for (int i = 0; types[i] != '\0'; i++) {

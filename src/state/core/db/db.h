@@ -13,8 +13,6 @@
 
 #include "base/result.h"
 
-enum { WF_DB_STATEMENTS = 2048 };
-
 struct wf_db {
     sqlite3 *conn;
     bool broken;
@@ -25,7 +23,8 @@ struct wf_db {
         sqlite3_stmt *stmt;
         bool edits, strays; // it counts as that when it is run
         bool needs_held;    // the rows that are held back are written before it runs
-    } statements[WF_DB_STATEMENTS];
+    } * statements;
+    size_t n_statements, capacity; // the capacity is 0 or a power of two
     // See wf_db_watch().
     const char *const *watched;
     struct wf_db_statement *preparing;
