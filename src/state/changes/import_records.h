@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What imports from other pagers have stored. A record is a mark with the source as its name, the
-// resource's name as its part, and the fingerprint as its number. It outlives its resource, so that
-// the next import knows of the deletion.
+// What imports from other pagers have stored. A record (WF_MARK_IMPORTED) outlives its resource,
+// so that the next import knows of the deletion.
 #ifndef WF_STATE_IMPORT_RECORDS_H
 #define WF_STATE_IMPORT_RECORDS_H
 

@@ -1,15 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What paging needs to know of key rotations (state/members/key_rotation.h). Marks of kind WF_MARK_KEY:
-//
-//     name        of        value
-//     rotation              the number of the latest rotation
-//     started               when it started; "switched" and "finished" likewise, or 0
-//     next        key ID    when the key was offered
-//     vote        key ID    how many nodes have that key in pager.key_file
-//     first       key ID    1 for the key that was in use before the first rotation
-//     current     key ID    1 for the key in use
-//     retired     key ID    when the key was replaced
-//     same        two hashes of a provider's encrypted secret, before and after re-encryption: 1
+// What paging needs to know of key rotations (state/members/key_rotation.h).
 #ifndef WF_STATE_KEY_MARKS_H
 #define WF_STATE_KEY_MARKS_H
 

@@ -17,8 +17,8 @@
 enum { POSTPONE_MS = 60 * 1000, REMIND_MS = 3600 * 1000 };
 
 // The parts of WF_MARK_SKIPPED.
-#define TOLD  "told"  // when the operators were last alerted
-#define RETRY "retry" // 1 for a retry key
+#define TOLD  "told"
+#define RETRY "retry"
 
 // Work that is being traced. It lives in the command's arena.
 struct wf_skip_frame {

@@ -32,8 +32,6 @@ enum {
 
 // --- counts -------------------------------------------------------------------------------------
 
-// The parts of WF_MARK_TICKETS are "all", "unanswered", "recent" and "earlier"; "logged" and "logged_at" of the last
-// event; and "told", the resolution of which support was notified.
 static int64_t count_of(struct wf_db *db, const Wf__Incident *inc, const char *part)
 {
     return wf_mark(db, WF_MARK_TICKETS, inc->id, part);

@@ -38,13 +38,12 @@ Wf__Event *wf_status_current(struct wf_db *db, struct wf_arena *a, uint64_t inci
 
 // Has the recipients of an incident (WF_DUE_RESEND) or a story (WF_DUE_RESEND_STORY) get its current state
 // after the merge. sent is the event or bulletin that a node has sent late: if that is the current state,
-// nothing is sent again. The timer finds the least value of sent in WF_MARK_RESEND.
+// nothing is sent again.
 enum { WF_RESEND_ALWAYS = -1 };
 void wf_resend_later(struct wf_op *op, enum wf_due kind, const char *id, int64_t sent);
-// The other parts of an incident's WF_MARK_RESEND: how many posts are superseded, and 1 for each author.
+// Parts of WF_MARK_RESEND.
 #define WF_RESEND_SUPERSEDED "superseded"
 #define WF_RESEND_AUTHOR     "user "
-// The other part of a story's: the incident of a post that named this story, and was not applied.
-#define WF_RESEND_INCIDENT "incident"
+#define WF_RESEND_INCIDENT   "incident"
 
 #endif

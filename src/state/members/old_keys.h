@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Keys that are still in use although they should have been replaced: a removed server has them, or a restore
 // has undone their rotation. No command reads these marks, so they do not affect the digest.
-//
-// Marks of kind WF_MARK_OLD_KEYS have the removed server as their part, or "" for a restore:
-//
-//     name          value
-//     ca            the ID of the newest CA that must be retired
-//     encryption    the number of the first key rotation that helps
 #ifndef WF_STATE_MEMBERS_OLD_KEYS_H
 #define WF_STATE_MEMBERS_OLD_KEYS_H
 

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-// A path is a mark named "NODE PATH". Its part is the cause, or "", and its number is the target.
 #include "state/members/paths.h"
 
 #include <string.h>

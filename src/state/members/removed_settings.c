@@ -9,8 +9,7 @@
 #include "state/paging/alerts/owners.h"
 #include "domain/wording/problems.h"
 
-// The name of a WF_MARK_WORKED whose part is a field, and whose value is the time of its removal.
-#define REMOVED "removed setting"
+#define REMOVED "removed setting" // a name of WF_MARK_WORKED
 
 static bool has_worked(struct wf_op *op, const char *subject, const char *value)
 {

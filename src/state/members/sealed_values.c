@@ -46,7 +46,8 @@ static const char *probe_label(struct wf_arena *a, struct wf_bytes name, size_t 
     return wf_arena_printf(a, "probe/%s/%zu/%zu", (const char *)name.data, i, n);
 }
 
-_Static_assert(WF_MARK_ACME == 170 && WF__PAGE_KIND__LOGIN == 540, "the statements have these");
+_Static_assert(WF__PAGE_KIND__LOGIN == 540, "a statement has this number");
+#define OF_ACME " WHERE kind = " WF_MARK_SQL(ACME) " AND name"
 
 // The first places, by their tables, which proto/kinds.h names. GetKeyRotation lists secrets in this order.
 // clang-format off
@@ -114,10 +115,9 @@ static const struct place places[] = {
              " WHERE id >= CAST(?1 AS INTEGER) ORDER BY id",
      .update = "UPDATE cluster_cas SET sealed_key = ?1 WHERE id = CAST(?2 AS INTEGER)"},
     {.name = "acme",
-     .list = "SELECT name, part, 'ACME key', '', '' FROM marks WHERE kind = 170 AND name >= ?1"
-             " ORDER BY name",
-     .update = "UPDATE marks SET part = CAST(?1 AS TEXT) WHERE kind = 170 AND name = ?2",
-     .drop = "DELETE FROM marks WHERE kind = 170 AND name = ?1",
+     .list = "SELECT name, part, 'ACME key', '', '' FROM marks" OF_ACME " >= ?1 ORDER BY name",
+     .update = "UPDATE marks SET part = CAST(?1 AS TEXT)" OF_ACME " = ?2",
+     .drop = "DELETE FROM marks" OF_ACME " = ?1",
      .message = &wf__acme_record__descriptor,
      .hex = true},
     {.name = "login link",

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A calendar's days are also kept as marks, so that an alert does not unpack it. A mark's part is a
-// month, "2027-03", or "03" for every year. Bit n of its value is day n of the month. A mark with
-// the part "team/NAME" says that a team observes the calendar.
+// A calendar's days are also kept as marks, so that an alert does not unpack it.
 #include "state/oncall/holidays.h"
 
 #include <string.h>

@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-// The shifts during time off that have been seen are marks of kind WF_MARK_COVER: the name is the schedule, the part
-// is "USER/START", and the number is the end.
 #include "state/oncall/time_off_cover.h"
 
 #include <inttypes.h>

@@ -68,8 +68,7 @@ void wf_outbound_result(struct wf_op *op, const Wf__OutboundResultCommand *c);
 Wf__OutboundStatus *wf_outbound_status(struct wf_db *db, struct wf_arena *a,
                                        struct wf_subscription s);
 
-// WF_MARK_OUTBOUND with this ID holds the first delivery of schema 6. Earlier ones keep their event IDs.
-#define WF_FIRST_STABLE_ID "stable"
+#define WF_FIRST_STABLE_ID "stable" // a name of WF_MARK_OUTBOUND
 
 struct wf_outbound_row {
     int64_t id;

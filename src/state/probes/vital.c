@@ -29,9 +29,8 @@ static struct wf_gauge last_pushed(struct wf_db *db, const Wf__Vital *v)
 }
 
 // --- the last hour -------------------------------------------------------------------------------
-// A WF_MARK_VITAL_MINUTE is the last number of a minute, doubled and plus one, because a mark of 0 has no
-// row. Its part is the minute since 1970, padded so that parts sort by time.
 
+// Padded, so that parts sort by time.
 static const char *minute_part(struct wf_arena *a, int64_t minute)
 {
     return wf_arena_printf(a, "%012lld", (long long)minute);

@@ -97,7 +97,7 @@ static const struct column columns[] = {
     // A refused request names whatever its caller typed.
     {BY1("audit", "target", "id", "0, 0, " ONLY_IF("code <> 0") ", ''", "'audit log'"), .since = WF_SCHEMA_4},
     // The output of the program that failed to publish the status page.
-    {BY3("marks", "part", "kind, name, part", "-1, 0, " ONLY_IF("kind = 76 AND name = 'failure'") ", ''", "'status page'"),
+    {BY3("marks", "part", "kind, name, part", "-1, 0, " ONLY_IF("kind = " WF_MARK_SQL(PUBLISHED) " AND name = 'failure'") ", ''", "'status page'"),
      .since = WF_SCHEMA_4},
     {BY1("deleted_keys", "doc", "id", OF_NOTHING, "'key-' || number"), &wf__routing_key__descriptor,
      .since = WF_SCHEMA_4},
@@ -117,7 +117,6 @@ static const struct column columns[] = {
      .since = WF_SCHEMA_4},
     {INCIDENT_PART(BY2, "private_texts", "text", ", placeholder"), .treatment = PRIVATE, .since = WF_SCHEMA_6},
 };
-_Static_assert(WF_MARK_PUBLISHED == 76, "the statement above has this number");
 
 // The other TEXT and BLOB columns, by the reason why the sweep above leaves them out.
 static const struct wf_text_columns other_columns[] = {

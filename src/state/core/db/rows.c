@@ -48,20 +48,25 @@ struct wf_bytes wf_row_pack(struct wf_arena *a, const ProtobufCMessage *m)
     return wf_arena_pack(a, m);
 }
 
-int64_t wf_mark(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of)
+// Two marks with the same number declare one enumerator twice, which fails the build.
+#define TAKEN(kind, number, ...) TAKEN_MARK_NUMBER_##number,
+enum { WF_MARKS(TAKEN) };
+
+int64_t wf_mark(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *part)
 {
     return wf_db_int(db, 0, "SELECT n FROM marks WHERE kind = ? AND name = ? AND part = ?", "iss",
-                     (int64_t)kind, name, of);
+                     (int64_t)kind, name, part);
 }
 
-void wf_mark_set(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of,
+void wf_mark_set(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *part,
                  int64_t n)
 {
     if (n == 0)
         wf_db_run(db, "DELETE FROM marks WHERE kind = ? AND name = ? AND part = ?", "iss",
-                  (int64_t)kind, name, of);
+                  (int64_t)kind, name, part);
     else
-        wf_db_run(db, "REPLACE INTO marks VALUES(?, ?, ?, ?)", "issi", (int64_t)kind, name, of, n);
+        wf_db_run(db, "REPLACE INTO marks VALUES(?, ?, ?, ?)", "issi", (int64_t)kind, name, part,
+                  n);
 }
 
 void wf_marks_drop(struct wf_db *db, enum wf_pager_mark kind, const char *name)

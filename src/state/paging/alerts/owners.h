@@ -8,9 +8,8 @@
 // - From schema 5, the owner of the resource that an alert is about gets a notice.
 // - While a problem is accepted (state/members/problem_alerts.h), its key opens no alert, unless the
 //   problem becomes urgent. The acceptance ends with the problem, or at WF_DUE_ACCEPTED.
-//   WF_MARK_ACCEPTED has the number of its last "alert", and whether that was "urgent".
-// - From schema 6, an alert that is resolved while its problem lasts opens again at the same timer. The mark then
-//   has its number as "resolved". The doctor reopens the alerts of its own findings.
+// - From schema 6, an alert that is resolved while its problem lasts opens again at the same timer. The doctor
+//   reopens the alerts of its own findings.
 #ifndef WF_STATE_OWNERS_H
 #define WF_STATE_OWNERS_H
 

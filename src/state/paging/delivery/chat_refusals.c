@@ -6,12 +6,6 @@
 #include "state/paging/delivery/chat_rooms.h"
 #include "state/paging/delivery/outbox.h"
 
-// WF_MARK_CHAT_LOST has these parts for a room that has refused an incident's post:
-//
-//     ""             the newest incident that avoids the room (chat_rooms.c)
-//     "abandoned"    1 if it was created for an incident that has left it
-//     "told"         the last incident for which the refusal was announced (chat.c)
-
 // People archive the channels of resolved incidents.
 static bool is_of_resolved_incident(struct wf_db *db, const char *channel)
 {

@@ -24,7 +24,7 @@ const Wf__Provider *wf_provider_next(struct wf_db *db, struct wf_arena *a, Wf__C
 size_t wf_providers_of(struct wf_op *op, Wf__Channel channel,
                        struct wf_way_provider out[WF_PROVIDERS_MAX]);
 
-// True if the time of a mark (state/core/db/rows.h) is less than WF_FAILED_MS ago.
+// True if the time of a mark (state/core/db/marks.h) is less than WF_FAILED_MS ago.
 bool wf_failed_lately(const struct wf_op *op, wf_unix_ms mark);
 
 #endif

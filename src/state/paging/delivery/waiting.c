@@ -717,7 +717,7 @@ void wf_waiting_fall_due(struct wf_op *op, const char *id)
 
 // --- rate-limited pages --------------------------------------------------------------------------
 
-_Static_assert(WF_MARK_HELD == 35 && WF__PAGE_KIND__ALERT == 1, "WF_HELD_EVENTS says so");
+_Static_assert(WF__PAGE_KIND__ALERT == 1, "WF_HELD_EVENTS says so");
 
 void wf_held_until(struct wf_op *op, const Wf__Contact *c, wf_unix_ms until)
 {

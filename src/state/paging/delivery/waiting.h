@@ -18,6 +18,7 @@
 #ifndef WF_STATE_WAITING_H
 #define WF_STATE_WAITING_H
 
+#include "state/core/db/marks.h"
 #include "state/paging/alerts/alerts.h"
 
 // For INSERT: the tables with the columns that every schema version has.
@@ -72,7 +73,7 @@ void wf_held_keep(struct wf_op *op, int64_t alert);
 
 // Selects the events that hold back the alert ?1 now.
 #define WF_HELD_EVENTS                                                                             \
-    "SELECT n FROM waiting w CROSS JOIN marks m ON m.kind = 35 AND name = printf('%d', contact)"   \
-    " WHERE alert = ?1 AND w.kind = 1"
+    "SELECT n FROM waiting w CROSS JOIN marks m ON name = printf('%d', contact)"                   \
+    " WHERE alert = ?1 AND w.kind = 1 AND m.kind = " WF_MARK_SQL(HELD)
 
 #endif

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Other names by which PagerDuty may know a service, since schema 5: its earlier titles, and its ID there.
-// Each alias is a mark with the alias's hash and the service's current name.
 #ifndef WF_STATE_SERVICE_ALIASES_H
 #define WF_STATE_SERVICE_ALIASES_H
 

@@ -88,13 +88,14 @@ static void fits(sqlite3_context *c, int n, sqlite3_value **args)
 _Static_assert(WF_DUE_ALERT == 9 && WF_DUE_LEASE == 21 && WF_DUE_ROLES == 1 && WF_DUE_ACCESS == 2 &&
                    WF_DUE_SUMMONS == 30 && WF_DUE_REMINDER == 31 && WF_DUE_PROMPT == 80 &&
                    WF_DUE_OWED == 81 && WF_DUE_ACTION == 82 && WF_DUE_CUE == 83 &&
-                   WF_MARK_LEASE == 21 && WF_MARK_ALERTS == 31 && WF_MARK_CALLS == 32 &&
-                   WF_MARK_SUMMONS == 33 && WF_MARK_REVIEW == 78 && WF_MARK_PROMPT == 80,
+                   WF_DUE_PROMISE == 1520 && WF_DUE_CUSTOMERS == 1521 && WF_DUE_TICKETS == 1522,
                "the statements say so");
-_Static_assert(WF_DUE_PROMISE == 1520 && WF_DUE_CUSTOMERS == 1521 && WF_DUE_TICKETS == 1522 &&
-                   WF_MARK_PROMISE == 1520 && WF_MARK_OVERDUE == 1521 &&
-                   WF_MARK_CUSTOMERS == 1522 && WF_MARK_TICKETS == 1523,
-               "likewise");
+
+#define OF_MARK(kind, number, name, part, copied, meaning) MARK_##copied(" WHEN " #number " THEN ")
+#define MARK_ALL(when)
+#define MARK_NONE(when)     when "0"
+#define MARK_BY_NAME(when)  when "fits(?1, name)"
+#define MARK_BY_VALUE(when) when "n IN (" OPEN ")"
 
 #define OF_KIND(K, Ks, kind, KIND, role, generic, noun, path, max, to, secrets, ...) COPY_##secrets
 #define COPY_SECRETS(table)                                                          {#table, "1"},
@@ -119,9 +120,7 @@ static const struct {
     {"due",
      "CASE WHEN kind IN (9, 21) THEN fits(?1, id) "
      "ELSE kind NOT IN (1, 2, 30, 31, 80, 81, 82, 83, 1520, 1521, 1522) END"}, // of incidents
-    {"marks",
-     "CASE WHEN kind IN (31, 32, 33) THEN n IN (" OPEN ") WHEN kind = 21 THEN fits(?1, name)"
-     " ELSE kind NOT IN (78, 80, 1520, 1521, 1522, 1523, 2300) END"},
+    {"marks", "CASE kind" WF_MARKS(OF_MARK) " ELSE 1 END"},
     {"time_off", "ends_at > (SELECT time FROM meta)"},
     {"told", "alert IN (" OPEN ")"},
     {"pages", "id IN (SELECT page FROM told WHERE alert IN (" OPEN ") UNION " NEWEST("pages") ")"},

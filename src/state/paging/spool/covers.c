@@ -30,7 +30,6 @@ enum {
 
 // --- waiting for spools -------------------------------------------------------------------------
 
-// Pages wait from "began" to "ends". "doubt" is the last sign of a stall.
 static wf_unix_ms mark(struct wf_state *s, const char *name)
 {
     wf_unix_ms at = wf_mark(&s->db, WF_MARK_STALL, name, "");

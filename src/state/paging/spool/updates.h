@@ -23,10 +23,9 @@ enum wf_resent {
     WF_RESENT_FOR_ORDER, // after a repeat of an older update. It keeps its idempotency key
     WF_RESENT_AS_NEWS, // after a post that it overrules. It gets a new key, so that nobody ignores it
 };
-// Reads WF_MARK_RESENT of the event. With the name WF_RESENT_BULLETIN, that mark instead holds the bulletin
-// which another bulletin repeats under the same key.
+// Reads WF_MARK_RESENT of the event.
 enum wf_resent wf_update_resent(struct wf_db *db, uint64_t seq);
-#define WF_RESENT_BULLETIN "bulletin"
+#define WF_RESENT_BULLETIN "bulletin" // a part of that mark
 
 // Merges the receipts of op->spooled.
 void wf_updates_merge(struct wf_op *op);
