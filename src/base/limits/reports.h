@@ -28,7 +28,8 @@
 #define WF_LIST_SEARCH_MAX   512
 #define WF_LIST_SEARCH_ROWS  5000
 #define WF_LIST_SEARCH_BYTES (2 * (size_t)WF_PAGE_BYTES)
-// The largest page of risks: its schedules and policies, or the users that a request names.
+// The largest page of risks: its schedules and policies, or the users that a request names. A page
+// with so many risks ends after the current schedule or step, which has at most WF_ALERT_PEOPLE_MAX people.
 #define WF_RISKS_PAGE_MAX 200
 
 #endif

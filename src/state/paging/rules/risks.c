@@ -40,6 +40,7 @@ struct survey {
     struct wf_forecaster *forecaster;
     Wf__Risk **risks;
     size_t n;
+    bool skip_advice;
     size_t work; // people whose contacts were read, and what takes as long
 };
 
@@ -154,7 +155,8 @@ static void add_for_user(struct survey *s, enum wf_problem_code code, const char
     add(s, code, user, at, stored_text(s->a, code, user, provider))->provider = provider;
 }
 
-static void of_user(struct survey *s, const char *user, Google__Protobuf__Timestamp *at)
+// Returns true if the user is due for a check.
+static bool note_user(struct survey *s, const char *user)
 {
     size_t known = s->seen.n;
 
@@ -162,7 +164,14 @@ static void of_user(struct survey *s, const char *user, Google__Protobuf__Timest
         wf_choose(s->a, &s->seen, &user, 1, "");
     // Further members of a large team are reported once a page, and only if they are unreachable.
     bool first_time = s->checked && g_hash_table_add(s->checked, g_strdup(user));
-    if (s->seen.n == known && !first_time)
+    return s->seen.n > known || first_time;
+}
+
+static void of_user(struct survey *s, const char *user, Google__Protobuf__Timestamp *at)
+{
+    size_t known = s->seen.n;
+
+    if (!note_user(s, user))
         return;
     s->work++;
     struct wf_reachability r = s->outlook || wf_schema_version(s->db) >= WF_SCHEMA_6
@@ -173,7 +182,8 @@ static void of_user(struct survey *s, const char *user, Google__Protobuf__Timest
         return;
     if (code == WF_PROBLEM_ONLY_EMAIL && !r.has_fallback)
         add_for_user(s, WF_PROBLEM_ONE_PROVIDER, user, at, &r);
-    add_for_user(s, code, user, at, &r);
+    if (code != WF_PROBLEM_ONLY_EMAIL || !s->skip_advice)
+        add_for_user(s, code, user, at, &r);
 }
 
 static void of_shifts(struct survey *s, Wf__Shift *const *shifts, size_t n)
@@ -243,15 +253,18 @@ static void of_schedule(struct survey *s, const char *name, wf_unix_ms at)
 }
 
 // Of its schedules only who is on call at that time counts. They have their own weeks ahead.
-static void of_policy(struct survey *s, const Wf__Policy *p, wf_unix_ms at)
+// An earlier page has reported the steps before `first`. Returns the step for the next page, or 0.
+static size_t of_policy(struct survey *s, const Wf__Policy *p, size_t first, wf_unix_ms at)
 {
     if (p && p->n_steps == 0)
         add(s, WF_PROBLEM_NO_STEPS, "", NULL, "the policy has no steps, and pages nobody");
     for (size_t i = 0; p && i < p->n_steps; i++) {
+        if (s->outlook && i > first && s->n >= WF_RISKS_PAGE_MAX)
+            return i;
         struct wf_chosen c = {0};
         wf_step_people(s->db, s->a, p->steps[i], at, &c);
         s->work += 1 + c.n / 8;
-        if (c.n == 0 &&
+        if (c.n == 0 && i >= first &&
             (!s->outlook || p->steps[i]->n_schedules == 0 ||
              wf_value_at(wf_outlook_needed(s->outlook, p->name), at, &(wf_unix_ms){0}))) {
             Wf__Risk *r = add(s, WF_PROBLEM_EMPTY_STEP, "", NULL,
@@ -260,8 +273,12 @@ static void of_policy(struct survey *s, const Wf__Policy *p, wf_unix_ms at)
             r->cause = c.lacks;
         }
         for (size_t k = 0; k < c.n; k++)
-            of_user(s, c.user[k], NULL);
+            if (i < first)
+                note_user(s, c.user[k]);
+            else
+                of_user(s, c.user[k], NULL);
     }
+    return 0;
 }
 
 // Looks at who has a contact on a channel that has no provider to spare.
@@ -333,7 +350,7 @@ void wf_risks_answer(struct wf_op *op)
     if (schedule)
         of_hours(&s, schedule->name, op->time, op->time + AHEAD);
     else if (policy)
-        of_policy(&s, policy, op->time);
+        of_policy(&s, policy, 0, op->time);
     else if (contact)
         of_user(&s, contact->user, NULL);
     else if (op->cmd->request_case == WF__COMMAND__REQUEST_UPDATE_PROVIDER ||
@@ -514,23 +531,42 @@ static int of_named_users(struct survey *s, const Wf__ListRisksRequest *q, struc
     return WF_OK;
 }
 
-static void of_resource(struct survey *s, bool policy, const char *name, wf_unix_ms at)
+// step and the result are those of of_policy().
+static size_t of_resource(struct survey *s, bool policy, const char *name, size_t step,
+                          wf_unix_ms at)
 {
     enum { SHIFTS_PER_PERSON = 32 }; // take as long to check
     size_t first = s->n, work = s->outlook->work;
 
     s->seen.n = 0;
     if (policy)
-        of_policy(s, (void *)wf_thing_find(s->db, s->a, &wf_kind_policy, name), at);
+        step = of_policy(s, (void *)wf_thing_find(s->db, s->a, &wf_kind_policy, name), step, at);
     else
         of_schedule(s, name, at);
     if (s->n > first && (policy ? wf_policy_is_trial : wf_schedule_is_trial)(s->outlook, name))
         for (size_t i = first; i < s->n; i++)
             s->risks[i]->not_live = true;
     s->work += (s->outlook->work - work) / SHIFTS_PER_PERSON;
+    return step;
 }
 
-// A page's token is the last thing that it has looked at: "schedule/ops".
+// The token of a page that ends within a policy. A server of 0.5.0 reads it as "policy/AFTER", and
+// repeats the policy.
+static const char *step_token(struct survey *s, const char *after, const char *name, size_t step)
+{
+    return wf_arena_printf(s->a, "policy:%zu:%s/%s", step, name, after);
+}
+
+// Returns the step at which the token resumes this policy, or 0.
+static size_t resumed_step(struct survey *s, const char *token, const char *after, const char *name)
+{
+    const char *colon = strchr(token, ':');
+    size_t step = colon ? g_ascii_strtoull(colon + 1, NULL, 10) : 0;
+
+    return step > 0 && strcmp(token, step_token(s, after, name, step)) == 0 ? step : 0;
+}
+
+// A page's token is the last thing that it has looked at: "schedule/ops", or a step_token().
 int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, ProtobufCMessage **out,
                    struct wf_err *err)
 {
@@ -544,7 +580,8 @@ int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, Pro
                        .checked = checked,
                        .teams = &teams,
                        .outlook = &outlook,
-                       .forecaster = &outlook.forecaster};
+                       .forecaster = &outlook.forecaster,
+                       .skip_advice = q->skip_advice};
     const char *slash = strchr(q->page_token, '/'), *name = slash ? slash + 1 : "";
     bool policy = q->page_token[0] == 'p', rules = q->page_token[0] == 'm';
     struct wf_page page;
@@ -560,9 +597,11 @@ int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, Pro
     bool all = rc == WF_OK && q->n_users == 0;
     for (size_t i = 0;
          all && !rules && i < size && s.work < budget && !wf_team_filter_exhausted(&teams);) {
-        if (!(name = next_thing(&s, policy, name)) && !policy) {
+        const char *after = name;
+        if (!(name = next_thing(&s, policy, after)) && !policy) {
             policy = true;
-            name = next_thing(&s, policy, "");
+            after = "";
+            name = next_thing(&s, policy, after);
         }
         const char *kind = policy ? "policy" : "schedule";
         answer->next_page_token = name ? wf_arena_printf(s.a, "%s/%s", kind, name) : "";
@@ -572,7 +611,11 @@ int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, Pro
             continue;
         i++;
         s.where = wf_arena_printf(s.a, "%s %s", kind, name);
-        of_resource(&s, policy, name, wf_timestamp_ms(q->at));
+        size_t step = policy ? resumed_step(&s, q->page_token, after, name) : 0;
+        if ((step = of_resource(&s, policy, name, step, wf_timestamp_ms(q->at))) > 0) {
+            answer->next_page_token = step_token(&s, after, name, step);
+            break;
+        }
     }
     if (all && (rules || !name))
         answer->next_page_token = of_rules(&s, rules ? q->page_token : "", wf_timestamp_ms(q->at));
