@@ -501,6 +501,10 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " PRIMARY KEY(incident, user)) STRICT, WITHOUT ROWID",
         "CREATE INDEX incident_members_user ON incident_members(user)",
     },
+    {
+        // Schema 7
+        NULL,
+    },
 };
 
 int wf_schema_version(struct wf_db *db)
