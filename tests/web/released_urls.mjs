@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The console's URLs in releases 0.1.0 to 0.4.0, each with text that it must show for the data of populate().
+// The console's URLs in releases 0.1.0 to 0.5.0, each with text that it must show for the data of populate().
 // People have bookmarked them, and old messages link to them. Add the URLs of each release; never remove a URL.
 
 // A list, its form for a new item, and an item's page and form.
@@ -98,4 +98,5 @@ export const releasedUrls = (names) => ({
   '/settings/retention': 'Data retention',
   '/settings/redactions': 'Redactions',
   '/settings/import': 'Import from another pager',
+  '/settings/go-live': 'Check each service against your old pager',
 });
