@@ -20,7 +20,9 @@ option(WF_STATIC_ICAL "Link libical, ICU and libstdc++ statically, as releases d
 find_program(CCACHE ccache)
 if(CCACHE AND NOT DEFINED CMAKE_C_COMPILER_LAUNCHER AND NOT WF_COVERAGE)
   set(CMAKE_C_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1 ${CCACHE})
+  set(WF_USES_CCACHE ON)
 endif()
+include(deploy/cmake/precompile.cmake)
 
 include(GNUInstallDirs)
 include(CTest)
@@ -76,6 +78,11 @@ endif()
 add_compile_definitions(_GNU_SOURCE WF_VERSION="${PROJECT_VERSION}")
 if(CMAKE_BUILD_TYPE STREQUAL "Release" OR CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo")
   add_compile_options(-fstack-protector-strong)
+  # Stack traces need only functions and lines. The preset "debug" also has variables and types.
+  add_compile_options($<$<CONFIG:RelWithDebInfo>:-g1>)
+  # These compile faster than -O2, and _FORTIFY_SOURCE still works. Generated code is tables and functions of one line.
+  set(cold_code -O1)
+  set(generated_code -Og -g0)
   # Some compilers, such as Ubuntu's, choose a level when they optimise. Redefining it is an error with -Werror.
   include(CheckSymbolExists)
   set(CMAKE_REQUIRED_FLAGS -O2)
@@ -100,6 +107,11 @@ if(WF_COVERAGE)
   add_link_options(--coverage)
 endif()
 
+# Folders of src whose speed does not matter for taking in alerts, replicating and paging.
+set(cold_folders api/doctor api/jobs api/mcp cli cluster/pki config daemon/acme daemon/admin daemon/convert daemon/serve
+  documents/holidays html state/accounts state/customers state/practice state/preview state/primary state/redaction state/site)
+list(JOIN cold_folders | cold_folders)
+
 # wf_module(FOLDER DEPS...): the library of src/FOLDER, such as wf_tls for net/tls. It leaves out the modules that
 # were already declared inside that folder.
 function(wf_module folder)
@@ -112,6 +124,8 @@ function(wf_module folder)
   set_target_properties(wf_${name} PROPERTIES STATIC_LIBRARY_OPTIONS --thin) # without copies of the object files
   target_include_directories(wf_${name} PUBLIC ${PROJECT_SOURCE_DIR}/src)
   target_link_libraries(wf_${name} PUBLIC ${ARGN})
+  list(FILTER sources INCLUDE REGEX "/src/(${cold_folders})/")
+  set_property(SOURCE ${sources} PROPERTY COMPILE_OPTIONS ${cold_code})
 endfunction()
 
 function(wf_exclude_inner_modules files folder)
@@ -123,6 +137,7 @@ function(wf_exclude_inner_modules files folder)
   return(PROPAGATE ${files})
 endfunction()
 
+include(src/web/console.cmake)
 wf_module(base Threads::Threads PkgConfig::OPENSSL PkgConfig::IDN2)
 # A library of its own, so that a new commit does not link every test again.
 add_custom_target(commit BYPRODUCTS version/commit.h
@@ -170,8 +185,8 @@ endif()
 wf_module(html/postmortem wf_markdown wf_style wf_pager wf_wording)
 wf_module(html/site wf_markdown wf_style wf_pager PkgConfig::JANSSON)
 wf_module(delivery/gasp wf_notify)
-add_subdirectory(src/web)
-wf_module(api wf_web wf_pki wf_gasp wf_site wf_intake wf_replies wf_login wf_postmortem wf_gossip wf_imap wf_probe wf_notify wf_rpc wf_state wf_replication PkgConfig::GLIB)
+wf_module(api wf_pki wf_gasp wf_site wf_intake wf_replies wf_login wf_postmortem wf_gossip wf_imap wf_probe wf_notify wf_rpc wf_state wf_replication PkgConfig::GLIB)
+target_link_libraries(wf_api INTERFACE wf_web) # compiling the API need not wait for the console
 wf_module(client wf_rpc PkgConfig::CYAML)
 wf_module(config/code wf_parser wf_rpc wf_pager PkgConfig::CYAML PkgConfig::YAML PkgConfig::GLIB)
 add_subdirectory(src/config/terraform)
@@ -181,6 +196,14 @@ wf_module(cli wf_version wf_state wf_pki wf_terraform wf_client wf_code PkgConfi
 target_link_libraries(wf_cli PRIVATE wf_commonmark wf_holidays PkgConfig::SECCOMP PkgConfig::GMIME PkgConfig::ZLIB -l:libgumbo.a)
 wf_module(daemon/convert wf_state wf_replication PkgConfig::JANSSON)
 wf_module(daemon wf_api wf_acme wf_pki wf_client wf_convert PkgConfig::CYAML PkgConfig::YAML PkgConfig::SYSTEMD PkgConfig::ZSTD)
+
+set(state_headers state/core/machine.h state/core/db/rows.h)
+set(server_headers glib.h jansson.h openssl/ssl.h uv.h state/state.h)
+wf_precompile(state HEADERS ${state_headers} TARGETS wf_state)
+wf_precompile(api HEADERS ${server_headers} api/core/context.h TARGETS wf_api)
+wf_precompile(server HEADERS ${server_headers} TARGETS wf_notify wf_gasp wf_daemon wf_intake)
+wf_precompile(config HEADERS glib.h config/code/setup.h TARGETS wf_code wf_terraform)
+wf_precompile(cli HEADERS glib.h cli/core/cli.h TARGETS wf_cli)
 
 add_executable(watchfired src/daemon/main.c)
 target_link_libraries(watchfired PRIVATE wf_daemon wf_version)

@@ -33,7 +33,8 @@ compile() { # ARCHITECTURE
   esac
   say "compiling for $1"
   logged cmake -S "$root" -B "$build" -G Ninja -DBUILD_TESTING=OFF -DCMAKE_BUILD_TYPE=Release \
-    '-DCMAKE_C_FLAGS_RELEASE=-O2 -g1 -DNDEBUG' -DWF_STATIC_ICAL=ON "${options[@]}"
+    '-DCMAKE_C_FLAGS_RELEASE=-O2 -g1 -DNDEBUG' -DWF_STATIC_ICAL=ON \
+    -DWF_SMALL_CONSOLE=ON -DWF_PRECOMPILE_HEADERS=OFF "${options[@]}"
   cmake --build "$build" --target product
   builds+=("$build")
 }

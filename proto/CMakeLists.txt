@@ -72,6 +72,8 @@ target_link_libraries(wf_public_messages PUBLIC $<BUILD_INTERFACE:PkgConfig::PRO
 add_library(wf_messages STATIC ${sources} ${out}/descriptors.S ${out}/registry.c)
 target_link_libraries(wf_messages PUBLIC wf_public_messages)
 add_dependencies(wf_messages wf_public_messages) # which makes the headers
-target_compile_options(wf_public_messages PRIVATE -w)
-target_compile_options(wf_messages PRIVATE -w)
+target_compile_options(wf_public_messages PRIVATE -w ${generated_code})
+target_compile_options(wf_messages PRIVATE -w ${generated_code})
 set(WF_PUBLIC_HEADERS ${public_headers} PARENT_SCOPE)
+list(TRANSFORM own REPLACE "(.*)\\.proto$" "\\1.pb-c.h" OUTPUT_VARIABLE own_headers)
+set(WF_MESSAGE_HEADERS ${own_headers} PARENT_SCOPE)

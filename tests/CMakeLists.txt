@@ -209,6 +209,12 @@ foreach(folder sim fuzz system real_tools interop examples crash hostile web com
   endif()
 endforeach()
 
+# The tests' flags differ from the product's, so they have their own precompiled headers.
+wf_precompile(state_tests HEADERS ${state_headers} TARGETS wf_tests_state test_state)
+wf_precompile(server_tests HEADERS ${server_headers} TARGETS test_notify test_api wf_tests_api test_daemon test_gasp)
+wf_precompile(cli_tests HEADERS glib.h cli/core/cli.h TARGETS test_cli)
+wf_precompile(sim HEADERS state/state.h TARGETS sim)
+
 # What the scripts with WF_BUILD in their environment may run.
 add_custom_target(programs)
 add_dependencies(programs watchfired watchfire completion terraform-provider-watchfire libwatchfire libwatchfire_static

@@ -1,16 +1,20 @@
 #!/usr/bin/env bash
 # Builds the console in .build/web, and only what has changed. Nothing is written into src/.
 #
-#   src/web/build.sh FILE.c            bundle, and write the bundle as C
-#   src/web/build.sh --run COMMAND...  bundle, and run a command there with its packages
+#   src/web/build.sh FILE.c            write the console and the manual as C
+#   src/web/build.sh --bundle          only bundle the console
+#   src/web/build.sh --run COMMAND...  run a command there, with the console's packages, sources and generated code
 #   src/web/build.sh --manual FOLDER   write the manual as a static site
+#
+# WF_CONSOLE=small minifies and compresses as far as possible, for packages. The default, quick, takes half the time.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../.." && pwd)
 web=$root/.build/web
-[ $# -gt 0 ] || { sed -n '4,6s/^# *//p' "$0" >&2; exit 2; }
+variant=${WF_CONSOLE:-quick}
+[ $# -gt 0 ] || { sed -n '4,7s/^# *//p' "$0" >&2; exit 2; }
 case $1 in
-  --run) ;;
+  --run | --bundle) ;;
   --manual) out=$(realpath -m "${2:?--manual needs a folder}") ;;
   *) out=$(realpath -m "$1") ;;
 esac
@@ -53,13 +57,17 @@ generate() {
 }
 
 # Node.js looks for packages above the sources, so these are copied.
-bundle() {
+copy_sources() {
   rm -rf src
   cp -r "$here" src
-  vite build src --logLevel warn
 }
 
-embed() { node src/embed.js dist "$root" >files.c; }
+bundle() {
+  vite build src --outDir "../$variant" --logLevel warn
+  node src/embed.js bundle "$variant" >"$variant.c"
+}
+
+embed_manual() { node src/embed.js manual "$root" >manual.c; }
 
 # CMake names the provider, which prints its own reference. Other callers reuse the last result.
 mkdir -p generated/reference
@@ -77,10 +85,12 @@ if [ "$1" = --manual ]; then
   exec node static/manual/write.js "$root" "$out"
 fi
 once messages generate "$root"/{proto/watchfire/v1,src/proto/kinds.h,src/proto/previewable.c} "$here" packages.done
-once bundle bundle "$here" messages.done
-once embedded embed "$root"/{docs,CMakeLists.txt} generated bundle.done
+once sources copy_sources messages.done
 if [ "$1" = --run ]; then
   shift
   exec "$@" 9>&-
 fi
-cp files.c "$out"
+once "$variant" bundle sources.done
+[ "$1" != --bundle ] || exit 0
+once manual embed_manual "$root"/{docs,CMakeLists.txt} generated sources.done
+cat "$variant.c" manual.c >"$out"

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// Prints the console's bundle and the manual as the C table of api/http/console.h.
+// Prints the C table of api/http/console.h in two parts, so that a change to the manual does not compress the bundle again.
+//
+//   node embed.js bundle FOLDER    the start of the table, with the console's files
+//   node embed.js manual ROOT      the rest
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync } from 'node:fs';
 import { extname } from 'node:path';
-import { brotliCompressSync, gzipSync } from 'node:zlib';
+import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { manual } from './manual/site.js';
 
 const types = {
@@ -16,8 +19,11 @@ const types = {
   '.webmanifest': 'application/manifest+json',
 };
 
+const ESCAPES = Array.from({ length: 256 }, (_, byte) => '\\' + byte.toString(8));
+
 function literal(bytes) {
-  const text = Array.from(bytes, (byte) => '\\' + byte.toString(8)).join('');
+  let text = '';
+  for (const byte of bytes) text += ESCAPES[byte];
   return `"${text}", ${bytes.length}`;
 }
 
@@ -28,12 +34,20 @@ function printRow(path, bytes, contents) {
   console.log(`{"/${path}", "${type}", "W/\\"${tag}\\"",\n${contents}},`);
 }
 
-const folder = process.argv[2];
-console.log('#include "api/http/console.h"\nconst struct wf_console_file wf_console_files[] = {');
-for (const path of ['index.html', 'worker.js', ...readdirSync(`${folder}/assets`).sort().map((name) => `assets/${name}`)]) {
-  const bytes = readFileSync(`${folder}/${path}`);
-  printRow(path, bytes, `${literal(bytes)},\n${literal(brotliCompressSync(bytes))}`);
+function printBundle(folder) {
+  const params = { [constants.BROTLI_PARAM_QUALITY]: process.env.WF_CONSOLE === 'small' ? 11 : 9 };
+  console.log('#include "api/http/console.h"\nconst struct wf_console_file wf_console_files[] = {');
+  for (const path of ['index.html', 'worker.js', ...readdirSync(`${folder}/assets`).sort().map((name) => `assets/${name}`)]) {
+    const bytes = readFileSync(`${folder}/${path}`);
+    printRow(path, bytes, `${literal(bytes)},\n${literal(brotliCompressSync(bytes, { params }))}`);
+  }
 }
-for (const [path, bytes] of manual(process.argv[3] ?? '../..'))
-  printRow(`docs/${path}`, bytes, `NULL, ${bytes.length},\n${literal(gzipSync(bytes, { level: 9 }))}`);
-console.log('{0}};');
+
+function printManual(root) {
+  for (const [path, bytes] of manual(root))
+    printRow(`docs/${path}`, bytes, `NULL, ${bytes.length},\n${literal(gzipSync(bytes, { level: 9 }))}`);
+  console.log('{0}};');
+}
+
+const [part, folder] = process.argv.slice(2);
+(part === 'bundle' ? printBundle : printManual)(folder);

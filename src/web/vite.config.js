@@ -178,13 +178,12 @@ export default {
   ],
   resolve: { alias: { $proto: fileURLToPath(new URL('../gen/watchfire/v1', import.meta.url)) } },
   build: {
-    outDir: '../dist',
     emptyOutDir: true,
     assetsInlineLimit: 0, // the policy for content allows no data: URLs
     modulePreload: { polyfill: false, resolveDependencies },
     reportCompressedSize: false,
     target: ['chrome111', 'firefox114', 'safari16.4'],
-    minify: 'terser', // esbuild's output is larger
+    minify: process.env.WF_CONSOLE === 'small' ? 'terser' : 'esbuild', // Terser saves 3%, and takes a minute
     terserOptions: { ecma: 2020, compress: { passes: 2 }, format: { comments: false } },
     rollupOptions: {
       // The entry point lists every file, so names would add to the first load.

@@ -9,7 +9,8 @@ if [ -z "${WF_BUILD:-}" ]; then
 fi
 WF_BUILD=$(realpath "${WF_BUILD:-.build/release}")
 export WF_BUILD
-src/web/build.sh --run node "$PWD/tests/bench/console_size.mjs"
+cmake --build "$WF_BUILD" --target packaged_watchfired >/dev/null
+WF_BUILD=$WF_BUILD/packaged src/web/build.sh --run node "$PWD/tests/bench/console_size.mjs"
 src/web/build.sh --run node "$PWD/tests/bench/console_alerts.mjs"
 src/web/build.sh --run node "$PWD/tests/bench/console_scale.mjs"
 exec src/web/build.sh --run node "$PWD/tests/bench/console.mjs" "$@"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Real nodes and Chromium: withServer() starts one `watchfired serve`, withCluster() three regions. One test by hand:
 //
-//   WF_BUILD=$PWD/.build/debug src/web/build.sh --run node $PWD/tests/web/test_shell.mjs
+//   WF_BUILD=$PWD/.build/debug src/web/build.sh --run node $PWD/tests/web/test_login.mjs
 //
 // With WF_PICTURES=FOLDER, look() also leaves pictures there: 390 and 1440 px wide, light and dark.
 import assert from 'node:assert/strict';

@@ -9,7 +9,7 @@ add_custom_command(
   DEPENDS plugin.proto ${PROJECT_SOURCE_DIR}/proto/messages.cmake VERBATIM)
 add_library(wf_terraform_messages STATIC ${out}/plugin.pb-c.c)
 target_include_directories(wf_terraform_messages SYSTEM PUBLIC ${out})
-target_compile_options(wf_terraform_messages PRIVATE -w)
+target_compile_options(wf_terraform_messages PRIVATE -w ${generated_code})
 
 wf_dependency(MPACK mpack)
 wf_module(config/terraform wf_terraform_messages wf_client wf_code)
