@@ -1,40 +1,39 @@
 #!/usr/bin/env bash
-# Installs the Debian packages that are missing. Asks for sudo only when there are some.
+# Installs the Debian packages that are missing. Asks for sudo only when there are some, and starts no service.
 #
 #   deploy/deps.sh build     what building needs, packages included
-#   deploy/deps.sh test      also what the tests need
+#   deploy/deps.sh test      also what all tests need; tests/run.sh installs only what the selected tests need
 #   deploy/deps.sh bench     also what the benchmarks need
+#   deploy/deps.sh fuzz      what building with the preset "fuzz" needs
 #   deploy/deps.sh release   what building needs, and the tools of deploy/release.sh
 #   deploy/deps.sh arm64     also a cross compiler, and arm64 libraries unpacked into .build/sysroot-arm64
+#   deploy/deps.sh only PACKAGE...
+#                            only these packages of tests/needs.ini; servers are unpacked into .build
+#   deploy/deps.sh debian12  unpacks libraft 0.15 and grpc-proto into .build/debian12, as building after Debian 12 needs
 #   deploy/deps.sh serf      unpacks Serf into .build/serf, for tests/bench/detection.sh
 #   deploy/deps.sh tools     unpacks Nagios, Zabbix, Podman and the other programs of tests/real_tools into .build
-#   deploy/deps.sh mirror    says which mirror of Debian apt uses here
+#   deploy/deps.sh missing   prints the packages that building still needs, and installs nothing
+#   deploy/deps.sh mirror    says which mirror of Debian apt uses here; WF_DEBIAN_MIRROR=URL names another
 #
-# libraft 0.15 and grpc-proto are in Debian 12. For later systems apt takes them from its archive, checks the
-# signatures, and they are unpacked into .build/debian12; nothing of them is installed. Where apt knows no
-# mirror of Debian, WF_DEBIAN_MIRROR=URL names one.
+# deploy/debian12.sh says where the packages of Debian 12 come from.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 unpacked=$root/.build/debian12
 what=${1:-build}
+[ -z "${WF_DEBIAN12_DEBS:-}" ] || WF_DEBIAN12_DEBS=$(realpath -m "$WF_DEBIAN12_DEBS") # functions change the directory
 
 libraries=(libc6-dev libprotobuf-c-dev libuv1-dev libssl-dev libsqlite3-dev libnghttp2-dev libjansson-dev libcjose-dev
   libmpack-dev libseccomp-dev libre-dev librem-dev
   libidn2-dev libcyaml-dev libyaml-dev libzstd-dev libedit-dev libsystemd-dev libglib2.0-dev libcurl4-openssl-dev libcmocka-dev
   libical-dev libgmime-3.0-dev libgumbo-dev zlib1g-dev libcmark-gfm-dev libcmark-gfm-extensions-dev libwslay-dev)
 build=(gcc ccache cmake ninja-build pkg-config protobuf-compiler protobuf-c-compiler libprotobuf-dev dpkg-dev file
-  "${libraries[@]}")
+  python3 "${libraries[@]}")
+fuzz=(clang libclang-rt-dev)
 release=(patchelf umoci g++ espeak-ng)
 cross=(g++-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user)
 debian12=(libraft-dev grpc-proto node-llhttp)
 later=(libllhttp-dev debian-archive-keyring)
 run=(curl jq openssl procps ca-certificates tzdata)
-test=(clang libclang-rt-dev universal-ctags python3 python3-grpcio python3-protobuf python3-aiosmtpd
-  clang-format nghttp2-client rsync etcd-server etcd-client sqlite3 util-linux strace e2fsprogs iproute2
-  python3-jsonschema baresip-core
-  nftables libfaketime systemd zsh fish patch chromium firefox-esr haproxy git xz-utils
-  apprise python3-gammu python3-cryptography python3-matrix-nio python3-discord python3-aiohttp
-  abigail-tools clang-tidy shellcheck flake8 mypy ansible-core python3-yaml pebble "${release[@]}")
 real_tools=(nagios4-core icinga2-bin zabbix-server-pgsql zabbix-frontend-php php-cli php-pgsql postgresql
   netdata-core netdata-plugins-bash nginx postfix sasl2-bin libsasl2-modules podman runc catatonit)
 
@@ -55,12 +54,18 @@ mirror() {
   echo "$url"
 }
 
-install_missing() { # PACKAGE...
-  local p known missing=() sudo=()
+not_installed() { # PACKAGE...
+  local p known
   known=$(dpkg-query -W -f='<${Package} ${Status}>' "$@" 2>/dev/null || true)
   for p; do
-    [[ $known = *"<$p install ok installed>"* ]] || missing+=("$p")
+    [[ $known = *"<$p install ok installed>"* ]] || echo "$p"
   done
+}
+
+# With SYSTEMD_OFFLINE, systemctl ignores an installation script that would start a service.
+install_missing() { # PACKAGE...
+  local missing sudo=()
+  mapfile -t missing < <(not_installed "$@" | awk '!seen[$0]++')
   [ ${#missing[@]} -gt 0 ] || return 0
   if [ "$(id -u)" != 0 ]; then
     command -v sudo >/dev/null || die "install as root: apt-get install ${missing[*]}"
@@ -68,29 +73,25 @@ install_missing() { # PACKAGE...
   fi
   echo "installing ${#missing[@]} Debian packages: ${missing[*]}" >&2
   quietly "${sudo[@]}" apt-get update -q &&
-    quietly "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive \
+    quietly "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive SYSTEMD_OFFLINE=1 \
       apt-get install -y -q --no-install-recommends "${missing[@]}" ||
     die "the packages could not be installed"
 }
 
-unpack_debian12() {
-  local new=$unpacked.new url deb apt
-  [ ! -f "$unpacked/usr/include/raft.h" ] || return 0
-  url=$(mirror)
+has_debian12() { cmp -s "$root/deploy/debian12.txt" "$unpacked/packages"; }
+
+unpack_debian12() (
+  has_debian12 && exit
   echo "taking libraft 0.15 and grpc-proto from Debian 12 into ${unpacked#"$root"/}" >&2
+  new=$unpacked.new
+  trap 'rm -rf "$new"' EXIT
   rm -rf "$new"
-  mkdir -p "$new"/{lists/partial,cache/archives/partial,root}
-  echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $url bookworm main" >"$new/sources.list"
-  apt=(apt-get -q -o "Dir::Etc::SourceList=$new/sources.list" -o Dir::Etc::SourceParts=/dev/null
-    -o "Dir::State::Lists=$new/lists" -o Dir::State::Status=/dev/null -o "Dir::Cache=$new/cache")
-  cd "$new"
-  quietly "${apt[@]}" update && quietly "${apt[@]}" download libraft-dev=0.15.0-1 grpc-proto ||
-    die "libraft 0.15 could not be taken from $url; another mirror: WF_DEBIAN_MIRROR=URL deploy/deps.sh $what"
-  for deb in *.deb; do dpkg-deb -x "$deb" root; done
+  "$root/deploy/debian12.sh" "$new"
+  for deb in "$new"/*.deb; do dpkg-deb -x "$deb" "$new/root"; done
+  cp "$root/deploy/debian12.txt" "$new/root/packages"
   rm -rf "$unpacked"
-  mv root "$unpacked"
-  rm -rf "$new"
-}
+  mv "$new/root" "$unpacked"
+)
 
 # Installing these would start their services, so the tests get only the programs.
 unpack_peers() { # FOLDER PACKAGE...
@@ -111,7 +112,7 @@ unpack_peers() { # FOLDER PACKAGE...
 }
 
 # The host's dpkg architectures stay as they are. The sysroot gets enough of a database for dpkg-query, and is
-# unpacked again when apt would choose other packages or versions.
+# unpacked again when apt would choose other packages or versions. Its libraft is the pinned one of Debian 12.
 unpack_sysroot() { # ARCHITECTURE PACKAGE...
   local arch=$1 sysroot=$root/.build/sysroot-$1 wanted deb link
   shift
@@ -121,11 +122,12 @@ unpack_sysroot() { # ARCHITECTURE PACKAGE...
   local apt=(apt-get -qq --no-install-recommends -o "APT::Architecture=$arch" -o "APT::Architectures=$arch"
     -o "Dir::State::Lists=$PWD/lists" -o Dir::State::Status=/dev/null -o "Dir::Cache=$PWD/cache" -o Debug::NoLocking=1)
   quietly "${apt[@]}" update || die "the package lists for $arch could not be downloaded"
-  wanted=$("${apt[@]}" --print-uris install "$@" | cut -d' ' -f2 | sort)
+  wanted=$("${apt[@]}" --print-uris install "$@" | cut -d' ' -f2 | sort && grep "_$arch.deb" "$root/deploy/debian12.txt")
   if [ "$wanted" != "$(cat "$sysroot/packages" 2>/dev/null)" ]; then
     echo "unpacking $arch libraries into ${sysroot#"$root"/}" >&2
     quietly "${apt[@]}" --download-only install "$@" || die "the $arch libraries could not be downloaded"
-    for deb in cache/archives/*.deb; do
+    "$root/deploy/debian12.sh" debian12 "$arch" || { rm -rf "$sysroot.new"; exit 1; }
+    for deb in cache/archives/*.deb debian12/*_"$arch".deb; do
       dpkg-deb -X "$deb" root | sed -n 's|^\.\(.*[^/]\)$|\1|p' >"root/var/lib/dpkg/info/$(basename "${deb%%_*}").list"
       dpkg-deb -f "$deb" Package Version Source Architecture Maintainer Description
       printf 'Status: install ok installed\n\n'
@@ -140,7 +142,7 @@ unpack_sysroot() { # ARCHITECTURE PACKAGE...
 }
 
 # Unpacks the packages and dependencies that this machine lacks. No installation script runs, so no service starts.
-# The tests lay the result over /usr and /etc, in their own mount namespaces.
+# The tests of tests/real_tools lay the result over /usr and /etc, in their own mount namespaces.
 unpack_overlay() { # FOLDER PACKAGE...
   local overlay=$root/.build/$1 deb
   shift
@@ -169,33 +171,74 @@ fetch_conda() { # PROGRAM VERSION
   quietly timeout 300 micromamba create -y -p "$root/.build/$1" --override-channels -c conda-forge "$1=$2" || true
 }
 
+on_debian12() (
+  # shellcheck source=/dev/null
+  . /etc/os-release && [ "${VERSION_CODENAME:-}" = bookworm ]
+)
+
+build_packages() {
+  printf '%s\n' "${build[@]}" "${run[@]}"
+  # npm comes with Debian's nodejs only as a package of its own; another Node.js brings it along.
+  command -v node >/dev/null || echo nodejs
+  command -v npm >/dev/null || echo npm
+  if on_debian12; then printf '%s\n' "${debian12[@]}"; else printf '%s\n' "${later[@]}"; fi
+}
+
+# provide PACKAGE...: installs the packages, except for servers and for what Debian lacks.
+provide() {
+  local name install=() unpack=()
+  for name; do
+    if declare -F "unpack:$name" >/dev/null; then unpack+=("$name"); else install+=("$name"); fi
+  done
+  # The browsers depend on a session bus. By default apt would choose one that brings the system's D-Bus and systemd.
+  if [[ " $* " =~ \ (chromium|firefox-esr)\  ]] && [ -n "$(not_installed dbus-user-session)" ]; then
+    install+=(dbus-x11)
+  fi
+  [ ${#install[@]} = 0 ] || install_missing "${install[@]}"
+  for name in "${unpack[@]}"; do "unpack:$name"; done
+}
+
+unpack:actionlint() { fetch_conda actionlint 1.7.12; }
+unpack:dovecot-imapd() { unpack_peers dovecot dovecot-core dovecot-imapd; }
+unpack:etcd-server() { unpack_peers etcd-server etcd-server; }
+unpack:haproxy() { unpack_overlay haproxy haproxy; }
+unpack:kamailio() { unpack_peers kamailio kamailio; }
+unpack:ntfy() { fetch_conda ntfy 2.21; }
+unpack:prometheus() { unpack_peers peers prometheus prometheus-alertmanager; }
+
+# with_build PACKAGE...: provides them, and what building needs.
+with_build() {
+  local packages
+  mapfile -t packages < <(build_packages)
+  provide "${packages[@]}" "$@"
+  on_debian12 || unpack_debian12
+}
+
+with_tests() { # PACKAGE...
+  local packages
+  mapfile -t packages < <(sed -n 's/^\[\([a-z].*\)\]$/\1/p' "$root/tests/needs.ini")
+  with_build "${fuzz[@]}" "${release[@]}" "${packages[@]}" "$@"
+}
+
 case $what in
-  build) packages=("${build[@]}" "${run[@]}") ;;
-  test) packages=("${build[@]}" "${run[@]}" "${test[@]}") ;;
-  bench) packages=("${build[@]}" "${run[@]}" "${test[@]}" wrk) ;;
-  release) packages=("${build[@]}" "${run[@]}" "${release[@]}") ;;
-  arm64) packages=("${build[@]}" "${run[@]}" "${release[@]}" "${cross[@]}") ;;
-  serf) unpack_peers serf serf; exit ;;
-  tools) unpack_overlay real-tools "${real_tools[@]}"; exit ;;
-  mirror) mirror; exit ;;
-  *) sed -n '4,11s/^# *//p' "$0" >&2; exit 2 ;;
+  build) with_build ;;
+  test) with_tests ;;
+  bench) with_tests wrk ;;
+  fuzz) with_build "${fuzz[@]}" ;;
+  release) with_build "${release[@]}" ;;
+  arm64)
+    with_build "${release[@]}" "${cross[@]}"
+    unpack_sysroot arm64 "${libraries[@]}" dash espeak-ng
+    ;;
+  only) provide "${@:2}" ;;
+  debian12) unpack_debian12 ;;
+  serf) unpack_peers serf serf ;;
+  tools) unpack_overlay real-tools "${real_tools[@]}" ;;
+  missing)
+    mapfile -t packages < <(build_packages)
+    not_installed "${packages[@]}"
+    on_debian12 || has_debian12 || printf '%s\n' libraft-dev grpc-proto
+    ;;
+  mirror) mirror ;;
+  *) sed -n '4,/^#$/s/^#   //p' "$0" >&2; exit 2 ;;
 esac
-# npm comes with Debian's nodejs only as a package of its own; another Node.js brings it along.
-command -v node >/dev/null || packages+=(nodejs)
-command -v npm >/dev/null || packages+=(npm)
-if (. /etc/os-release && [ "${VERSION_CODENAME:-}" = bookworm ]); then
-  install_missing "${packages[@]}" "${debian12[@]}"
-else
-  install_missing "${packages[@]}" "${later[@]}"
-  unpack_debian12
-fi
-case $what in
-  test | bench) unpack_peers peers prometheus prometheus-alertmanager ;;
-  arm64) unpack_sysroot arm64 "${libraries[@]}" libraft-dev dash espeak-ng ;;
-esac
-if [ "$what" = test ]; then
-  unpack_peers dovecot dovecot-core dovecot-imapd
-  unpack_peers kamailio kamailio
-  fetch_conda ntfy 2.21
-  fetch_conda actionlint 1.7.12
-fi

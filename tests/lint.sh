@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Installs what is missing, and runs the linters and type checks in parallel. Arguments go to ctest:
+# Installs the linters that are missing, and runs them and the type checks in parallel. Arguments go to ctest:
 #
 #   tests/lint.sh                   all of them
 #   tests/lint.sh -R lint.format    one of them
 set -euo pipefail
 cd "$(dirname "$0")/.."
-deploy/deps.sh test
+deploy/deps.sh build
 build=.build/release log=.build/lint.log
 
 # clang-tidy needs the compile commands and the generated headers, but no object files.
@@ -21,4 +21,6 @@ if ! generate >$log 2>&1; then
   echo "generating the headers failed; whole output: $log"
   exit 1
 fi
+mapfile -t names < <(ctest --preset release -N -L lint "$@" | sed -n 's/^ *Test *#[0-9]*: //p')
+[ ${#names[@]} = 0 ] || tests/harness/pool.py $build --install "${names[@]}"
 exec ctest --preset release --no-tests=error -j "$(nproc)" -L lint "$@"

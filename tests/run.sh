@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
-# Installs what is missing, builds, and runs the tests. tests/lint.sh runs the linters and type checks.
+# Installs and builds what the selected tests need, and runs them. tests/lint.sh runs the linters and type checks.
 #
 #   tests/run.sh                    the everyday tier: unit tests, compatibility, fixed simulator seeds, and the
 #                                   real-process and browser tests of tests/journeys.txt
 #   tests/run.sh NAME...            tests, globs or folders: state.outbound, 'chaos.*-kill', net, system/paging
-#   tests/run.sh --list [NAME...]   only print the names of the tests
+#   tests/run.sh --list [NAME...]   only print the names of the tests; installs nothing
+#   tests/run.sh --needs [NAME...]  only print the packages that they need besides the build's (tests/needs.ini)
 #   tests/run.sh --quick [NAME...]  only unit tests
 #   tests/run.sh --sanitize [NAME...]
 #                                   unit tests under ASan and UBSan
@@ -76,9 +77,15 @@ build_all() {
   echo "== built after $SECONDS s"
 }
 
+# install_for PRESET ARGUMENT...: the packages that these tests need. Not through run, where sudo could not prompt.
+install_for() {
+  configure "$1"
+  tests/harness/pool.py ".build/$1" --install "${@:2}"
+}
+
 # pool PRESET ARGUMENT...: see tests/harness/pool.py --help.
 pool() {
-  configure "$1"
+  if [ "$only_prints" ]; then configure "$1"; else install_for "$@" || return; fi
   run tests/harness/pool.py ".build/$1" "${@:2}"
 }
 
@@ -101,9 +108,9 @@ stage() {
   tools) run deploy/deps.sh tools && pool release --only tools --slots 4 "${strict[@]}" ;;
   asan) pool asan --only 'unit|sim|calls' "${cores[@]}" "${strict[@]}" ;;
   # No journal: a sanitizer's report can fail this stage although each test has passed.
-  asan-system) configure asan && run tests/sanitized.sh ;;
+  asan-system) configure asan && tests/sanitized.sh --install && run tests/sanitized.sh ;;
   tsan) pool tsan --only threads "${cores[@]}" "${strict[@]}" ;;
-  fuzz) pool fuzz --only fuzz "${cores[@]}" "${strict[@]}" ;;
+  fuzz) deploy/deps.sh fuzz && pool fuzz --only fuzz "${cores[@]}" "${strict[@]}" ;;
   esac
 }
 
@@ -118,6 +125,7 @@ full() {
   for name; do
     [[ " ${stages[*]} " = *" $name "* ]] || { echo "There is no stage '$name'. Choose from: ${stages[*]}" && exit 2; }
   done
+  deploy/deps.sh only git
   unset WF_CHAOS_OPTIONAL # it lets tests skip silently
   sources=$(sources_hash)
   if [ "$sources" != "$(cat .build/stages/sources 2>/dev/null)" ]; then
@@ -145,21 +153,41 @@ full() {
 
 clean_commit() { [ -n "$(git status --porcelain)" ] || git rev-parse HEAD || true; } 2>/dev/null
 
+# Only CMake knows the tests. With a package missing it would fail, or leave out a part of the build for good.
+require_configurable() {
+  local missing
+  [ ! -e .build/release/build.ninja ] || return 0
+  missing=$(deploy/deps.sh missing)
+  [ -n "$missing" ] || return 0
+  echo "$only_prints installs nothing, but CMake needs these packages to find the tests: ${missing//$'\n'/ }"
+  echo "Install them with: deploy/deps.sh build"
+  exit 1
+} >&2
+
 case ${1:-} in
 --stages) printf '%s\n' "${stages[@]}" && exit ;;
---list | --quick | --sanitize | --full) ;;
+--list | --needs | --quick | --sanitize | --full) ;;
 -h | --help) usage 0 ;;
 -*) usage 2 ;;
 esac
-deploy/deps.sh test
+only_prints=
+for argument; do
+  case $argument in --list | --needs) only_prints=$argument ;; esac
+done
+if [ "$only_prints" ]; then
+  require_configurable
+else
+  deploy/deps.sh build
+fi
 commit=$(clean_commit) complete=
 case ${1:-} in
 "")
+  everyday=(--without 'real|lint|full|upgrade' --also tests/journeys.txt)
+  install_for release "${everyday[@]}" # before the build, so that sudo asks at the start
   build_all
-  pool release --without 'real|lint|full|upgrade' --also tests/journeys.txt --retry
+  run tests/harness/pool.py .build/release "${everyday[@]}" --retry
   complete=yes
   ;;
---list) pool release "$@" ;;
 --quick) pool release --only 'unit|docs' --without full "${@:2}" ;;
 --sanitize) pool asan --only unit --without full --slots $(($(nproc) + 1)) "${@:2}" ;;
 --full) full "${@:2}" ;;

@@ -3,10 +3,13 @@
 # Fails if any process writes an ASan or UBSan report, even if its test passes.
 #
 #   tests/sanitized.sh [COMMAND...]
+#   tests/sanitized.sh --install      only installs the packages that those tests need
 set -euo pipefail
 cd "$(dirname "$0")/.."
-if [ $# = 0 ]; then
+if [ $# = 0 ] || [ "$1" = --install ]; then
   mapfile -t names < <(grep -o '^[a-z][^ ]*' tests/sanitized.txt)
+  tests/harness/pool.py .build/asan --install "${names[@]}"
+  [ $# = 0 ] || exit 0
   set -- tests/harness/pool.py .build/asan --slots 3 --no-skips "${names[@]}"
 fi
 

@@ -2,12 +2,11 @@
 """A cluster of etcd 3.4 nodes with TLS for clients and peers and everything else, unless options say
 otherwise, at its defaults."""
 import os
-import shutil
 import subprocess
 import sys
 import time
 
-from . import certs, pb, procs, rpc
+from . import certs, pb, procs, rpc, unpacked
 
 PUT, RANGE, TXN = "/etcdserverpb.KV/Put", "/etcdserverpb.KV/Range", "/etcdserverpb.KV/Txn"
 STATUS = "/etcdserverpb.Maintenance/Status"
@@ -41,8 +40,7 @@ class Cluster:
     write_path = PUT
 
     def __init__(self, folder, n=3, options=()):
-        if not shutil.which("etcd"):
-            sys.exit("etcd is missing: apt-get install etcd-server")
+        self.command = unpacked.command("etcd", "etcd-server")
         self.folder = os.path.join(folder, "etcd")
         authority = certs.Authority(self.folder)
         self.ca = authority.ca
@@ -50,7 +48,7 @@ class Cluster:
         hosts = {host.rsplit(":", 1)[0] for node in self.nodes for host in (node.address, node.admin)}
         self.cert, self.key = authority.issue("node", "spiffe://etcd/node/etcd", addresses=sorted(hosts))
         self.token = None
-        self.version = subprocess.run(["etcd", "--version"], capture_output=True,
+        self.version = subprocess.run([*self.command, "--version"], capture_output=True,
                                       text=True).stdout.split()[2]
 
     def founders(self, n):
@@ -69,7 +67,7 @@ class Cluster:
         members = ",".join("%s=%s" % (other.name, other.peer) for other in self.nodes)
         env = {key: value for key, value in os.environ.items() if not key.startswith("ETCD_")}
         node.process = procs.Process(
-            [*prefix, "etcd", "--name", node.name, "--data-dir", node.data,
+            [*prefix, *self.command, "--name", node.name, "--data-dir", node.data,
              "--listen-client-urls", listen, "--advertise-client-urls", own,
              "--listen-peer-urls", node.peer, "--initial-advertise-peer-urls", node.peer,
              "--initial-cluster", members, "--initial-cluster-state", "new",

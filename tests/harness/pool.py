@@ -13,6 +13,10 @@ import sys
 import time
 from pathlib import Path
 
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
+from harness.needs import Needs
+
 ROOT = Path(__file__).resolve().parents[2]
 CORES = len(os.sched_getaffinity(0))
 # These draw new random faults for each run, or crash servers. A second try could hide lost data.
@@ -111,6 +115,8 @@ def parse_options():
     parser.add_argument("--without", metavar="A|B", default="", help="and with none of these")
     parser.add_argument("--also", type=Path, help="a file that names more tests")
     parser.add_argument("--list", action="store_true", help="only print the names")
+    parser.add_argument("--needs", action="store_true", help="only print the packages that the tests need")
+    parser.add_argument("--install", action="store_true", help="only install those packages")
     parser.add_argument("--slots", type=int, default=CORES + 5, help="more than the cores, because many tests wait")
     parser.add_argument("--retry", action="store_true", help="give failed real-process tests a second try")
     parser.add_argument("--no-skips", action="store_true", help="fail if a test is skipped")
@@ -125,6 +131,12 @@ def main():
         sys.exit("No test matches this selection.")
     if options.list:
         print(*(test.name for test in tests), sep="\n")
+        return 0
+    if options.needs or options.install:
+        packages = sorted(Needs(ROOT).of_tests(tests))
+        if options.install:
+            return subprocess.call([ROOT / "deploy/deps.sh", "only", *packages])
+        sys.stdout.writelines(f"{name}\n" for name in packages)
         return 0
     results = {}
     if options.journal and options.journal.exists():  # failures stay too, or resuming would be a retry

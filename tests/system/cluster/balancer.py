@@ -7,6 +7,7 @@ import re
 import resource
 import types
 
+from harness import unpacked
 from harness.lib import Cluster, check, procs, step, wait_for, watchfire
 from harness.outside import Outside
 from hostile import wire
@@ -26,7 +27,7 @@ def start_haproxy(version, public, console, busy=10**6):
     text = re.sub(r"(?<=fe_sess_rate gt )\d+", str(busy), text)
     config = pathlib.Path(c.folder, version + ".cfg")
     config.write_text(re.sub(r"((maxconn|fe_conn gt) \d+)0", r"\1", text))  # a tenth is filled sooner
-    return procs.Process(["/usr/sbin/haproxy", "-db", "-f", str(config)], str(config) + ".log")
+    return procs.Process([*unpacked.command("haproxy", "haproxy"), "-db", "-f", str(config)], str(config) + ".log")
 
 
 def status(port, source, before=b""):

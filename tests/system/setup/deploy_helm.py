@@ -7,12 +7,14 @@ import pathlib
 import re
 import secrets
 
+from harness import unpacked
 from harness.lib import check, procs, step, wait_for
 from harness.deployment import (DEPLOY, Container, attempt, check_port_443, check_restarts, check_wiped_volumes,
                                 conda_tool, run, wait_for_three_voters)
 
 HELM = conda_tool("helm", "kubernetes-helm=4.2")
 APISERVER = conda_tool("kube-apiserver", "kubernetes-server=1.34")
+ETCD = unpacked.command("etcd", "etcd-server")
 CHART = DEPLOY / "helm" / "watchfire"
 home = pathlib.Path(procs.directory("wf-helm-"))
 cert, key, token = home / "server.pem", home / "server.key", secrets.token_hex()
@@ -40,7 +42,7 @@ def start_kubernetes():
         "clusters": [{"name": "test", "cluster": {"server": server, "certificate-authority": str(cert)}}],
         "users": [{"name": "test", "user": {"token": token}}],
         "contexts": [{"name": "test", "context": {"cluster": "test", "user": "test", "namespace": "pager"}}]}))
-    store = procs.Process(["etcd", "--data-dir", str(home / "etcd"), "--listen-client-urls", etcd,
+    store = procs.Process([*ETCD, "--data-dir", str(home / "etcd"), "--listen-client-urls", etcd,
                            "--advertise-client-urls", etcd, "--listen-peer-urls",
                            "http://127.0.0.1:%d" % etcd_peer_port], str(home / "etcd.log"), env)
     flags = {"etcd-servers": etcd, "bind-address": "127.0.0.1", "advertise-address": "127.0.0.1", "secure-port": port,
