@@ -46,8 +46,9 @@ cmake "-DOUT=$old/messages.c" -DSYMBOL=wf_client_messages "-DROOT=$old" "-DHEADE
   -P "$source/proto/registry.cmake"
 cp "$prefix/include/watchfire.h" "$old"
 cp "$prefix/include/watchfire/calls.h" "$old/watchfire"
-mapfile -t messages < <(find "$old" -name '*.c')
-"${CC:-cc}" "${flags[@]}" -Wno-unused-parameter -I"$old" "$example" "${messages[@]}" "-L$prefix/$libdir" \
+# One translation unit, so that the compiler reads the large headers once.
+find "$old" -name '*.c' -printf '#include "%p"\n' >"$work/messages.c"
+"${CC:-cc}" "${flags[@]}" -Wno-unused-parameter -I"$old" "$example" "$work/messages.c" "-L$prefix/$libdir" \
   -lwatchfire -lprotobuf-c -o "$old/program"
 
 cmake -S "$source/docs/examples" -B "$work/cmake" -DCMAKE_PREFIX_PATH="$prefix" \

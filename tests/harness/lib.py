@@ -127,6 +127,17 @@ def answer_to(cluster, node, cert, method, **request):
     return ""
 
 
+def read(cluster, method, **request):
+    """The answer to a read as root, from the first node that has one. It costs a tenth of what the command line does."""
+    def attempt():
+        for node in cluster.nodes:
+            answer = json.loads(answer_to(cluster, node, cluster.admin, method, **request) or '{"code": "unavailable"}')
+            if "code" not in answer:
+                return [answer]
+            check(answer["code"] in ("unavailable", "deadline_exceeded"), f"{method}: {answer}")
+    return wait_for("an answer to " + method, attempt, 60)[0]
+
+
 def refusal(call, *args, **kw):
     """The error of a call that must be refused: (code, message, reason of its ErrorDetail)."""
     try:

@@ -153,13 +153,13 @@ class Cluster:
         return Status(node.client.call(CLUSTER + "GetClusterStatus", b"", timeout))
 
     def wait(self, seconds=60):
-        """Until every node is ready."""
+        """Until every node is ready. Each look costs both sides a TLS handshake, and an election takes a second."""
         end = time.monotonic() + seconds
         for node in self.nodes:
             while not self.ready(node):
                 if time.monotonic() > end or not node.process.alive():
                     sys.exit("%s is not ready; its log:\n%s" % (node.name, node.process.tail()))
-                time.sleep(0.01)
+                time.sleep(0.1)
 
     def get(self, node, path, timeout=5):
         """A page of the node: (status, body)."""

@@ -16,7 +16,7 @@ import urllib.request
 
 import yaml
 
-from harness.lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, read, step, wait_for
 
 
 def post(url, body, headers=None):
@@ -149,13 +149,13 @@ def ask(*args):
 
 
 def open_alerts():
-    return ask("alert", "list", "--open").get("alerts", [])
+    return read(c, "AlertService/ListAlerts", open=True).get("alerts", [])
 
 
 def only_alert():
     alerts = open_alerts()
     check(len(alerts) == 1, f"not one open alert: {alerts}")
-    return ask("alert", "show", alerts[0]["id"])["alert"]
+    return read(c, "AlertService/GetAlert", alertId=alerts[0]["id"])["alert"]
 
 
 def lifecycle(name, sender, label, *levels):

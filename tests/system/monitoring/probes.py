@@ -9,7 +9,7 @@ import shlex
 import socket
 import threading
 
-from harness.lib import Cli, Cluster, check, step, wait_for
+from harness.lib import Cli, Cluster, check, read, step, wait_for
 
 broken, pages = {}, []  # path -> regions; what the phone has got
 
@@ -41,7 +41,7 @@ def get(*args):
 
 def becomes(name, words):
     def look():
-        condition = get("probe", "show", name)["probe"]["condition"]
+        condition = read(c, "ProbeService/GetProbe", name=name)["probe"]["condition"]
         return re.match(words, condition["summary"]) and condition
     return wait_for(name + " " + words, look, 60, 0.3)
 

@@ -22,7 +22,9 @@ def add_contact(user):
 
 
 def open_alerts():
-    return json.loads(cli("alert", "list", "--open", "--json")).get("alerts", [])
+    response = server.http("/watchfire.v1.AlertService/ListAlerts", '{"open": true}', Authorization="Bearer " + token)
+    check(response.status == 200, response.text)
+    return json.loads(response.text).get("alerts", [])
 
 
 def only_alert(key, urgency):
