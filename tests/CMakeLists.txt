@@ -95,7 +95,7 @@ target_compile_definitions(test_state_image PRIVATE
 
 foreach(part 1 2) # probe.lookout is part 0
   add_test(NAME probe.lookout_${part} COMMAND ${yielding} $<TARGET_FILE:test_probe_lookout> ${part})
-  set_tests_properties(probe.lookout_${part} PROPERTIES LABELS "unit;threads" TIMEOUT 900 COST 30)
+  set_tests_properties(probe.lookout_${part} PROPERTIES LABELS "unit;threads;full" TIMEOUT 900 COST 30)
 endforeach()
 target_link_options(test_probe_lookout PRIVATE -Wl,--wrap=wf_board_time)
 target_compile_definitions(test_probe PRIVATE
@@ -194,12 +194,30 @@ set_tests_properties(lint.new_files PROPERTIES COST 1000)
 add_test(NAME harness.sanitized COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/harness/test_sanitized.py)
 set_tests_properties(harness.sanitized PROPERTIES LABELS full TIMEOUT 300 ENVIRONMENT "PYTHONDONTWRITEBYTECODE=1")
 
-# The longest unit tests start first, so that no core idles at the end of a run.
-set_property(TEST api.agreement api.problem_codes cli.run probe.lookout replication.node_real state.allowance state.cost
-  state.decoys state.image state.twin PROPERTY COST 20)
-
 # Exhaustive tests that take a large part of a minute each. Only tests/run.sh --full runs them.
 set_property(TEST chaos.check_damage replication.node_memory state.sums cli.completion APPEND PROPERTY LABELS full)
+
+# Cases that fill a limit or try every input, and take longer than the rest of their test.
+wf_slow_case(api turns nobody_fills_the_memory)
+wf_slow_case(api zones turns_follow_the_clocks_of_the_world)
+wf_slow_case(holidays file a_file_causes_only_so_much_work)
+wf_slow_case(state allowance a_viewer_fills_no_disk_with_tokens)
+wf_slow_case(state capacity a_cluster_holds_10000_users)
+wf_slow_case(state decoys the_next_firing_pages_whatever_he_has_done)
+wf_slow_case(state schedule there_are_only_so_many_overrides)
+
+# These run several random sequences in --full, and the first of them every time.
+set_property(TEST api.agreement api.preview_property state.twin APPEND PROPERTY LABELS full)
+add_test(NAME api.agreement_short COMMAND ${yielding} $<TARGET_FILE:test_api> agreement 1 1)
+add_test(NAME api.preview_property_short COMMAND ${yielding} $<TARGET_FILE:test_api> preview_property 1 1)
+add_test(NAME state.twin_short COMMAND ${yielding} $<TARGET_FILE:test_state_twin> short)
+set_tests_properties(api.agreement_short api.preview_property_short state.twin_short PROPERTIES LABELS unit TIMEOUT 900)
+
+# The longest unit tests start first, so that no core idles at the end of a run.
+set_property(TEST api.agreement api.problem_codes cli.run probe.lookout replication.node_real state.allowance_slow state.cost
+  state.decoys_slow state.image state.twin PROPERTY COST 20)
+
+include(journeys.cmake)
 
 # Folders with tests of another kind bring their own CMakeLists.txt. The label "real" marks those with
 # real processes.

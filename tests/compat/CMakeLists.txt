@@ -41,3 +41,5 @@ foreach(release ${releases} ${latest})
 endforeach()
 wf_compat_test(downgrade_bucket downgrade_bucket ${latest} "upgrade;real" 2400)
 set_tests_properties(compat.downgrade_bucket PROPERTIES SKIP_RETURN_CODE 77)
+
+wf_schedule_journeys()

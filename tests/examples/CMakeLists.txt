@@ -13,3 +13,5 @@ if(TARGET watchfired AND TARGET watchfire)
   target_link_libraries(guide_tasks PRIVATE wf_public_messages)
   add_dependencies(guide_tasks watchfire_calls)
 endif()
+
+wf_schedule_journeys()

@@ -32,11 +32,11 @@ function(wf_sim name)
 endfunction()
 
 # wf_seeds(NAME SEEDS OPTION...): the first seeds; fewer of them in a slower build. In the fastest build, sim.NAME
-# has a third of them, and sim.NAME_more has the rest, for tests/run.sh --full.
+# has a tenth of them, and sim.NAME_more has the rest, for tests/run.sh --full.
 function(wf_seeds name seeds)
   math(EXPR seeds "(${seeds} + ${slower} - 1) / ${slower}")
   if(slower EQUAL 1)
-    math(EXPR more "${seeds} * 2 / 3")
+    math(EXPR more "${seeds} * 9 / 10")
     math(EXPR seeds "${seeds} - ${more}")
     math(EXPR next "${seeds} + 1")
     wf_sim(${name}_more $<TARGET_FILE:sim> ${ARGN} --seed ${next} --seeds ${more} --quiet)
@@ -55,6 +55,7 @@ wf_seeds(gasp 14 --gasp)
 wf_seeds(together 6 --gossip --probes --gasp)
 wf_seeds(links 2000 --links)
 wf_sim(same ${CMAKE_CURRENT_SOURCE_DIR}/same.sh $<TARGET_FILE:sim>)
+set_property(TEST sim.same APPEND PROPERTY LABELS full)
 wf_sim(regressions ${CMAKE_CURRENT_SOURCE_DIR}/regressions.sh $<TARGET_FILE:sim>)
 wf_sim(fresh ${CMAKE_CURRENT_SOURCE_DIR}/fresh.sh $<TARGET_FILE:sim> ${fresh_seconds})
 set_tests_properties(sim.fresh PROPERTIES COST ${fresh_seconds}) # begins first, the others run beside it

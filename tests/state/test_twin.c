@@ -280,25 +280,30 @@ static void agree(uint64_t seed, int batches, const char *how)
     generate_end(&g);
 }
 
+static bool first_seed_only; // test_twin short
+
+static void agree_on_seeds(uint64_t first, uint64_t last, int batches, const char *how)
+{
+    for (uint64_t seed = first; seed <= (first_seed_only ? first : last); seed++)
+        agree(seed, batches, how);
+}
+
 static void in_another_process(void **state)
 {
     (void)state;
-    for (uint64_t seed = 1; seed <= 6; seed++)
-        agree(seed, 400, "plain");
+    agree_on_seeds(1, 6, 400, "plain");
 }
 
 static void closed_and_reopened(void **state)
 {
     (void)state;
-    for (uint64_t seed = 11; seed <= 13; seed++)
-        agree(seed, 200, "reopen");
+    agree_on_seeds(11, 13, 200, "reopen");
 }
 
 static void replaced_by_its_image_at_every_index(void **state)
 {
     (void)state;
-    agree(21, 120, "image");
-    agree(22, 120, "image");
+    agree_on_seeds(21, 22, 120, "image");
 }
 
 int main(int argc, char **argv)
@@ -312,6 +317,7 @@ int main(int argc, char **argv)
     if (argc == 5 && strcmp(argv[1], "live") == 0)
         return live(strtoull(argv[2], NULL, 10), atoi(argv[3]), argv[4]);
     self = argv[0];
+    first_seed_only = argc == 2 && strcmp(argv[1], "short") == 0;
     if (argc == 3) { // test_twin SEED BATCHES: one long run
         agree(strtoull(argv[1], NULL, 10), atoi(argv[2]), "plain");
         return 0;

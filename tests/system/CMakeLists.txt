@@ -18,6 +18,11 @@ if(TARGET watchfired)
   add_test(NAME system.contained_crash COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/recovery/crashes.py short)
   set_tests_properties(system.contained_crash PROPERTIES LABELS "system;real;crash" TIMEOUT 600 ENVIRONMENT "${environment}")
 
+  # For tests/journeys.txt: terraform_team.py with one of its two tools.
+  add_test(NAME system.opentofu_team COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/configuration/terraform_team.py tofu)
+  set_tests_properties(system.opentofu_team PROPERTIES LABELS "system;real;crash" TIMEOUT 600 ENVIRONMENT "${environment}"
+    SKIP_RETURN_CODE 77 COST 120)
+
   # These crash servers with planted bugs.
   set_property(TEST system.crashes system.crash_blame system.crash_loops system.parked system.skip_command system.skip_paging
     system.skip_single APPEND PROPERTY LABELS crash)
@@ -35,7 +40,8 @@ if(TARGET watchfired)
     PROPERTIES SKIP_RETURN_CODE 77)
 
   # These journeys mostly wait, so they start early, beside the unit tests.
-  set_tests_properties(system.probes system.parser_process system.backup system.sip_outage PROPERTIES COST 50)
+  set_tests_properties(system.probes system.parser_process system.backup system.sip_outage system.no_quorum
+    system.problem_alerts system.backup_pager PROPERTIES COST 150)
 
   # Each of these runs several clusters at once.
   set_tests_properties(system.breakages_servers system.breakages_network system.ordinary_life PROPERTIES PROCESSORS 3)
@@ -49,6 +55,8 @@ if(TARGET watchfired)
 
   # The story a stranger runs first. Its ports are below those that the other tests choose.
   add_test(NAME system.demo COMMAND ${PROJECT_SOURCE_DIR}/deploy/demo.sh --check)
-  set_tests_properties(system.demo PROPERTIES LABELS "system;real;crash" TIMEOUT 600 PROCESSORS 2 COST 200
+  set_tests_properties(system.demo PROPERTIES LABELS "system;real;crash" TIMEOUT 600 COST 200
     ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};WF_DEMO_DIR=${CMAKE_CURRENT_BINARY_DIR}/demo;WF_DEMO_PORT=9411")
+
+  wf_schedule_journeys()
 endif()

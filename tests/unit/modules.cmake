@@ -62,4 +62,17 @@ function(wf_unit_test name source program)
   endif()
   add_test(NAME ${name} COMMAND ${yielding} $<TARGET_FILE:${program}> ${ARGN})
   set_tests_properties(${name} PROPERTIES LABELS "unit;${labels}" TIMEOUT 900)
+  if(name MATCHES "^(state|gasp|api)\\.") # SQLite allocates and frees many small blocks for each statement
+    set_property(TEST ${name} PROPERTY ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.tcache_count=4096)
+  endif()
+endfunction()
+
+# wf_slow_case(MODULE NAME CASE): moves a cmocka case from MODULE.NAME to MODULE.NAME_slow, which runs only in --full.
+function(wf_slow_case module name case)
+  set(test ${module}.${name})
+  get_test_property(${test} LABELS labels)
+  add_test(NAME ${test}_slow COMMAND ${yielding} $<TARGET_FILE:test_${module}> ${name})
+  set_tests_properties(${test}_slow PROPERTIES LABELS "${labels};full" TIMEOUT 900 ENVIRONMENT WF_ONLY_CASE=${case}
+    FAIL_REGULAR_EXPRESSION "PASSED +. 0 test") # the case was renamed
+  set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT WF_SKIP_CASE=${case})
 endfunction()

@@ -9,6 +9,12 @@
 static const char *const file_names[] = {"state.db", "state.db-wal"};
 static _Thread_local sqlite3 *next_contents; // for the next connection that this thread opens
 
+// As in a server. The statistics cost a lock for each allocation.
+__attribute__((constructor)) static void skip_memory_statistics(void)
+{
+    (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+}
+
 static void copy_database(sqlite3 *to, sqlite3 *from)
 {
     sqlite3_backup *backup = sqlite3_backup_init(to, "main", from, "main");

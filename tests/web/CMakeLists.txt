@@ -23,3 +23,9 @@ set_tests_properties(web.shell PROPERTIES LABELS "web;real" TIMEOUT 600 PROCESSO
 
 add_test(NAME lint.web COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/../lint/web.sh ${PROJECT_SOURCE_DIR})
 set_tests_properties(lint.web PROPERTIES LABELS lint COST 100)
+
+# The journeys take long, so they start early. They use the lighter of Chromium's two programs.
+list(FILTER journeys INCLUDE REGEX "^web\\.")
+set_property(TEST ${journeys} PROPERTY COST 120)
+set_property(TEST ${journeys} APPEND PROPERTY ENVIRONMENT WF_HEADLESS_SHELL=1)
+wf_schedule_journeys()

@@ -59,7 +59,9 @@ export async function freePort() {
 const api = fs.readdirSync(`${root}/proto/watchfire/v1`).map((file) => fs.readFileSync(`${root}/proto/watchfire/v1/${file}`, 'utf8')).join('');
 export const takesRequestId = (method) => new RegExp(`message ${method.split('/')[1]}Request \\{[^}]*string request_id = `).test(api);
 
-const installed = (program) => execFileSync('sh', ['-c', `command -v ${program}`], { encoding: 'utf8' }).trim();
+// The path of the first of these programs that is installed.
+const installed = (...programs) =>
+  execFileSync('sh', ['-c', programs.map((program) => `command -v ${program}`).join(' || ')], { encoding: 'utf8' }).trim();
 
 // The system's Firefox, over WebDriver BiDi. Without DNS it cannot contact Mozilla's services.
 export const launchFirefox = () => require('playwright-core').firefox.launch({
@@ -67,8 +69,10 @@ export const launchFirefox = () => require('playwright-core').firefox.launch({
   firefoxUserPrefs: { 'network.dns.disabled': true, 'network.proxy.type': 0 },
 });
 
+// The headless shell has the same engine without the browser's own windows, and needs a quarter less CPU time.
+const chromiums = [...(process.env.WF_HEADLESS_SHELL ? [] : ['chromium']), 'chromium-headless-shell'];
 export const launchChromium = (...flags) => require('playwright-core').chromium.launch({
-  executablePath: process.env.WF_CHROMIUM ?? installed('chromium'),
+  executablePath: process.env.WF_CHROMIUM ?? installed(...chromiums),
   args: ['--disable-gpu', '--disable-quic', '--no-proxy-server', ...flags],
 });
 

@@ -336,19 +336,28 @@ static void without_a_quorum_all_failures_reach_degraded_mode(void **state)
     reaches(&w.signals, NODES * w.n, 10);
 }
 
-// The argument, 0 to 2, selects a third of the cases, so that ctest can run them side by side.
+// The argument 1 or 2 selects cases with all 5,000 probes, which take much longer than the others.
 int main(int argc, char **argv)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_teardown(five_thousand_probes_keep_their_interval_and_all_page, tear_down),
-        cmocka_unit_test_teardown(hanging_targets_page_before_all_have_been_tried, tear_down),
-        cmocka_unit_test_teardown(a_queue_of_slow_first_checks_opens_no_tickets, tear_down),
+    const struct CMUnitTest small[] = {
         cmocka_unit_test_teardown(slow_commits_are_not_filled_with_retries, tear_down),
         cmocka_unit_test_teardown(an_alert_that_a_user_resolves_is_reopened, tear_down),
         cmocka_unit_test_teardown(without_a_quorum_all_failures_reach_degraded_mode, tear_down),
     };
-    _Static_assert(sizeof tests / sizeof tests[0] == 6, "add the new case to a part");
-    size_t first = argc > 1 ? strtoul(argv[1], NULL, 10) % 3 : 0;
-    const struct CMUnitTest part[] = {tests[first], tests[first + 3]};
-    return cmocka_run_group_tests(part, NULL, NULL);
+    const struct CMUnitTest fast_targets[] = {
+        cmocka_unit_test_teardown(five_thousand_probes_keep_their_interval_and_all_page, tear_down),
+    };
+    const struct CMUnitTest slow_targets[] = {
+        cmocka_unit_test_teardown(hanging_targets_page_before_all_have_been_tried, tear_down),
+        cmocka_unit_test_teardown(a_queue_of_slow_first_checks_opens_no_tickets, tear_down),
+    };
+
+    switch (argc > 1 ? strtoul(argv[1], NULL, 10) : 0) {
+    case 1:
+        return cmocka_run_group_tests(fast_targets, NULL, NULL);
+    case 2:
+        return cmocka_run_group_tests(slow_targets, NULL, NULL);
+    default:
+        return cmocka_run_group_tests(small, NULL, NULL);
+    }
 }
