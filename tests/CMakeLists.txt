@@ -221,7 +221,7 @@ include(journeys.cmake)
 
 # Folders with tests of another kind bring their own CMakeLists.txt. The label "real" marks those with
 # real processes.
-foreach(folder sim fuzz system real_tools interop examples crash hostile web compat baseline daemon/convert)
+foreach(folder sim fuzz system real_tools deps interop examples crash hostile web compat baseline daemon/convert)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()
