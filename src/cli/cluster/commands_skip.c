@@ -134,11 +134,8 @@ static int extend_order(struct skip *s)
                        "entry %" PRIu64 " did not crash in a command or timer that can be "
                        "skipped. Install a fixed version, or restore a backup: see " RUNBOOK,
                        s->order.index);
-    Wf__SkippedWork **work = wf_arena_calloc(&s->survey.arena, s->order.n_work + 1, sizeof(void *));
-    for (size_t i = 0; i < s->order.n_work; i++)
-        work[i] = s->order.work[i];
-    work[s->order.n_work++] = crashed->crashed_work;
-    s->order.work = work;
+    s->order.work =
+        wf_arena_grow(&s->survey.arena, s->order.work, s->order.n_work++, crashed->crashed_work);
     s->order.admin = "";
     return WF_OK;
 }

@@ -17,21 +17,14 @@ enum { GROUP_TEAMS_MAX = 1000 };
 
 struct names {
     const char **all;
-    size_t n, capacity;
+    size_t n;
 };
 
 static void collect(struct wf_op *op, struct names *to, sqlite3_stmt *q)
 {
-    while (wf_db_next(&op->s->db, q)) {
-        if (to->n == to->capacity) {
-            to->capacity = 2 * to->capacity + 8;
-            const char **all = wf_arena_calloc(op->arena, to->capacity, sizeof *all);
-            for (size_t i = 0; i < to->n; i++)
-                all[i] = to->all[i];
-            to->all = all;
-        }
-        to->all[to->n++] = wf_arena_text(op->arena, wf_db_text(q, 0));
-    }
+    while (wf_db_next(&op->s->db, q))
+        to->all =
+            wf_arena_grow(op->arena, to->all, to->n++, wf_arena_text(op->arena, wf_db_text(q, 0)));
 }
 
 // --- teams ---

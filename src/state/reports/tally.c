@@ -32,17 +32,6 @@ static void init_row(struct wf_tally *t, struct wf_tally_row *row, const char *n
     row->m.weekly_pages = wf_arena_calloc(&t->r->arena, WF_REPORT_WEEKS_MAX, sizeof(uint32_t));
 }
 
-// The array is full when its length is a power of two. It doubles, since the arena keeps every copy.
-static void reserve_row(struct wf_arena *a, struct wf_tally_rows *rows)
-{
-    if ((rows->n & (rows->n - 1)) != 0)
-        return;
-    struct wf_tally_row **grown = wf_arena_calloc(a, rows->n ? 2 * rows->n : 1, sizeof *grown);
-    if (rows->n > 0)
-        memcpy(grown, rows->by_name, rows->n * sizeof *grown);
-    rows->by_name = grown;
-}
-
 // Finds or adds a row. NULL for "".
 static struct wf_tally_row *row_of(struct wf_tally *t, struct wf_tally_rows *rows, const char *name)
 {
@@ -61,7 +50,7 @@ static struct wf_tally_row *row_of(struct wf_tally *t, struct wf_tally_rows *row
     if (name[0] == '\0')
         return NULL;
     struct wf_tally_row *row = wf_arena_calloc(&t->r->arena, 1, sizeof *row);
-    reserve_row(&t->r->arena, rows);
+    rows->by_name = wf_arena_grow(&t->r->arena, rows->by_name, rows->n, row);
     memmove(rows->by_name + low + 1, rows->by_name + low, (rows->n++ - low) * sizeof row);
     init_row(t, row, name);
     return rows->by_name[low] = row;

@@ -126,17 +126,12 @@ static void drop(struct fitting *f, const char *name)
 static bool add_value(struct fitting *f, Wf__Label *l, const char *given)
 {
     const char *value = wf_signal_line(f->arena, given, f->value_max);
-    size_t n = l->n_more_values;
 
     if (!reserve(f, VALUE_FRAME + strlen(value)))
         return false;
     if (wf_label_has(l, value))
         return true;
-    if ((n & (n - 1)) == 0) { // the list doubles
-        const char **more = wf_arena_calloc(f->arena, n ? 2 * n : 1, sizeof *more);
-        l->more_values = n ? memcpy(more, l->more_values, n * sizeof *more) : more;
-    }
-    l->more_values[l->n_more_values++] = value;
+    l->more_values = wf_arena_grow(f->arena, l->more_values, l->n_more_values++, (void *)value);
     return true;
 }
 
