@@ -89,6 +89,82 @@ static void texts(void **state)
     wf_arena_reset(&a);
 }
 
+static char items[10000];
+
+static char **append_items(struct wf_arena *a, char **list, size_t from, size_t until)
+{
+    for (size_t n = from; n < until; n++)
+        list = wf_arena_grow(a, list, n, &items[n]);
+    return list;
+}
+
+static void assert_items(char **list, size_t n)
+{
+    for (size_t i = 0; i < n; i++)
+        assert_ptr_equal(list[i], &items[i]);
+}
+
+static void lists_need_memory_in_proportion_to_their_length(void **state)
+{
+    struct wf_arena a;
+    char **lists[2] = {NULL, NULL};
+
+    (void)state;
+    wf_arena_init_sure(&a);
+    for (size_t n = 0; n < sizeof items; n++) {
+        for (int k = 0; k < 2; k++)
+            lists[k] = append_items(&a, lists[k], n, n + 1);
+        struct wf_arena_mark mark = wf_arena_here(&a);
+        append_items(&a, NULL, 0, 40);
+        wf_arena_back(&a, mark);
+    }
+    assert_items(lists[0], sizeof items);
+    assert_items(lists[1], sizeof items);
+    assert_in_range(a.total, 0, 2 * sizeof items * 8 * sizeof(void *));
+    wf_arena_free(&a);
+}
+
+static void appending_changes_no_other_list(void **state)
+{
+    struct wf_arena a;
+    char other;
+
+    (void)state;
+    wf_arena_init_sure(&a);
+    for (size_t n = 1; n < 80; n++) {
+        char **list = append_items(&a, NULL, 0, n), **longer = append_items(&a, list, n, n + 1);
+        char **branch = wf_arena_grow(&a, list, n, &other);
+        char **shorter = wf_arena_grow(&a, longer, n - 1, &other);
+        assert_items(longer, n + 1);
+        assert_items(branch, n);
+        assert_ptr_equal(branch[n], &other);
+        assert_ptr_equal(shorter[n - 1], &other);
+
+        char **foreign = wf_arena_alloc(&a, (n + 1) * sizeof *foreign);
+        memcpy(foreign, longer, (n + 1) * sizeof *foreign);
+        assert_items(wf_arena_grow(&a, foreign, n, &other), n);
+        assert_items(foreign, n + 1);
+    }
+    wf_arena_free(&a);
+}
+
+static void a_freed_list_is_forgotten(void **state)
+{
+    enum { N = 20 };
+    struct wf_arena a;
+
+    (void)state;
+    wf_arena_init_sure(&a);
+    char **freed = append_items(&a, NULL, 0, N);
+    wf_arena_reset(&a);
+    char **reused = wf_arena_alloc(&a, 8192);
+    assert_in_range(freed - reused, 0, 8192 / sizeof *reused - N - 1);
+    freed[N] = NULL;
+    assert_ptr_not_equal(append_items(&a, freed, N, N + 1), freed);
+    assert_null(freed[N]);
+    wf_arena_free(&a);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -96,6 +172,9 @@ int main(void)
         cmocka_unit_test(there_is_no_more_than_max),
         cmocka_unit_test(steps_are_taken_back),
         cmocka_unit_test(texts),
+        cmocka_unit_test(lists_need_memory_in_proportion_to_their_length),
+        cmocka_unit_test(appending_changes_no_other_list),
+        cmocka_unit_test(a_freed_list_is_forgotten),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
