@@ -10,7 +10,9 @@
 #include "base/assert.h"
 #include "base/disk.h"
 #include "net/rpc/schema.h"
+#include "mark_formats.h"
 #include "prepared_state.h"
+#include "state/core/machine.h"
 
 // --- the node ------------------------------------------------------------------------------------
 
@@ -283,6 +285,7 @@ void world_free(struct world *w)
     uv_run(w->loop, UV_RUN_NOWAIT);
     wf_port_close(&w->port);
     wf_hub_destroy(&w->hub);
+    WF_ASSERT(marks_are_declared(&w->state->db));
     wf_state_close(w->state);
     wf_method_table_free(w->methods);
     wf_schema_free(w->schema);

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "mark_formats.h"
 #include "prepared_state.h"
 #include "state/core/machine.h"
 
@@ -115,6 +116,7 @@ void world_close(struct world *w)
     char command[96];
 
     drop_result(w);
+    assert_true(!w->s || marks_are_declared(&w->s->db));
     close_it(w);
     if (w->dir[0] == '\0')
         return;
