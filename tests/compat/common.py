@@ -47,8 +47,12 @@ if not RELEASE:
 SCHEMA = int(re.search(r"WF_SCHEMA_VERSION = WF_SCHEMA_(\d+)", (ROOT / "src/base/version.h").read_text())[1])
 
 
+def open_state(data_dir):
+    return contextlib.closing(sqlite3.connect(f"file:{data_dir}/state/state.db?mode=ro", uri=True))
+
+
 def query_state(data_dir, sql):
-    with contextlib.closing(sqlite3.connect(f"file:{data_dir}/state/state.db?mode=ro", uri=True)) as state:
+    with open_state(data_dir) as state:
         return state.execute(sql).fetchall()
 
 

@@ -4,7 +4,6 @@
 Stored data contains addresses and times. So the cluster runs on fixed ports in a private network namespace, and
 libfaketime sets the clock of its binaries.
 """
-import contextlib
 import hmac
 import http.client
 import http.server
@@ -78,6 +77,7 @@ class Deployment:
         self.home = pathlib.Path(procs.directory("wf-compat-"))
         self.folder = self.home / "acme"
         self.processes = {}
+        self.connections = {node: {} for node in self.nodes}  # the idle connection of each user
         self.webhook = http.server.ThreadingHTTPServer(("127.0.0.1", WEBHOOK_PORT), Webhook)
         self.webhook.pages, self.webhook.events, self.webhook.unavailable = [], [], {"/backlog"}
         self.webhook.chat = []
@@ -128,6 +128,7 @@ class Deployment:
         return self.run("watchfire", *args, **options).stdout
 
     def launch(self, node, *flags):
+        self.connections[node].clear()
         self.processes[node] = procs.Process(self.argv("watchfired", "--config", self.config(node), *flags),
                                              self.home / f"{node}.log")
         return self.processes[node]
@@ -153,22 +154,31 @@ class Deployment:
         for node, process in self.processes.items():
             check(process.stop(PATIENCE_S) == 0, node + " did not stop cleanly")
 
-    def http(self, path, body=None, node="fra-1", user=None, **headers):
-        """The status is 503 if the node does not answer. user names a client certificate."""
+    def connect(self, node, user):
         tls = ssl.create_default_context(cafile=self.folder / "ca/ca.pem")
         tls.verify_flags = X509_V_FLAG_NO_CHECK_TIME
         if user:
             tls.load_cert_chain(self.folder / "users" / user / "user.pem", self.folder / "users" / user / "user.key")
+        return http.client.HTTPSConnection(NODES[node], context=tls, timeout=30)
+
+    def http(self, path, body=None, node="fra-1", user=None, keep_alive=False, **headers):
+        """The status is 503 if the node does not answer. user names a client certificate."""
         is_json = isinstance(body, dict)
         headers["content-type"] = "application/json" if is_json else "application/x-www-form-urlencoded"
+        connection = self.connections[node].pop(user, None) if keep_alive else None
+        connection = connection or self.connect(node, user)
         try:
-            with contextlib.closing(http.client.HTTPSConnection(NODES[node], context=tls, timeout=30)) as connection:
-                connection.request("GET" if body is None else "POST", path, json.dumps(body) if is_json else body,
-                                   headers)
-                answer = connection.getresponse()
-                return types.SimpleNamespace(status=answer.status, text=answer.read().decode(), headers=answer.headers)
+            connection.request("GET" if body is None else "POST", path, json.dumps(body) if is_json else body, headers)
+            answer = connection.getresponse()
+            text = answer.read().decode()
         except (OSError, http.client.HTTPException) as error:
+            connection.close()
             return types.SimpleNamespace(status=503, text=str(error), headers={})
+        if keep_alive:
+            self.connections[node][user] = connection
+        else:
+            connection.close()
+        return types.SimpleNamespace(status=answer.status, text=text, headers=answer.headers)
 
     def request(self, path, body=None, **options):
         """Like http(), and repeats the request while the node is unavailable."""
@@ -177,7 +187,8 @@ class Deployment:
 
     def call(self, method, request, node="fra-1", user="root"):
         """method is like "Alert/GetAlert"."""
-        answer = self.request("/watchfire.v1." + method.replace("/", "Service/"), request, node=node, user=user)
+        answer = self.request("/watchfire.v1." + method.replace("/", "Service/"), request, node=node, user=user,
+                              keep_alive=True)
         check(answer.status == 200, f"{method} {request}: {answer.text}")
         return json.loads(answer.text)
 

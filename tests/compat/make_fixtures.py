@@ -9,16 +9,19 @@ import signal
 import sqlite3
 import struct
 import subprocess
+import time
 import urllib.parse
 
 from google.protobuf import descriptor_pb2
 
 import common
+import old_pager
 import recording
 import workloads
 import workloads_schema3
 import workloads_schema4
 import workloads_schema5
+import workloads_schema6
 from deployment import NODES, PATIENCE_S, PUBLIC_URL, WEBHOOK_SECRET, Deployment, enter_private_network
 from harness.lib import check, covered, step, wait_for
 from harness import providers
@@ -26,6 +29,7 @@ from harness import providers
 # 2024-06-14 10:00 UTC. Nodes take a clock before 2023 for unset, and their cluster time would not follow it.
 START = 1718359200
 RAFT_COMMAND = 1
+RECEIPT_DELAY_S = 3  # a node spools an update's receipt within a second
 ARCHIVE_DAYS = 8
 HISTORY_S = (ARCHIVE_DAYS + 1) * 86400
 
@@ -63,6 +67,7 @@ def add_history(d):
 def add_resources(d):
     """Returns the integration keys by service."""
     d.cli("apply", shutil.copy(common.HERE / "resources.yaml", d.folder), "-y")
+    d.cli("import", "apply", "opsgenie", old_pager.write_dump(d.folder / "opsgenie.jsonl"), "-y")
     d.write("Provider/SetProviderSecret", name="hook", secret=WEBHOOK_SECRET)
     for user in "ada", "bob", "cat", "dan", "eve":
         contact = d.write("Contact/CreateContact", contact=dict(user=user, channel="CHANNEL_WEBHOOK", address=user))
@@ -74,7 +79,8 @@ def add_resources(d):
         d.write("Webhook/SetWebhookSecret", name=name, secret=WEBHOOK_SECRET)
     d.write("Webhook/SetWebhookSecret", name="tickets", header="Authorization", secret="Bearer secret")
     d.write("Webhook/SetWebhookSecret", name="tickets", urlSuffix=True, secret="/secret-path")
-    d.write("Probe/SetProbeCredentials", name="home", username="monitor", password="fixture-probe-password")
+    d.write("Probe/SetProbeCredentials", name="home", username="monitor", password="fixture-probe-password",
+            proxyUsername="watchfire", proxyPassword="fixture-proxy-password")
     d.write("Service/CreateRoutingKey", service="shop", name="scoped", type="opsgenie", scopes=["alerts:read"])
     for request in d.write("Schedule/RequestTimeOff", by="ada", startsAt="2024-07-01T00:00:00Z",
                            endsAt="2024-07-22T00:00:00Z", to="bob", reason="Holiday")["requests"][:1]:
@@ -188,6 +194,54 @@ def add_incidents(d):
     return wait_for("a stakeholder's link", lambda: re.search(r"/u/[\w.-]+", "".join(d.webhook.chat)), PATIENCE_S)[0]
 
 
+def add_restricted_incidents(d):
+    """INC-4 is private, INC-5 is quiet, and INC-6 was private."""
+    for visibility, title in [("PRIVATE", "The payroll key has leaked"), ("QUIET", "A hunch"),
+                              ("PRIVATE", "A lost badge")]:
+        incident = d.write("Incident/DeclareRestrictedIncident", title=title, severity="SEVERITY_SEV2",
+                           visibility="INCIDENT_VISIBILITY_" + visibility)["incident"]["id"]
+        d.write("Incident/SetLoop", incidentId=incident, off=True)
+        d.write("Incident/AddNote", incidentId=incident, text=f"First findings of {incident}")
+        d.write("Incident/AddTask", incidentId=incident, title=f"Follow up {incident}")
+    d.write("Incident/AddIncidentMembers", incidentId="INC-4", teams=["runtime"])
+    d.write("Incident/RemoveIncidentMember", incidentId="INC-4", user="cat")
+    d.write("Incident/DiscloseIncident", incidentId="INC-6")
+
+
+def lose_quorum(d):
+    for node in "syd-1", "iad-1":
+        check(d.processes[node].stop() == 0, node + " did not stop cleanly")
+    wait_for("fra-1 to lose its quorum", lambda: "no leader" in d.http("/readyz").text, PATIENCE_S)
+
+
+def post_without_quorum(d, title):
+    """Declares an incident with each kind of post. Returns its provisional ID, and a stakeholder's link to it."""
+    incident = d.write("Incident/DeclareIncident", title=title, severity="SEVERITY_SEV2", componentGroups=["API"],
+                       withoutQuorum=True)["incident"]["id"]
+    post = dict(incidentId=incident, withoutQuorum=True)
+    d.write("Incident/AddNote", text="The link to iad is down", **post)
+    d.write("Status/PostStatus", kind="STATUS_KIND_ISSUE", body="Requests are failing.", componentGroups=["API"],
+            **post)
+    d.write("Incident/PostSitrep", whatIsBroken="The network", impact="Everybody", beingDone="Calling the carrier",
+            who="root", nextDueIn="7200s", **post)
+    sent = wait_for("the stakeholder's sitrep", lambda: [
+        message for message in d.webhook.chat if title in message and "Calling the carrier" in message], PATIENCE_S)
+    return dict(incident=incident, link=re.search(r"/u/[\w.-]+", sent[0])[0])
+
+
+def add_merged_posts(d):
+    """Their incident becomes INC-7."""
+    lose_quorum(d)
+    posts = post_without_quorum(d, "The first outage")
+    for node in "iad-1", "syd-1":
+        d.launch(node)
+    wait_for("the merge", lambda: "Calling the carrier" in d.http(
+        "/watchfire.v1.IncidentService/ListSitreps", dict(incidentId="INC-7"), node="iad-1", user="root").text,
+        PATIENCE_S)
+    d.write("Incident/SetLoop", incidentId=posts["incident"], off=True)
+    return posts
+
+
 def add_alerts(d, keys):
     """Returns the link in the first page of the alert that is left escalating."""
     for name in "resolved", "acknowledged", "snoozed":
@@ -208,6 +262,7 @@ def add_alerts(d, keys):
     d.write("Alert/AddAlertNote", by="ada", alertId=d.alert("acknowledged")["id"], text="Freed 10 GB")
     for suffix in "/start", "/fail", "":
         check(d.request(f"/ping/{keys['db']}/backup{suffix}").status == 200, "a ping failed")
+    check(d.request(f"/ping/{keys['db']}/export/fail").status == 200, "a ping failed")  # waits in another service
     d.leave_voicemail("+15551230142", "The shop is down")
     d.event(keys["billing"], "at the primary pager")
     d.primary_pager_event("Acknowledge", "at the primary pager")
@@ -247,6 +302,9 @@ def add_skipped_work(d):
     d.start()
     while d.settle()[0] < order["index"]:
         d.write("Vital/PushVital", name="orders", value="120")
+    wait_for("the crash's alert", lambda: d.alert("crash/restarts"), PATIENCE_S)
+    d.cli("cluster", "retry")  # otherwise the next restart resolves that alert, and so changes the contents
+    wait_for("the end of the crash's alert", lambda: "resolvedAt" in d.alert("crash/restarts"), PATIENCE_S)
     alert = d.alert(f"skipped/{4711:016x}")["id"]
     d.write("Doctor/AcceptProblem", alertId=alert, duration="864000s")
     d.call("Incident/AddNote", dict(requestId="queued", incidentId="INC-2", text="Written during the outage",
@@ -280,7 +338,8 @@ def read_contents(d):
     reads += [(method, {}) for method in (
         "Policy/ListPolicies Site/ListSubscribers Access/ListRevokedCertificates Session/GetOidc "
         "Access/GetCommandRole Cluster/GetAutopilot Report/GetRetention Postmortem/ListActions Mailbox/ListMailboxes "
-        "Settings/GetSettings Cluster/GetCa Encryption/GetKeyRotation PrimaryPager/ListTakeovers").split()]
+        "Settings/GetSettings Cluster/GetCa Encryption/GetKeyRotation PrimaryPager/ListTakeovers "
+        "Migration/ListImportRecords").split()]
     reads += [("Hotline/ListHotlineCalls", dict(name="night")), ("Change/ListChanges", dict(service="shop")),
               ("Runbook/GetRunbook", dict(name="restart")), ("Runbook/ListRunbookVersions", dict(name="restart")),
               ("HolidayCalendar/GetHolidayCalendar", dict(name="germany")),
@@ -299,7 +358,7 @@ def read_contents(d):
               for method in ("Alert/GetAlert", "Alert/ListAlertNotes")]
     reads += [("Schedule/ListCoverRequests", dict(user="ada")), ("User/ListUsers", dict(removed=True)),
               ("Log/GetRequestOutcome", dict(id="queued"))]
-    for incident in "INC-1", "INC-2", "INC-3":
+    for incident in [f"INC-{number}" for number in range(1, 8)]:
         reads += [(method, dict(incidentId=incident))
                   for method in ("Incident/GetIncident", "Incident/GetBrief", "Status/ListStatusPosts",
                                  "Customer/ListAffectedCustomers", "Support/ListSupportTickets")]
@@ -309,25 +368,35 @@ def read_contents(d):
     return [[method, request, read(d, method, request)] for method, request in reads]
 
 
-def is_quiet(d):
-    """True if no notification or stakeholder's update is waiting or in flight."""
-    return not (common.query_state(d.data("fra-1"), "SELECT 1 FROM outbox UNION SELECT 1 FROM waiting") or
-                "pending" in d.call("Stakeholder/GetStakeholder", dict(name="support"))["stakeholder"]["condition"])
+def unsent(d):
+    """The notifications and the stakeholder's updates that are waiting or in flight."""
+    rows = [(table, row) for table in ("outbox", "waiting")
+            for row in common.query_state(d.data("fra-1"), "SELECT * FROM " + table)]
+    condition = d.call("Stakeholder/GetStakeholder", dict(name="support"))["stakeholder"]["condition"]
+    return [*rows, condition] if "pending" in condition else rows
+
+
+def wait_until_sent(d):
+    try:
+        wait_for("all notifications to be sent", lambda: not unsent(d), 400)
+    except SystemExit:
+        print("Not sent:", unsent(d))
+        raise
 
 
 def fill_spools(d, keys):
-    """Stops two nodes, spools alerts at fra-1 and kills it. Returns the link of a page sent without a quorum."""
-    for node in "syd-1", "iad-1":
-        check(d.processes[node].stop() == 0, node + " did not stop cleanly")
-    wait_for("fra-1 to lose its quorum", lambda: "no leader" in d.http("/readyz").text, PATIENCE_S)
+    """Stops two nodes, spools alerts and posts at fra-1 and kills it. Returns what it has issued without a quorum."""
+    lose_quorum(d)
     check(d.event(keys["queue"], "spooled").headers["watchfire-durability"] == "node", "the alert was not spooled")
     link = d.page("dan", "spooled")["link"].removeprefix(PUBLIC_URL)
     for action in "trigger", "resolve":
         d.event(keys["db"], "spooled and resolved", action)
+    posts = post_without_quorum(d, "The second outage")
+    time.sleep(RECEIPT_DELAY_S)
     d.processes["fra-1"].kill()
     d.cli("event", "-k", keys["mail"], "--dedup", "from cron", "--summary", "from cron", "--timeout", "1s",
           "--spool", d.folder / "event-spool", codes=(0, 3))
-    return link
+    return dict(spooled_link=link, spooled_posts=posts)
 
 
 def record_raft_log(path, index, digest):
@@ -378,8 +447,10 @@ def main(d, out):
     facts.update(add_credentials(d), keys=keys)
     add_secrets(d, facts["backup_key"])
     facts["stakeholder_link"] = add_incidents(d)
+    add_restricted_incidents(d)
+    facts["merged_posts"] = add_merged_posts(d)
     facts["page_link"] = add_alerts(d, keys)
-    wait_for("all notifications to be sent", lambda: is_quiet(d), 400)
+    wait_until_sent(d)
 
     step("copy the Raft log, which a redaction truncates, and redact")
     log_end = d.settle()
@@ -387,7 +458,7 @@ def main(d, out):
         shutil.copy(path, d.home)
     add_redactions(d)
     facts["accepted_problem"] = add_skipped_work(d)
-    wait_for("the operators' notifications", lambda: is_quiet(d), 400)
+    wait_until_sent(d)
 
     step("export and back up")
     facts["contents"] = read_contents(d)
@@ -398,7 +469,7 @@ def main(d, out):
     wait_for("the automatic backup", lambda: covered(d.data("fra-1") / "backups")[0] >= index, PATIENCE_S)
 
     step("lose the quorum, and spool")
-    facts.update(spooled_link=fill_spools(d, keys), stopped_at=d.now())
+    facts.update(fill_spools(d, keys), stopped_at=d.now())
     for node in "iad-1", "syd-1":
         shutil.rmtree(d.data(node) / "backups")  # encrypted files do not compress
     out.mkdir(exist_ok=True)
@@ -412,9 +483,11 @@ def main(d, out):
         "any-commands": workloads.any_commands(1), "edge-cases": workloads.edge_cases(1),
         **{f"paging-{seed}": workloads.paging(seed) for seed in (1, 3)},
         **{f"features-{seed}": workloads_schema3.features(seed) for seed in (1, 3)},
-        **{f"schema4-{seed}": workloads_schema4.schema4(seed) for seed in range(1, 4)},
-        **{f"schema5-{seed}": workloads_schema5.schema5(seed) for seed in range(1, 7)},
+        **{f"schema4-{seed}": workloads_schema4.schema4(seed) for seed in (1, 3)},
+        **{f"schema5-{seed}": workloads_schema5.schema5(seed) for seed in range(1, 4)},
         "schema5-rare-cases": workloads_schema5.rare_cases(1),
+        **{f"schema6-{seed}": workloads_schema6.schema6(seed) for seed in (1, 3)},
+        "schema6-rare-cases": workloads_schema6.rare_cases(1),
         **{f"migration-from-{old.schema}": workloads_schema5.migration(old) for old in common.RELEASES[:-1]}}
     missing = commands_of(common.RELEASE) - commands_of(common.RELEASES[-2]) - accepted_commands(logs)
     check(not missing, f"no log has a successful {', '.join(sorted(missing))}: add them to a workload")

@@ -13,12 +13,16 @@ from harness.lib import check, step, wait_for, watchfire
 BUILD = os.path.abspath(os.path.dirname(watchfire.binary("watchfired")))
 
 
-def holders(d, text):
-    """The tables that hold the text on any node."""
-    return {table for node in NODES
-            for table, in common.query_state(d.data(node), "SELECT name FROM sqlite_schema WHERE type = 'table'")
-            for row in common.query_state(d.data(node), f"SELECT * FROM {table}") for value in row
-            if text.encode() in (value if isinstance(value, bytes) else str(value).encode())}
+def is_stored(d, text):
+    """True if any table holds the text on any node."""
+    wanted = text.encode()
+    for node in NODES:
+        with common.open_state(d.data(node)) as state:
+            if any(wanted in (value if isinstance(value, bytes) else str(value).encode())
+                   for table, in state.execute("SELECT name FROM sqlite_schema WHERE type = 'table'")
+                   for row in state.execute(f"SELECT * FROM {table}") for value in row):
+                return True
+    return False
 
 
 def cli(d, line, **options):
@@ -28,9 +32,9 @@ def cli(d, line, **options):
 
 
 def removes(d, line, *texts, **options):
-    check(all(holders(d, text) for text in texts), f"the fixture lacks one of {texts}")
+    check(all(is_stored(d, text) for text in texts), f"the fixture lacks one of {texts}")
     cli(d, line + " -y", **options)
-    wait_for(f"{texts} to go", lambda: not any(holders(d, text) for text in texts), PATIENCE_S)
+    wait_for(f"{texts} to go", lambda: not any(is_stored(d, text) for text in texts), PATIENCE_S)
 
 
 def test(d, facts):
@@ -52,12 +56,15 @@ def test(d, facts):
     if common.RELEASE.schema >= 4:
         for text in "Spoke to Pat", "Deploy v42", "shop is down":
             removes(d, f"log redact {seq(text)} --text -", text, stdin=text + "\n")
+    if common.RELEASE.schema >= 6:  # of a private incident, an opened incident, and a post without a quorum
+        for text in "findings of INC-4", "findings of INC-6", "Calling the carrier":
+            removes(d, f"log redact {seq(text)} --text -", text, stdin=text + "\n")
 
     step("an open alert still resolves by its key, which is then redacted too")
     alert = d.alert("escalating")["id"]
     check("until it is resolved" in cli(d, f"log redact {alert} --text escalating -y"), "the key is not reported")
     d.event(facts["keys"]["web"], "escalating", "resolve")
-    wait_for("the key to go", lambda: not holders(d, "escalating"), PATIENCE_S)
+    wait_for("the key to go", lambda: not is_stored(d, "escalating"), PATIENCE_S)
 
     step("erasure, also of a user whom the release removed")
     d.write("Access/RevokeRole", name="ada")

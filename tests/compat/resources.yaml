@@ -23,6 +23,8 @@ schedules:
         time_zone: Asia/Tokyo
         first_handover: "2024-01-04T22:00"
         hours: [{starts: "22:00", ends: "06:00", weekdays: [monday, friday]}]
+        starts_at: "2024-02-01T12:00:00Z"
+        ends_at: "2024-07-05T02:00:00Z"
 policies:
   - {name: two-steps, steps: [{users: [ada], wait: 30m}, {users: [bob], wait: 1h}]}
   - {name: cat, steps: [{users: [cat], wait: 1h}]}
@@ -41,6 +43,7 @@ services:
   - {name: mail, policy: eve}
   - {name: phone, policy: runtime, shadow: true, owner_team: payments, runbooks_need_login: true}
   - {name: billing, policy: cat}
+  - {name: reports, policy: cat, never_urgent: true}
   - name: shop
     team: runtime
     team_holidays: true
@@ -57,6 +60,8 @@ routes:
   - {name: shop, service: db, matchers: [app=shop], to_service: shop}
   - {name: by-label, service: db, matchers: ['owner=~".+"'], to_label: owner, position: 5}
   - {name: by-detail, service: db, detail_matchers: [region=eu], policy: eve, position: 6}
+  - {name: reports, service: db, matchers: [tags=report], to_service: reports, position: 7, wait_before_paging: 6h,
+     use_target_routes: true}
 silences:
   - {name: staging, service: db, matchers: [env=staging], ends_at: "2024-06-20T00:00:00Z", comment: Load test}
   - name: reindexing
@@ -67,15 +72,17 @@ silences:
 heartbeats:
   - {name: backup, service: db, every: 25h, grace: 10m, labels: [env=prod], owner_team: runtime}
   - {name: yearly, service: db, cron: 30 2 1 1 *, time_zone: Europe/Prague, grace: 1h}
+  - {name: export, service: db, every: 25h, use_routes: true, summary: The export is late, severity: error, tags: [report]}
 probes:
   - {name: home, url: "https://www.example.org/", service: web, every: 1m, expect: Welcome, paused: true,
-     authenticated: true, labels: [env=prod], owner_team: runtime}
+     authenticated: true, labels: [env=prod], owner_team: runtime, down_after: 30s, proxy: "http://127.0.0.1:3128"}
   - {name: api, url: "https://api.example.org/", service: web, json_conditions: [status == ok], paused: true}
 vitals:
   - {name: orders, source: pushed, warn_below: 100, bad_below: 70, unit: /min, fresh_for: 1h, labels: [env=prod]}
 providers:
   - {name: hook, channel: webhook, url: "http://127.0.0.1:7400/", unprobed: true}
   - {name: smtp, channel: email, url: "smtp://127.0.0.1:7425", sender: pager@example.org, disabled: true}
+  - {name: bulk, channel: email, url: "smtp://127.0.0.1:7425", sender: status@example.org, rank: 1, disabled: true}
   - {name: sms, channel: sms, url: &closed "https://127.0.0.1:7443", account: AC1, sender: "+15550000000", disabled: true}
   - {name: voice, channel: voice, url: *closed, account: AC1, sender: "+15550000000", regions: [iad], disabled: true}
   - {name: ntfy, channel: ntfy, url: *closed, rank: 2, disabled: true}
@@ -93,7 +100,7 @@ providers:
   - {name: script, channel: exec, program: ring, disabled: true}
 sites:
   - {name: status, display_name: Acme Status, url: "https://status.example.org", groups: [Shop, API], webhooks: true,
-     hide_uptime: true, support_url: "https://help.example.org"}
+     hide_uptime: true, support_url: "https://help.example.org", mail_provider: bulk, mail_fallback_provider: smtp}
 maintenances:
   - name: upgrade
     display_name: Database upgrade

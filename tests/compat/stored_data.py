@@ -3,9 +3,11 @@
 """This build opens, migrates and goes on using everything that a release has written."""
 import contextlib
 import os
+import re
 import shutil
 
 import common
+import old_pager
 import recording
 from deployment import NODES, PATIENCE_S, Deployment, enter_private_network
 from harness.lib import check, step, wait_for, watchfire
@@ -17,6 +19,8 @@ UNCOMPARED = {"read", "indexedSeq", "lastHour"}
 UNCOMPARED_IN = {"Webhook/ListWebhooks": {"at"}, "Settings/GetSettings": {"node"}}
 # A restore sets these times of open alerts to the present, as the release does.
 SET_BY_RESTORE = {"heldAt", "rulesDoneAt"}
+# The events of the posts that the fixtures accepted without a quorum, in order.
+POST_KINDS = ["declared", "note", "status", "sitrep"]
 
 
 def differences(old, new, path, ignored):
@@ -100,6 +104,48 @@ def check_schema5(d, facts):
     check("alsoCancelled" in d.write("Schedule/DeleteOverride", id=facts["swap"]), "half of the swap remains")
 
 
+def check_posts(d, posts, title):
+    """The provisional ID and the stakeholder's link lead to the incident, which has each post once."""
+    incident = d.call("Incident/GetIncident", dict(incidentId=posts["incident"]))["incident"]
+    check(incident["title"] == title and incident["provisionalIds"] == [posts["incident"]], str(incident))
+    events = d.call("Log/ListEvents", dict(incidentId=incident["id"]))["events"]
+    kinds = [kind for event in events if "noQuorum" in event for kind in POST_KINDS if kind in event]
+    check(kinds == POST_KINDS, f"{title} has the posts {kinds}")
+    check("Calling the carrier" in d.request(posts["link"]).text, f"the link to {title} shows no sitrep")
+
+
+def check_schema6(d, facts):
+    def brief(incident, user):
+        return str(d.call("Incident/GetBrief", dict(incidentId=incident), user=user))
+
+    step("the private incident keeps its members and its texts, and can be opened")
+    check("payroll" in brief("INC-4", "ada"), "a member cannot read it")
+    check("payroll" not in brief("INC-4", "cat"), "a former member can read it")
+    check("A lost badge" in brief("INC-6", "cat"), "the opened incident is private again")
+    check(not re.search("payroll|A hunch", "".join(d.webhook.chat)), "a stakeholder has learned of an incident")
+    d.write("Incident/DiscloseIncident", incidentId="INC-4")
+    d.write("Incident/AnnounceIncident", incidentId="INC-5")
+    check("Follow up INC-4" in brief("INC-4", "cat"), "opening it does not show its task")
+    for title in "payroll", "A hunch":
+        wait_for("the announcement of " + title, lambda: title in "".join(d.webhook.chat), PATIENCE_S)
+    d.cli("log", "verify")
+
+    step("merged posts keep their provisional ID and their link")
+    check_posts(d, facts["merged_posts"], "The first outage")
+
+    step("a ping resolves the heartbeat's routed alert")
+    [routed] = d.call("Alert/ListAlerts", dict(service="reports", open=True))["alerts"]
+    d.request(f"/ping/{facts['keys']['db']}/export")
+    wait_for("the resolve", lambda: "resolvedAt" in d.call("Alert/GetAlert", dict(alertId=routed["id"]))["alert"],
+             PATIENCE_S)
+
+    step("the import's records still show which side has changed a resource")
+    for dump, expected in ((d.folder / "opsgenie.jsonl", "Nothing to change"),
+                           (old_pager.write_dump(d.home / "changed.jsonl", minutes=25), "0 to create, 1 to change")):
+        done = d.run("watchfire", "import", "apply", "opsgenie", dump, "--dry-run")
+        check(expected in done.stdout + done.stderr, done.stdout + done.stderr)
+
+
 def test_contents(release, facts):
     with unpacked(release, facts["stopped_at"] + 10) as d:
         step("the configuration and the data directories verify")
@@ -134,6 +180,8 @@ def test_contents(release, facts):
             check_schema4(d, facts)
         if release.schema >= 5:
             check_schema5(d, facts)
+        if release.schema >= 6:
+            check_schema6(d, facts)
 
         step("the migrated data directories open again")
         d.stop()
@@ -173,6 +221,15 @@ def test_spools(release, facts):
         check({"PAGER_ACTION_TRIGGERED", "PAGER_ACTION_ATTEMPT"} <= spooled, f"the notification log is {proof}")
         d.settle()
         acknowledge_by_link(d, facts["spooled_link"], "spooled", "dan")
+        if release.schema >= 6:
+            step("the spooled posts are merged, and the stakeholder gets none of them again")
+            wait_for("the posts", lambda: "Calling the carrier" in d.http(
+                "/watchfire.v1.IncidentService/ListSitreps", dict(incidentId="INC-8"), user="root").text, PATIENCE_S)
+            check_posts(d, facts["spooled_posts"], "The second outage")
+            d.write("Incident/ChangeIncidentState", incidentId="INC-8", to="INCIDENT_STATE_RESOLVED")
+            sent = wait_for("the resolution", lambda: [
+                message for message in d.webhook.chat if "The second outage" in message], PATIENCE_S)
+            check("resolved" in sent[0].lower(), f"an update was sent again: {sent[0]}")
 
         step("the CLI sends the event in its spool")
         d.cli("event", "--flush", "--spool", d.folder / "event-spool")
@@ -203,6 +260,8 @@ def test_yaml(release, facts):
         if release.schema >= 4:  # the export also remembers this
             d.write("Site/RenameComponent", name="API", newName="Gateway")
             d.write("Site/RenameComponent", name="Gateway", newName="API")
+        if release.schema >= 6:
+            d.cli("import", "apply", "opsgenie", d.folder / "opsgenie.jsonl", "-y")
         (d.folder / "export/silences.yaml").unlink()  # it also has the silences that were created by the API
         done = d.run("watchfire", "apply", d.folder / "export", "--dry-run", "--prune")
         check("Nothing to change" in done.stdout + done.stderr, done.stdout + done.stderr)

@@ -7,6 +7,7 @@ Add commands freely. Changing a command so that a new build passes hides a break
 import json
 import re
 
+import old_pager
 from deployment import WEBHOOK_PORT, WEBHOOK_SECRET
 
 CHANNELS = dict(ada="webhook", bob="exec", cat="webhook", dan="exec", eve="webhook", fay="exec", gus="webhook")
@@ -227,6 +228,46 @@ def since_schema5(s):
     s.run("! settings backup-key --import", stdin="not a key")
 
 
+def since_schema6(s):
+    old_pager.write_dump(s.home / "dump.jsonl")
+    old_pager.write_history(s.home / "history.jsonl")
+    s.run("""
+        incident declare "The payroll key has leaked" --severity sev3 --private
+        ic quiet INC-3
+        incident add-member INC-3 hal --team data
+        note add INC-3 "It was in a build log" --without-quorum
+        incident show INC-3
+        incident show INC-3 --token $viewer
+        ! note add INC-3 Guess --token $token
+        ! incident remove-member INC-3 root
+        incident remove-member INC-3 hal
+        ! incident announce INC-3
+        incident disclose INC-3
+        incident declare "A hunch" --severity sev3 --no-announce
+        ic quiet INC-4
+        incident announce INC-4
+        ! incident disclose INC-4
+        import apply opsgenie dump.jsonl --dry-run
+        import apply opsgenie dump.jsonl
+        import apply opsgenie dump.jsonl --overwrite all
+        import replay dump.jsonl history.jsonl
+        api ListImportRecords
+        api ListGoLiveChecks -f service=search
+        simulate --service database
+        service create reports --policy rota --shadow --never-urgent
+        route create slow --service trial --match tags=report --to reports --wait-before-paging 1h --use-target-routes
+        heartbeat create export --service trial --every 25h --use-routes --summary Late --severity error --tag report
+        schedule create summer --user hal --zone UTC --every week --since 2024-06-10T09:00
+        schedule add-layer summer --name july -u hal --every day --since 2024-06-10T09:00 --layer-end 2024-08-01T12:00Z
+        schedule update summer --layer july --layer-start 2024-07-01T12:00Z
+        provider create smtp email --url smtp://127.0.0.1:7425 --sender pager@example.org --unprobed
+        site update status --mail-fallback smtp
+        probe create https://127.0.0.1:7443 --name shop --service trial --authenticated --down-after 1h
+        probe update shop --proxy http://127.0.0.1:3128
+    """)
+    s.run("probe credentials shop --proxy-username watchfire --proxy-password-file -", stdin="secret")
+
+
 def operate(s):
     """Runs after configure(), on the same server or after its upgrade."""
     for part in alerts, schedules, incident, administration:
@@ -237,3 +278,5 @@ def operate(s):
         since_schema4(s)
     if s.schema >= 5:
         since_schema5(s)
+    if s.schema >= 6:
+        since_schema6(s)
