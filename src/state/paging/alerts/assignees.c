@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+// The people to whom an alert is assigned: starts, follows and stops their notification rules.
+#include "base/assert.h"
+#include "domain/pager/delivery/contact.h"
+#include "proto/time.h"
+#include "state/paging/alerts/deserted.h"
+#include "state/paging/alerts/escalation_parts.h"
+#include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/low_urgency.h"
+#include "state/paging/delivery/waiting.h"
+#include "state/paging/rules/memo.h"
+
+size_t wf_alert_come_to(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c,
+                        bool needed, wf_unix_ms meant)
+{
+    WF_ASSERT(a->m->state != WF__ALERT_STATE__RESOLVED);
+    for (size_t i = 0; i < c->n; i++) {
+        const struct wf_memo_contacts *own = wf_contacts_for_alert(op, a->m, c->user[i]);
+        Wf__PagedPerson *p = wf_alert_add_person(op, a->m, c->user[i]);
+        p->why = c->why[i];
+        p->paged_at = wf_arena_time(op->arena, meant);
+        p->rules_done_at = a->m->shadow ? NULL : wf_arena_time(op->arena, meant - 1);
+        p->unreachable = !wf_contacts_have_rule(own->all, own->n, a->m->urgency);
+        p->needed = needed && !p->unreachable;
+        p->pending = !a->m->shadow && !p->unreachable;
+        wf_alert_follows(op, a, p->user);
+    }
+    if (c->lacks)
+        wf_alert_note_at(op, a, WF__PAGER_ACTION__NOBODY, meant,
+                         a->service
+                             ? wf_arena_printf(op->arena, "at step %u: %s", a->m->step, c->lacks)
+                             : wf_arena_printf(op->arena, "lacks somebody: %s", c->lacks));
+    if (!a->m->shadow)
+        wf_chat_paged(op, a, c);
+    wf_alert_note_people(op, a, c->n, false, meant);
+    return wf_alert_note_people(op, a, c->n, true, meant);
+}
+
+// True if a change of rules or contacts has taken away all that were to page the person first.
+static bool lost_first_page(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPerson *p,
+                            const struct wf_memo_contacts *own)
+{
+    for (size_t i = 0; p->pending && i < own->n; i++)
+        if (wf_contact_next(own->all[i], a->m->urgency, wf_timestamp_ms(p->paged_at),
+                            wf_timestamp_ms(p->rules_done_at), op->time) != INT64_MAX)
+            return false;
+    return p->pending && !p->unreachable && !p->earlier;
+}
+
+// Fires the person's rules that are due. Returns when the next one is.
+static wf_unix_ms follow_rules(struct wf_op *op, const struct wf_alert *a, Wf__PagedPerson *p)
+{
+    wf_unix_ms paged = wf_timestamp_ms(p->paged_at), done = wf_timestamp_ms(p->rules_done_at);
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    const struct wf_memo_contacts *own = wf_contacts_for_alert(op, a->m, p->user);
+    wf_unix_ms next = INT64_MAX;
+
+    if (!p->unreachable && !wf_contacts_have_rule(own->all, own->n, a->m->urgency))
+        wf_deserted_lose(op, a, p);
+    if (lost_first_page(op, a, p, own))
+        done = paged - 1;
+    for (size_t i = 0; i < own->n; i++) {
+        const Wf__Contact *c = own->all[i];
+        // At the first look every rule counts, however late the step is taken.
+        wf_unix_ms at = wf_contact_next(c, a->m->urgency, paged, done, done < paged ? 0 : op->time);
+        if (at <= op->time) {
+            wf_waiting_add(op, c, a, p->why, at);
+            p->unreachable = p->earlier = p->pending = false;
+        }
+        next = wf_earlier(next, wf_contact_next(c, a->m->urgency, paged, op->time, op->time));
+    }
+    wf_arena_back(op->arena, mark);
+    WF_ASSERT(next > op->time); // or the alert's timer would never rest
+    p->rules_done_at = wf_arena_time(op->arena, op->time);
+    return next;
+}
+
+wf_unix_ms wf_alert_follow_rules(struct wf_op *op, const struct wf_alert *a)
+{
+    wf_unix_ms next = INT64_MAX;
+
+    for (size_t i = 0; i < a->m->n_people; i++)
+        if (a->m->people[i]->rules_done_at)
+            next = wf_earlier(next, follow_rules(op, a, a->m->people[i]));
+    return next;
+}
+
+bool wf_alert_stop_unneeded(struct wf_op *op, const struct wf_alert *a)
+{
+    bool all = true;
+
+    for (size_t i = 0; i < a->m->n_people; i++)
+        all = all && !a->m->people[i]->needed;
+    for (size_t i = 0; i < a->m->n_people; i++) {
+        Wf__PagedPerson *p = a->m->people[i];
+        if (p->needed || !p->rules_done_at)
+            continue;
+        p->rules_done_at = NULL;
+        if (!all)
+            wf_waiting_drop(op, a, p->user);
+    }
+    if (all)
+        wf_waiting_drop(op, a, NULL);
+    return all;
+}
+
+void wf_alert_stop_person(struct wf_op *op, const struct wf_alert *a, Wf__PagedPerson *p)
+{
+    if (p) {
+        p->rules_done_at = NULL;
+        wf_waiting_drop(op, a, p->user);
+    }
+}
+
+void wf_alert_need_nobody(Wf__Alert *m)
+{
+    for (size_t i = 0; i < m->n_people; i++)
+        m->people[i]->needed = false;
+}
+
+void wf_alert_hush(struct wf_op *op, struct wf_alert *a)
+{
+    a->m->escalates_at = a->m->ack_ends_at = NULL;
+    wf_alert_need_nobody(a->m);
+    wf_alert_stop_unneeded(op, a);
+}

@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+// Acknowledges, snoozes, escalates, reassigns and resolves alerts.
+#include "base/assert.h"
+#include "proto/time.h"
+#include "state/core/hooks.h"
+#include "state/paging/alerts/commanders.h"
+#include "state/paging/alerts/decoys.h"
+#include "state/paging/alerts/escalation_parts.h"
+#include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/muster.h"
+#include "state/paging/alerts/primary_step.h"
+#include "state/paging/delivery/waiting.h"
+#include "state/paging/ingest/episodes.h"
+#include "state/paging/ingest/late.h"
+#include "state/paging/rules/memo.h"
+#include "state/paging/rules/merging.h"
+#include "state/paging/rules/service.h"
+
+enum { REASSIGNED_MS = 5 * 60 * 1000 };
+
+// Resolves the alert. The sentence that says so is on the record.
+static void finish(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, const char *sentence)
+{
+    Wf__Alert *m = a->m;
+
+    m->state = WF__ALERT_STATE__RESOLVED;
+    m->resolved_by = by->name;
+    m->resolved_at = wf_arena_time(op->arena, wf_quieted_at(op, m));
+    m->escalates_at = m->ack_ends_at = NULL;
+    wf_alert_need_nobody(m);
+    wf_alert_stop_unneeded(op, a);
+    if (a->service || by != &wf_the_pager)
+        wf_waiting_update(op, a, by, sentence);
+    wf_alert_store(op, a, INT64_MAX);
+    wf_episode_forget(op, m);
+    wf_merging_end(op, m);
+    if (m->commander_call_id[0] != '\0')
+        wf_muster_dismiss(op, wf_alert_number(m->commander_call_id), by, sentence);
+}
+
+void wf_alert_resolve_by(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
+{
+    if (by->kind == WF__ACTOR_KIND__USER)
+        wf_decoy_resolving(op, a);
+    if (a->service && by != &wf_the_pager)
+        wf_episode_resolved(op, a->m->signal->key);
+    finish(op, a, by, wf_alert_note_by(op, a, by, WF__PAGER_ACTION__RESOLVED, "resolved"));
+}
+
+void wf_alert_end(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, const char *why)
+{
+    const char *sentence = wf_arena_printf(op->arena, "%s is over (%s)", a->m->id, why);
+
+    wf_alert_say(op, a, by, WF__PAGER_ACTION__RESOLVED, sentence);
+    finish(op, a, by, sentence);
+}
+
+static void acknowledge(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,
+                        int64_t snooze_ms)
+{
+    static const char *const words[2][2] = {{"is coming for", "comes later for"},
+                                            {"acknowledged", "snoozed"}};
+    Wf__Alert *m = a->m;
+
+    WF_ASSERT(m->state != WF__ALERT_STATE__RESOLVED);
+    const char *sentence = wf_alert_note_by(op, a, by, WF__PAGER_ACTION__ACKNOWLEDGED,
+                                            words[a->service != NULL][snooze_ms > 0]);
+
+    if (!a->service && m->escalates_at && snooze_ms > 0) { // a commander is needed now
+        wf_alert_stop_person(op, a, wf_alert_person(m, by->name));
+        return;
+    }
+    m->state = WF__ALERT_STATE__ACKNOWLEDGED;
+    m->acknowledged_by = by->name;
+    if (!m->acknowledged_at)
+        m->acknowledged_at = wf_arena_time(op->arena, wf_quieted_at(op, m));
+    if (wf_alert_stop_unneeded(op, a))
+        m->escalates_at = NULL;
+    if (m->drill)
+        op->s->hooks->drill_acknowledged(op, a);
+    if (!a->service)
+        return;
+    if (!m->shadow)
+        wf_five_minutes_begin(op, a);
+    m->snoozed = snooze_ms > 0 && wf_has_schema(op, WF_SCHEMA_4);
+    m->ack_ends_at = wf_arena_time(
+        op->arena, wf_when(op) + (snooze_ms > 0 ? snooze_ms : wf_service_ack_ms(a->service)));
+    if (m->urgency == WF__URGENCY__LOW &&
+        snooze_ms == 0) // it is not worth a reminder each half hour
+        m->ack_ends_at = NULL;
+    wf_waiting_update(op, a, by, sentence);
+}
+
+static void pass_on(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, Wf__PagedPerson *p)
+{
+    wf_alert_note_by(op, a, by, WF__PAGER_ACTION__DECLINED,
+                     a->service ? "escalated" : "cannot come for");
+    wf_alert_overrule_holds(op, a->m);
+    wf_alert_stop_person(op, a, p);
+    if (p && a->service && wf_has_schema(op, WF_SCHEMA_4)) {
+        a->escalated_by = p->user;
+        p->earlier = false; // otherwise an undeliverable alert would return to them at once
+    }
+    if (a->service || a->m->escalates_at)
+        a->m->escalates_at = wf_arena_time(op->arena, wf_when(op));
+}
+
+bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, Wf__Answer answer,
+                     int64_t snooze_ms)
+{
+    Wf__Alert *m = a->m;
+    bool person = by->kind == WF__ACTOR_KIND__USER;
+    Wf__PagedPerson *p = person ? wf_alert_person(m, by->name) : NULL;
+    bool counts = (p && p->needed) || (person && wf_acknowledged_in_primary(op, m));
+    bool stands = m->state == WF__ALERT_STATE__ACKNOWLEDGED && !counts;
+    bool said = a->service ? answer == WF__ANSWER__ACKNOWLEDGE && stands : p && p->answer == answer;
+
+    if (m->state == WF__ALERT_STATE__RESOLVED || said)
+        return false;
+    if (wf_answer_outdated(op, m, by, answer)) {
+        if (answer == WF__ANSWER__RESOLVE)
+            wf_alert_fire_anew(op, a, wf_timestamp_ms(m->repeated_at));
+        return false;
+    }
+    if (a->service && answer != WF__ANSWER__ESCALATE && (person || op->spooled) &&
+        wf_said_before(op, m)) {
+        wf_alert_note_by(op, a, by, WF__PAGER_ACTION__ACKNOWLEDGED,
+                         "acknowledged an earlier firing of");
+        return false;
+    }
+    if (answer != WF__ANSWER__ESCALATE && answer != WF__ANSWER__RESOLVE &&
+        wf_answer_overtaken(op, m, by->name)) {
+        wf_alert_note_by(op, a, by, WF__PAGER_ACTION__ACKNOWLEDGED, "came too late to acknowledge");
+        return false;
+    }
+    if (person && !p && m->n_people < wf_alert_people_max(op->s->schema))
+        p = wf_alert_add_person(op, m, by->name);
+    if (p) {
+        p->answer = answer;
+        p->answered_at = wf_arena_time(op->arena, wf_quieted_at(op, m));
+        p->needed = p->relieved = false;
+    }
+    if (answer == WF__ANSWER__RESOLVE) {
+        wf_alert_resolve_by(op, a, by);
+        return true;
+    }
+    if (answer == WF__ANSWER__ESCALATE)
+        pass_on(op, a, by, p);
+    else if (answer == WF__ANSWER__SNOOZE)
+        acknowledge(op, a, by, snooze_ms > 0 ? snooze_ms : WF_SNOOZE_S * 1000);
+    else
+        acknowledge(op, a, by, 0);
+    wf_alert_catch_up(op, a);
+    return true;
+}
+
+void wf_alert_give(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c)
+{
+    Wf__Alert *m = a->m;
+
+    WF_ASSERT(a->service);
+    wf_alert_note_by(op, a, op->actor, WF__PAGER_ACTION__REASSIGNED, "reassigned");
+    for (size_t i = 0; i < m->n_people; i++)
+        m->people[i]->relieved = true;
+    wf_alert_overrule_holds(op, m);
+    wf_alert_hush(op, a);
+    wf_waiting_drop_updates(op, a);
+    m->state = WF__ALERT_STATE__TRIGGERED;
+    m->acknowledged_by = m->merged_into = "";
+    if (m->urgency == WF__URGENCY__HIGH)
+        m->escalates_at = wf_arena_time(op->arena, op->time + REASSIGNED_MS);
+    int64_t print = wf_memo_policy(op, a->service)->print;
+    if (a->print != print) // the policy has changed meanwhile: its first step is the next
+        m->step = m->round = 0;
+    a->print = print;
+    wf_alert_come_to(op, a, c, false, op->time);
+    wf_alert_catch_up(op, a);
+}
