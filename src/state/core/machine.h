@@ -169,6 +169,7 @@ struct wf_op {
     // The private incident that the rule may use, because the request's texts are hidden; or 0.
     uint64_t private_incident;
     const Wf__Actor *leasing; // the alerts that this sender opens get a lease afterwards
+    const char *wait_route;   // Alert.wait_route of the next new alert, which clears it; or NULL
     Wf__Result result;
     Wf__ErrorDetail detail;
     const ProtobufCMessage *response; // response of a successful command

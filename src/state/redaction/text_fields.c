@@ -19,7 +19,7 @@ const struct wf_message_texts wf_message_texts[] = {
     {"Alert",
      .prose = "other_summary",
      .names = "id service routing_key_ids acknowledged_by resolved_by policy merged_into merged"
-              " commander_call_id incident_id no_quorum",
+              " commander_call_id incident_id no_quorum wait_route",
      .unstored = "kind_label title details_description"},
     {"AlertNote", .prose = "on_behalf_of text", .names = "author"},
     {"AlertText", .prose = "summary details"},
@@ -58,7 +58,7 @@ const struct wf_message_texts wf_message_texts[] = {
      .prose = "display_name summary",
      .settings = "labels tags",
      .names = "name manager owner_team service cron time_zone"},
-    {"Hold", .names = "name alert_id cause"},
+    {"Hold", .names = "name alert_id cause route"},
     {"Holiday", .prose = "name", .names = "date last_date"},
     {"HolidayCalendar", .prose = "display_name", .names = "name manager owner_team teams"},
     {"Hotline",

@@ -14,6 +14,7 @@ struct wf_branch {
     const Wf__Service *service;
     const Wf__Route *route; // NULL: no route was taken
     Wf__Label recipients;
+    const char *wait_route; // as in struct wf_case
 };
 
 struct wf_branches {

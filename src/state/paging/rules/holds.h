@@ -24,6 +24,7 @@ struct wf_case {
     int64_t waited_ms;      // Alert.waited_before
     const Wf__Actor *by;    // who triggers the alert by hand, or NULL
     const Wf__Alert *alert; // NULL while it is routed or simulated
+    const char *wait_route; // the route whose wait the service has; NULL or "": none
 };
 enum { WF_ROW_STEPS = 128 }; // what reading a row counts as
 
