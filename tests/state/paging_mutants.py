@@ -19,12 +19,12 @@ NUMBERS = range(1, 44)
 # The behaviour, a file of src/, what stands there, and what is put in its place.
 BUGS = (
     (1, "state/apply.c", "if (op->pages && !op->spooled)", "if (0)"),
-    (2, "state/paging/alerts/steps.c", "while (reached == 0 &&", "if (reached == 0 &&"),
+    (2, "state/paging/rules/step_walk.c", "if (result == WF_STEP_WAITS)", "if (1)"),
     (3, "domain/pager/match/signal.c", "if (out->summary[0] == '\\0')", "if (0)"),
     (4, "delivery/notify/message.c", '"+91", 3', '"+92", 3'),
     (5, "state/paging/alerts/steps.c", "policy->steps[m->step - 1]", "policy->steps[0]"),
     (6, "state/paging/alerts/escalation.c", "    m->state = WF__ALERT_STATE__TRIGGERED;", ""),
-    (7, "state/paging/alerts/steps.c", "m->round >= policy->repeats", "m->round > policy->repeats"),
+    (7, "state/paging/rules/step_walk.c", "w->round < policy->repeats", "w->round <= policy->repeats"),
     (8, "state/paging/rules/policy.c", "wf_alerts_look(op, service)", ""),
     (9, "state/paging/alerts/assignees.c", "p->needed = needed &&", "p->needed = 0 &&"),
     (10, "state/paging/alerts/assignees.c", "wf_waiting_drop(op, a, NULL)", ""),
@@ -45,7 +45,7 @@ BUGS = (
     (23, "state/paging/alerts/answers.c", "wf_outbox_answerable(db, p) <= wf_when(op)", "0"),
     (24, "state/paging/delivery/contacts.c", "misses = misses + 1", "misses = misses"),
     (25, "state/paging/delivery/outbox.c", "wf_waiting_pass_on(op, p);", ";"),
-    (25, "state/paging/alerts/deserted.c", "return last != 0;", "return 0;"),
+    (25, "state/paging/alerts/deserted.c", "return last != NULL;", "return 0;"),
     (26, "state/paging/delivery/waiting.c", 'WF__ACTOR_KIND__USER ? by->name : ""', '0 ? "" : ""'),
     (27, "state/paging/delivery/chat.c", "aim(op, room, p);", ";"),
     (28, "domain/pager/time/zone.c", "local - z->parts[i].offset", "local - z->parts[0].offset"),

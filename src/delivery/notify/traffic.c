@@ -13,8 +13,9 @@ enum wf_traffic wf_traffic_of(const Wf__Delivery *d)
         return p->outbound->to_primary ? WF_TRAFFIC_PAGES : WF_TRAFFIC_UPDATES;
     if (p->post)
         return WF_TRAFFIC_CHAT;
-    bool only_drill = d->alert && d->alert->drill && p->services <= 1;
-    return p->kind == WF__PAGE_KIND__CLUSTER || (p->kind == WF__PAGE_KIND__ALERT && !only_drill)
+    // A page from before schema 7 does not say so itself.
+    bool low_priority = p->low_priority || (d->alert && d->alert->drill && p->services <= 1);
+    return p->kind == WF__PAGE_KIND__CLUSTER || (p->kind == WF__PAGE_KIND__ALERT && !low_priority)
                ? WF_TRAFFIC_PAGES
                : WF_TRAFFIC_NOTICES;
 }

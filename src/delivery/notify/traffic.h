@@ -7,8 +7,8 @@
 
 // The most urgent first.
 enum wf_traffic {
-    WF_TRAFFIC_PAGES,   // real alerts, also to a primary pager
-    WF_TRAFFIC_NOTICES, // other messages to a user, including drills and tests
+    WF_TRAFFIC_PAGES,   // urgent alerts, also to a primary pager
+    WF_TRAFFIC_NOTICES, // other messages to a user, including low-urgency alerts, drills and tests
     WF_TRAFFIC_CHAT,    // to chat channels
     WF_TRAFFIC_UPDATES, // to stakeholders and outgoing webhooks
     WF_TRAFFIC_SUBSCRIBERS,

@@ -54,7 +54,9 @@ void wf_describe_event(struct wf_audience *to, Wf__Event *e);
 void wf_describe_audit_entry(struct wf_audience *to, Wf__AuditEntry *entry, const Wf__Event *e);
 void wf_describe_timeline_line(struct wf_audience *to, Wf__TimelineLine *line, const Wf__Event *e);
 
-// Words PagedPerson.why.
+// Words PagedPerson.reason.
+const char *wf_describe_page_reason(struct wf_audience *to, const Wf__PageReason *reason);
+// The same for a record that has only the sentence, as in PagedPerson.why.
 const char *wf_describe_reason(struct wf_audience *to, const char *why);
 // Words PagedPerson.not_notified.
 const char *wf_describe_not_notified(struct wf_audience *to, const Wf__NotNotified *n);

@@ -6,8 +6,34 @@
 
 #include "domain/wording/notices.h"
 #include "domain/wording/rules.h"
+#include "proto/page_reason.h"
 
-static const struct wf_phrase reason[] = {{"*", "{1:reason}"}, {0}};
+#define REASON(kind, text)                                                                         \
+    {                                                                                              \
+        NULL, "{?kind=" #kind "}<step {step}, ><requested by {requested_by:user}, >"               \
+              "<reassigned by {reassigned_by:user}, >" text "<{?round_robin}, round robin>"        \
+    }
+
+// Why a person is paged, from a PageReason.
+static const struct wf_phrase page_reasons[] = {
+    {NULL, "{?to_person}{?kind=NAMED}{!round_robin}step {step} of the escalation policy"},
+    {NULL, "{?to_person}{?kind=NAMED}step {step}, round robin"},
+    {NULL, "{?to_person}{?kind=NAMED}requested by {requested_by:user}"},
+    {NULL, "{?to_person}{?kind=NAMED}reassigned by {reassigned_by:user}"},
+    REASON(NAMED, "named directly"),
+    REASON(ON_CALL, "on call in {name:schedule}"),
+    REASON(TEAM_MEMBER, "member of team {name:team}"),
+    REASON(TEAM_OWNER, "owner of team {name:team}"),
+    REASON(SERVICE_OWNER, "nobody acknowledged, owner of {name:service}"),
+    REASON(SERVICE_RESPONDER, "for {name}"),
+    REASON(SCHEDULE_OWNER, "owner of the schedule"),
+    REASON(COMMANDER_ON_CALL, "on call as incident commander"),
+    REASON(NEXT_COMMANDER, "incident commander; nobody else has accepted"),
+    REASON(REQUESTED_COMMANDER, "paged the incident commander"),
+    REASON(COMMANDER, "commander of the incident"),
+    REASON(ROLE_OFFERED, "offered the {role:duty} role"),
+    REASON(ROLE_HOLDER, "holds the {role:duty} role"),
+    {0}}; // the other kinds keep their stored sentences
 
 static const struct wf_phrase thread_replies[] = {{"*", "{1:update}"}, {0}};
 
@@ -82,9 +108,24 @@ enum wf_medium wf_medium_of(const Wf__Page *page)
                : WF_MEDIUM_PERSON;
 }
 
+const char *wf_describe_page_reason(struct wf_audience *to, const Wf__PageReason *reason)
+{
+    const char *text = wf_phrases_apply(
+        to, page_reasons, &(struct wf_wording_input){.stored = "", .subject = &reason->base});
+
+    if (!text)
+        text = wf_page_reason_sentence(to->arena, reason);
+    return text ? text : "";
+}
+
 const char *wf_describe_reason(struct wf_audience *to, const char *why)
 {
-    return wf_phrases_reword(to, reason, why);
+    // An incident's brief has the request in place of the reason.
+    static const struct wf_phrase request[] = {{"ALT-$: *", "ALT-{1}: {2:summary}"}, {0}};
+    struct wf_page_reason_buffer buffer;
+    const Wf__PageReason *reason = wf_page_reason_convert(why, &buffer);
+
+    return reason ? wf_describe_page_reason(to, reason) : wf_phrases_reword(to, request, why);
 }
 
 const char *wf_describe_not_notified(struct wf_audience *to, const Wf__NotNotified *n)
@@ -132,8 +173,6 @@ const char *wf_describe_delivery(struct wf_audience *to, const char *result)
 static const struct wf_phrase *phrases_of(const Wf__Page *page)
 {
     switch (page->kind) {
-    case WF__PAGE_KIND__ALERT:
-        return reason;
     case WF__PAGE_KIND__CHAT:
         return page->alert != 0 ? thread_replies : notices;
     case WF__PAGE_KIND__REPLY:
@@ -162,6 +201,8 @@ const char *wf_describe_page(struct wf_audience *to, const Wf__Page *page)
     static const struct wf_phrase summaries[] = {{"*", "{1:summary}"}, {0}};
     const char *text = wf_notice_text(to, page), *summary;
 
+    if (page->kind == WF__PAGE_KIND__ALERT && !text)
+        text = wf_describe_reason(to, page->text);
     if (page->kind == WF__PAGE_KIND__UPDATE) {
         text = wf_describe_update(to, page->text, &summary);
         if (summary)

@@ -22,32 +22,6 @@ static const struct wf_phrase servers[] = {{"*", "{?to_program}{1}"},
 
 #define SERVER "<{?to_program}node><{!to_program}server>"
 
-// Why a person is paged.
-static const struct wf_phrase reasons[] = {
-    {"step $, by name", "{?to_person}step {1} of the escalation policy"},
-    {"step $, by name, by turns", "{?to_person}step {1}, round robin"},
-    {"$ calls, by name", "{?to_person}requested by {1:user}"},
-    {"$ reassigned it, by name", "{?to_person}reassigned by {1:user}"},
-    {"step $, *", "step {1}, {2:reason}"},
-    {"*, by turns", "{1:reason}, round robin"},
-    {"by name", "named directly"},
-    {"in team $", "member of team {1:team}"},
-    {"on call in $", "on call in {1:schedule}"},
-    {"manager of team $", "owner of team {1:team}"},
-    {"nobody came, manager of $", "nobody acknowledged, owner of {1:service}"},
-    {"manager of the schedule", "owner of the schedule"},
-    {"manager", "owner of the service"},
-    {"a commander, and no other comes", "incident commander; nobody else has accepted"},
-    {"a commander", "incident commander"},
-    {"in command", "commander of the incident"},
-    {"called the commander", "paged the incident commander"},
-    {"$ calls, *", "requested by {1:user}, {2:reason}"},
-    {"$ reassigned it, *", "reassigned by {1:user}, {2:reason}"},
-    {"ALT-$: *", "ALT-{1}: {2:summary}"}, // in an incident's brief
-    {"offered *", "offered the {1:duty} role"},
-    {"holds *", "holds the {1:duty} role"},
-    {0}};
-
 // "ada (step 1, by name), bob (step 1, by name) and 3 more"
 static const struct wf_phrase people[] = {
     {"$ (*), *", "{1:user} ({2:reason}), {3:people}"},
@@ -228,7 +202,6 @@ static const struct wf_phrase summaries[] = {
 
 const struct wf_phrase_list wf_phrase_lists[] = {{"channel", channels},
                                                  {"server", servers},
-                                                 {"reason", reasons},
                                                  {"people", people},
                                                  {"names", names},
                                                  {"gap", gaps},

@@ -191,6 +191,11 @@ static bool put_filtered(struct writer *w, struct slice value, struct slice filt
                 equals(filter, "day")     ? WF_TIME_DAY
                 : equals(filter, "clock") ? WF_TIME_CLOCK
                                           : WF_TIME_FULL);
+    } else if (equals(filter, "reason")) {
+        const char *sentence = wf_arena_copy(w->to->arena, value.p, value.n);
+        if (!sentence)
+            return false;
+        wf_buf_puts(w->out, wf_describe_reason(w->to, sentence));
     } else if (equals(filter, "lower")) {
         for (const char *c = value.p; c < value.p + value.n; c++)
             wf_buf_putc(w->out, (char)(*c >= 'A' && *c <= 'Z' ? *c - 'A' + 'a' : *c));
@@ -306,6 +311,22 @@ static bool put_days(struct writer *w)
     return days != NULL;
 }
 
+// Writes "Ada (step 1, on call in Operations), Bob (…) and 3 more" from a PagerRecord with typed reasons.
+static bool put_people(struct writer *w)
+{
+    const Wf__PagerRecord *r = (const void *)w->in->subject;
+    size_t n = MIN(r->n_reasons, r->n_users);
+
+    for (size_t i = 0; i < n; i++) {
+        wf_buf_puts(w->out, i > 0 ? ", " : "");
+        put_name(w, "user", slice_of(r->users[i]), false);
+        wf_buf_printf(w->out, " (%s)", wf_describe_page_reason(w->to, r->reasons[i]));
+    }
+    if (r->n_users > n)
+        wf_buf_printf(w->out, " and %zu more", r->n_users - n);
+    return n > 0;
+}
+
 // Writes what is between { and }. False if the value is empty, or the condition does not hold.
 static bool put_value(struct writer *w, struct slice name, const struct slice *captures)
 {
@@ -328,6 +349,8 @@ static bool put_value(struct writer *w, struct slice name, const struct slice *c
     }
     if (equals(name, "days"))
         return put_days(w);
+    if (equals(name, "people"))
+        return put_people(w);
     if (equals(name, "to_person"))
         return (w->to->medium == WF_MEDIUM_PERSON) != negated;
     if (equals(name, "to_program"))

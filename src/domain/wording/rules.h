@@ -13,9 +13,10 @@
 //     {actor}        who did it
 //     {it}, {its}    in a finding: its subject
 //     {title}        a field of the subject, such as Event.declared; {/seq} is one of the event
-//     {owner:user}   a value through a filter: user, time, day, clock, moment, lower, or a list in
+//     {owner:user}   a value through a filter: user, time, day, clock, moment, lower, reason, or a list in
 //                    wf_phrase_lists. The values of a repeated field are joined with commas
 //     {days}         in MessageFacts: from starts_at to ends_at, as "14 to 18 Jan"
+//     {people}       in a PagerRecord: its users, each with the reason why they are paged
 //     {1:service}    an ID as its display name. Also team, schedule, policy, route, probe, heartbeat,
 //                    vital, provider, integration, stakeholder, webhook, checklist, silence,
 //                    runbook, maintenance and site

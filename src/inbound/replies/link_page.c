@@ -593,6 +593,8 @@ static void put_escalation(struct page *p)
     put(p, b->next ? "Escalates to " : "Escalates", b->next, NAME, "");
     wf_reader_time_and_distance(p->out, " at ", &p->v->clock,
                                 wf_timestamp_ms(p->alert->escalates_at));
+    if (b->unreachable)
+        put(p, ". ", b->unreachable, NAME, " cannot be paged.");
     wf_buf_puts(p->out, WF_NOTICE_END);
 }
 

@@ -470,19 +470,19 @@ static void tell_of_orphans(struct wf_op *op)
     for (size_t i = 0; i < admins.n; i++)
         if (service ||
             !op->s->hooks->contacts_reach(db, op->arena, admins.user[i], WF__URGENCY__LOW))
-            wf_choose(op->arena, &told, &admins.user[i], 1, summary);
+            wf_choose(op->arena, &told, &admins.user[i], 1, NULL);
+    size_t n_admins = told.n;
     sqlite3_stmt *q = wf_db_query(
         db, "SELECT owner FROM grants WHERE " FRESH " AND kind = 6 AND gone = 0 ORDER BY n", "");
     while (told.n < WF_PAGED_MAX && wf_db_next(db, q)) {
         const char *owner = wf_arena_text(op->arena, wf_db_text(q, 0));
-        wf_choose(op->arena, &told, &owner, 1, yours);
+        wf_choose(op->arena, &told, &owner, 1, NULL);
     }
     wf_db_done(q);
     for (size_t i = 0; i < told.n; i++)
         op->s->hooks->notices_warn(op, told.user[i],
-                                   told.why[i] == yours
-                                       ? WF_NOTICE(CONTACT_SUSPENDED, yours, .id = "")
-                                       : WF_NOTICE(PAGING_SUSPENDED, summary, .id = ""));
+                                   i >= n_admins ? WF_NOTICE(CONTACT_SUSPENDED, yours, .id = "")
+                                                 : WF_NOTICE(PAGING_SUSPENDED, summary, .id = ""));
 }
 
 static void spread(struct wf_db *db)

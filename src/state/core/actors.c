@@ -116,23 +116,24 @@ static void reserve(struct wf_arena *a, struct wf_chosen *c, size_t more)
     if (c->n + more <= c->capacity)
         return;
     c->capacity = 2 * c->n + more;
-    const char **both = wf_arena_alloc(a, 2 * c->capacity * sizeof *both);
+    const char **user = wf_arena_alloc(a, c->capacity * sizeof *user);
+    const Wf__PageReason **why = wf_arena_alloc(a, c->capacity * sizeof(Wf__PageReason *));
     for (size_t i = 0; i < c->n; i++) {
-        both[i] = c->user[i];
-        both[c->capacity + i] = c->why[i];
+        user[i] = c->user[i];
+        why[i] = c->why[i];
     }
-    c->user = both;
-    c->why = both + c->capacity;
+    c->user = user;
+    c->why = why;
 }
 
 static void choose(struct wf_arena *a, struct wf_chosen *c, const char *const *users, size_t n,
-                   const char *why, size_t max)
+                   const Wf__PageReason *why, size_t max)
 {
     // Only a team is this long. It has no duplicates, so its members need no comparison with each other.
     const size_t compared = n > WF_PAGED_MAX && max > WF_PAGED_MAX ? c->n : SIZE_MAX;
 
     if (n == 0 && !c->lacks)
-        c->lacks = wf_arena_printf(a, "nobody is %s", why);
+        c->lacks = wf_arena_printf(a, "nobody is %s", wf_page_reason_sentence(a, why));
     reserve(a, c, n);
     for (size_t i = 0; i < n; i++) {
         bool known = false;
@@ -150,15 +151,27 @@ static void choose(struct wf_arena *a, struct wf_chosen *c, const char *const *u
 }
 
 void wf_choose(struct wf_arena *a, struct wf_chosen *c, const char *const *users, size_t n,
-               const char *why)
+               const Wf__PageReason *why)
 {
     choose(a, c, users, n, why, WF_PAGED_MAX);
 }
 
 void wf_choose_targets(struct wf_db *db, struct wf_arena *a, struct wf_chosen *c,
-                       const char *const *users, size_t n, const char *why)
+                       const char *const *users, size_t n, const Wf__PageReason *why)
 {
     // Few lists are long enough to need the query.
     choose(a, c, users, n, why,
            c->n + n > WF_PAGED_MAX ? wf_alert_people_max(wf_schema_version(db)) : WF_PAGED_MAX);
+}
+
+void wf_chosen_filter(struct wf_chosen *c, bool (*keep)(void *ctx, const char *user), void *ctx)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < c->n; i++)
+        if (keep(ctx, c->user[i])) {
+            c->user[n] = c->user[i];
+            c->why[n++] = c->why[i];
+        }
+    c->n = n;
 }

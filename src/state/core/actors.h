@@ -3,6 +3,7 @@
 #ifndef WF_STATE_ACTORS_H
 #define WF_STATE_ACTORS_H
 
+#include "proto/page_reason.h"
 #include "state/core/machine.h"
 
 struct wf_user_row {
@@ -47,20 +48,25 @@ bool wf_is(const struct wf_op *op, const char *user);
 // People, each once, with the reason why they are meant. Begins as {0}.
 struct wf_chosen {
     size_t n, capacity;
-    const char **user, **why; // in the arena, which must not be rewound while the list is used
-    const char *lacks;        // the first reason why somebody is missing, or NULL
+    const char **user;          // in the arena, which must not be rewound while the list is used
+    const Wf__PageReason **why; // likewise; NULL for people who are only listed
+    const char *lacks;          // the first reason why somebody is missing, or NULL
 };
 
 // A list of one person, valid until the end of the enclosing block.
 #define WF_ONE_CHOSEN(user_, why_)                                                                 \
-    ((struct wf_chosen){.n = 1, .user = (const char *[]){user_}, .why = (const char *[]){why_}})
+    ((struct wf_chosen){                                                                           \
+        .n = 1, .user = (const char *[]){user_}, .why = (const Wf__PageReason *[]){why_}})
 
-// Adds people who are meant for one reason, such as "by name", up to WF_PAGED_MAX in all.
+// Adds people who are meant for one reason, up to WF_PAGED_MAX in all.
 void wf_choose(struct wf_arena *a, struct wf_chosen *c, const char *const *users, size_t n,
-               const char *why);
+               const Wf__PageReason *why);
 // The same for a list that may contain teams: up to wf_alert_people_max(). users has no duplicates.
 void wf_choose_targets(struct wf_db *db, struct wf_arena *a, struct wf_chosen *c,
-                       const char *const *users, size_t n, const char *why);
+                       const char *const *users, size_t n, const Wf__PageReason *why);
+
+// Keeps the people for whom keep() is true, in their order.
+void wf_chosen_filter(struct wf_chosen *c, bool (*keep)(void *ctx, const char *user), void *ctx);
 
 // The most people that one alert pages at a time.
 size_t wf_alert_people_max(int schema);

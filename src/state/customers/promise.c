@@ -142,7 +142,9 @@ static void page(struct wf_op *op, const Wf__Incident *inc, const char *owner, w
         .kind = WF__ALERT_KIND__UPDATE_OVERDUE,
         .facts = WF_FACTS(.id = inc->id),
         .incident = inc};
-    const char *why = owner == inc->commander ? "in command" : "holds Comms";
+    const Wf__PageReason *why = owner == inc->commander
+                                    ? WF_PAGE_REASON(op->arena, COMMANDER)
+                                    : WF_PAGE_REASON(op->arena, ROLE_HOLDER, .role = "Comms");
     const Wf__Alert *m = wf_muster_call(op, &call, &WF_ONE_CHOSEN(owner, why));
     wf_mark_set(db, WF_MARK_OVERDUE, inc->id, "", wf_alert_number(m->id));
 }

@@ -203,7 +203,7 @@ static void page(struct wf_op *op, const Wf__Drill *d, const Wf__Incident *inc, 
         .by = &wf_the_pager, .whose = player_of(op, inc->id), .summary = summary, .incident = inc};
     struct wf_chosen c = {0};
 
-    wf_choose(op->arena, &c, d->participants, d->n_participants, "takes part in the drill");
+    wf_choose(op->arena, &c, d->participants, d->n_participants, WF_PAGE_REASON(op->arena, DRILL));
     wf_muster_call(op, &call, &c);
 }
 

@@ -111,7 +111,7 @@ static bool start(struct wf_op *op, Wf__Incident *inc, const Wf__RotateCommandRe
             wf_need_recipient(op, "users", r->users[i], WF__INCIDENT_ROLE__COMMANDER);
     if (!wf_fits(op))
         return false;
-    wf_choose(op->arena, &c, r->users, r->n_users, "");
+    wf_choose(op->arena, &c, r->users, r->n_users, NULL);
     if (c.n == 0)
         wf_commanders_all(&op->s->db, op->arena, &c);
     t->users = wf_arena_alloc(op->arena, WF_LIST_MAX * sizeof *t->users);

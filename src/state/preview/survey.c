@@ -368,7 +368,8 @@ static void survey_responder(struct surveyor *v, struct wf_surveyed *user)
             : NULL;
     if (provider && provider->fault == CAUSE(NO_SECRET))
         user->fault = CAUSE(NO_PROVIDER);
-    if (user->reach->wants_waking && !v->earlier) // self-monitoring may not have noted it yet
+    // Self-monitoring may not have noted it yet.
+    if (user->reach->waking == WF_WAKING_PRESENT && !v->earlier)
         wf_mark_set(db, WF_MARK_WORKED,
                     wf_arena_printf(v->op->arena, WF_SUBJECT_WAKING " %s", user->name), "", 1);
 }

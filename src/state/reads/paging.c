@@ -21,7 +21,6 @@
 #include "state/oncall/shifts.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/commanders.h"
-#include "state/paging/alerts/steps.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/devices.h"
@@ -36,6 +35,7 @@
 #include "state/paging/triage/service_changes.h"
 #include "state/site/news.h"
 #include "domain/wording/alerts.h"
+#include "state/paging/forecast/next_step.h"
 
 bool wf_state_node_is_down(struct wf_state_reader *r, const char *name)
 {
@@ -119,7 +119,11 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
         wf_describe_alert(to, d->alert);
     wf_chat_complete(db, a, d);
     d->stored_text = p->text;
-    p->text = wf_describe_page(to, p);
+    const Wf__PagedPerson *who =
+        d->alert && p->kind == WF__PAGE_KIND__ALERT ? wf_alert_person(d->alert, p->user) : NULL;
+    // The alert may have come to the person again since, for another reason.
+    bool typed = who && who->reason && strcmp(who->why, p->text) == 0;
+    p->text = typed ? wf_describe_page_reason(to, who->reason) : wf_describe_page(to, p);
     return d;
 }
 
@@ -173,35 +177,31 @@ static const char *user_name(struct wf_state_reader *r, const char *user)
     return wf_display_name_of(r->db, &r->arena, "user", user);
 }
 
-// Returns "Sam and 2 more" for those of c whom the alert can reach besides the page's person, or NULL.
+// Returns "Sam and 2 more" for those of c who are not the page's person, or NULL.
 static const char *name_chosen(struct wf_state_reader *r, const Wf__Delivery *d,
                                const struct wf_chosen *c)
 {
     const char *first = NULL;
     size_t n = 0;
 
-    for (size_t i = 0; i < c->n; i++) // the rest of a large team is only counted
-        if (strcmp(c->user[i], d->page->user) != 0 &&
-            (n >= WF_PAGED_MAX ||
-             wf_contacts_reach(r->db, &r->arena, c->user[i], d->alert->urgency)) &&
-            n++ == 0)
+    for (size_t i = 0; i < c->n; i++)
+        if (strcmp(c->user[i], d->page->user) != 0 && n++ == 0)
             first = user_name(r, c->user[i]);
     return n > 1 ? wf_arena_printf(&r->arena, "%s and %zu more", first, n - 1) : first;
 }
 
-static void find_people(struct wf_state_reader *r, const Wf__Delivery *d, const Wf__Policy *p,
-                        wf_unix_ms now, struct wf_beside *out)
+static void find_people(struct wf_state_reader *r, const Wf__Delivery *d, wf_unix_ms now,
+                        struct wf_beside *out)
 {
     const Wf__Alert *m = d->alert;
-    struct wf_chosen next = {0};
-    struct wf_chosen escalated = {0};
+    struct wf_next_step next = {0};
+    struct wf_next_step escalated = wf_forecast_next_step(r->db, &r->arena, m, d->page->user, now);
 
-    if (m->escalates_at && m->step < p->n_steps)
-        wf_policy_people(r->db, &r->arena, p, m->step, wf_timestamp_ms(m->escalates_at), m->urgency,
-                         &next);
-    wf_steps_preview(r->db, &r->arena, m, d->page->user, now, &escalated);
-    out->next = name_chosen(r, d, &next);
-    out->escalates_to = name_chosen(r, d, &escalated);
+    if (m->escalates_at)
+        next = wf_forecast_next_step(r->db, &r->arena, m, NULL, wf_timestamp_ms(m->escalates_at));
+    out->next = name_chosen(r, d, &next.paged);
+    out->unreachable = name_chosen(r, d, &next.skipped);
+    out->escalates_to = name_chosen(r, d, &escalated.paged);
     out->reader = user_name(r, d->page->user);
     out->responder = strcmp(m->resolved_by, "watchfire") == 0
                          ? "Watchfire"
@@ -281,7 +281,7 @@ int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, wf_unix_ms
     unsigned left = WF_STEPS_MAX; // schedules to read: whoever has the link can ask again and again
 
     *out = (struct wf_beside){.time_zone = wf_user_zone(r->db, &r->arena, d->page->user)};
-    find_people(r, d, p, now, out);
+    find_people(r, d, now, out);
     out->runbook = wf_runbook_of_alert(r->db, &r->arena, d->alert);
     out->n_changes = wf_changes_of_alert(r->db, &r->arena, d->alert, &out->changes);
     for (size_t i = 0; i < p->n_steps; i++)

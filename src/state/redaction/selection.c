@@ -58,7 +58,8 @@ static void add_field(void *ctx, const struct wf_text_field *f)
 
     // An alert's facts repeat a part of its summary, which may be another record's text.
     if (class > WF_TEXT_NAME && f->message->descriptor != &wf__message_facts__descriptor &&
-        !wf_text_field_in(f, " Event.text announcement PagedPerson.why Label.name "))
+        !wf_text_field_in(f,
+                          " Event.text announcement PagedPerson.why PageReason.role Label.name "))
         add(t, f->path, *f->value, class == WF_TEXT_PROSE,
             !wf_text_field_in(
                 f, " value more_values source details on_behalf_of who caller transcript "));

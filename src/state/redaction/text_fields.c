@@ -97,6 +97,7 @@ const struct wf_message_texts wf_message_texts[] = {
     {"Page", .prose = "text", .names = "key user login_email encrypted_url provider first_provider allowed_providers schedule"},
     {"ExpectedPage", .unstored = "provider problem failing_provider description"},
     {"PagedPerson", .prose = "why", .names = "user", .unstored = "why_description"},
+    {"PageReason", .prose = "role", .names = "name requested_by reassigned_by"},
     {"PagerRecord", .names = "alert_id service users page_key contact_id provider node no_quorum"},
     {"Policy", .prose = "display_name", .names = "name manager owner_team"},
     {"PolicyStep", .names = "users schedules teams managers_of"},

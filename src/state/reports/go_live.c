@@ -90,7 +90,7 @@ static void read_step(struct wf_state_reader *r, const Wf__PolicyStep *step, Wf_
             continue;
         size_t n = wf_shifts_find(r->db, &r->arena, step->schedules[i], &ahead, &shifts);
         for (size_t k = 0; k < n; k++)
-            wf_choose_targets(r->db, &r->arena, people, shifts[k]->users, shifts[k]->n_users, "");
+            wf_choose_targets(r->db, &r->arena, people, shifts[k]->users, shifts[k]->n_users, NULL);
     }
 }
 

@@ -37,8 +37,8 @@ static void find_unreachable(struct wf_state_reader *r, Wf__OnCall *o)
 {
     struct wf_chosen people = {0};
 
-    wf_choose(&r->arena, &people, o->users, o->n_users, "");
-    wf_choose(&r->arena, &people, o->next, o->n_next, "");
+    wf_choose(&r->arena, &people, o->users, o->n_users, NULL);
+    wf_choose(&r->arena, &people, o->next, o->n_next, NULL);
     o->unreachable = wf_reader_rows(r, people.n + 1);
     for (size_t i = 0; i < people.n; i++)
         if (wf_user_unreachable(r->db, &r->arena, people.user[i]))

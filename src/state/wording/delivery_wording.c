@@ -13,13 +13,13 @@
 #include "state/wording/handoff_wording.h"
 #include "state/incident/incident.h"
 #include "state/paging/alerts/alerts.h"
-#include "state/paging/alerts/steps.h"
 #include "state/paging/spool/spooled.h"
 #include "domain/wording/alerts.h"
 #include "domain/wording/notices.h"
 #include "domain/wording/pages.h"
 #include "domain/wording/rules.h"
 #include "domain/wording/times.h"
+#include "state/paging/forecast/next_step.h"
 
 enum { OTHER_ALERTS_SHOWN = 5, OTHER_TITLE_MAX = 200, CARD_NAMES = 21 };
 
@@ -49,12 +49,11 @@ static const char *time_of(const struct context *c, const Google__Protobuf__Time
 
 static const char *next_step(const struct context *c, const Wf__Alert *m)
 {
-    struct wf_chosen next = {0};
-
     if (!m->escalates_at || m->state != WF__ALERT_STATE__TRIGGERED)
         return "";
     // A step that is due by its time skips nobody, so it may be the reader's again.
-    wf_steps_preview(c->db, c->a, m, NULL, wf_timestamp_ms(m->escalates_at), &next);
+    struct wf_chosen next =
+        wf_forecast_next_step(c->db, c->a, m, NULL, wf_timestamp_ms(m->escalates_at)).paged;
     if (next.n == 0 || (next.n == 1 && strcmp(next.user[0], c->page->user) == 0))
         return "";
     return wf_arena_printf(c->a, "Escalates to %s%s at %s.", name_of(c, "user", next.user[0]),

@@ -59,7 +59,8 @@ static void describe_hit(struct walk *w, Wf__SearchHit *hit)
 
 static void describe_person(struct walk *w, Wf__PagedPerson *person)
 {
-    person->why_description = wf_describe_reason(w->to, person->why);
+    person->why_description = person->reason ? wf_describe_page_reason(w->to, person->reason)
+                                             : wf_describe_reason(w->to, person->why);
     if (person->expected)
         wf_describe_expected_page(w->to, person->expected);
     if (person->not_notified)

@@ -64,6 +64,10 @@ static void buttons_follow_the_alert(void **state)
     assert_true(!shows("Runbook") && shows(">Escalate now<"));
     beside.escalates_to = "Blake Turner";
     assert_true(shows(">Escalate to Blake Turner now<"));
+    alert.escalates_at = alert.triggered_at;
+    beside.unreachable = "Bob";
+    assert_true(!shows("Escalates to") && shows(". Bob cannot be paged."));
+    alert.escalates_at = NULL;
     page.answers = 1 << WF__ANSWER__ACKNOWLEDGE;
     assert_true(!shows(">Acknowledge<") && shows("use a newer notification"));
     alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
@@ -202,7 +206,7 @@ static void the_worst_alert_is_escaped_and_fits(void **state)
     incident.id = incident.title = incident.commander = evil;
     alert.escalates_at = alert.ack_ends_at = &soon;
     beside.incident = &incident;
-    beside.pager = beside.next = beside.escalates_to = evil;
+    beside.pager = beside.next = beside.escalates_to = beside.unreachable = evil;
     beside.reader = beside.responder = beside.commander = evil;
     Wf__VitalReading vital = WF__VITAL_READING__INIT;
     vital.display_name = vital.value = vital.unit = evil;

@@ -8,6 +8,7 @@
 #include "domain/pager/match/labels.h"
 #include "domain/pager/match/signal.h"
 #include "proto/names.h"
+#include "proto/page_reason.h"
 #include "proto/time.h"
 
 int64_t wf_og_alert_number(const char *id)
@@ -43,9 +44,13 @@ bool wf_og_is_snoozed(const Wf__Alert *m)
 // Only the reason for a page records a reassignment.
 const char *wf_og_owner(const Wf__Alert *m)
 {
-    for (size_t i = 0; i < m->n_people && !*m->acknowledged_by; i++)
-        if (!m->people[i]->relieved && strstr(m->people[i]->why, " reassigned it"))
+    struct wf_page_reason_buffer buffer;
+
+    for (size_t i = 0; i < m->n_people && !*m->acknowledged_by; i++) {
+        const Wf__PageReason *why = wf_page_reason_of(m->people[i], &buffer);
+        if (!m->people[i]->relieved && why && *why->reassigned_by)
             return m->people[i]->user;
+    }
     return m->acknowledged_by;
 }
 

@@ -75,9 +75,12 @@ size_t wf_alert_note_people(struct wf_op *op, const struct wf_alert *a, size_t n
         if (p->unreachable == reached)
             continue;
         r->users[r->n_users++] = p->user;
-        if (r->n_users <= NAMES_SHOWN)
-            names = wf_arena_printf(op->arena, "%s%s%s (%s)", names, r->n_users > 1 ? ", " : "",
-                                    p->user, p->why);
+        if (r->n_users > NAMES_SHOWN)
+            continue;
+        names = wf_arena_printf(op->arena, "%s%s%s (%s)", names, r->n_users > 1 ? ", " : "",
+                                p->user, p->why);
+        if (p->reason)
+            r->reasons = wf_arena_grow(op->arena, r->reasons, r->n_reasons++, p->reason);
     }
     if (r->n_users > NAMES_SHOWN)
         names = wf_arena_printf(op->arena, "%s and %zu more", names, r->n_users - NAMES_SHOWN);

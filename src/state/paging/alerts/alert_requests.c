@@ -203,7 +203,7 @@ static void choose_for_service(struct wf_op *op, const char *name, struct wf_cho
         wf_policy_people(db, op->arena, p, i, op->time, WF__URGENCY__HIGH, &step);
         if (reaches_somebody(op, &step, WF__URGENCY__HIGH)) {
             wf_choose_targets(db, op->arena, c, step.user, step.n,
-                              wf_arena_printf(op->arena, "for %s", name));
+                              WF_PAGE_REASON(op->arena, SERVICE_RESPONDER, .name = name));
             return;
         }
     }
@@ -225,8 +225,8 @@ static void choose(struct wf_op *op, const char *target, struct wf_chosen *c)
         wf_step_people(&op->s->db, op->arena, &step, op->time, c);
 }
 
-// Adds the people of a request's targets. did: what the caller does to them.
-static void choose_all(struct wf_op *op, const char **targets, size_t n, const char *did,
+// Adds the people of a request's targets.
+static void choose_all(struct wf_op *op, const char **targets, size_t n, bool reassigns,
                        struct wf_chosen *c)
 {
     if (!wf_need_range(op, "targets", n, 1, WF_TARGETS_MAX) ||
@@ -237,8 +237,11 @@ static void choose_all(struct wf_op *op, const char **targets, size_t n, const c
             wf_commanders_at(&op->s->db, op->arena, op->time, c);
         else
             choose(op, targets[i], c);
-    for (size_t i = 0; i < c->n; i++)
-        c->why[i] = wf_arena_printf(op->arena, "%s %s, %s", op->actor->name, did, c->why[i]);
+    for (size_t i = 0; i < c->n; i++) {
+        Wf__PageReason *why = wf_page_reason_copy(op->arena, c->why[i]);
+        *(reassigns ? &why->reassigned_by : &why->requested_by) = op->actor->name;
+        c->why[i] = why;
+    }
 }
 
 bool wf_need_somebody(struct wf_op *op, const struct wf_chosen *c, Wf__Urgency urgency)
@@ -261,7 +264,7 @@ void wf_people_call(struct wf_op *op, const Wf__CallPeopleRequest *r)
 
     wf_need_line(op, "why", r->why, 1, WF_SUMMARY_MAX);
     wf_need_url(op, "url", r->url, 0);
-    choose_all(op, r->targets, r->n_targets, "calls", &c);
+    choose_all(op, r->targets, r->n_targets, false, &c);
     if (!wf_fits(op) ||
         (names_incident(op, r->incident_id) &&
          !(call.incident = wf_incident_load(op, r->incident_id))) ||
@@ -279,7 +282,7 @@ void wf_alert_reassign(struct wf_op *op, const Wf__ReassignAlertRequest *r)
     struct wf_chosen c = {0};
     struct wf_alert a;
 
-    choose_all(op, r->targets, r->n_targets, "reassigned it", &c);
+    choose_all(op, r->targets, r->n_targets, true, &c);
     if (!wf_fits(op) || !wf_need_live_alert(op, r->alert_id, &a) ||
         !wf_need_unrestricted(op, &a, op->actor, "reassign") ||
         !wf_need_somebody(op, &c, a.m->urgency))

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits/state.h"
+#include "domain/pager/delivery/channel.h"
 #include "domain/pager/match/signal.h"
 #include "domain/pager/delivery/way.h"
 #include "proto/names.h"
@@ -16,16 +17,18 @@
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/core/resources/things.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/ledger.h"
-#include "state/paging/alerts/steps.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/not_notified.h"
 #include "state/paging/delivery/notified.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/reroute.h"
 #include "state/paging/delivery/overrun.h"
+#include "state/paging/delivery/waking.h"
+#include "state/paging/forecast/next_step.h"
 #include "state/paging/ingest/late.h"
 #include "state/paging/ingest/routing_keys.h"
 #include "state/paging/rules/holds.h"
@@ -364,12 +367,19 @@ int wf_alert_get(struct wf_state_reader *r, const char *id, Wf__Alert **out, str
                                  wf_arena_cut(&r->arena, id, WF_USER_NAME_MAX));
 }
 
-enum wf_pages_fate wf_alert_fate(struct wf_db *db, struct wf_arena *a, int64_t alert,
+enum wf_pages_fate wf_alert_fate(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
                                  const Wf__PagedPerson *who, wf_unix_ms now)
 {
     enum wf_pages_fate fate = WF_FATE_FAILED;
-    int64_t page = 0, next, ignored = wf_reroute_ignored_channels(db, a, alert, who->user);
+    enum wf_waking waking = WF_WAKING_NEVER;
+    int64_t alert = wf_alert_number(m->id), page = 0, next, ignored = 0;
 
+    if (wf_schema_version(db) < WF_SCHEMA_7)
+        ignored = wf_reroute_ignored_channels(db, a, alert, who->user);
+    else if (m->urgency == WF__URGENCY__HIGH)
+        waking = wf_waking_of(db, a, who->user);
+    if (waking != WF_WAKING_NEVER)
+        ignored = wf_channels_quiet();
     while ((next = wf_db_int(db, 0,
                              "SELECT page FROM told INDEXED BY told_alive"
                              " CROSS JOIN contacts c ON c.id = contact"
@@ -388,10 +398,12 @@ enum wf_pages_fate wf_alert_fate(struct wf_db *db, struct wf_arena *a, int64_t a
                            now - WF_FAILING_MS;
         fate = failing && fate != WF_FATE_OPEN ? WF_FATE_FAILING : WF_FATE_OPEN;
     }
-    return page == 0 || wf_db_int(db, 0,
-                                  "SELECT 1 FROM waiting CROSS JOIN contacts c ON c.id = contact"
-                                  " WHERE alert = ? AND user = ? AND NOT ? >> channel & 1",
-                                  "isi", alert, who->user, ignored)
+    // Without a page, one is still to come, unless nothing is left to send it to.
+    bool expected = page == 0 && !(waking == WF_WAKING_LOST && who->rules_done_at);
+    return expected || wf_db_int(db, 0,
+                                 "SELECT 1 FROM waiting CROSS JOIN contacts c ON c.id = contact"
+                                 " WHERE alert = ? AND user = ? AND NOT ? >> channel & 1",
+                                 "isi", alert, who->user, ignored)
                ? WF_FATE_OPEN
                : fate;
 }
@@ -406,8 +418,7 @@ static void complete(struct wf_state_reader *r, Wf__Alert *a)
     wf_not_notified_fill(r->db, &r->arena, a, &(int){WF_NOT_NOTIFIED_ROWS});
     wf_silence_fill(r->db, &r->arena, a, &(int64_t){WF_SILENCE_STEPS});
     for (size_t i = 0; i < a->n_people; i++)
-        if (wf_alert_fate(r->db, &r->arena, wf_alert_number(a->id), a->people[i], 0) ==
-            WF_FATE_FAILED)
+        if (wf_alert_fate(r->db, &r->arena, a, a->people[i], 0) == WF_FATE_FAILED)
             a->people[i]->unreachable = true;
 }
 
@@ -417,15 +428,18 @@ int wf_query_alert(struct wf_state_reader *r, const Wf__GetAlertRequest *q, Prot
     Wf__GetAlertResponse *answer =
         WF_NEW(&r->arena, Wf__GetAlertResponse, wf__get_alert_response__init);
     int rc = wf_alert_get(r, q->alert_id, &answer->alert, err);
-    struct wf_chosen next = {0};
 
     *out = &answer->base;
     if (rc != WF_OK)
         return rc;
     complete(r, answer->alert);
-    if (*q->escalated_by)
-        wf_steps_preview(r->db, &r->arena, answer->alert, q->escalated_by, 0, &next);
-    answer->escalates_to = next.user;
-    answer->n_escalates_to = next.n;
+    if (!*q->escalated_by)
+        return WF_OK;
+    struct wf_next_step next =
+        wf_forecast_next_step(r->db, &r->arena, answer->alert, q->escalated_by, 0);
+    answer->escalates_to = next.paged.user;
+    answer->n_escalates_to = next.paged.n;
+    answer->escalation_skips = next.skipped.user;
+    answer->n_escalation_skips = next.skipped.n;
     return WF_OK;
 }

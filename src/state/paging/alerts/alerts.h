@@ -78,8 +78,8 @@ enum wf_pages_fate {
     WF_FATE_FAILED, // all are over
 };
 enum { WF_FAILING_MS = 2 * 60 * 1000 }; // a shorter outage of a provider changes nothing
-// now may be 0: then none is FAILING.
-enum wf_pages_fate wf_alert_fate(struct wf_db *db, struct wf_arena *a, int64_t alert,
+// now may be 0: then none is FAILING. Emails count only as state/paging/delivery/waking.h says.
+enum wf_pages_fate wf_alert_fate(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
                                  const Wf__PagedPerson *who, wf_unix_ms now);
 
 int wf_query_alert(struct wf_state_reader *r, const Wf__GetAlertRequest *q, ProtobufCMessage **out,

@@ -3,12 +3,14 @@
 #include "base/assert.h"
 #include "domain/pager/delivery/contact.h"
 #include "proto/time.h"
+#include "state/core/due.h"
 #include "state/paging/alerts/deserted.h"
 #include "state/paging/alerts/escalation_parts.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/low_urgency.h"
 #include "state/paging/delivery/waiting.h"
+#include "state/paging/delivery/waking.h"
 #include "state/paging/rules/memo.h"
 
 size_t wf_alert_come_to(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c,
@@ -18,7 +20,9 @@ size_t wf_alert_come_to(struct wf_op *op, struct wf_alert *a, const struct wf_ch
     for (size_t i = 0; i < c->n; i++) {
         const struct wf_memo_contacts *own = wf_contacts_for_alert(op, a->m, c->user[i]);
         Wf__PagedPerson *p = wf_alert_add_person(op, a->m, c->user[i]);
-        p->why = c->why[i];
+        p->why = wf_page_reason_sentence(op->arena, c->why[i]);
+        if (c->why[i] && wf_has_schema(op, WF_SCHEMA_7))
+            p->reason = wf_page_reason_copy(op->arena, c->why[i]);
         p->paged_at = wf_arena_time(op->arena, meant);
         p->rules_done_at = a->m->shadow ? NULL : wf_arena_time(op->arena, meant - 1);
         p->unreachable = !wf_contacts_have_rule(own->all, own->n, a->m->urgency);
@@ -48,6 +52,18 @@ static bool lost_first_page(struct wf_op *op, const struct wf_alert *a, const Wf
     return p->pending && !p->unreachable && !p->earlier;
 }
 
+// True if the step may have to end for a reason that no failing page will report: the person has only email left,
+// has just got an email after their pages failed, or cannot be paged in a step that sends emails to others.
+static bool needs_review(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPerson *p,
+                         const struct wf_memo_contacts *own, bool is_new)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_7) || a->m->urgency != WF__URGENCY__HIGH || p->earlier ||
+        (p->unreachable && !(is_new && a->m->n_people > 1)))
+        return false;
+    return p->failing ||
+           wf_waking_among(&op->s->db, op->arena, p->user, own->all, own->n) == WF_WAKING_LOST;
+}
+
 // Fires the person's rules that are due. Returns when the next one is.
 static wf_unix_ms follow_rules(struct wf_op *op, const struct wf_alert *a, Wf__PagedPerson *p)
 {
@@ -70,6 +86,8 @@ static wf_unix_ms follow_rules(struct wf_op *op, const struct wf_alert *a, Wf__P
         }
         next = wf_earlier(next, wf_contact_next(c, a->m->urgency, paged, op->time, op->time));
     }
+    if (needs_review(op, a, p, own, done < paged))
+        wf_due_by(op, WF_DUE_UNREACHED, wf_due_id(op, a->number), op->time);
     wf_arena_back(op->arena, mark);
     WF_ASSERT(next > op->time); // or the alert's timer would never rest
     p->rules_done_at = wf_arena_time(op->arena, op->time);

@@ -69,7 +69,7 @@ void wf_commanders_at(struct wf_db *db, struct wf_arena *a, wf_unix_ms at, struc
     wf_step_people(db, a, &step, at, &now);
     if (step.n_schedules == 0)
         c->lacks = "there is no commander rotation (watchfire schedule update NAME --commanders)";
-    wf_choose_targets(db, a, c, now.user, now.n, "on call as incident commander");
+    wf_choose_targets(db, a, c, now.user, now.n, WF_PAGE_REASON(a, COMMANDER_ON_CALL));
 }
 
 void wf_commanders_all(struct wf_db *db, struct wf_arena *a, struct wf_chosen *c)
@@ -81,7 +81,7 @@ void wf_commanders_all(struct wf_db *db, struct wf_arena *a, struct wf_chosen *c
         for (size_t k = 0; s && k < s->n_layers; k++)
             for (size_t u = 0; u < s->layers[k]->n_users; u++)
                 if (*s->layers[k]->users[u])
-                    wf_choose(a, c, &s->layers[k]->users[u], 1, "a commander");
+                    wf_choose(a, c, &s->layers[k]->users[u], 1, NULL);
     }
 }
 
@@ -113,7 +113,7 @@ static void choose(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc
                    const char *caller, wf_unix_ms at, struct wf_chosen *c)
 {
     if (inc && strcmp(inc->commander, caller) != 0)
-        wf_choose(a, c, &inc->commander, 1, "in command");
+        wf_choose(a, c, &inc->commander, 1, WF_PAGE_REASON(a, COMMANDER));
     else
         wf_commanders_at(db, a, at, c);
 }
@@ -225,7 +225,7 @@ bool wf_commander_next(struct wf_op *op, struct wf_alert *call, struct wf_chosen
         if (strcmp(all.user[i], caller) == 0 || (p && (p->paged_at || p->answer)) ||
             !wf_contacts_reach(db, op->arena, all.user[i], WF__URGENCY__HIGH))
             continue;
-        wf_choose(op->arena, next, &all.user[i], 1, "a commander, and no other comes");
+        wf_choose(op->arena, next, &all.user[i], 1, WF_PAGE_REASON(op->arena, NEXT_COMMANDER));
         m->escalates_at = wf_arena_time(op->arena, op->time + FIVE_MINUTES_MS);
         return true;
     }
@@ -236,7 +236,7 @@ bool wf_commander_next(struct wf_op *op, struct wf_alert *call, struct wf_chosen
         .facts = WF_FACTS(.id = m->id),
         .summary = wf_arena_printf(op->arena,
                                    "No incident commander comes for %s: find one yourself", m->id)};
-    wf_choose(op->arena, next, &caller, 1, "called the commander");
+    wf_choose(op->arena, next, &caller, 1, WF_PAGE_REASON(op->arena, REQUESTED_COMMANDER));
     m->commander_call_id = wf_muster_call(op, &back, next)->id; // so they end together
     m->escalates_at = NULL;
     return false;

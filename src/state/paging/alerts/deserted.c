@@ -7,15 +7,18 @@
 #include <string.h>
 
 #include "base/limits/state.h"
+#include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/way.h"
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/core/resources/ownership.h"
 #include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/overrun.h"
+#include "state/paging/delivery/waking.h"
 #include "state/paging/rules/memo.h"
 #include "state/paging/spool/alone.h"
 
@@ -49,7 +52,7 @@ bool wf_deserted_recover(struct wf_op *op, struct wf_alert *a)
         if (!p->failing)
             continue;
         op->work++;
-        if (wf_alert_fate(&op->s->db, op->arena, a->number, p, op->time) == WF_FATE_ARRIVED) {
+        if (wf_alert_fate(&op->s->db, op->arena, a->m, p, op->time) == WF_FATE_ARRIVED) {
             p->failing = p->unreachable = false;
             any = true;
         }
@@ -57,19 +60,15 @@ bool wf_deserted_recover(struct wf_op *op, struct wf_alert *a)
     return any;
 }
 
-static bool reaches_nobody(const Wf__Alert *m)
+static bool reaches_nobody(struct wf_op *op, const Wf__Alert *m)
 {
-    if (m->state != WF__ALERT_STATE__TRIGGERED || m->urgency != WF__URGENCY__HIGH || m->shadow)
-        return false;
-    for (size_t i = 0; i < m->n_people; i++)
-        if (wf_person_reached(m->people[i]))
-            return false;
-    return true;
+    return m->state == WF__ALERT_STATE__TRIGGERED && m->urgency == WF__URGENCY__HIGH &&
+           !m->shadow && !wf_alert_reaches_somebody(&op->s->db, op->arena, m, NULL);
 }
 
 bool wf_deserted(struct wf_op *op, const struct wf_alert *a)
 {
-    if (!reaches_nobody(a->m) || a->m->signal->test)
+    if (!reaches_nobody(op, a->m) || a->m->signal->test)
         return false;
     if (!a->service)
         return wf_owners_call(a);
@@ -92,26 +91,18 @@ bool wf_deserted_unroutable(struct wf_op *op, const struct wf_alert *a, struct w
         return false;
     wf_owners_admins(&op->s->db, op->arena, admins);
     for (size_t i = 0; i < admins->n; i++)
-        admins->why[i] = policy_deleted
-                             ? "admin; the alert's escalation policy was deleted"
-                             : "admin; the alert's labels are incomplete and no route matches";
+        admins->why[i] = policy_deleted ? WF_PAGE_REASON(op->arena, POLICY_DELETED)
+                                        : WF_PAGE_REASON(op->arena, NOT_ROUTED);
     return admins->n > 0;
 }
 
 // --- who can be woken ---------------------------------------------------------------------------
 
-static void keep_wakeable(struct wf_op *op, struct wf_chosen *c)
+static bool has_urgent_rule(void *op, const char *user)
 {
-    size_t n = 0;
+    const struct wf_memo_contacts *own = wf_memo_contacts(op, user);
 
-    for (size_t k = 0; k < c->n; k++) {
-        const struct wf_memo_contacts *own = wf_memo_contacts(op, c->user[k]);
-        if (!wf_contacts_have_rule(own->all, own->n, WF__URGENCY__HIGH))
-            continue;
-        c->user[n] = c->user[k];
-        c->why[n++] = c->why[k];
-    }
-    c->n = n;
+    return wf_contacts_have_rule(own->all, own->n, WF__URGENCY__HIGH);
 }
 
 // Lists who can be woken on step i now. The manager stands behind the last step.
@@ -122,45 +113,49 @@ static void wakes(struct wf_op *op, const Wf__Service *s, size_t i, struct wf_ch
     *c = (struct wf_chosen){0};
     if (i == policy->n_steps) {
         const char *owner = wf_owner_person(&op->s->db, op->arena, &s->base);
-        wf_choose(op->arena, c, &owner, 1, "manager");
+        wf_choose(op->arena, c, &owner, 1, NULL);
     }
     if (i < policy->n_steps) {
         wf_step_people(&op->s->db, op->arena, policy->steps[i], op->time, c);
         wf_step_count(op, policy->steps[i], c->n);
     }
-    keep_wakeable(op, c);
+    wf_chosen_filter(c, has_urgent_rule, op);
 }
 
 // True if a contact of the person was added or changed since the alert came to them.
-static bool has_new_contact(struct wf_op *op, const Wf__PagedPerson *p)
+static bool has_new_contact(struct wf_db *db, struct wf_arena *a, const Wf__PagedPerson *p,
+                            wf_unix_ms now)
 {
-    const struct wf_memo_contacts *own = wf_memo_contacts(op, p->user);
+    struct wf_arena_mark mark = wf_arena_here(a);
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    bool found = false;
 
-    for (size_t i = 0; i < own->n; i++) {
-        wf_unix_ms changed = wf_timestamp_ms(own->all[i]->updated_at);
-        if (changed > wf_timestamp_ms(p->paged_at) && changed <= op->time)
-            return true;
+    for (size_t i = 0, n = wf_contacts_of(db, a, p->user, all); i < n; i++) {
+        wf_unix_ms changed = wf_timestamp_ms(all[i]->updated_at);
+        found |= changed > wf_timestamp_ms(p->paged_at) && changed <= now;
     }
-    return false;
+    wf_arena_back(a, mark);
+    return found;
 }
 
-// Returns from when on the alert may come to the user.
-static wf_unix_ms turn_of(struct wf_op *op, const struct wf_alert *a, const char *user)
+wf_unix_ms wf_deserted_turn(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
+                            const char *user, wf_unix_ms now)
 {
-    const Wf__Alert *m = a->m;
     const Wf__PagedPerson *p = wf_alert_person(m, user);
 
-    if (p && (p->earlier ||
-              (p->answer != WF__ANSWER__ESCALATE && (!p->failing || has_new_contact(op, p)))))
+    if (p && wf_person_reached(p)) // by an email
+        return INT64_MAX;
+    if (p && (p->earlier || (p->answer != WF__ANSWER__ESCALATE &&
+                             (!p->failing || has_new_contact(db, a, p, now)))))
         return 0;
     if (p && p->rules_done_at && !p->unreachable) // a page is still tried
         return INT64_MAX;
-    if (!p && m->n_people < wf_alert_people_max(op->s->schema))
+    if (!p && m->n_people < wf_alert_people_max(wf_schema_version(db)))
         return 0;
     if (!p) // a full list may have lost them, before its first one came
         p = m->people[0];
     wf_unix_ms last = wf_timestamp_ms(p->paged_at), answered = wf_timestamp_ms(p->answered_at);
-    if (answered > last && answered <= op->time) // it stays ahead if the time is set back
+    if (answered > last && answered <= now) // it stays ahead if the time is set back
         last = answered;
     int64_t age = last - wf_timestamp_ms(m->triggered_at), pause = RETRY_MS;
     if (p->answer != WF__ANSWER__ESCALATE && age >= 0 && age < RETRY_MS)
@@ -175,7 +170,7 @@ static wf_unix_ms keep_due(struct wf_op *op, const struct wf_alert *a, struct wf
     size_t n = 0;
 
     for (size_t k = 0; k < c->n; k++) {
-        wf_unix_ms turn = turn_of(op, a, c->user[k]);
+        wf_unix_ms turn = wf_deserted_turn(&op->s->db, op->arena, a->m, c->user[k], op->time);
         if (turn <= op->time) {
             c->user[n] = c->user[k];
             c->why[n++] = c->why[k];
@@ -192,8 +187,7 @@ static void go_to_step(struct wf_op *op, Wf__Alert *m, const Wf__Policy *policy,
 {
     if (policy->steps[i]->round_robin)
         c->n = 1;
-    for (size_t k = 0; k < c->n; k++)
-        c->why[k] = wf_arena_printf(op->arena, "step %zu, %s", i + 1, c->why[k]);
+    wf_step_mark_reasons(op->arena, c, i, false);
     m->step = (uint32_t)i + 1;
     m->escalates_at = wf_arena_time(op->arena, op->time + wf_step_wait_ms(policy->steps[i]));
 }
@@ -204,7 +198,7 @@ static wf_unix_ms look_for_admins(struct wf_op *op, const struct wf_alert *a,
 {
     wf_owners_admins(&op->s->db, op->arena, next);
     op->work++;
-    keep_wakeable(op, next);
+    wf_chosen_filter(next, has_urgent_rule, op);
     return keep_due(op, a, next, op->time + RETRY_MS);
 }
 
@@ -267,25 +261,55 @@ void wf_deserted_forget(struct wf_op *op, const struct wf_alert *a)
 
 // --- a step that fails --------------------------------------------------------------------------
 
+// A step that fails at once has the same time as the next one.
+static bool is_of_earlier_step(const Wf__PagedPerson *p, const Wf__PagedPerson *than)
+{
+    return wf_timestamp_ms(p->paged_at) < wf_timestamp_ms(than->paged_at) ||
+           (p->reason && than->reason && p->reason->step != than->reason->step);
+}
+
+// True if the person's messages cannot wake them in time.
+static bool is_lost(struct wf_op *op, const Wf__Alert *m, const Wf__PagedPerson *p,
+                    bool email_holds)
+{
+    struct wf_db *db = &op->s->db;
+
+    return p->unreachable ||
+           (p->failing && wf_alert_fate(db, op->arena, m, p, op->time) == WF_FATE_FAILING) ||
+           (!email_holds && wf_waking_of(db, op->arena, p->user) == WF_WAKING_NEVER);
+}
+
 // True if no page arrives in time for those to whom the alert came last. Lists those whom a rate limit holds.
 static bool step_failed(struct wf_op *op, const struct wf_alert *a, Wf__PagedPerson **held,
                         size_t *n_held)
 {
     const Wf__Alert *m = a->m;
-    wf_unix_ms last = 0;
+    const Wf__PagedPerson *last = NULL;
+    bool email_holds = true;
 
     for (size_t i = m->n_people; i-- > 0;) {
         const Wf__PagedPerson *p = m->people[i];
-        if (!p->rules_done_at || p->rate_limited || wf_timestamp_ms(p->paged_at) < last)
+        if (!p->rules_done_at || p->rate_limited || (last && is_of_earlier_step(p, last)))
             continue;
-        last = wf_timestamp_ms(p->paged_at);
+        if (!last && p->reason)
+            email_holds = !wf_waking_has_failed(&op->s->db, op->arena, m, p->reason->step);
+        last = p;
         if (wf_overrun_holds(op, a, p))
             held[(*n_held)++] = m->people[i];
-        else if (!p->unreachable && !(p->failing && wf_alert_fate(&op->s->db, op->arena, a->number,
-                                                                  p, op->time) == WF_FATE_FAILING))
+        else if (!is_lost(op, m, p, email_holds))
             return false;
     }
-    return last != 0;
+    return last != NULL;
+}
+
+// Returns the alert's latest page on one of these channels (as bits), or 0.
+static int64_t last_page(struct wf_op *op, int64_t alert, int64_t channels)
+{
+    return wf_db_int(&op->s->db, 0,
+                     "SELECT page FROM told INDEXED BY told_alive CROSS JOIN contacts c"
+                     " ON c.id = contact WHERE alert = ? AND live AND ? >> channel & 1"
+                     " ORDER BY page DESC",
+                     "ii", alert, channels);
 }
 
 // True if ending the step early pages somebody, and uses up no repeat.
@@ -312,6 +336,8 @@ static bool end_failed_step(struct wf_op *op, struct wf_alert *a, bool providers
     wf_alert_note(
         op, a, WF__PAGER_ACTION__NOBODY,
         n_held > 0 ? "does not wait: a rate limit would hold its page past the end of the step"
+        : wf_has_schema(op, WF_SCHEMA_7) && last_page(op, a->number, wf_channels_quiet()) != 0
+            ? "does not wait: nobody in its step can be woken"
         : providers_failed ? "does not wait: no provider is left for the people of its step"
                            : "does not wait: the people of its step cannot be paged any more");
     a->m->escalates_at = wf_arena_time(op->arena, op->time);
@@ -341,9 +367,8 @@ void wf_deserted_unreached(struct wf_op *op, const char *number)
         return;
     for (size_t i = 0; i < a.m->n_people; i++, op->work++) {
         Wf__PagedPerson *p = a.m->people[i];
-        enum wf_pages_fate fate = p->unreachable
-                                      ? WF_FATE_OPEN
-                                      : wf_alert_fate(&op->s->db, op->arena, a.number, p, op->time);
+        enum wf_pages_fate fate =
+            p->unreachable ? WF_FATE_OPEN : wf_alert_fate(&op->s->db, op->arena, a.m, p, op->time);
         if (fate == WF_FATE_FAILED || (fate == WF_FATE_FAILING && !p->failing)) {
             p->failing = true;
             p->unreachable = fate == WF_FATE_FAILED;
@@ -387,7 +412,7 @@ static int64_t first(struct wf_op *op, const char *service, int64_t bits)
         bool known = wf_alert_load(op, number, &a);
         if (known && a.m->state == WF__ALERT_STATE__TRIGGERED && wf_deserted_recover(op, &a))
             wf_due_by(op, WF_DUE_ALERT, wf_due_id(op, number), op->time); // that stores it
-        if (known && reaches_nobody(a.m))
+        if (known && reaches_nobody(op, a.m))
             return number;
         wf_mark_set(db, WF_MARK_DESERTED, service, wf_due_id(op, number), 0);
         if (op->work++ >= WF_DUE_STEP)
@@ -396,15 +421,17 @@ static int64_t first(struct wf_op *op, const char *service, int64_t bits)
     return 0;
 }
 
-// Returns the provider and the error of the last failed attempt of the alert's last page, or NULL.
+// Returns the provider and the error of the last failed attempt of the alert's last page, or NULL. Pages that
+// could have woken somebody come before emails.
 static const char *last_failure(struct wf_op *op, int64_t number)
 {
     struct wf_db *db = &op->s->db;
-    const Wf__Page *p = wf_outbox_read(
-        db, op->arena,
-        wf_db_int(db, 0,
-                  "SELECT max(page) FROM told INDEXED BY told_alive WHERE alert = ? AND live", "i",
-                  number));
+    int64_t page = wf_has_schema(op, WF_SCHEMA_7) ? last_page(op, number, ~wf_channels_quiet()) : 0;
+    if (page == 0)
+        page = wf_db_int(
+            db, 0, "SELECT max(page) FROM told INDEXED BY told_alive WHERE alert = ? AND live", "i",
+            number);
+    const Wf__Page *p = wf_outbox_read(db, op->arena, page);
 
     for (size_t i = p && !wf_way_arrived(p) ? p->n_attempts : 0; i-- > 0;)
         if (*p->attempts[i]->detail)

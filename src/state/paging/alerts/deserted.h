@@ -6,6 +6,7 @@
 // - An alert is deserted if its last step is taken, and nobody is being paged for it. So is an urgent
 //   call to the owners, whose one step has the admins.
 // - People do not count from two minutes after every provider has failed on their pages, until one arrives.
+// - Emails count only as state/paging/delivery/waking.h says.
 // - It comes to whoever can be woken on one of its steps later, and goes on from that step.
 // - Somebody who has passed it on is asked again after half an hour. After pages that failed, the pause
 //   grows from five minutes to that. The tries end a day after its last firing.
@@ -27,6 +28,10 @@ bool wf_deserted(struct wf_op *op, const struct wf_alert *a);
 // Looks for people for a deserted alert, and adds them to an empty next. The alert is then at their
 // step, and the caller pages them. Returns when to look again.
 wf_unix_ms wf_deserted_look(struct wf_op *op, struct wf_alert *a, struct wf_chosen *next);
+
+// Returns from when a deserted alert may come to the user: 0 for at once, INT64_MAX for never.
+wf_unix_ms wf_deserted_turn(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
+                            const char *user, wf_unix_ms now);
 
 // The alert begins again. If it is deserted then, that is news.
 void wf_deserted_forget(struct wf_op *op, const struct wf_alert *a);

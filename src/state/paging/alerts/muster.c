@@ -212,7 +212,7 @@ static void choose_wanted(struct wf_op *op, const Wf__Alert *m, struct wf_chosen
     for (size_t i = 0; i < m->n_people; i++)
         if (wf_person_reached(m->people[i]) && !m->people[i]->needed)
             wf_choose(op->arena, c, &m->people[i]->user, 1,
-                      wf_arena_printf(op->arena, "%s calls, by name", op->actor->name));
+                      WF_PAGE_REASON(op->arena, NAMED, .requested_by = op->actor->name));
 }
 
 void wf_muster_declared(struct wf_op *op, const Wf__Incident *inc, struct wf_alert *a)
@@ -288,8 +288,8 @@ static void add_called(struct wf_db *db, struct wf_arena *a, Wf__Alert *call,
             (call->resolved_at && !p->answer))
             continue;
         p->why = why;
-        p->unreachable = p->unreachable ||
-                         wf_alert_fate(db, a, wf_alert_number(call->id), p, 0) == WF_FATE_FAILED;
+        p->reason = NULL;
+        p->unreachable = p->unreachable || wf_alert_fate(db, a, call, p, 0) == WF_FATE_FAILED;
         b->called[b->n_called++] = p;
     }
 }

@@ -35,7 +35,7 @@ void wf_owners_admins(struct wf_db *db, struct wf_arena *a, struct wf_chosen *ad
         (int64_t)WF__ACTOR_KIND__USER, (int64_t)WF__ROLE__ADMIN, (int64_t)WF_PAGED_MAX);
     while (wf_db_next(db, q)) {
         const char *name = wf_arena_text(a, wf_db_text(q, 0));
-        wf_choose(a, admins, &name, 1, "admin of the cluster");
+        wf_choose(a, admins, &name, 1, WF_PAGE_REASON(a, ADMIN));
     }
 }
 
@@ -191,7 +191,7 @@ static void tell_resource_owners(struct wf_op *op, const Wf__Alert *m, const cha
         if (strncmp(subjects[i], "user ", strlen("user ")) == 0)
             owner = subjects[i] + strlen("user ");
         if (*owner && !wf_alert_person(m, owner))
-            wf_choose(op->arena, &owners, &owner, 1, "");
+            wf_choose(op->arena, &owners, &owner, 1, NULL);
     }
     const struct wf_notice *notice =
         WF_NOTICE(PROBLEM, m->signal->summary, .id = m->id, .text = m->signal->summary);

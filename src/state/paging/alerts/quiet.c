@@ -178,7 +178,10 @@ static void end_answer(struct wf_op *op, struct wf_alert *a, const char *by)
             (p->answer == WF__ANSWER__SNOOZE && !m->for_commander))
             m->acknowledged_by = p->user;
         else if (!p->answer && p->paged_at && !p->rules_done_at)
-            wf_choose_targets(&op->s->db, op->arena, &again, &p->user, 1, p->why);
+            wf_choose_targets(
+                &op->s->db, op->arena, &again, &p->user, 1,
+                wf_page_reason_of(p,
+                                  wf_arena_alloc(op->arena, sizeof(struct wf_page_reason_buffer))));
     }
     m->state = *m->acknowledged_by ? WF__ALERT_STATE__ACKNOWLEDGED : WF__ALERT_STATE__TRIGGERED;
     if (m->for_commander && *m->acknowledged_by)

@@ -12,11 +12,6 @@
 void wf_steps_advance(struct wf_op *op, struct wf_alert *a, const Wf__Policy *policy,
                       wf_unix_ms meant);
 
-// Chooses, into an empty c, the people whom the alert would page if the user escalated it at that
-// time (0: the state's time). Changes nothing. c stays empty for a responder request.
-void wf_steps_preview(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m, const char *user,
-                      wf_unix_ms at, struct wf_chosen *c);
-
 // From schema 6, a step that is very late waits from when it is taken, so that downtime does not page all steps
 // at once. Call this for a page that a node made without a quorum: the wait then counts as it did there.
 void wf_steps_follow_spooled_page(struct wf_op *op, struct wf_alert *a, const char *user,

@@ -32,12 +32,13 @@ void wf_summons_look(struct wf_op *op, const Wf__Incident *inc)
 }
 
 // Calls the user, unless that was done for this cause. which tells it from others with the same why.
-static void summon(struct causes *c, const char *user, const char *why, int64_t which,
+static void summon(struct causes *c, const char *user, const Wf__PageReason *why, int64_t which,
                    Wf__AlertKind kind, Wf__MessageFacts facts, const char *summary)
 {
     struct wf_op *op = c->op;
     struct wf_db *db = &op->s->db;
-    char *key = wf_arena_printf(op->arena, "%s %lld %s", user, (long long)which, why);
+    char *key = wf_arena_printf(op->arena, "%s %lld %s", user, (long long)which,
+                                wf_page_reason_sentence(op->arena, why));
 
     c->keys = wf_arena_grow(op->arena, c->keys, c->n++, key);
     if (wf_mark(db, WF_MARK_SUMMONS, c->inc->id, key) != 0 ||
@@ -82,22 +83,22 @@ static void for_role(struct causes *c, const Wf__RoleAssignment *r)
     const char *role = r->role == WF__INCIDENT_ROLE__COMMANDER ? "" : label;
 
     if (r->offer)
-        summon(c, r->offer->to, wf_arena_printf(a, "offered %s", label),
+        summon(c, r->offer->to, WF_PAGE_REASON(a, ROLE_OFFERED, .role = label),
                wf_timestamp_ms(r->offer->expires_at), WF__ALERT_KIND__HANDOFF,
                *WF_FACTS(.user = r->offer->by, .detail = role),
                wf_arena_printf(a, "%s offers you %s. To take it: %s",
                                wf_display_name(c->op, r->offer->by), label,
                                line_for(c, r, "accept")));
     if (r->claim)
-        summon(c, r->holder, wf_arena_printf(a, "holds %s", label),
+        summon(c, r->holder, WF_PAGE_REASON(a, ROLE_HOLDER, .role = label),
                wf_timestamp_ms(r->claim->valid_at), WF__ALERT_KIND__TAKEOVER,
                *WF_FACTS(.user = r->claim->by, .detail = role),
                wf_arena_printf(a, "%s claims %s. To keep it: %s",
                                wf_display_name(c->op, r->claim->by), label,
                                line_for(c, r, "refuse")));
     if (r->awaited && !c->inc->drill)
-        summon(c, r->holder, "first responder", 0, WF__ALERT_KIND__COMMANDER_ASSIGNED,
-               *WF_FACTS(.text = c->inc->title),
+        summon(c, r->holder, WF_PAGE_REASON(a, FIRST_RESPONDER), 0,
+               WF__ALERT_KIND__COMMANDER_ASSIGNED, *WF_FACTS(.text = c->inc->title),
                wf_arena_printf(a, "You are its commander. %s", c->inc->title));
 }
 
@@ -136,16 +137,16 @@ void wf_summons_fall_due(struct wf_op *op, const char *id)
     for (size_t i = 0; i < inc->n_roles; i++)
         for_role(&c, inc->roles[i]);
     if (inc->rotation && inc->rotation->missed > 0)
-        summon(&c, inc->commander, "still in command", inc->rotation->missed,
-               WF__ALERT_KIND__HANDOFF, *WF_FACTS(.id = id),
+        summon(&c, inc->commander, WF_PAGE_REASON(op->arena, STILL_COMMANDER),
+               inc->rotation->missed, WF__ALERT_KIND__HANDOFF, *WF_FACTS(.id = id),
                wf_arena_printf(op->arena,
                                "Nobody of the rotation takes over. Find somebody: %s NAME",
                                line_for(&c, inc->roles[0], "offer")));
     if (sitrep > op->time)
         due = due != 0 && due < sitrep ? due : sitrep;
     else if (sitrep != 0)
-        summon(&c, inc->commander, "in command", sitrep, WF__ALERT_KIND__SITREP_DUE,
-               *WF_FACTS(.id = id),
+        summon(&c, inc->commander, WF_PAGE_REASON(op->arena, COMMANDER), sitrep,
+               WF__ALERT_KIND__SITREP_DUE, *WF_FACTS(.id = id),
                wf_arena_printf(op->arena, "A sitrep is due: watchfire sitrep post %s", id));
     dismiss_others(&c);
     // Who is called to a duplicate is still needed.

@@ -358,7 +358,8 @@ static const char *comes_to(struct wf_op *op, const struct wf_alert *a, const st
     const char *s = wf_arena_printf(op->arena, "%s comes to", a->m->id);
 
     for (size_t i = 0; i < c->n && i < NAMES_SHOWN; i++)
-        s = wf_arena_printf(op->arena, "%s%s %s (%s)", s, i > 0 ? "," : "", c->user[i], c->why[i]);
+        s = wf_arena_printf(op->arena, "%s%s %s (%s)", s, i > 0 ? "," : "", c->user[i],
+                            wf_page_reason_sentence(op->arena, c->why[i]));
     if (c->n == 0)
         return wf_arena_printf(op->arena, "%s nobody", s);
     return c->n > NAMES_SHOWN ? wf_arena_printf(op->arena, "%s and %zu more", s, c->n - NAMES_SHOWN)

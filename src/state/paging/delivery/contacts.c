@@ -29,6 +29,7 @@
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/provider.h"
 #include "state/paging/delivery/waiting.h"
+#include "state/paging/delivery/waking.h"
 #include "state/paging/forecast/reach.h"
 #include "state/paging/rules/risks.h"
 #include "state/paging/spool/spooled.h"
@@ -142,6 +143,7 @@ static void put(struct wf_op *op, int action, Wf__Contact *c, const char *what)
     struct wf_bytes doc = wf_row_pack(op->arena, &c->base);
     wf_db_run(&op->s->db, "UPDATE contacts SET doc = ? WHERE id = ?", "bi", doc.data, doc.len,
               wf_contact_number(c->id));
+    wf_waking_note(op, c);
 }
 
 // on: the credential that the contact method depends on; NULL: the caller's.

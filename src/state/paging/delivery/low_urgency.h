@@ -5,7 +5,6 @@
 //   method with the best enum wf_low_urgency_fit. User.no_low_urgency_fallback turns that off.
 // - Alerts about the cluster also fall back to a script or webhook, which is told the urgency.
 // - The implied rule is never stored, so it follows every change of the person's contact methods.
-// - Its messages use up no rate limit of urgent alerts (state/paging/delivery/waiting.h).
 #ifndef WF_STATE_PAGING_DELIVERY_LOW_URGENCY_H
 #define WF_STATE_PAGING_DELIVERY_LOW_URGENCY_H
 

@@ -34,7 +34,7 @@ size_t wf_reroute_urgent(Wf__Contact *const *all, size_t n, int64_t contact,
 int64_t wf_reroute_low_urgency(struct wf_op *op, const Wf__Page *page, bool last_resort);
 
 // Returns the channels, as bits, whose messages do not count as having reached the user with the alert:
-// wf_low_only_channels() if it is urgent. Alerts for the operators count on any channel.
+// wf_low_only_channels() if it is urgent. Alerts for the operators count on any channel. Only before schema 7.
 int64_t wf_reroute_ignored_channels(struct wf_db *db, struct wf_arena *a, int64_t alert,
                                     const char *user);
 

@@ -10,7 +10,7 @@ wf_unix_ms wf_retry_slot(struct wf_op *op, const Wf__Page *p, const char *provid
     if (!wf_has_schema(op, WF_SCHEMA_5))
         return op->time + pause_ms;
     // Other messages have their own queues, so that they never delay a page.
-    bool pages = p->kind == WF__PAGE_KIND__ALERT || p->kind == WF__PAGE_KIND__CLUSTER;
+    bool pages = wf_way_is_page(p) && !p->low_priority;
     const char *queue = wf_arena_printf(op->arena, "%s %d", pages ? "pages" : "others",
                                         wf_way_retry_queue(pause_ms));
     int64_t last_slot = wf_mark(&op->s->db, WF_MARK_RETRY, provider, queue);

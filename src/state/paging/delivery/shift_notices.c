@@ -80,9 +80,9 @@ static void notify_everyone(const struct context *c, const Wf__Schedule *s,
     const char *owner = wf_owner_person(&op->s->db, op->arena, &s->base);
     Wf__Layer **layers;
 
-    wf_choose(op->arena, &people, &owner, 1, "");
+    wf_choose(op->arena, &people, &owner, 1, NULL);
     for (size_t i = 0, n = wf_schedule_layers(op->arena, s, &layers); i < n; i++)
-        wf_choose(op->arena, &people, layers[i]->users, layers[i]->n_users, "");
+        wf_choose(op->arena, &people, layers[i]->users, layers[i]->n_users, NULL);
     for (size_t i = 0; i < people.n; i++)
         notify(c, people.user[i], notice);
     if (is_first(c, wf_arena_printf(op->arena, "chat %s", s->chat_channel)))

@@ -32,12 +32,18 @@ enum { LOW = WF_RANK_LOW, SUMMARY_SHOWN = 80, TOLD_MAX = WF_ALERT_PEOPLE_MAX * W
 _Static_assert(WF__PAGE_KIND__ALERT == 1 && WF__PAGE_KIND__UPDATE == 2, "the statements say so");
 
 // The column may_pass. It is part of the key, so each of these is found without reading the others.
-enum passing { STAYS, MAY_PASS, FALLBACK };
-_Static_assert(MAY_PASS == 1 && FALLBACK == 2, "the statements say so");
+enum passing { STAYS, MAY_PASS, GOES_LAST };
+_Static_assert(MAY_PASS == 1 && GOES_LAST == 2, "the statements say so");
+
+// Before schema 7, a low-urgency alert gave way to urgent alerts only as a fallback.
+static bool low_goes_last(struct wf_op *op, const Wf__Contact *c)
+{
+    return wf_has_schema(op, WF_SCHEMA_7) || wf_low_is_fallback(op, c);
+}
 
 static enum passing passing_if_low(struct wf_op *op, int64_t contact)
 {
-    return wf_low_is_fallback(op, wf_memo_contact(op, wf_due_id(op, contact))) ? FALLBACK : STAYS;
+    return low_goes_last(op, wf_memo_contact(op, wf_due_id(op, contact))) ? GOES_LAST : STAYS;
 }
 
 int64_t wf_waiting_rank(const Wf__Alert *m)
@@ -111,11 +117,12 @@ void wf_waiting_again(struct wf_op *op, const Wf__Provider *p)
     // A page that only has the name among its words is one too many.
     wf_db_run(db,
               "INSERT OR IGNORE INTO " WF_WAITING_ROW
-              " SELECT t.contact, 1, rank < ?1, owner, alert, rank, ?2, ?2,"
+              " SELECT t.contact, 1, iif(rank < ?1, 1, ?5), owner, alert, rank, ?2, ?2,"
               " 'its provider has changed' FROM told t INDEXED BY told_live"
               " CROSS JOIN contacts c ON c.id = t.contact CROSS JOIN pages p ON p.id = page"
               " WHERE live AND channel = ?3 AND instr(p.doc, ?4) ORDER BY page DESC",
-              "iiib", (int64_t)LOW, op->time, (int64_t)p->channel, p->name, strlen(p->name));
+              "iiibi", (int64_t)LOW, op->time, (int64_t)p->channel, p->name, strlen(p->name),
+              (int64_t)(wf_has_schema(op, WF_SCHEMA_7) ? GOES_LAST : STAYS));
     if (wf_due_count_rows(op) > 0)
         wf_db_run(db,
                   WF_DUE_INSERT
@@ -252,7 +259,7 @@ static size_t next_contacts(struct wf_op *op, const char *user, int64_t contact,
     " AND NOT EXISTS(SELECT 1 FROM told t WHERE t.alert = x.alert AND t.contact = ?1"              \
     " AND t.at >= x.since AND t.live)"
 
-// The alert may still wait there as a fallback, from before it became urgent.
+// The alert may still wait there with low urgency, from before it became urgent.
 #define NOW_URGENT                                                                                 \
     " ON CONFLICT DO UPDATE SET may_pass = 1, rank = excluded.rank WHERE may_pass = 2"
 
@@ -306,7 +313,7 @@ void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page)
                    (int64_t)page->number, (int64_t)LOW))
         return;
     pass_on_low(op, page, wf_reroute_low_urgency(op, page, page->passed_on), false);
-    if (passing_if_low(op, (int64_t)page->contact) == FALLBACK)
+    if (wf_low_is_fallback(op, wf_memo_contact(op, wf_due_id(op, (int64_t)page->contact))))
         pass_on_low(op, page, wf_reroute_low_urgency(op, page, false), true);
 }
 
@@ -399,7 +406,8 @@ static struct wf_sent sent_to(struct wf_op *op, const Wf__Contact *c, enum count
            (at[n] = sqlite3_column_int64(q, 1)) >= op->time - WF_THROTTLE_LONGEST_MS) {
         struct wf_arena_mark mark = wf_arena_here(op->arena);
         const Wf__Page *p = wf_row_doc(db, op->arena, &wf__page__descriptor, q);
-        bool lost = p && wf_way_lost(p), skip = p && skip_low && has_low_urgency(db, p);
+        bool lost = p && wf_way_lost(p),
+             skip = p && skip_low && (p->low_priority || has_low_urgency(db, p));
         wf_arena_back(op->arena, mark);
         if (skip || !is_counted(op, counted, wf_db_text(q, 3)))
             skipped++;
@@ -549,6 +557,11 @@ static void send_alerts(struct wf_op *op, const Wf__Contact *c, const char *serv
     p->alerts = (uint32_t)wf_due_count_rows(op);
     p->services = (uint32_t)wf_db_int(
         db, 0, "SELECT count(DISTINCT owner) FROM told WHERE page = ?", "i", page);
+    p->low_priority = wf_has_schema(op, WF_SCHEMA_7) &&
+                      !wf_db_int(db, 0,
+                                 "SELECT 1 FROM told WHERE page = ? AND rank < ? AND owner NOT IN"
+                                 " ('" WF_LANE_DRILLS "', '" WF_LANE_TESTS "')",
+                                 "ii", page, (int64_t)LOW);
     wf_db_run(db,
               "DELETE FROM waiting INDEXED BY waiting_alert WHERE contact = ? AND kind = 1"
               " AND alert IN (SELECT alert FROM told WHERE page = ?)",
@@ -614,7 +627,7 @@ static wf_unix_ms look_at_alerts(struct wf_op *op, const Wf__Contact *c, int64_t
     enum counted counted = REAL_PAGES;
     bool in_lane = false;
     int services = count_services(op, contact, false, &in_lane, names);
-    bool skip_low = services > 0 && wf_low_is_fallback(op, c);
+    bool skip_low = services > 0 && low_goes_last(op, c);
 
     if (services == 0)
         services = count_services(op, contact, true, &in_lane, names);

@@ -9,8 +9,7 @@
 // - An urgent alert that is held back for more than a minute, or whose page has failed, goes to the
 //   person's next contact, too, unless that has had it since.
 //   state/paging/delivery/reroute.h has the rules for self-monitoring and low-urgency alerts.
-// - Alerts that wait as a low-urgency fallback go last. Neither they nor their pages count towards the
-//   limits of other alerts.
+// - Low-urgency alerts go last. Neither they nor their pages count towards the limits of urgent alerts.
 // - A limit does not hold a person's first page past the end of their step (state/paging/delivery/overrun.h).
 // - Who was paged hears who acknowledged and who resolved, but not by a phone call.
 // - An entry that has had its share of people leaves the contacts of a wide alert to the ticks. Until then a

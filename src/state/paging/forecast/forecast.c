@@ -35,8 +35,7 @@ static const char *schedule_of(struct escalation *e, const Wf__PolicyStep *step,
     return NULL;
 }
 
-static const struct wf_reachability *page(struct escalation *e, size_t step, const char *user,
-                                          const char *why)
+static void page(struct escalation *e, size_t step, const char *user, const Wf__PageReason *why)
 {
     struct wf_forecast_person *p = wf_arena_alloc(e->arena, sizeof *p);
 
@@ -46,7 +45,6 @@ static const struct wf_reachability *page(struct escalation *e, size_t step, con
     if (step == ((struct wf_forecast_person *)e->people->pdata[0])->step)
         e->round.first = wf_reach_better(e->round.first, p->reach);
     e->round.best = wf_reach_better(e->round.best, p->reach);
-    return p->reach;
 }
 
 // An email is worse than a failed page, after which somebody else is paged at once.
@@ -68,27 +66,57 @@ static void choose_worst_turn(struct escalation *e, size_t step, struct wf_chose
             continue;
         worst = r;
         turn->user[0] = c.user[i];
-        turn->why[0] = wf_arena_printf(e->arena, "step %zu, %s", step + 1, c.why[i]);
+        turn->why[0] = c.why[i];
     }
 }
 
-// True if the step waits for an acknowledgement.
-static bool take_step(struct escalation *e, size_t step)
+enum wf_step_result wf_forecast_step(struct wf_forecaster *f, const struct wf_chosen *people,
+                                     Wf__Urgency urgency)
 {
-    struct wf_chosen c = {0};
-    bool waits = false;
+    bool tried = false, emailed = false, needs_waking = false;
 
-    wf_policy_people_from(e->f->db, e->arena, e->f->on_call, e->policy, step, e->at, e->urgency,
-                          &c);
-    if (e->f->worst_turn && e->policy->steps[step]->round_robin)
-        choose_worst_turn(e, step, &c);
-    for (size_t i = 0; i < c.n; i++) {
-        const struct wf_reachability *r = page(e, step, c.user[i], c.why[i]);
-        // Failed pages end only the steps of an urgent alert.
-        waits |= e->f->rules_only || wf_is_reached(r) ||
-                 (e->urgency == WF__URGENCY__LOW && r->obstacle > WF_OBSTACLE_NO_CONTACT);
+    for (size_t i = 0; i < people->n; i++) {
+        const struct wf_reachability *r = wf_reach_of(f, people->user[i], urgency);
+        if (r->level == WF_REACH_WOKEN)
+            return WF_STEP_WAITS;
+        tried |= wf_has_contact(r);
+        emailed |= wf_is_reached(r);
+        needs_waking |= r->waking != WF_WAKING_NEVER;
     }
-    return waits;
+    if (!tried)
+        return WF_STEP_EMPTY;
+    if (urgency == WF__URGENCY__LOW) // failed messages end only the steps of an urgent alert
+        return WF_STEP_WAITS;
+    return emailed && !(needs_waking && wf_schema_version(f->db) >= WF_SCHEMA_7) ? WF_STEP_WAITS
+                                                                                 : WF_STEP_FAILS;
+}
+
+static enum wf_step_result take_step(struct wf_step_walk *w, const Wf__PolicyStep *step,
+                                     struct wf_chosen *people)
+{
+    struct escalation *e = w->ctx;
+    size_t i = w->step - 1;
+
+    e->round.step_at[i] = e->at = w->at;
+    if (e->f->worst_turn && step->round_robin) {
+        choose_worst_turn(e, i, people);
+        wf_step_mark_reasons(e->arena, people, i, true);
+    }
+    for (size_t k = 0; k < people->n; k++)
+        page(e, i, people->user[k], people->why[k]);
+    return e->f->rules_only && people->n > 0 ? WF_STEP_WAITS
+                                             : wf_forecast_step(e->f, people, e->urgency);
+}
+
+// False if the alert would be undeliverable with the people so far.
+static bool is_settled(const struct escalation *e)
+{
+    struct wf_chosen all = {.n = e->people->len};
+
+    all.user = wf_arena_calloc(e->arena, all.n + 1, sizeof *all.user);
+    for (size_t i = 0; i < all.n; i++)
+        all.user[i] = ((struct wf_forecast_person *)e->people->pdata[i])->reach->user;
+    return wf_forecast_step(e->f, &all, e->urgency) == WF_STEP_WAITS;
 }
 
 // An urgent alert that has reached nobody goes to the other people of a round-robin step.
@@ -97,9 +125,14 @@ static void take_other_turns(struct escalation *e, size_t step)
     struct wf_chosen c = {0};
 
     wf_step_people_from(e->f->db, e->arena, e->f->on_call, e->policy->steps[step], e->at, &c);
-    for (size_t i = 0; i < c.n && !wf_is_reached(e->round.best); i++)
-        if (wf_reach_of(e->f, c.user[i], e->urgency)->level > e->round.best->level)
-            page(e, step, c.user[i], wf_arena_printf(e->arena, "step %zu, %s", step + 1, c.why[i]));
+    wf_step_mark_reasons(e->arena, &c, step, false);
+    for (size_t i = 0; i < c.n; i++) {
+        if (wf_reach_of(e->f, c.user[i], e->urgency)->level <= e->round.best->level)
+            continue;
+        page(e, step, c.user[i], c.why[i]);
+        if (is_settled(e))
+            return;
+    }
 }
 
 struct wf_forecast_round wf_forecast_policy(struct wf_forecaster *f, struct wf_arena *a,
@@ -109,18 +142,23 @@ struct wf_forecast_round wf_forecast_policy(struct wf_forecaster *f, struct wf_a
     g_autoptr(GPtrArray) people = g_ptr_array_new();
     struct escalation e = {
         f, a, policy, urgency, at, people, {.first = &wf_reach_nobody, .best = &wf_reach_nobody}};
-    size_t steps = MIN(policy->n_steps, WF_STEPS_MAX);
+    struct wf_step_walk w = {.db = f->db,
+                             .arena = a,
+                             .on_call = f->on_call,
+                             .policy = policy,
+                             .urgency = urgency,
+                             .at = at,
+                             .page = take_step,
+                             .ctx = &e};
 
-    for (size_t i = 0; i < steps; i++) {
-        e.round.step_at[i] = e.at;
-        if (!take_step(&e, i))
-            continue;
-        if (urgency == WF__URGENCY__LOW)
+    while (w.step < policy->n_steps) {
+        wf_step_walk_next(&w);
+        if (urgency == WF__URGENCY__LOW || w.step == policy->n_steps)
             break;
-        e.at += wf_step_wait_ms(policy->steps[i]);
+        w.at += wf_step_wait_ms(policy->steps[w.step - 1]);
     }
-    for (size_t i = 0; i < steps && urgency == WF__URGENCY__HIGH && !f->rules_only; i++)
-        if (policy->steps[i]->round_robin && !wf_is_reached(e.round.best))
+    for (size_t i = 0; i < policy->n_steps && urgency == WF__URGENCY__HIGH && !f->rules_only; i++)
+        if (policy->steps[i]->round_robin && !is_settled(&e))
             take_other_turns(&e, i);
     e.round.people = wf_arena_calloc(a, people->len + 1, sizeof(struct wf_forecast_person *));
     for (; e.round.n_people < people->len; e.round.n_people++)

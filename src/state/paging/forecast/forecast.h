@@ -7,6 +7,7 @@
 
 #include "base/limits/alerts.h"
 #include "state/paging/forecast/reach.h"
+#include "state/paging/rules/step_walk.h"
 
 enum { WF_FORECAST_HOLDS = 8 }; // an alert that is suppressed more often counts as never paging
 
@@ -14,8 +15,8 @@ struct wf_forecast_person {
     const struct wf_reachability *reach; // has the user's name
     size_t step;                         // from 0
     wf_unix_ms at;                       // when the step begins
-    const char *why;                     // as in PagedPerson
-    const char *schedule;                // of the step, in which they are on call; or NULL
+    const Wf__PageReason *why;
+    const char *schedule; // of the step, in which they are on call; or NULL
 };
 
 // One round of an escalation policy, if nobody acknowledges.
@@ -67,6 +68,10 @@ const Wf__Signal *wf_any_critical_alert(struct wf_arena *a, const Wf__Service *s
 struct wf_forecast *wf_forecast_routed(struct wf_forecaster *f, struct wf_arena *a,
                                        const Wf__Service *service, const Wf__Signal *signal,
                                        wf_unix_ms at);
+
+// What becomes of a step that pages these people.
+enum wf_step_result wf_forecast_step(struct wf_forecaster *f, const struct wf_chosen *people,
+                                     Wf__Urgency urgency);
 
 // The part after suppression. The policy need not be stored.
 struct wf_forecast_round wf_forecast_policy(struct wf_forecaster *f, struct wf_arena *a,

@@ -343,13 +343,13 @@ static struct wf_reachability reach_urgently(struct wf_forecaster *f, struct per
 {
     struct wf_reachability loud = {.obstacle = WF_OBSTACLE_NO_CONTACT}, quiet = loud;
     int64_t ignored = wf_low_only_among(p->contacts, p->n);
-    bool wants_waking = false;
+    enum wf_waking waking =
+        wf_waking_among(f->db, &f->arena, p->user, (const Wf__Contact *const *)p->contacts, p->n);
 
     hand_over_urgent(p);
     for (size_t i = 0; i < p->n; i++) {
         const Wf__Contact *c = p->contacts[i];
         struct wf_reachability *best = wf_channel_of(c->channel)->quiet ? &quiet : &loud;
-        wants_waking |= best == &loud && wf_contacts_have_rule(&c, 1, WF__URGENCY__HIGH);
         if (!(ignored >> c->channel & 1) && is_better_page(&p->pages[i], best))
             *best = p->pages[i];
     }
@@ -360,17 +360,14 @@ static struct wf_reachability reach_urgently(struct wf_forecaster *f, struct per
                 p->pages[i].has_fallback || g_strcmp0(p->pages[i].provider, loud.provider) != 0;
         }
     struct wf_reachability r = *wf_reach_better(&loud, &quiet);
-    if (r.level == WF_REACH_QUIET &&
-        (wants_waking ||
-         wf_mark(f->db, WF_MARK_WORKED,
-                 wf_arena_printf(&f->arena, WF_SUBJECT_WAKING " %s", p->user), ""))) {
+    if (r.level == WF_REACH_QUIET && waking != WF_WAKING_NEVER) {
         r = loud;
         r.level = WF_REACH_EMAIL_LEFT;
         r.channel = quiet.channel;
         r.provider = quiet.provider;
         r.after_ms = quiet.after_ms;
     }
-    r.wants_waking = wants_waking;
+    r.waking = waking;
     return r;
 }
 

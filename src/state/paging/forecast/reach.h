@@ -9,10 +9,8 @@
 
 #include <glib.h>
 
+#include "state/paging/delivery/waking.h"
 #include "state/paging/rules/policy.h"
-
-// The subject "waking NAME" has worked once that user has had a way to be woken.
-#define WF_SUBJECT_WAKING "waking"
 
 // Caches providers and people, so the state must not change while it is used. One thread.
 struct wf_forecaster {
@@ -52,7 +50,7 @@ struct wf_reachability {
     const char *user; // NULL: there is no person to page
     enum wf_reach_level level;
     enum wf_obstacle obstacle; // below WF_REACH_QUIET
-    bool wants_waking;         // they have an urgent rule for a contact method that can wake them
+    enum wf_waking waking;     // only for an urgent alert
 
     // From WF_REACH_EMAIL_LEFT: the first message of that level.
     Wf__Channel channel;

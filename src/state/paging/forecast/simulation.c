@@ -92,7 +92,8 @@ static Wf__PagedPerson *person_of(struct wf_arena *a, const struct wf_forecast *
     const struct wf_reachability *r = p->reach;
 
     person->user = wf_arena_text(a, r->user);
-    person->why = p->why;
+    person->reason = wf_page_reason_copy(a, p->why);
+    person->why = wf_page_reason_sentence(a, p->why);
     person->paged_at = wf_arena_time(a, p->at);
     person->needed = x->policy->steps[p->step]->everybody;
     person->unreachable = !wf_is_reached(r);

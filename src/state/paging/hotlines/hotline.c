@@ -48,7 +48,7 @@ static void add_people(struct wf_state_reader *r, const struct wf_chosen *people
         struct wf_chosen *list = phone ? &order->rings : &order->skips;
         order->phones[order->rings.n] = phone;
         if (list->n < WF_HOTLINE_RINGS_MAX)
-            wf_choose(&r->arena, list, &people->user[i], 1, "");
+            wf_choose(&r->arena, list, &people->user[i], 1, NULL);
     }
 }
 

@@ -14,6 +14,7 @@
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/primary_step.h"
+#include "state/paging/delivery/waking.h"
 #include "state/paging/hotlines/calls.h"
 #include "state/paging/ingest/mailbox.h"
 #include "state/paging/ingest/episodes.h"
@@ -222,13 +223,12 @@ Wf__Hold *wf_leaders_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf
 // --- leaders and followers ----------------------------------------------------------------------
 
 // A routing key can acknowledge an alert before anybody has heard of it, so only a person counts.
-static bool is_attended(const Wf__Alert *m)
+static bool is_attended(struct wf_op *op, const Wf__Alert *m)
 {
-    bool reached = false;
+    bool reached = wf_alert_reaches_somebody(&op->s->db, op->arena, m, NULL);
 
     for (size_t i = 0; i < m->n_people; i++)
-        reached =
-            reached || wf_person_reached(m->people[i]) || (m->shadow && !m->people[i]->unreachable);
+        reached = reached || (m->shadow && !m->people[i]->unreachable);
     return (m->state == WF__ALERT_STATE__ACKNOWLEDGED && m->merged_into[0] == '\0' &&
             wf_alert_person(m, m->acknowledged_by)) ||
            (m->state == WF__ALERT_STATE__TRIGGERED && reached &&
@@ -248,7 +248,7 @@ static bool is_stale(struct wf_op *op, const Wf__Alert *m)
 
 static bool leads(struct wf_op *op, const struct wf_alert *a)
 {
-    return (is_attended(a->m) || wf_at_primary_step(op, a->m) ||
+    return (is_attended(op, a->m) || wf_at_primary_step(op, a->m) ||
             wf_acknowledged_in_primary(op, a->m)) &&
            !a->m->signal->test && !is_stale(op, a->m) &&
            (has_group(a->service, a->m->signal) ||

@@ -220,7 +220,7 @@ int wf_state_newly_working(struct wf_state_reader *r, wf_unix_ms now,
                            : wf_reach_of(&week.forecaster, name, WF__URGENCY__HIGH);
         if (!paged && wf_can_be_paged(reach))
             each(ctx, wf_arena_printf(a, "user %s", name));
-        if (!woken && reach->wants_waking)
+        if (!woken && reach->waking == WF_WAKING_PRESENT)
             each(ctx, wf_arena_printf(a, WF_SUBJECT_WAKING " %s", name));
     }
     for (name = ""; (name = wf_thing_after(r->db, a, &wf_kind_schedule, name));)

@@ -173,21 +173,22 @@ void wf_step_people_from(struct wf_db *db, struct wf_arena *a, struct wf_on_call
     const Wf__Team *t;
 
     if (s->n_users > 0)
-        wf_choose_targets(db, a, c, s->users, s->n_users, "by name");
+        wf_choose_targets(db, a, c, s->users, s->n_users, WF_PAGE_REASON(a, NAMED));
     for (size_t i = 0; i < n_schedules; i++) {
         size_t n = wf_on_call_in(db, a, source, schedules[i], at, &users);
-        wf_choose_targets(db, a, c, users, n, wf_arena_printf(a, "on call in %s", schedules[i]));
+        wf_choose_targets(db, a, c, users, n, WF_PAGE_REASON(a, ON_CALL, .name = schedules[i]));
     }
     for (size_t i = 0; i < s->n_teams; i++)
         if ((t = (Wf__Team *)wf_thing_find(db, a, &wf_kind_team, s->teams[i]))) {
             const char *const *members;
             size_t n = wf_team_members(a, t, &members);
-            wf_choose_targets(db, a, c, members, n, wf_arena_printf(a, "in team %s", t->name));
+            wf_choose_targets(db, a, c, members, n,
+                              WF_PAGE_REASON(a, TEAM_MEMBER, .name = t->name));
         }
     for (size_t i = 0; i < s->n_managers_of; i++)
         if ((t = (Wf__Team *)wf_thing_find(db, a, &wf_kind_team, s->managers_of[i])))
             wf_choose_targets(db, a, c, &t->manager, t->manager[0] != '\0',
-                              wf_arena_printf(a, "manager of team %s", t->name));
+                              WF_PAGE_REASON(a, TEAM_OWNER, .name = t->name));
     if (s->commanders && !source.find)
         wf_commanders_at(db, a, at, c);
     if (c->n == 0 && !c->lacks)
@@ -203,31 +204,42 @@ void wf_step_count(struct wf_op *op, const Wf__PolicyStep *s, size_t people)
     op->work += (unsigned)read * WF_DUE_STEP / WF_ENTRY_PEOPLE;
 }
 
-int64_t wf_policy_people(struct wf_db *db, struct wf_arena *a, const Wf__Policy *p, size_t i,
-                         wf_unix_ms at, Wf__Urgency urgency, struct wf_chosen *c)
+void wf_step_mark_reasons(struct wf_arena *a, struct wf_chosen *c, size_t step, bool round_robin)
 {
-    return wf_policy_people_from(db, a, (struct wf_on_call_source){0}, p, i, at, urgency, c);
+    for (size_t k = 0; k < c->n; k++) {
+        Wf__PageReason *why = wf_page_reason_copy(a, c->why[k]);
+        why->step = (int32_t)step + 1;
+        why->round_robin = round_robin;
+        c->why[k] = why;
+    }
 }
 
-int64_t wf_policy_people_from(struct wf_db *db, struct wf_arena *a, struct wf_on_call_source source,
-                              const Wf__Policy *p, size_t i, wf_unix_ms at, Wf__Urgency urgency,
-                              struct wf_chosen *c)
+void wf_policy_people(struct wf_db *db, struct wf_arena *a, const Wf__Policy *p, size_t i,
+                      wf_unix_ms at, Wf__Urgency urgency, struct wf_chosen *c)
 {
-    size_t turn = 0;
+    wf_step_people(db, a, p->steps[i], at, c);
+    if (p->steps[i]->round_robin)
+        wf_step_take_turn(db, a, urgency, wf_policy_turn(db, a, p, i), c);
+    wf_step_mark_reasons(a, c, i, p->steps[i]->round_robin);
+}
 
-    wf_step_people_from(db, a, source, p->steps[i], at, c);
-    if (p->steps[i]->round_robin && c->n > 0) {
-        turn = (size_t)wf_mark(db, WF_MARK_TURN, p->name, wf_arena_printf(a, "%zu", i)) % c->n;
-        for (size_t left = c->n; left > 0 && !wf_contacts_reach(db, a, c->user[turn], urgency);
-             left--)
-            turn = (turn + 1) % c->n;
-        c->user[0] = c->user[turn];
-        c->why[0] = wf_arena_printf(a, "%s, by turns", c->why[turn++]);
-        c->n = 1;
-    }
-    for (size_t k = 0; k < c->n; k++)
-        c->why[k] = wf_arena_printf(a, "step %zu, %s", i + 1, c->why[k]);
-    return (int64_t)turn;
+int64_t wf_step_take_turn(struct wf_db *db, struct wf_arena *a, Wf__Urgency urgency, int64_t turn,
+                          struct wf_chosen *c)
+{
+    if (c->n == 0)
+        return 0;
+    size_t k = (size_t)turn % c->n;
+    for (size_t left = c->n; left > 0 && !wf_contacts_reach(db, a, c->user[k], urgency); left--)
+        k = (k + 1) % c->n;
+    c->user[0] = c->user[k];
+    c->why[0] = c->why[k];
+    c->n = 1;
+    return (int64_t)k + 1;
+}
+
+int64_t wf_policy_turn(struct wf_db *db, struct wf_arena *a, const Wf__Policy *p, size_t i)
+{
+    return wf_mark(db, WF_MARK_TURN, p->name, wf_arena_printf(a, "%zu", i));
 }
 
 void wf_policy_turned(struct wf_op *op, const Wf__Policy *p, size_t i, int64_t turn)

@@ -10,11 +10,18 @@
 void wf_step_people(struct wf_db *db, struct wf_arena *a, const Wf__PolicyStep *step, wf_unix_ms at,
                     struct wf_chosen *c);
 
-// The same for step i (from 0 on) of a policy, into an empty c. Of a round-robin step it is the next
-// person who can be reached. Returns what the step's turn is afterwards, for wf_policy_turned().
-int64_t wf_policy_people(struct wf_db *db, struct wf_arena *a, const Wf__Policy *p, size_t i,
-                         wf_unix_ms at, Wf__Urgency urgency, struct wf_chosen *c);
+// The same for step i (from 0 on) of a policy, into an empty c. Of a round-robin step it is the person whose turn it is.
+void wf_policy_people(struct wf_db *db, struct wf_arena *a, const Wf__Policy *p, size_t i,
+                      wf_unix_ms at, Wf__Urgency urgency, struct wf_chosen *c);
+
+// Keeps the first person from that turn on who has a contact method for the urgency. Returns the next turn.
+int64_t wf_step_take_turn(struct wf_db *db, struct wf_arena *a, Wf__Urgency urgency, int64_t turn,
+                          struct wf_chosen *c);
+// Read and store the turn of a round-robin step.
+int64_t wf_policy_turn(struct wf_db *db, struct wf_arena *a, const Wf__Policy *p, size_t i);
 void wf_policy_turned(struct wf_op *op, const Wf__Policy *p, size_t i, int64_t turn);
+// Adds the step (from 0 on) to the reasons of its people.
+void wf_step_mark_reasons(struct wf_arena *a, struct wf_chosen *c, size_t step, bool round_robin);
 
 // Replaces the stored shifts, unless find is NULL or returns false. The names must stay valid, and the
 // list until the next call.
@@ -27,9 +34,6 @@ size_t wf_on_call_in(struct wf_db *db, struct wf_arena *a, struct wf_on_call_sou
                      const char *schedule, wf_unix_ms at, const char *const **users);
 void wf_step_people_from(struct wf_db *db, struct wf_arena *a, struct wf_on_call_source source,
                          const Wf__PolicyStep *step, wf_unix_ms at, struct wf_chosen *c);
-int64_t wf_policy_people_from(struct wf_db *db, struct wf_arena *a, struct wf_on_call_source source,
-                              const Wf__Policy *p, size_t i, wf_unix_ms at, Wf__Urgency urgency,
-                              struct wf_chosen *c);
 
 // Lists the step's schedules, and then those of the commander rotation if it pages that.
 #define WF_STEP_SCHEDULES_MAX (WF_TARGETS_MAX + WF_COMMANDER_SCHEDULES_MAX)

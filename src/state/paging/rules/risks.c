@@ -161,7 +161,7 @@ static bool note_user(struct survey *s, const char *user)
     size_t known = s->seen.n;
 
     if (known < WF_PAGED_MAX)
-        wf_choose(s->a, &s->seen, &user, 1, "");
+        wf_choose(s->a, &s->seen, &user, 1, NULL);
     // Further members of a large team are reported once a page, and only if they are unreachable.
     bool first_time = s->checked && g_hash_table_add(s->checked, g_strdup(user));
     return s->seen.n > known || first_time;
@@ -378,7 +378,7 @@ void wf_risks_alarm(struct wf_op *op, const char *schedule, wf_unix_ms ends, con
     const char *owner = wf_owner_person(db, op->arena, &s->base);
     call.low = wf_contacts_reach(db, op->arena, owner, WF__URGENCY__LOW);
     if (call.low || wf_contacts_reach(db, op->arena, owner, WF__URGENCY__HIGH))
-        wf_muster_call(op, &call, &WF_ONE_CHOSEN(owner, "manager of the schedule"));
+        wf_muster_call(op, &call, &WF_ONE_CHOSEN(owner, WF_PAGE_REASON(op->arena, SCHEDULE_OWNER)));
 }
 
 // Returns the first name of that kind behind another one, or NULL.

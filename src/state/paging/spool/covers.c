@@ -213,6 +213,7 @@ static Wf__Page *add_page(struct wf_op *op, const Wf__SpooledPage *s, const Wf__
     p->alert = (uint64_t)wf_spooled_alert(db, (int64_t)told->alert);
     p->alerts = told->alerts;
     p->services = told->services;
+    p->low_priority = told->low_priority && wf_has_schema(op, WF_SCHEMA_7);
     wf_db_run(db, "INSERT INTO pages VALUES(?, ?, 0, ?, ?, x'')", "iisi", (int64_t)p->number,
               (int64_t)p->contact, wf_signal_line(op->arena, s->subject, WF_NAME_MAX), made);
     wf_db_run(db, "REPLACE INTO spooled VALUES(?, ?, 0, ?)", "iii", (int64_t)p->alias, made,

@@ -90,7 +90,7 @@ static bool need_owner(struct wf_op *op, struct edit *e)
         return wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_UNKNOWN_USER,
                          "'owner' must be a user's name or email address");
     wf_choose(op->arena, &e->owner, &name, 1,
-              wf_arena_printf(op->arena, "%s reassigned it", e->key->id));
+              WF_PAGE_REASON(op->arena, UNSPECIFIED, .reassigned_by = e->key->id));
     return true;
 }
 

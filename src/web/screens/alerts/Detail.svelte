@@ -46,7 +46,8 @@
       const policy = policyName
         ? (await client(PolicyService).getPolicy({ name: policyName }).catch(ifDeleted))?.policy
         : undefined;
-      return { alert, service, policy, restrictedBy: response.restrictedBy, escalatesTo: response.escalatesTo };
+      const { restrictedBy, escalatesTo, escalationSkips } = response;
+      return { alert, service, policy, restrictedBy, escalatesTo, escalationSkips };
     },
     (event) => concernsAlerts(event) || changes('service', 'policy', 'team')(event),
     ALONE_MS,
@@ -72,11 +73,14 @@
   const duty = $derived(alert && isDuty(alert) ? (duties[alert.kind] ?? 'Open incident') : '');
   const verb = $derived(request ? 'Accept' : duty ? 'Stop paging' : 'Acknowledge');
   const mayResolve = $derived(mayAct && !restrictedBy && !duty);
+  const namesOf = ([first, ...rest]: string[] = []) =>
+    first ? `${nameOf(first)}${rest.length ? ` and ${rest.length} more` : ''}` : '';
   const escalation = $derived.by(() => {
-    const [first, ...rest] = $answer.data?.escalatesTo ?? [];
+    const next = namesOf($answer.data?.escalatesTo);
     if (!hasService) return request && asked ? 'Decline' : '';
-    return first ? `Escalate to ${nameOf(first)}${rest.length ? ` and ${rest.length} more` : ''}` : 'Escalate';
+    return next ? `Escalate to ${next}` : 'Escalate';
   });
+  const skipped = $derived(namesOf($answer.data?.escalationSkips));
   const mayDeclare = $derived(
     mayAct && !restrictedBy && me.commands && hasService && !alert?.drill && !alert?.incidentId,
   );
@@ -176,6 +180,12 @@
         </button>{/if}
       {#if others.length}<More actions={others} />{/if}
     </div>
+    {#if skipped}
+      <div class="notice warn">
+        <Icon name="mute" />
+        <p><bdi>{skipped}</bdi> cannot be paged, so escalating will not reach them.</p>
+      </div>
+    {/if}
     {#if restrictedBy}
       <div class="notice">
         <Icon name="key" />

@@ -1,6 +1,6 @@
 <!-- The path that a test alert would take now: service, escalation policy, schedule and people. -->
 <script lang="ts">
-  import { AlertService, type SignalSchema } from '$proto/alert_pb';
+  import { AlertService, PageReasonKind, type SignalSchema } from '$proto/alert_pb';
   import type { Service } from '$proto/service_pb';
   import type { MessageInitShape } from '@bufbuild/protobuf';
   import { client } from '../../api/client';
@@ -28,10 +28,11 @@
   // The people of the first step that reaches somebody.
   const reached = $derived($answer.data?.shadow ? [] : ($answer.data?.people.filter((one) => !one.unreachable) ?? []));
   const people = $derived(reached.filter(({ pagedAt }) => moment(pagedAt) === moment(reached[0].pagedAt)));
+  const reason = $derived(people.at(0)?.reason);
   const stops: [string, Kind, string | undefined][] = $derived([
     ['Service', 'service', service.name],
     ['Escalation policy', 'policy', service.policy],
-    ['Schedule', 'schedule', /on call in ([^\s,]+)/.exec(people.at(0)?.why ?? '')?.[1]],
+    ['Schedule', 'schedule', reason?.kind === PageReasonKind.ON_CALL ? reason.name : undefined],
   ]);
 
   $effect(() => {
