@@ -5,8 +5,6 @@ import pathlib
 from dataclasses import dataclass, field
 
 OPERATOR = "operator"
-# Low-urgency alerts have their own contact method. On a shared one, its rate limit could hold a page for a minute.
-OPERATOR_LOW = "operator-low"
 ON_TIME_S = 10  # as in `watchfire page prove`
 
 

@@ -11,7 +11,7 @@ from typing import Any
 
 import net
 from company import push
-from company.journal import OPERATOR, OPERATOR_LOW, Arrival, Journal
+from company.journal import OPERATOR, Arrival, Journal
 from harness import audience, dovecot, modems, providers, sip_trunks, vendors
 from harness import primary_pagers
 
@@ -45,8 +45,6 @@ class Receivers(providers.World):
     def keep(self, provider: str, to: str, text: str, fields: Any = None, node: Any = None, status: Any = None) -> Any:
         """The harness's mocks call this for each message."""
         marker, details = marker_in(text), fields or {}
-        if to == OPERATOR_LOW and details["alert"]:  # not its verification code
-            to = OPERATOR
         if to == OPERATOR:
             marker = details["alert"]["id"] if details["alert"] else details["key"]
         if provider == "telnyx":

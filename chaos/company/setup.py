@@ -11,7 +11,7 @@ from typing import Any
 
 from company import formats, push
 from company.client import PUBLIC_URL, Client
-from company.journal import OPERATOR, OPERATOR_LOW, Journal
+from company.journal import OPERATOR, Journal
 from company.receivers import HOST, Opsgenie, PagerDuty, Primary, Receivers
 from harness import dovecot, sip, watchfire
 from harness import primary_pagers
@@ -108,7 +108,7 @@ class Company:
                                sender="2001", account="pager"), sip.PASSWORD)
 
     def add_contact(self, user: str, channel: str, address: str, after: str = "0s") -> None:
-        rules = [dict(urgency="URGENCY_LOW" if address == OPERATOR_LOW else "URGENCY_HIGH", after=after)]
+        rules = [dict(urgency="URGENCY_HIGH", after=after), *[dict(urgency="URGENCY_LOW")] * (user == OPERATOR)]
         contact = self.api.call("ContactService/CreateContact", contact=dict(
             user=user, channel="CHANNEL_" + channel.upper(), address=address, noUpdates=True, rules=rules),
             subscription=push.SUBSCRIPTION if channel == "web_push" else None)["contact"]
@@ -136,7 +136,6 @@ class Company:
 
     def add_responders(self) -> None:
         self.add_service("watchfire", self.add_person(OPERATOR))
-        self.add_contact(OPERATOR, "webhook", OPERATOR_LOW)
         self.add_contact("root", "webhook", "commander")
         for channel, address in ADDRESSES.items():
             self.add_service(channel, self.add_person(channel, channel, address))
