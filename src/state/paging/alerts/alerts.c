@@ -115,6 +115,7 @@ static void set_back(Wf__Alert *m, int64_t by)
     move_back(m->ack_ends_at, by);
     for (size_t i = 0; i < m->n_people; i++) {
         move_back(m->people[i]->paged_at, by);
+        move_back(m->people[i]->rules_from, by);
         move_back(m->people[i]->rules_done_at, by);
     }
 }
@@ -217,6 +218,11 @@ Wf__PagedPerson *wf_alert_add_person(struct wf_op *op, Wf__Alert *m, const char 
 bool wf_person_reached(const Wf__PagedPerson *p)
 {
     return p->rules_done_at && !p->unreachable && !p->failing && !p->earlier;
+}
+
+wf_unix_ms wf_person_rules_from(const Wf__PagedPerson *p)
+{
+    return wf_timestamp_ms(p->rules_from ? p->rules_from : p->paged_at);
 }
 
 void wf_alert_follows(struct wf_op *op, const struct wf_alert *a, const char *user)

@@ -48,6 +48,8 @@ Wf__PagedPerson *wf_alert_add_person(struct wf_op *op, Wf__Alert *m, const char 
 Wf__PagedPerson *wf_alert_person(const Wf__Alert *m, const char *user);
 // True if the alert has reached the person, or will.
 bool wf_person_reached(const Wf__PagedPerson *p);
+// Returns the time from which the person's notification rules count.
+wf_unix_ms wf_person_rules_from(const Wf__PagedPerson *p);
 // Notes that the user's rules count for the alert.
 void wf_alert_follows(struct wf_op *op, const struct wf_alert *a, const char *user);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The people to whom an alert is assigned: starts, follows and stops their notification rules.
 #include "base/assert.h"
+#include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/contact.h"
 #include "proto/time.h"
 #include "state/core/due.h"
@@ -13,12 +14,30 @@
 #include "state/paging/delivery/waking.h"
 #include "state/paging/rules/memo.h"
 
+// True if the person is being paged, and their first rule that can wake them, or else their first rule, is still to come.
+static bool awaits_first_rule(const struct wf_alert *a, const Wf__PagedPerson *p,
+                              const struct wf_memo_contacts *own)
+{
+    wf_unix_ms from = wf_person_rules_from(p), waking = INT64_MAX, any = INT64_MAX;
+
+    for (size_t i = 0; i < own->n; i++) {
+        wf_unix_ms at = wf_contact_next(own->all[i], a->m->urgency, from, from - 1, 0);
+        any = wf_earlier(any, at);
+        if (a->m->urgency == WF__URGENCY__HIGH && !wf_channel_of(own->all[i]->channel)->quiet)
+            waking = wf_earlier(waking, at);
+    }
+    wf_unix_ms first = waking != INT64_MAX ? waking : any;
+    return p->rules_done_at && !p->unreachable && first != INT64_MAX &&
+           first > wf_timestamp_ms(p->rules_done_at);
+}
+
 size_t wf_alert_come_to(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c,
                         bool needed, wf_unix_ms meant)
 {
     WF_ASSERT(a->m->state != WF__ALERT_STATE__RESOLVED);
     for (size_t i = 0; i < c->n; i++) {
         const struct wf_memo_contacts *own = wf_contacts_for_alert(op, a->m, c->user[i]);
+        const Wf__PagedPerson *old = wf_alert_person(a->m, c->user[i]);
         Wf__PagedPerson *p = wf_alert_add_person(op, a->m, c->user[i]);
         p->why = wf_page_reason_sentence(op->arena, c->why[i]);
         if (c->why[i] && wf_has_schema(op, WF_SCHEMA_7))
@@ -28,6 +47,11 @@ size_t wf_alert_come_to(struct wf_op *op, struct wf_alert *a, const struct wf_ch
         p->unreachable = !wf_contacts_have_rule(own->all, own->n, a->m->urgency);
         p->needed = needed && !p->unreachable;
         p->pending = !a->m->shadow && !p->unreachable;
+        // Starting the rules again would postpone the person's page with each step and repeat.
+        if (old && wf_has_schema(op, WF_SCHEMA_7) && awaits_first_rule(a, old, own)) {
+            p->rules_from = old->rules_from ? old->rules_from : old->paged_at;
+            p->rules_done_at = old->rules_done_at;
+        }
         wf_alert_follows(op, a, p->user);
     }
     if (c->lacks)
@@ -46,7 +70,7 @@ static bool lost_first_page(struct wf_op *op, const struct wf_alert *a, const Wf
                             const struct wf_memo_contacts *own)
 {
     for (size_t i = 0; p->pending && i < own->n; i++)
-        if (wf_contact_next(own->all[i], a->m->urgency, wf_timestamp_ms(p->paged_at),
+        if (wf_contact_next(own->all[i], a->m->urgency, wf_person_rules_from(p),
                             wf_timestamp_ms(p->rules_done_at), op->time) != INT64_MAX)
             return false;
     return p->pending && !p->unreachable && !p->earlier;
@@ -67,7 +91,7 @@ static bool needs_review(struct wf_op *op, const struct wf_alert *a, const Wf__P
 // Fires the person's rules that are due. Returns when the next one is.
 static wf_unix_ms follow_rules(struct wf_op *op, const struct wf_alert *a, Wf__PagedPerson *p)
 {
-    wf_unix_ms paged = wf_timestamp_ms(p->paged_at), done = wf_timestamp_ms(p->rules_done_at);
+    wf_unix_ms paged = wf_person_rules_from(p), done = wf_timestamp_ms(p->rules_done_at);
     struct wf_arena_mark mark = wf_arena_here(op->arena);
     const struct wf_memo_contacts *own = wf_contacts_for_alert(op, a->m, p->user);
     wf_unix_ms next = INT64_MAX;

@@ -16,7 +16,7 @@ static void notify_again(struct wf_op *op, const struct wf_alert *a, const Wf__P
 {
     struct wf_arena_mark mark = wf_arena_here(op->arena);
     const struct wf_memo_contacts *own = wf_memo_contacts(op, p->user);
-    wf_unix_ms paged = wf_timestamp_ms(p->paged_at);
+    wf_unix_ms paged = wf_person_rules_from(p);
 
     for (size_t i = 0; i < own->n; i++)
         if (wf_contact_next(own->all[i], a->m->urgency, paged, paged - 1, 0) <=

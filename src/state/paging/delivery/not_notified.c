@@ -130,7 +130,7 @@ static void read_rules(struct wf_db *db, struct wf_arena *arena, const Wf__Alert
     size_t n = wf_low_is_for_operators(m) ? wf_operator_contacts(db, arena, who->user, own)
                                           : wf_contacts_with_fallback(db, arena, who->user, own);
     for (size_t i = 0; i < n; i++) {
-        wf_unix_ms at = wf_contact_next(own[i], m->urgency, wf_timestamp_ms(who->paged_at),
+        wf_unix_ms at = wf_contact_next(own[i], m->urgency, wf_person_rules_from(who),
                                         wf_timestamp_ms(who->rules_done_at), 0);
         if (at != INT64_MAX)
             offer(p, REASON(RULE_DELAY), own[i]->channel, 0, at);

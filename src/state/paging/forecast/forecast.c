@@ -39,8 +39,15 @@ static void page(struct escalation *e, size_t step, const char *user, const Wf__
 {
     struct wf_forecast_person *p = wf_arena_alloc(e->arena, sizeof *p);
 
-    *p = (struct wf_forecast_person){wf_reach_of(e->f, user, e->urgency), step, e->at, why,
-                                     schedule_of(e, e->policy->steps[step], user)};
+    *p = (struct wf_forecast_person){
+        wf_reach_of(e->f, user, e->urgency),         step, e->at, e->at, why,
+        schedule_of(e, e->policy->steps[step], user)};
+    for (size_t i = 0; wf_is_reached(p->reach) && p->reach->after_ms > 0 && i < e->people->len;
+         i++) {
+        const struct wf_forecast_person *earlier = e->people->pdata[i];
+        if (earlier->reach == p->reach && earlier->rules_from + p->reach->after_ms >= e->at)
+            p->rules_from = earlier->rules_from;
+    }
     g_ptr_array_add(e->people, p);
     if (step == ((struct wf_forecast_person *)e->people->pdata[0])->step)
         e->round.first = wf_reach_better(e->round.first, p->reach);

@@ -15,6 +15,7 @@ struct wf_forecast_person {
     const struct wf_reachability *reach; // has the user's name
     size_t step;                         // from 0
     wf_unix_ms at;                       // when the step begins
+    wf_unix_ms rules_from;               // as in PagedPerson; otherwise the same
     const Wf__PageReason *why;
     const char *schedule; // of the step, in which they are on call; or NULL
 };

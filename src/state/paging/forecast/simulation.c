@@ -101,7 +101,7 @@ static Wf__PagedPerson *person_of(struct wf_arena *a, const struct wf_forecast *
     if (wf_is_reached(r)) {
         page->channel = r->channel;
         page->provider = wf_arena_text(a, r->provider);
-        page->sent_at = wf_arena_time(a, p->at + r->after_ms);
+        page->sent_at = wf_arena_time(a, p->rules_from + r->after_ms);
     }
     if (r->obstacle)
         page->problem = wf_problems[wf_obstacle_problem(r->obstacle)].code;

@@ -92,6 +92,16 @@ static void an_owner_who_escalates_returns_it_to_the_policy(void **state)
     assert_int_equal(recorded("owner escalated it, and no step is left"), 1);
 }
 
+static void a_later_step_does_not_postpone_a_delayed_rule(void **state)
+{
+    (void)state;
+    contact("sam", "NTFY", AFTER(120));
+    steps(STEP("sam", 100) "," STEP("sam", 600));
+    fire("a");
+    until(500);
+    got("120 sam NTFY ALT-1");
+}
+
 static const char *sms_is_busy(const char *node, const char *provider)
 {
     (void)node;
@@ -125,6 +135,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_step_with_nobody_else_is_skipped),
+        PAGING_TEST(a_later_step_does_not_postpone_a_delayed_rule),
         PAGING_TEST(the_others_of_a_step_are_paged),
         PAGING_TEST(a_round_robin_step_takes_the_next_person),
         PAGING_TEST(a_skipped_last_step_goes_on_with_the_repeat),
