@@ -218,7 +218,7 @@ static void a_backlog_holds_up_no_other_service(void **state)
                                "SELECT count(*) FROM alerts WHERE id IN (SELECT alert FROM told "
                                "UNION SELECT alert FROM waiting)",
                                ""),
-                     ALERTS);
+                     ALERTS + 1); // db's second step does not postpone sam's rule
     while (next_message())
         continue;
 }

@@ -64,7 +64,8 @@ static void buttons_follow_the_alert(void **state)
     assert_true(!shows("Runbook") && shows(">Escalate now<"));
     beside.escalates_to = "Blake Turner";
     assert_true(shows(">Escalate to Blake Turner now<"));
-    alert.escalates_at = alert.triggered_at;
+    Google__Protobuf__Timestamp soon = GOOGLE__PROTOBUF__TIMESTAMP__INIT;
+    alert.escalates_at = &soon;
     beside.unreachable = "Bob";
     assert_true(!shows("Escalates to") && shows(". Bob cannot be paged."));
     alert.escalates_at = NULL;

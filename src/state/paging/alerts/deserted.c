@@ -333,13 +333,16 @@ static bool end_failed_step(struct wf_op *op, struct wf_alert *a, bool providers
         return false;
     for (size_t i = 0; i < n_held; i++)
         held[i]->rate_limited = true;
-    wf_alert_note(
-        op, a, WF__PAGER_ACTION__NOBODY,
-        n_held > 0 ? "does not wait: a rate limit would hold its page past the end of the step"
-        : wf_has_schema(op, WF_SCHEMA_7) && last_page(op, a->number, wf_channels_quiet()) != 0
-            ? "does not wait: nobody in its step can be woken"
-        : providers_failed ? "does not wait: no provider is left for the people of its step"
-                           : "does not wait: the people of its step cannot be paged any more");
+    const char *why = "the people of its step cannot be paged any more";
+    if (n_held > 0)
+        why = "a rate limit would hold its page past the end of the step";
+    else if (wf_has_schema(op, WF_SCHEMA_7) && last_page(op, a->number, wf_channels_quiet()) &&
+             !last_page(op, a->number, ~wf_channels_quiet()))
+        why = "the people of its step have only email left";
+    else if (providers_failed)
+        why = "no provider is left for the people of its step";
+    wf_alert_note(op, a, WF__PAGER_ACTION__NOBODY,
+                  wf_arena_printf(op->arena, "does not wait: %s", why));
     a->m->escalates_at = wf_arena_time(op->arena, op->time);
     return true;
 }

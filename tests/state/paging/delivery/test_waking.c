@@ -20,7 +20,6 @@ static int setup(void **state)
        "'provider':{'name':'mail','channel':'CHANNEL_EMAIL',"
        "'url':'smtps://mail.example','sender':'pager@example.org'}");
     contact("chris", "NTFY", "");
-    rig.outcome = sms_is_refused;
     return 0;
 }
 
@@ -30,6 +29,12 @@ static int setup_schema_6(void **state)
     setup(state);
     world_schema = WF_SCHEMA_VERSION;
     return 0;
+}
+
+static void fire_without_sms(void)
+{
+    rig.outcome = sms_is_refused;
+    fire("a");
 }
 
 static void expect_failed_sms(void)
@@ -43,7 +48,7 @@ static void fire_with_failing_sms(void)
     contact("sam", "SMS", "");
     contact("sam", "EMAIL", BOTH_RULES);
     steps(STEP("sam", 1800) "," STEP("chris", 1800));
-    fire("a");
+    fire_without_sms();
     until(10);
     got("0 sam SMS ALT-1");
     got("0 sam EMAIL ALT-1");
@@ -55,7 +60,7 @@ static void a_failed_sms_ends_the_step_although_an_email_arrived(void **state)
     (void)state;
     fire_with_failing_sms();
     got("0 chris NTFY ALT-1");
-    assert_int_equal(recorded("nobody in its step can be woken"), 1);
+    assert_int_equal(recorded("does not wait"), 1);
 }
 
 static void schema_6_waits_for_the_email(void **state)
@@ -88,7 +93,7 @@ static void somebody_with_only_email_left_gets_it_and_holds_no_step(void **state
     until(10);
     got("0 sam EMAIL ALT-1");
     got("0 chris NTFY ALT-1");
-    assert_int_equal(recorded("does not wait"), 1);
+    assert_int_equal(recorded("have only email left"), 1);
 }
 
 static void a_colleagues_email_does_not_hold_the_step(void **state)
@@ -97,7 +102,7 @@ static void a_colleagues_email_does_not_hold_the_step(void **state)
     contact("sam", "SMS", "");
     contact("tia", "EMAIL", "");
     steps("{'users':['sam','tia']}," STEP("chris", 300));
-    fire("a");
+    fire_without_sms();
     until(10);
     got("0 sam SMS ALT-1");
     got("0 tia EMAIL ALT-1");
@@ -114,7 +119,7 @@ static void the_operators_are_paged_if_only_emails_arrived(void **state)
     contact("tia", "EMAIL", "");
     contact("ada", "NTFY", "");
     steps(STEP("sam", 1800) "," STEP("tia", 1800));
-    fire("a");
+    fire_without_sms();
     until(100);
     got("0 sam SMS ALT-1");
     got("0 tia EMAIL ALT-1");
@@ -151,7 +156,6 @@ static void the_preview_names_who_will_be_woken(void **state)
 static void low_urgency_rules_use_no_limit_of_urgent_pages(void **state)
 {
     (void)state;
-    rig.outcome = NULL;
     contact("sam", "SMS", BOTH_RULES);
     steps(STEP("sam", 3000));
     for (int64_t minute = 0; minute < 5; minute++) {
