@@ -5,6 +5,8 @@
 #   src/web/build.sh --bundle          only bundle the console
 #   src/web/build.sh --run COMMAND...  run a command there, with the console's packages, sources and generated code
 #   src/web/build.sh --manual FOLDER   write the manual as a static site
+#   src/web/build.sh --serve [--server URL] [--port NUMBER]
+#                                      serve the console with live reload, in front of a running server
 #
 # WF_CONSOLE=small minifies and compresses as far as possible, for packages. The default, quick, takes half the time.
 set -euo pipefail
@@ -12,9 +14,9 @@ here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../.." && pwd)
 web=$root/.build/web
 variant=${WF_CONSOLE:-quick}
-[ $# -gt 0 ] || { sed -n '4,7s/^# *//p' "$0" >&2; exit 2; }
+[ $# -gt 0 ] || { sed -n '4,9s/^#   //p' "$0" >&2; exit 2; }
 case $1 in
-  --run | --bundle) ;;
+  --run | --bundle | --serve) ;;
   --manual) out=$(realpath -m "${2:?--manual needs a folder}") ;;
   *) out=$(realpath -m "$1") ;;
 esac
@@ -28,7 +30,8 @@ quiet=(--ignore-scripts --no-audit --no-fund --no-update-notifier --loglevel=err
 once() {
   local stamp=$1.done step=$2 sum
   shift 2
-  sum=$(find "$@" -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum)
+  sum=$(find "$@" -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum)
+  sum=$(sha256sum <<<"${sum//"$root"/}")
   [ "$(cat "$stamp" 2>/dev/null)" != "$sum" ] || return 0
   rm -f "$stamp"
   "$step"
@@ -47,13 +50,24 @@ install() {
   npm ci --include=dev "${quiet[@]}" >/dev/null
 }
 
-generate() {
+generate_for() { # [SOURCES]: see slim.js
   rm -rf gen proto
   mkdir gen
   cp -r "$root/proto" proto
-  node "$here/slim.js" proto/watchfire/v1 "$here"
+  node "$here/slim.js" proto/watchfire/v1 "$@"
   protoc -I proto -I /usr/include --es_out=gen --es_opt=target=ts proto/watchfire/v1/*.proto
   node "$here/kinds.js" "$here" proto/watchfire/v1 gen/watchfire/v1
+}
+generate() { generate_for "$here"; }
+
+# Edits must show at once, so this links the sources. Node.js and Vite are told not to resolve the link.
+serve() {
+  exec 9>&-
+  cd "$(mktemp -d serve.XXXXXX)"
+  ln -s "$here" src
+  ln -s ../node_modules .
+  generate_for
+  exec node --preserve-symlinks --preserve-symlinks-main src/dev.js "$@"
 }
 
 # Node.js looks for packages above the sources, so these are copied.
@@ -78,6 +92,7 @@ if [ "${WF_TERRAFORM_PROVIDER-}" ]; then
 fi
 
 once packages install "$here"/package{,-lock}.json
+[ "$1" != --serve ] || serve "${@:2}"
 if [ "$1" = --manual ]; then
   rm -rf static
   mkdir static

@@ -2,7 +2,9 @@
 // Rewrites a copy of the API to what the console uses. Descriptors cannot be shaken out of a bundle, and
 // many are part of the first load.
 //
-//   node slim.js PROTOS SOURCES
+//   node slim.js PROTOS [SOURCES]
+//
+// Without SOURCES, all methods and fields stay, because dev.js cannot know which ones the next edit will use.
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 
 const [folder, sources] = process.argv.slice(2);
@@ -33,7 +35,7 @@ files.incident = files.incident.replace(/\bCustomerSummary(?= \w+ = \d+;)/, 'byt
 files.preview = files.preview.replace(/\b(Change|ShiftReport|RoutingKey)(?= \w+ = \d+;)/g, 'bytes');
 
 // Methods that no source names go, then the types and the imports that nothing needs any more.
-const named = new Set(readdirSync(sources, { recursive: true }).filter((path) => /\.(ts|svelte)$/.test(path))
+const named = !sources ? { has: () => true } : new Set(readdirSync(sources, { recursive: true }).filter((path) => /\.(ts|svelte)$/.test(path))
   .flatMap((path) => read(sources, path).match(/[A-Za-z][A-Za-z0-9]*/g) ?? []).map((word) => word.replace(/Schema$/, '')));
 rewrite(/^ {2}rpc (\w)(\w+)\([^;{]*(;|\{[^}]*\})\n/gm, (_, rpc, first, rest) => (named.has(first.toLowerCase() + rest) ? rpc : ''));
 // The console only reads these messages, and every first load has them. Fields that no source names go, too.

@@ -165,9 +165,11 @@ const rememberOutputs = {
 const resolveDependencies = (file, scripts, { hostId }) =>
   !outputs[hostId]?.isEntry || outputs[file].moduleIds.some((id) => RESPONDER_SCREENS.test(id)) ? scripts : [];
 
+export const compileSvelte = () => svelte({ configFile: false, compilerOptions: { runes: true, discloseVersion: false } });
+
 export default {
   plugins: [
-    svelte({ configFile: false, compilerOptions: { runes: true, discloseVersion: false } }),
+    compileSvelte(),
     plainDescriptors,
     proto3Only,
     binaryOnly,
