@@ -188,6 +188,7 @@ wf_module(delivery/gasp wf_notify)
 wf_module(api wf_pki wf_gasp wf_site wf_intake wf_replies wf_login wf_postmortem wf_gossip wf_imap wf_probe wf_notify wf_rpc wf_state wf_replication PkgConfig::GLIB)
 target_link_libraries(wf_api INTERFACE wf_web) # compiling the API need not wait for the console
 wf_module(client wf_rpc PkgConfig::CYAML)
+target_compile_options(wf_client PRIVATE $<$<CONFIG:RelWithDebInfo>:-g2>) # baseline.abi reads the library's types
 wf_module(config/code wf_parser wf_rpc wf_pager PkgConfig::CYAML PkgConfig::YAML PkgConfig::GLIB)
 add_subdirectory(src/config/terraform)
 wf_module(cluster/pki wf_tls wf_code PkgConfig::CYAML PkgConfig::YAML)
