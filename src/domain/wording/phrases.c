@@ -47,6 +47,7 @@ static const struct wf_phrase gaps[] = {
 static const struct wf_phrase holds[] = {
     {"the silence $", "the silence {1:silence}"},
     {"the maintenance of $", "the maintenance of {1:service}"},
+    {"the wait before paging of the route $", "the wait before paging of the route {1:route}"},
     {"the wait before paging of $", "the wait before paging of {1:service}"},
     {"the wait for the primary pager of $", "the wait for the primary pager of {1:service}"},
     {"ALT-$ of its dependency $", "ALT-{1} of its dependency {2:service}"},

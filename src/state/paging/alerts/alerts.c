@@ -90,7 +90,7 @@ void wf_alert_new(struct wf_op *op, const char *owner, const Wf__Service *servic
     m->signal = s;
     m->shadow = service && service->shadow;
     m->policy = wf_service_routed_policy(op, service);
-    m->wait_before_paging = wf_service_routed_wait(op, service);
+    wf_service_keep_wait(op, service, m);
     m->state = WF__ALERT_STATE__TRIGGERED;
     m->urgency = WF__URGENCY__HIGH;
     m->count = 1;
@@ -143,6 +143,7 @@ bool wf_alert_load(struct wf_op *op, int64_t number, struct wf_alert *out)
 {
     if (number == 0 || !read_row(&op->s->db, op->arena, number, out))
         return false;
+    wf_service_refresh_wait(op, out->m);
     out->service = wf_service_as_routed(op, wf_memo_service(op, out->m->service), out->m);
     return true;
 }

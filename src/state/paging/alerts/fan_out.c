@@ -68,6 +68,7 @@ static struct wf_branch *join_branch(struct wf_branches *plan, const struct wf_b
 
     if (same && wf_service_wait_ms(b->service) < wf_service_wait_ms(same->service)) {
         same->service = b->service;
+        same->wait_route = b->wait_route;
         same->route = b->route ? b->route : same->route;
     }
     return same;
@@ -114,6 +115,7 @@ static const char *route_branch(struct wf_case *c, const Wf__Label *list, struct
         return wf_arena_printf(c->arena, "%s has too many open alerts", one.service->name);
     b->service = one.service;
     b->route = r;
+    b->wait_route = one.wait_route;
     return NULL;
 }
 
@@ -301,6 +303,7 @@ Wf__Alert *wf_fan_out(struct wf_op *op, const Wf__Actor *by, struct wf_case *c,
     wf_holds_count(op, steps - c->steps);
     for (struct wf_branch *b = plan.all; b < plan.all + plan.n; b++) {
         int64_t number = take_open(op, &open, &b->service);
+        op->wait_route = number == 0 ? b->wait_route : NULL;
         Wf__Alert *m = (first ? signal_further : wf_alert_signal_to)(
             op, by, b->service, wf_branch_signal(c, b), number);
         if (number == 0)

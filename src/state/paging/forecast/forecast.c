@@ -261,6 +261,7 @@ struct wf_forecast *wf_forecast(struct wf_forecaster *f, struct wf_arena *a,
     for (size_t i = plan->n; i-- > 0;) {
         struct wf_case branch = c;
         branch.service = plan->all[i].service;
+        branch.wait_route = plan->all[i].wait_route;
         branch.signal = wf_branch_signal(&c, &plan->all[i]);
         struct wf_forecast *x = follow(f, branch, plan->all[i].route);
         x->recipients = &plan->all[i].recipients;

@@ -52,6 +52,10 @@ Wf__Hold *wf_hold_new(struct wf_case *c, Wf__HoldKind kind, const char *name, in
                                : kind == WF__HOLD_KIND__INCIDENT ? "the incident"
                                                                  : words[kind],
                                name);
+    if (kind == WF__HOLD_KIND__WAIT && c->wait_route && *c->wait_route) {
+        h->route = c->wait_route;
+        h->cause = wf_arena_printf(c->arena, "the wait before paging of the route %s", h->route);
+    }
     return h;
 }
 
@@ -109,6 +113,7 @@ Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
     struct wf_case c = {&op->s->db,       op->arena,           &service,  m->signal, op->time,
                         WF_SILENCE_STEPS, .policy = m->policy, .alert = m};
     c.waited_ms = m->waited_before ? wf_duration_ms(m->waited_before) : 0;
+    c.wait_route = m->wait_route;
     bool timed = !wf_alone_doubts_time(op);
     Wf__Hold *h = timed && op->s->may_have.silences ? wf_silence_hold(&c, m->escalated_seq) : NULL;
 
@@ -120,7 +125,8 @@ Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
                    : wf_leaders_hold)(&c, a->number, wf_timestamp_ms(m->triggered_at), m->urgency);
     wf_holds_count(op, WF_SILENCE_STEPS - c.steps);
     // Another leader is no new cause: thousands may follow one after the other.
-    if (h && (!m->hold || m->hold->kind != h->kind || strcmp(m->hold->name, h->name) != 0))
+    if (h && (!m->hold || m->hold->kind != h->kind || strcmp(m->hold->name, h->name) != 0 ||
+              strcmp(m->hold->route, h->route) != 0))
         note_hold(op, a, h);
     return h || has_begun(m) ? h : op->s->hooks->primary_hold(op, a);
 }

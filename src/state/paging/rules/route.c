@@ -7,6 +7,7 @@
 #include "domain/pager/match/labels.h"
 #include "domain/pager/match/matcher.h"
 #include "domain/pager/match/signal.h"
+#include "proto/time.h"
 #include "state/core/near.h"
 #include "state/core/resources/ownership.h"
 #include "state/core/refuse.h"
@@ -122,6 +123,9 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     if (r)
         wf_db_run(&op->s->db, "INSERT INTO routes VALUES(?, ?, ?)", "sis", r->service,
                   (int64_t)r->position, r->name);
+    if (old && old->wait_before_paging && wf_has_schema(op, WF_SCHEMA_7) &&
+        wf_duration_ms(old->wait_before_paging) != wf_duration_ms(r ? r->wait_before_paging : NULL))
+        wf_holds_look(op, ""); // its alerts can be in any service that it has ever led to
 }
 
 const struct wf_kind wf_kind_route = {
@@ -343,7 +347,7 @@ const Wf__Route *wf_route_find(struct wf_case *c)
     const char *from = c->service->name;
     struct trail t = {.n = 0};
     const Wf__Route *last = take_route(c, &t);
-    Google__Protobuf__Duration *wait = last ? last->wait_before_paging : NULL;
+    const Wf__Route *waits = last && last->wait_before_paging ? last : NULL;
 
     while (last && last->use_target_routes && t.n + 1 < WF_ROUTE_HOPS_MAX && c->steps >= 0 &&
            strcmp(from, c->service->name) != 0) {
@@ -358,9 +362,11 @@ const Wf__Route *wf_route_find(struct wf_case *c)
         if (!next)
             break;
         last = next;
-        wait = next->wait_before_paging ? next->wait_before_paging : wait;
+        waits = next->wait_before_paging ? next : waits;
     }
-    c->service = wf_service_with_wait(c->arena, c->service, wait);
+    c->service =
+        wf_service_with_wait(c->arena, c->service, waits ? waits->wait_before_paging : NULL);
+    c->wait_route = waits ? waits->name : NULL;
     return last;
 }
 
@@ -504,6 +510,7 @@ Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
                      wf_arena_printf(op->arena, "it %s, and goes to %s",
                                      a.m->doubted ? "has fired anew" : "is worse now",
                                      c.service->name));
+    op->wait_route = full ? NULL : c.wait_route;
     a.m = wf_alert_signal_to(op, by, full ? service : c.service, s, 0);
     a.number = wf_alert_number(a.m->id);
     if (old)

@@ -24,6 +24,7 @@ bool wf_route_shortens_wait(const struct wf_alert *a, const Wf__Service *to);
 
 // Takes the first route that matches, and the routes that follow by use_target_routes. Returns the
 // last one, and makes c->service its target, with the chosen policy and wait. NULL: none matches.
+// Also sets c->wait_route.
 // A route that depends on something that was cut is the last resort of a service that cannot page.
 const Wf__Route *wf_route_find(struct wf_case *c);
 

@@ -171,13 +171,29 @@ const Wf__Service *wf_service_with_wait(struct wf_arena *a, const Wf__Service *s
     return copy;
 }
 
-Google__Protobuf__Duration *wf_service_routed_wait(struct wf_op *op, const Wf__Service *s)
+void wf_service_keep_wait(struct wf_op *op, const Wf__Service *s, Wf__Alert *m)
 {
+    const char *route = op->wait_route;
+
+    op->wait_route = NULL;
     if (!s || !s->wait_before_paging || !wf_has_schema(op, WF_SCHEMA_6))
-        return NULL;
+        return;
+    if (route && wf_has_schema(op, WF_SCHEMA_7))
+        m->wait_route = route;
     const Wf__Service *stored = wf_memo_service(op, s->name);
-    return stored && wf_service_wait_ms(stored) != wf_service_wait_ms(s) ? s->wait_before_paging
-                                                                         : NULL;
+    if (*m->wait_route || (stored && wf_service_wait_ms(stored) != wf_service_wait_ms(s)))
+        m->wait_before_paging = s->wait_before_paging;
+}
+
+void wf_service_refresh_wait(struct wf_op *op, Wf__Alert *m)
+{
+    if (!*m->wait_route || m->state == WF__ALERT_STATE__RESOLVED)
+        return;
+    const Wf__Route *r =
+        (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_route, m->wait_route);
+    m->wait_before_paging = r ? r->wait_before_paging : NULL;
+    if (!m->wait_before_paging)
+        m->wait_route = "";
 }
 
 const Wf__Service *wf_service_as_routed(struct wf_op *op, const Wf__Service *s, const Wf__Alert *m)

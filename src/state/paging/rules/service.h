@@ -28,7 +28,10 @@ const char *wf_service_routed_policy(struct wf_op *op, const Wf__Service *s);
 // The same for a route's wait before paging. NULL stands for the service's own wait.
 const Wf__Service *wf_service_with_wait(struct wf_arena *a, const Wf__Service *s,
                                         Google__Protobuf__Duration *wait);
-Google__Protobuf__Duration *wf_service_routed_wait(struct wf_op *op, const Wf__Service *s);
+// Records that wait in a new alert of s, with op->wait_route.
+void wf_service_keep_wait(struct wf_op *op, const Wf__Service *s, Wf__Alert *m);
+// Gives an open alert the wait that its route has now. Without one, the service's wait applies.
+void wf_service_refresh_wait(struct wf_op *op, Wf__Alert *m);
 // Returns s with the policy and the wait that routes chose for the alert.
 const Wf__Service *wf_service_as_routed(struct wf_op *op, const Wf__Service *s, const Wf__Alert *m);
 // 0: it pages at once.

@@ -40,7 +40,8 @@ export function assigneeOf(alert: Alert, you = 'You') {
 }
 
 // "the silence Database upgrade"
-function causeOf({ kind, name, alertId, cause }: Hold) {
+function causeOf({ kind, name, alertId, cause, route }: Hold) {
+  if (route) return `the wait before paging of the route ${isolate(resourceName('route', route))}`;
   const title = isolate(resourceName(kind === HoldKind.SILENCE ? 'silence' : 'service', name));
   return kind === HoldKind.INCIDENT ? name : kind === HoldKind.GROUP ? `${alertId} of its group` : cause.slice(0, -name.length) + title;
 }

@@ -27,9 +27,11 @@ static void trigger(const char *severity, const char *labels)
 
 #define TWO_TEAMS "{'name':'responder','value':'a'},{'name':'responder','value':'b'}"
 
-static void a_wait_outlasts_repeats_and_its_route(void **state)
+static void a_wait_outlasts_its_route_before_the_migration(void **state)
 {
-    (void)state;
+    world_schema = WF_SCHEMA_6;
+    rig_open(state);
+    world_schema = WF_SCHEMA_VERSION;
     two_services();
     route("slow", "web", "'waitBeforePaging':'300s'");
     fire("k");
@@ -41,6 +43,77 @@ static void a_wait_outlasts_repeats_and_its_route(void **state)
     assert_int_equal(intake("RESOLVE", "brief"), WF_OK);
     until(400);
     got("300 sam SMS ALT-1");
+    assert_string_equal(alert(1)->wait_route, "");
+    assert_int_equal(recorded("of the route"), 0);
+    rig_close(state);
+}
+
+static void a_wait_outlasts_repeats_and_names_its_route(void **state)
+{
+    (void)state;
+    two_services();
+    route("slow", "web", "'waitBeforePaging':'300s'");
+    fire("k");
+    assert_string_equal(alert(1)->hold->cause, "the wait before paging of the route slow");
+    until(100);
+    ok("ada", "rename_service", "'name':'web','new_name':'shop'");
+    fire("k");
+    assert_string_equal(alert(1)->hold->route, "slow");
+    until(400);
+    got("300 sam SMS ALT-1");
+}
+
+static void deleting_a_route_ends_its_wait(void **state)
+{
+    (void)state;
+    two_services();
+    route("slow", "web", "'toService':'db','useTargetRoutes':true,'waitBeforePaging':'3600s'");
+    route("policy", "db", "'policy':'p'");
+    fire("k");
+    until(100);
+    ok("ada", "delete_route", "'name':'slow'");
+    until(200);
+    got("100 sam SMS ALT-1");
+}
+
+static void the_wait_of_the_service_applies_after_that_of_the_route(void **state)
+{
+    (void)state;
+    two_services();
+    ok("ada", "update_service", "'service':{'name':'web','wait_before_paging':'150s'}");
+    route("slow", "web", "'waitBeforePaging':'3600s'");
+    fire("k");
+    until(100);
+    ok("ada", "delete_route", "'name':'slow'");
+    until(110);
+    assert_string_equal(alert(1)->hold->cause, "the wait before paging of web");
+    until(200);
+    got("150 sam SMS ALT-1");
+}
+
+// The service's own wait is the same at first.
+static void change_the_wait(const char *labels, int seconds, const char *page)
+{
+    two_services();
+    ok("ada", "update_service", "'service':{'name':'web','wait_before_paging':'300s'}");
+    route("slow", "web", "'waitBeforePaging':'300s'");
+    trigger("ERROR", labels);
+    until(100);
+    ok("ada", "update_route", "'route':{'name':'slow','waitBeforePaging':'%ds'}", seconds);
+    until(600);
+    got(page);
+}
+
+static void a_shorter_wait_reaches_waiting_alerts(void **state)
+{
+    (void)state;
+    change_the_wait("", 120, "120 sam SMS ALT-1");
+}
+
+static void a_longer_wait_reaches_an_alert_for_two_teams(void **state)
+{
+    (void)state;
+    change_the_wait(TWO_TEAMS, 500, "500 sam SMS ALT-1");
 }
 
 static void worsen(const char *labels)
@@ -157,7 +230,12 @@ static void only_admins_store_import_records(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        PAGING_TEST(a_wait_outlasts_repeats_and_its_route),
+        cmocka_unit_test(a_wait_outlasts_its_route_before_the_migration),
+        PAGING_TEST(a_wait_outlasts_repeats_and_names_its_route),
+        PAGING_TEST(deleting_a_route_ends_its_wait),
+        PAGING_TEST(the_wait_of_the_service_applies_after_that_of_the_route),
+        PAGING_TEST(a_shorter_wait_reaches_waiting_alerts),
+        PAGING_TEST(a_longer_wait_reaches_an_alert_for_two_teams),
         PAGING_TEST(a_worse_alert_leaves_the_wait),
         PAGING_TEST(a_worse_alert_for_two_teams_leaves_the_wait),
         PAGING_TEST(teams_that_share_an_alert_get_the_shorter_wait),
