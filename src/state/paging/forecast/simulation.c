@@ -2,6 +2,7 @@
 // SimulateAlert, which state/paging/rules/policy.h declares: a forecast as a response.
 #include <string.h>
 
+#include "base/text/span.h"
 #include "domain/pager/match/signal.h"
 #include "proto/time.h"
 #include "state/core/resources/display_names.h"
@@ -71,9 +72,11 @@ static void note_delays(struct simulation *s, const struct wf_forecast *x)
         const Wf__Hold *h = x->holds[i];
         const char *name =
             title(s, h->kind == WF__HOLD_KIND__SILENCE ? "silence" : "service", h->name);
-        add_note(s, wf_hold_words(s->arena, wf_hold_new(&(struct wf_case){.arena = s->arena},
-                                                        h->kind, name, wf_alert_number(h->alert_id),
-                                                        wf_timestamp_ms(h->ends_at))));
+        struct wf_case c = {.arena = s->arena,
+                            .wait_route = *h->route ? title(s, "route", h->route) : NULL};
+        add_note(
+            s, wf_hold_words(s->arena, wf_hold_new(&c, h->kind, name, wf_alert_number(h->alert_id),
+                                                   wf_timestamp_ms(h->ends_at))));
     }
     if (x->urgency == WF__URGENCY__LOW)
         add_note(s, wf_service_why_low(s->arena, x->rises));
@@ -82,6 +85,17 @@ static void note_delays(struct simulation *s, const struct wf_forecast *x)
              "first waits for the primary pager %s, and takes these steps only if the backup is "
              "needed",
              title(s, "primary_pager", p->name));
+}
+
+static void note_rule_delays(struct simulation *s, const struct wf_forecast_round *round)
+{
+    for (size_t i = 0; i < round->n_people; i++) {
+        const struct wf_reachability *r = round->people[i]->reach;
+        if (wf_is_reached(r) && r->after_ms > 0)
+            NOTE(s, "%s %s only %s after step %zu begins, because of their notification rules",
+                 r->level == WF_REACH_WOKEN ? "wakes" : "reaches", title(s, "user", r->user),
+                 WF_SPAN(r->after_ms), round->people[i]->step + 1);
+    }
 }
 
 static Wf__PagedPerson *person_of(struct wf_arena *a, const struct wf_forecast *x,
@@ -125,6 +139,7 @@ int wf_query_simulation(struct wf_state_reader *r, const Wf__SimulateAlertReques
         wf_forecast(&f, s.arena, (Wf__Service *)service, q->signal, wf_timestamp_ms(q->at));
     note_routing(&s, x);
     note_delays(&s, x);
+    note_rule_delays(&s, &x->round);
     s.response->shadow = x->service->shadow;
     s.response->people = wf_reader_rows(r, x->round.n_people);
     for (size_t i = 0; i < x->round.n_people; i++)

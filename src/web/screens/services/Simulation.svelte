@@ -59,7 +59,7 @@
       <ol class="timeline">
         {#each people as { user, whyDescription, pagedAt, unreachable, expected }, i (i)}
           <li>
-            <span class="when">{delay(moment(pagedAt) - start)}</span><Avatar {user} />
+            <span class="when">{delay(moment(expected?.sentAt ?? pagedAt) - start)}</span><Avatar {user} />
             <span class="grow">
               <b>
                 <bdi>{nameOf(user)}</bdi>
