@@ -7,6 +7,10 @@
 #include "domain/wording/rules.h"
 
 #define PERIOD "< from {starts_at:moment}>< until {ends_at:moment}>" WF_RECURRENCE
+#define LONG   "<{?unpageable} for more than a week>."
+#define LOW_URGENCY                                                                                \
+    " will wake nobody" PERIOD ": they will have low urgency<{?unpageable}, and a responder gets " \
+                               "no low-urgency messages at all>."
 #define PEOPLE "< No longer paged: {before:user}.>< Newly paged: {after:user}.>"
 
 // {1} is the resource, such as "service Shop", or the ID of a user or channel.
@@ -18,9 +22,13 @@ static const struct wf_phrase phrases[] = {
            "<{?fields=public_url}The public URL will be removed: pages will have no link to acknowledge>"
            "<{?fields=s3_url}The backup bucket will be removed: backups will no longer be uploaded>"
            "<{?fields=heartbeat_url}The external heartbeat will stop: nobody will be told if all of Watchfire is down>."},
-    {"*", "{?kind=LONG_SUPPRESSION}{?resource_kind=service}Maintenance will suppress every alert of {1} for more than a week<, from {starts_at:time}><, until {ends_at:time}>."},
-    {"*", "{?kind=LONG_SUPPRESSION}{?resource_kind=route}Alerts of {1} will go to a service that is suppressed for more than a week<, until {ends_at:time}>."},
-    {"*", "{?kind=LONG_SUPPRESSION}The {1} will suppress every critical alert of whole services< ({services:service})> for more than a week<, from {starts_at:time}><, until {ends_at:time}>."},
+    {"*", "Alerts with the label {label}, even critical ones, will wake nobody" PERIOD ": a route by label no longer finds {1} by that name."},
+    {"*", "{?kind=URGENCY_LOST}{?cause=DISABLED}The {1} will wake nobody any more: its failures will open no alert."},
+    {"*", "{?kind=URGENCY_LOST}{?resource_kind=heartbeat}Alerts of {1}" LOW_URGENCY},
+    {"*", "{?kind=URGENCY_LOST}{?resource_kind=mailbox}Alerts of {1}" LOW_URGENCY},
+    {"*", "{?kind=URGENCY_LOST}Critical alerts of {1}" LOW_URGENCY},
+    {"*", "{?kind=LONG_SUPPRESSION}{?resource_kind=silence}Critical alerts of whole services< ({services:service})> will wake nobody" PERIOD ": the {1} suppresses them" LONG},
+    {"*", "{?kind=LONG_SUPPRESSION}Critical alerts of {1} will wake nobody" PERIOD ": maintenance or a silence suppresses them" LONG},
     {NULL, "{?cause=ONLY_EMAIL}{?resource_kind=settings}Alerts about Watchfire itself will wake nobody: the admins get them only by email."},
     {"*", "{?cause=ONLY_EMAIL}{?kind=SERVICE_UNPAGEABLE}Alerts of {1} will wake nobody" PERIOD ": they arrive only by email."},
     {"*", "{?cause=ONLY_EMAIL}{1:user} <{?added}will be a responder, but cannot><{!added}can no longer> be woken: urgent pages reach them only by email."},
@@ -61,7 +69,7 @@ static const struct wf_phrase phrases[] = {
     {"*", "{?added}The new {1} affects who is paged." PEOPLE},
     {"*", "{?cause=DELETED}{?resource_kind=service}No alerts can be opened for {1} any more."},
     {"*", "{?cause=DELETED}Deleting {1} affects who is paged." PEOPLE},
-    {"*", "The change of {1} can affect who is paged, or when." PEOPLE},
+    {"*", "This changes settings of {1}<: {fields}>." PEOPLE},
     {0}};
 
 static const char key_loses_scope[] =

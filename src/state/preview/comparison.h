@@ -31,16 +31,18 @@ struct wf_destination {
 const struct wf_surveyed *wf_policy_at(const struct wf_survey *s, struct wf_destination d,
                                        Wf__ConsequenceCause *cause);
 
-// Each reports if alerts reach or wake nobody at some time, although they did. True if that is so all the
-// time, which makes other entries about them needless.
-// For alerts that went to `from`. routed: they pass the routes of `to`.
-bool wf_find_lost_pages(struct wf_survey_diff *c, const char *from, const char *to, bool routed);
+// Each reports if alerts reach or wake nobody at some time, although they did: because of their escalation policy,
+// their urgency or suppression. True if that makes other entries about them needless.
+// For alerts that went to the service `from`, and now pass the routes of `to`.
+bool wf_find_lost_pages(struct wf_survey_diff *c, const char *from, const char *to);
 // For the alerts of the route that is being compared. Sets where they went, and where they go.
 bool wf_find_lost_routed_pages(struct wf_survey_diff *c, struct wf_destination *from,
                                struct wf_destination *to);
-
-// Report a service's maintenance, or a silence, that lasts for more than a week. True if they did.
-bool wf_find_long_maintenance(struct wf_survey_diff *c);
-bool wf_find_long_silence(struct wf_survey_diff *c);
+// For the alerts of the monitor, mailbox or hotline that is being compared. It must exist before and after.
+bool wf_find_lost_source_pages(struct wf_survey_diff *c);
+// For the services that the silence that is being compared suppresses entirely.
+bool wf_find_silenced_pages(struct wf_survey_diff *c);
+// For alerts that a route by label sent to the service that is being compared, by a name that it loses.
+void wf_find_lost_names(struct wf_survey_diff *c);
 
 #endif

@@ -119,7 +119,7 @@ static void compare_rule(struct wf_survey_diff *c)
 
 static void compare_silence(struct wf_survey_diff *c)
 {
-    if (!wf_find_long_silence(c))
+    if (!wf_find_silenced_pages(c))
         find_rule_change(c);
 }
 
@@ -391,7 +391,8 @@ static void compare_service(struct wf_survey_diff *c)
 {
     struct wf_destination own = {c->is ? c->is->name : c->was->name, ""};
 
-    if (wf_find_lost_pages(c, own.service, own.service, true) || wf_find_long_maintenance(c) ||
+    wf_find_lost_names(c);
+    if (wf_find_lost_pages(c, own.service, own.service) ||
         (!c->was && !c->after->routes_by_label && strcmp(own.service, WF_OWNERS_SERVICE) != 0))
         return;
     Wf__Consequence *m = compare_destinations(c, own, own);
@@ -459,18 +460,10 @@ static void compare_source(struct wf_survey_diff *c)
         Wf__Consequence *m = wf_consequence_add(c, KIND(SOURCE_STOPS), broken || has_senders);
         m->cause = cause;
         m->unpageable = broken;
-    } else if (c->was && c->is) {
+    } else if (c->was && c->is && !wf_find_lost_source_pages(c)) {
         struct wf_destination from = {wf_field_text(c->was->thing, "service"), ""};
         struct wf_destination to = {wf_field_text(c->is->thing, "service"), ""};
-        const struct wf_surveyed *service = wf_survey_find(c->after, "service", to.service);
-        bool moved = strcmp(from.service, to.service) != 0;
-        bool routed = c->is->thing->descriptor == &wf__mailbox__descriptor ||
-                      wf_field_flag(c->is->thing, "use_routes");
-        // The service's own entry leaves out the times at which a route takes every alert.
-        bool bypasses = !routed && !c->is->fault && service && service->n_routes > 0;
-        if ((moved || bypasses) && wf_find_lost_pages(c, from.service, to.service, routed))
-            return;
-        if (moved)
+        if (strcmp(from.service, to.service) != 0)
             compare_destinations(c, from, to);
         else
             compare_fields(c);
@@ -503,7 +496,7 @@ static void compare_key(struct wf_survey_diff *c)
     else if (loses_scope(was, is))
         add_field(c, wf_consequence_add(c, KIND(KEY_STOPS), used), "scopes");
     if (is && strcmp(was->service, is->service) != 0 &&
-        !wf_find_lost_pages(c, was->service, is->service, true))
+        !wf_find_lost_pages(c, was->service, is->service))
         add_field(c, wf_consequence_add(c, KIND(RULES_CHANGED), false), "service");
     for (unsigned i = first; i < c->found->len; i++) {
         Wf__Consequence *m = c->found->pdata[i];

@@ -1,37 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-// Compares the forecasts for the alerts of a service or route, before and after the changes.
+// Finds the alerts that a change of a service, silence, source or route affects, and compares their forecasts.
 #include <string.h>
 
 #include "base/assert.h"
 #include "base/text/words.h"
 #include "domain/pager/match/matcher.h"
+#include "domain/pager/match/signal.h"
 #include "proto/fields.h"
-#include "proto/time.h"
 #include "state/paging/alerts/owners.h"
+#include "state/paging/ingest/heartbeat.h"
+#include "state/paging/rules/monitor_labels.h"
 #include "state/paging/rules/route.h"
 #include "state/paging/rules/service_names.h"
-#include "state/preview/comparison.h"
-
-static const Wf__Service *service_in(const struct wf_survey *s, const char *name)
-{
-    const struct wf_surveyed *item = wf_survey_find(s, "service", name);
-
-    return item ? (Wf__Service *)item->thing : NULL;
-}
-
-const struct wf_surveyed *wf_policy_at(const struct wf_survey *s, struct wf_destination d,
-                                       Wf__ConsequenceCause *cause)
-{
-    const Wf__Service *service = service_in(s, d.service);
-
-    *cause = service ? CAUSE(SHADOW_MODE) : CAUSE(DELETED);
-    if (!service || service->shadow)
-        return NULL;
-    const struct wf_surveyed *policy =
-        wf_survey_find(s, "policy", *d.policy ? d.policy : service->policy);
-    *cause = policy ? CAUSE(NO_RESPONDER) : CAUSE(NO_POLICY);
-    return policy;
-}
+#include "state/preview/losses.h"
+#include "state/probes/probe.h"
+#include "state/probes/vital.h"
 
 // Requires that the item exists before and after.
 static bool same_field(const struct wf_survey_diff *c, const char *name)
@@ -41,124 +24,7 @@ static bool same_field(const struct wf_survey_diff *c, const char *name)
         c->was->thing, c->is->thing);
 }
 
-// --- some alerts over time ---
-
-struct alerts {
-    struct wf_destination from, to;
-    const Wf__Route *during;          // only in its hours; or NULL
-    const struct wf_surveyed *router; // the service whose routes they pass, or NULL
-    // What they look like, to find their route. Without it, `to` applies unless a route takes every alert.
-    const Wf__Signal *sample;
-};
-
-// Moves alerts->to to where they go at that time. False if a route's own entry covers them.
-static bool follow_routes(struct wf_survey_diff *c, struct alerts *alerts, wf_unix_ms at,
-                          wf_unix_ms *until)
-{
-    const struct wf_surveyed *router = alerts->router;
-    bool taken = false;
-
-    for (size_t i = 0; router && i < router->n_routes; i++)
-        taken |= wf_value_at(wf_outlook_route(&c->after->outlook, router->routes[i]), at, until) &&
-                 wf_route_takes_all(router->routes[i]);
-    if (!router || !alerts->sample)
-        return !taken;
-    struct wf_arena_mark mark = wf_arena_here(c->op->arena);
-    struct wf_case routed = {&c->op->s->db,  c->op->arena, (Wf__Service *)router->thing,
-                             alerts->sample, at,           .steps = wf_route_steps(alerts->sample)};
-    wf_route_find(&routed);
-    const Wf__Service *service = service_in(c->after, routed.service->name);
-    const struct wf_surveyed *policy = wf_survey_find(c->after, "policy", routed.service->policy);
-    alerts->to = (struct wf_destination){service ? service->name : "", policy ? policy->name : ""};
-    wf_arena_back(c->op->arena, mark);
-    return true;
-}
-
-static bool is_urgent(struct wf_survey_diff *c, const Wf__Service *s, wf_unix_ms at,
-                      wf_unix_ms *until)
-{
-    return wf_value_at(wf_outlook_urgent(&c->after->outlook, s), at, until) != 0;
-}
-
-struct loss {
-    bool found, unknown;
-    bool added;     // the alerts were not meant to page before
-    unsigned level; // that is left
-    Wf__ConsequenceCause cause;
-    const struct wf_surveyed *policy;
-};
-
-static struct loss loss_at(struct wf_survey_diff *c, const struct alerts *alerts, wf_unix_ms at,
-                           wf_unix_ms *until)
-{
-    const Wf__Service *old = service_in(c->before, alerts->from.service),
-                      *service = service_in(c->after, alerts->to.service);
-    struct loss l = {.added = !old || old->shadow};
-    const struct wf_surveyed *was = wf_policy_at(c->before, alerts->from, &l.cause);
-
-    l.policy = wf_policy_at(c->after, alerts->to, &l.cause);
-    // Self-monitoring without a policy pages the admins, whom the settings' entry covers.
-    if (!service || (l.added && service->shadow) ||
-        ((!l.policy || l.policy->n_steps == 0) && strcmp(service->name, WF_OWNERS_SERVICE) == 0))
-        return l;
-    unsigned before = l.added ? WF_REACH_QUIET : wf_value_at(was ? was->levels : NULL, at, until);
-    l.level = wf_value_at(l.policy ? l.policy->levels : NULL, at, until);
-    l.unknown = before == WF_SHIFTS_UNKNOWN || l.level == WF_SHIFTS_UNKNOWN;
-    if (!l.policy || l.level >= WF_REACH_WOKEN || (l.level >= before && old == service)) {
-        l.found = l.level < before;
-        return l;
-    }
-    if (was && !is_urgent(c, old, at, until)) // new support hours must have somebody too
-        before = WF_REACH_QUIET;
-    l.found = l.level < before && is_urgent(c, service, at, until);
-    return l;
-}
-
-// Returns the worst loss, and fills in when there is any.
-static struct loss find_losses(struct wf_survey_diff *c, struct alerts *alerts,
-                               struct wf_timeline *times)
-{
-    wf_unix_ms end = c->after->outlook.period.until;
-    const struct wf_timeline *hours =
-        alerts->during ? wf_outlook_route(&c->after->outlook, alerts->during) : NULL;
-    struct loss worst = {0};
-
-    for (wf_unix_ms at = c->op->time, until = end; at < end; at = until, until = end) {
-        struct loss l = {0};
-        if ((!hours || wf_value_at(hours, at, &until)) && follow_routes(c, alerts, at, &until))
-            l = loss_at(c, alerts, at, &until);
-        // A new service does not answer for a distant gap that its policy has already.
-        if (l.unknown || (l.added && !worst.found && at >= c->after->horizon))
-            break;
-        wf_timeline_set(times, at, l.found);
-        if (l.found && (!worst.found || l.level < worst.level))
-            worst = l;
-    }
-    WF_ASSERT(!times->failed);
-    return worst;
-}
-
-static bool report_losses(struct wf_survey_diff *c, struct alerts *alerts)
-{
-    WF_SCOPED_TIMELINE(times);
-    struct loss l = find_losses(c, alerts, &times);
-
-    if (!l.found)
-        return false;
-    struct wf_periods periods = wf_periods_of(c->op->arena, &times);
-    Wf__Consequence *m = wf_consequence_add(c, KIND(SERVICE_UNPAGEABLE), !l.added);
-    m->cause = l.level >= WF_REACH_EMAIL_LEFT ? CAUSE(ONLY_EMAIL) : l.cause;
-    // A new service that only routes alerts needs no policy.
-    m->unpageable =
-        l.level < WF_REACH_QUIET && !(l.added && !l.policy && c->is && c->is->has_routes);
-    // Without a policy, the description has no period, so one entry is enough.
-    periods.longest = l.policy ? periods.longest : periods.first;
-    wf_consequence_set_periods(c, m, periods);
-    for (size_t i = 0; m->unpageable && l.policy && i < l.policy->n_steps; i++)
-        for (size_t k = 0; k < l.policy->steps[i].n_schedules; k++)
-            g_hash_table_add(c->losing, (void *)l.policy->steps[i].schedules[k]->name);
-    return !l.policy || (!m->starts_at && periods.first.until >= c->after->horizon);
-}
+// --- services and silences ---
 
 // True if nothing has changed that decides about the alerts of a destination.
 static bool is_unchanged(struct wf_survey_diff *c, struct wf_destination d)
@@ -167,39 +33,156 @@ static bool is_unchanged(struct wf_survey_diff *c, struct wf_destination d)
     const struct wf_surveyed *was = wf_policy_at(c->before, d, &unused),
                              *is = wf_policy_at(c->after, d, &unused);
 
-    return service_in(c->before, d.service) == service_in(c->after, d.service) && was && is &&
+    return wf_service_in(c->before, d.service) == wf_service_in(c->after, d.service) && was && is &&
            wf_timelines_equal(was->levels, is->levels);
 }
 
-bool wf_find_lost_pages(struct wf_survey_diff *c, const char *from, const char *to, bool routed)
+// True if a route sends every critical alert of the service to another one.
+static bool passes_critical_alerts_on(struct wf_survey_diff *c, const Wf__Service *s)
 {
-    struct alerts alerts = {
-        {from, ""}, {to, ""}, .router = routed ? wf_survey_find(c->after, "service", to) : NULL};
+    struct wf_arena_mark mark = wf_arena_here(c->op->arena);
+    struct wf_case routed = {
+        &c->op->s->db, c->op->arena,           s, wf_any_critical_alert(c->op->arena, s),
+        c->op->time,   .steps = WF_ROUTE_STEPS};
+    const Wf__Route *r = wf_route_find(&routed);
+    bool leave = r && r->n_hours == 0 && strcmp(routed.service->name, s->name) != 0;
 
-    return !(strcmp(from, to) == 0 && is_unchanged(c, alerts.to)) && report_losses(c, &alerts);
+    wf_arena_back(c->op->arena, mark);
+    return leave;
+}
+
+bool wf_find_lost_pages(struct wf_survey_diff *c, const char *from, const char *to)
+{
+    struct wf_compared_alerts alerts = {
+        .was.to = {from, ""}, .is = {{to, ""}, .router = wf_survey_find(c->after, "service", to)}};
+
+    if (strcmp(from, to) == 0 && is_unchanged(c, alerts.is.to))
+        return false;
+    alerts.minor = alerts.is.router && alerts.is.router->has_routes && strcmp(from, to) == 0 &&
+                   !wf_unchanged_thing(c, "service", to) &&
+                   passes_critical_alerts_on(c, wf_service_in(c->after, to));
+    return wf_report_losses(c, &alerts);
+}
+
+bool wf_find_silenced_pages(struct wf_survey_diff *c)
+{
+    enum { SERVICES_SHOWN = 5 };
+    const Wf__Silence *silence = c->is ? (Wf__Silence *)c->is->thing : NULL;
+    Wf__Consequence *m = NULL;
+
+    if (!silence || wf_unchanged_thing(c, "silence", silence->name))
+        return false;
+    for (struct wf_survey_iter it = wf_survey_items(c->after, "service", silence->service);
+         wf_survey_next(&it);) {
+        struct wf_compared_alerts alerts = {.was.to = {it.item->name, ""},
+                                            .is.to = {it.item->name, ""}};
+        if (!wf_silence_covers(c, silence, (Wf__Service *)it.item->thing, it.item->name))
+            continue;
+        unsigned found = c->found->len;
+        Wf__Consequence *own = wf_report_lasting_loss(c, &alerts, KIND(LONG_SUPPRESSION));
+        if (m) // the first service's entry stands for all
+            g_ptr_array_set_size(c->found, (int)found);
+        m = m ? m : own;
+        if (own)
+            m->services =
+                wf_arena_grow(c->op->arena, m->services, m->n_services++, (void *)it.item->name);
+        if (*silence->service || (m && m->n_services == SERVICES_SHOWN))
+            break;
+    }
+    return m != NULL;
+}
+
+// --- sources ---
+
+// Returns the most severe alert of a source. A hotline has none, because it skips routes that would page nobody.
+static const Wf__Signal *signal_of(struct wf_arena *a, const ProtobufCMessage *source)
+{
+    Wf__ProbeCondition down = WF__PROBE_CONDITION__INIT;
+    Wf__VitalReading bad = WF__VITAL_READING__INIT;
+    Wf__Signal s = WF__SIGNAL__INIT;
+
+    down.verdict = WF__PROBE_VERDICT__DOWN;
+    bad.level = WF__VITAL_LEVEL__BAD;
+    if (source->descriptor == &wf__probe__descriptor)
+        return wf_probe_signal(a, (const Wf__Probe *)source, &down);
+    if (source->descriptor == &wf__vital__descriptor)
+        return wf_vital_signal(a, (const Wf__Vital *)source, &bad);
+    if (source->descriptor == &wf__hotline__descriptor)
+        return NULL;
+    if (source->descriptor == &wf__heartbeat__descriptor) {
+        s = wf_heartbeat_signal(a, (const Wf__Heartbeat *)source, "is missing");
+    } else {
+        const Wf__Mailbox *m = (const Wf__Mailbox *)source;
+        s.severity = m->severity;
+        wf_monitor_labels_set(a, &s, "mailbox", m->name, m->labels, m->n_labels);
+    }
+    return wf_signal_fit(a, &s);
+}
+
+static bool opens_no_alerts(const ProtobufCMessage *source)
+{
+    if (source->descriptor == &wf__probe__descriptor)
+        return ((const Wf__Probe *)source)->on_down == WF__PROBE_ACTION__NOTE;
+    return source->descriptor == &wf__vital__descriptor &&
+           ((const Wf__Vital *)source)->on_bad == WF__PROBE_ACTION__NOTE;
+}
+
+static struct wf_alert_path path_of_source(struct wf_survey_diff *c, const ProtobufCMessage *source)
+{
+    struct wf_alert_path p = {{wf_field_text(source, "service"), ""},
+                              .sample = signal_of(c->op->arena, source)};
+
+    if (p.sample &&
+        (source->descriptor != &wf__heartbeat__descriptor || wf_field_flag(source, "use_routes")))
+        p.router = wf_survey_find(c->after, "service", p.to.service);
+    return p;
+}
+
+bool wf_find_lost_source_pages(struct wf_survey_diff *c)
+{
+    struct wf_compared_alerts alerts = {path_of_source(c, c->was->thing),
+                                        path_of_source(c, c->is->thing), .minor = c->was->fault,
+                                        .unopened = opens_no_alerts(c->is->thing)};
+    const struct wf_alert_path *was = &alerts.was, *is = &alerts.is;
+    const struct wf_surveyed *service = wf_survey_find(c->after, "service", is->to.service);
+    bool works = !c->was->fault && !c->is->fault;
+    bool differs = was->router != is->router ||
+                   (is->sample && !wf_messages_equal(&was->sample->base, &is->sample->base));
+    // The service's own entry leaves out the times at which a route takes every alert.
+    bool bypasses = !is->router && !c->is->fault && service && service->n_routes > 0;
+
+    if (strcmp(was->to.service, is->to.service) != 0 || (works && differs) ||
+        (bypasses && !is_unchanged(c, is->to)))
+        return wf_report_losses(c, &alerts);
+    // For urgency, that entry covers only the critical alerts that its routes leave there.
+    bool covered = !is->sample || (is->sample->severity == WF__ALERT_SEVERITY__CRITICAL &&
+                                   (is->router || !service || !service->has_routes));
+    if (works && !covered && !wf_unchanged_thing(c, "service", is->to.service))
+        wf_report_lasting_loss(c, &alerts, KIND(URGENCY_LOST));
+    return false;
 }
 
 // --- routes ---
 
-// A route by label stands for its alerts with any other service that pages.
+// A route by label stands for its alerts with any other service that pages, and at best wakes somebody.
 static struct wf_destination target_of(const struct wf_survey *s, const Wf__Route *r)
 {
     struct wf_destination found = {wf_text_or(r->to_service, r->service), r->policy};
-    GTreeNode *n =
-        g_tree_lower_bound(s->items, &(struct wf_surveyed){.kind = "service", .name = ""});
     Wf__ConsequenceCause unused;
+    unsigned best = 0;
 
-    for (unsigned best = 0; *r->to_label && n && best < WF_REACH_WOKEN; n = g_tree_node_next(n)) {
-        const struct wf_surveyed *item = g_tree_node_value(n);
-        if (strcmp(item->kind, "service") != 0)
+    for (struct wf_survey_iter it = wf_survey_items(s, "service", ""); wf_survey_next(&it);) {
+        if (!*r->to_label || best == WF_REACH_WOKEN)
             break;
         const struct wf_surveyed *policy =
-            wf_policy_at(s, (struct wf_destination){item->name, ""}, &unused);
+            wf_policy_at(s, (struct wf_destination){it.item->name, ""}, &unused);
+        unsigned most =
+            ((Wf__Service *)it.item->thing)->never_urgent ? WF_REACH_QUIET : WF_REACH_WOKEN;
         for (size_t i = 0;
-             policy && i + 1 < policy->levels->n && strcmp(item->name, r->service) != 0; i++)
-            if (policy->levels->steps[i].who > best) {
-                best = (unsigned)policy->levels->steps[i].who;
-                found.service = item->name;
+             policy && i + 1 < policy->levels->n && strcmp(it.item->name, r->service) != 0; i++)
+            if (MIN(policy->levels->steps[i].who, most) > best) {
+                best = (unsigned)MIN(policy->levels->steps[i].who, most);
+                found.service = it.item->name;
             }
     }
     return found;
@@ -227,13 +210,8 @@ static struct wf_destination beyond_routes(const struct wf_survey *s, struct wf_
 
     for (int hop = 1; service && hop < WF_ROUTE_HOPS_MAX && !wf_policy_at(s, d, &unused); hop++) {
         const char *next = NULL;
-        for (GTreeNode *n =
-                 g_tree_lower_bound(s->items, &(struct wf_surveyed){.kind = "route", .name = ""});
-             n; n = g_tree_node_next(n)) {
-            const struct wf_surveyed *item = g_tree_node_value(n);
-            if (strcmp(item->kind, "route") != 0)
-                break;
-            const Wf__Route *r = (Wf__Route *)item->thing;
+        for (struct wf_survey_iter it = wf_survey_items(s, "route", ""); wf_survey_next(&it);) {
+            const Wf__Route *r = (Wf__Route *)it.item->thing;
             if (strcmp(r->service, service) != 0)
                 continue;
             struct wf_destination to = target_of(s, r);
@@ -255,6 +233,17 @@ static void add_label(struct wf_arena *a, Wf__Signal *s, const char *name, const
     s->labels = wf_arena_grow(a, s->labels, s->n_labels++, l);
 }
 
+// False if the route's matchers rule out every alert with that label.
+static bool may_take(struct wf_arena *a, const Wf__Route *r, const char *name, const char *value)
+{
+    Wf__Signal s = WF__SIGNAL__INIT;
+
+    s.dropped_labels = 1; // so that matchers on other labels are undecided
+    add_label(a, &s, name, value);
+    return wf_matchers_test(r->matchers, r->n_matchers, r->service, &s, WF_ANY_RECIPIENT,
+                            &(int64_t){WF_ROUTE_STEPS}) != WF_MATCH_NO;
+}
+
 // Returns an alert that the route sends to that service, or NULL if its matchers are too intricate.
 static const Wf__Signal *sample_of(struct wf_arena *a, const Wf__Route *r, const char *target)
 {
@@ -262,6 +251,8 @@ static const Wf__Signal *sample_of(struct wf_arena *a, const Wf__Route *r, const
     struct wf_matcher m;
 
     s->severity = WF__ALERT_SEVERITY__CRITICAL;
+    if (may_take(a, r, "severity", "critical"))
+        add_label(a, s, "severity", "critical"); // of labels with one name, the first counts
     if (*r->to_label)
         add_label(a, s, r->to_label, target);
     for (size_t i = 0; i < r->n_matchers; i++) {
@@ -276,44 +267,72 @@ static const Wf__Signal *sample_of(struct wf_arena *a, const Wf__Route *r, const
     return matches ? s : NULL;
 }
 
-// Routing is slow among thousands of routes, so it only confirms a loss at the new route's target.
-static bool report_new_route(struct wf_survey_diff *c, const Wf__Route *r,
-                             struct wf_destination from)
+// The alerts that the route takes.
+static struct wf_compared_alerts alerts_of(struct wf_survey_diff *c, const Wf__Route *r,
+                                           struct wf_destination from, struct wf_destination to)
 {
-    struct alerts alerts = {from, target_of(c->after, r), .during = r};
-    WF_SCOPED_TIMELINE(times);
+    return (struct wf_compared_alerts){.was.to = from,
+                                       .is.to = to,
+                                       .during = r,
+                                       .minor = !may_take(c->op->arena, r, "severity", "critical")};
+}
 
-    if (*r->to_label || !find_losses(c, &alerts, &times).found)
+// Has the routes decide where the alerts go afterwards, if there is a sample of them.
+static void route_sample(struct wf_survey_diff *c, struct wf_compared_alerts *alerts,
+                         const char *target)
+{
+    const Wf__Route *r = alerts->during;
+
+    alerts->is.sample = sample_of(c->op->arena, r, target);
+    alerts->is.router = alerts->is.sample ? wf_survey_find(c->after, "service", r->service) : NULL;
+}
+
+// Routing is slow among thousands of routes, so it only confirms a loss at the presumed target.
+static bool confirm_losses(struct wf_survey_diff *c, struct wf_compared_alerts alerts)
+{
+    if (!wf_has_losses(c, &alerts))
         return false;
-    alerts.sample = sample_of(c->op->arena, r, "");
-    alerts.router = alerts.sample ? wf_survey_find(c->after, "service", r->service) : NULL;
-    return report_losses(c, &alerts);
+    route_sample(c, &alerts, alerts.was.to.service);
+    return wf_report_losses(c, &alerts);
 }
 
-static Wf__Consequence *add_suppression(struct wf_survey_diff *c, struct wf_period p)
+// True if r, which may be NULL, takes the alerts of the other route first.
+static bool overtakes(struct wf_survey_diff *c, const Wf__Route *r, const Wf__Route *other)
 {
-    Wf__Consequence *m = wf_consequence_add(c, KIND(LONG_SUPPRESSION), true);
-
-    m->unpageable = true;
-    wf_consequence_set_periods(c, m, (struct wf_periods){1, .first = p, .longest = p});
-    return m;
-}
-
-// Reports a route that begins to send alerts to a service that is suppressed for more than a week.
-static bool report_suppressed_target(struct wf_survey_diff *c, struct wf_destination from,
-                                     struct wf_destination to)
-{
-    const Wf__Service *s = service_in(c->after, to.service);
-    struct wf_period p = {.from = c->op->time};
-    Wf__ConsequenceCause unused;
-
-    if (strcmp(from.service, to.service) == 0 || !wf_policy_at(c->after, to, &unused))
+    if (!r || !wf_route_precedes(r, other))
         return false;
     struct wf_arena_mark mark = wf_arena_here(c->op->arena);
-    p.until =
-        wf_forecast_routed(&c->after->outlook.forecaster, c->op->arena, s, NULL, p.from)->starts;
+    const Wf__Signal *s = sample_of(c->op->arena, other, "");
+    bool takes =
+        s && r->n_detail_matchers == 0 &&
+        wf_matchers_match(r->matchers, r->n_matchers, r->service, s, &(int64_t){WF_ROUTE_STEPS});
     wf_arena_back(c->op->arena, mark);
-    return p.until - p.from > WEEK_MS && add_suppression(c, p);
+    return takes;
+}
+
+// Reports the alerts that a route did not have before: those without a route, and those of routes behind it.
+static bool report_gained_alerts(struct wf_survey_diff *c, const Wf__Route *was,
+                                 const Wf__Route *is)
+{
+    struct wf_destination to = target_of(c->after, is);
+    unsigned found = c->found->len;
+    bool widens = !was || !(same_field(c, "matchers") && same_field(c, "hours") &&
+                            was->outside_hours == is->outside_hours);
+
+    if (*is->to_label)
+        return false;
+    bool all =
+        widens && confirm_losses(c, alerts_of(c, is, default_of(c->before, is->service), to));
+    for (struct wf_survey_iter it = wf_survey_items(c->before, "route", ""); wf_survey_next(&it);) {
+        const Wf__Route *other = (Wf__Route *)it.item->thing;
+        if (c->found->len > found)
+            break;
+        // A changed route has its own entry.
+        if (overtakes(c, is, other) && !overtakes(c, was, other) &&
+            wf_unchanged_thing(c, "route", other->name))
+            confirm_losses(c, alerts_of(c, other, target_of(c->before, other), to));
+    }
+    return all;
 }
 
 bool wf_find_lost_routed_pages(struct wf_survey_diff *c, struct wf_destination *from,
@@ -325,112 +344,69 @@ bool wf_find_lost_routed_pages(struct wf_survey_diff *c, struct wf_destination *
     unsigned found = c->found->len;
 
     WF_ASSERT(either);
-    struct alerts alerts = {
-        was ? target_of(c->before, was) : default_of(c->before, either->service),
-        is ? target_of(c->after, is) : default_of(c->after, either->service), .during = was};
+    *from = was ? target_of(c->before, was) : default_of(c->before, either->service);
+    *to = is ? target_of(c->after, is) : default_of(c->after, either->service);
     if (was && was->use_target_routes &&
         !(is && is->use_target_routes && same_field(c, "to_service")))
-        alerts.from = beyond_routes(c->before, alerts.from);
-    *from = alerts.from;
-    *to = alerts.to;
+        *from = beyond_routes(c->before, *from);
+    struct wf_compared_alerts alerts = alerts_of(c, either, *from, *to);
     if (*either->to_label || (is && *is->to_label)) // the people of one service would mislead
         *from = *to = (struct wf_destination){"", ""};
-    if (was != is && report_suppressed_target(c, *from, *to))
-        return true;
     if (!was)
-        return report_new_route(c, either, alerts.from);
-    if (was ==
-        is) { // the target's own entry says it, unless its routes or this route's policy apply
-        const struct wf_surveyed *target = wf_survey_find(c->after, "service", alerts.to.service);
-        return (*is->policy || (target && target->n_routes > 0)) && !is_unchanged(c, alerts.to) &&
-               report_losses(c, &alerts);
+        return report_gained_alerts(c, NULL, either);
+    if (was == is) {
+        // The target's own entry says it, unless its routes or this route's policy apply.
+        const struct wf_surveyed *target =
+            wf_survey_find(c->after, "service", alerts.is.to.service);
+        return (*is->policy || (target && target->n_routes > 0)) &&
+               !is_unchanged(c, alerts.is.to) &&
+               (*is->to_label ? wf_report_lost_reach : wf_report_losses)(c, &alerts);
     }
-    alerts.sample = sample_of(c->op->arena, was, alerts.from.service);
-    alerts.router = alerts.sample ? wf_survey_find(c->after, "service", was->service) : NULL;
-    if (!service_in(c->after, alerts.from.service) && !is) // both are retired
+    if (!wf_service_in(c->after, alerts.was.to.service) && !is) // both are retired
         return false;
-    if (report_losses(c, &alerts))
-        return true;
-    // With other matchers or hours, it also takes alerts that it did not have.
-    bool widens = is && !(same_field(c, "matchers") && same_field(c, "hours") &&
-                          was->outside_hours == is->outside_hours);
-    return widens && c->found->len == found &&
-           report_new_route(c, is, default_of(c->before, is->service));
+    route_sample(c, &alerts, alerts.was.to.service);
+    return wf_report_losses(c, &alerts) ||
+           (is && c->found->len == found && report_gained_alerts(c, was, is));
 }
 
-// --- long suppression ---
+// --- routes by label ---
 
-// Returns how long the period is from now, without what an earlier period had already.
-static wf_unix_ms added_time(const struct wf_survey_diff *c, const char *starts, const char *ends,
-                             bool same_alerts, struct wf_period *p)
+// Reports the first route by label whose alerts are lost once no service has that name.
+static void report_lost_name(struct wf_survey_diff *c, const char *name)
 {
-    const ProtobufCMessage *is = c->is->thing, *was = c->was && same_alerts ? c->was->thing : NULL;
-    struct wf_period both[2] = {{0}};
+    const struct wf_destination own = {c->was->name, ""};
+    unsigned found = c->found->len;
 
-    for (int i = 0; i < (was ? 2 : 1); i++) {
-        const void *end = wf_field_message(i ? was : is, ends);
-        both[i].from =
-            MAX(c->op->time, wf_timestamp_ms((const void *)wf_field_message(i ? was : is, starts)));
-        both[i].until =
-            end || is->descriptor != &wf__silence__descriptor ? wf_timestamp_ms(end) : INT64_MAX;
-    }
-    *p = both[0];
-    return p->until - p->from - MAX(0, MIN(p->until, both[1].until) - MAX(p->from, both[1].from));
-}
-
-// True if the service would page, but this item begins more than a week of suppression then.
-static bool is_suppressed(struct wf_survey_diff *c, const Wf__Service *s, wf_unix_ms at)
-{
-    struct wf_arena_mark mark = wf_arena_here(c->op->arena);
-    const struct wf_forecast *x =
-        wf_forecast_routed(&c->after->outlook.forecaster, c->op->arena, s, NULL, at);
-    bool suppressed = false;
-
-    for (size_t i = 0; i < x->n_holds; i++)
-        suppressed |= strcmp(x->holds[i]->name, c->is->name) == 0;
-    suppressed &= x->starts - at > WEEK_MS && !s->shadow && x->policy->n_steps > 0;
-    wf_arena_back(c->op->arena, mark);
-    return suppressed;
-}
-
-bool wf_find_long_maintenance(struct wf_survey_diff *c)
-{
-    struct wf_period p;
-
-    return c->is && added_time(c, "maintenance_starts_at", "maintenance_ends_at", true, &p) > 0 &&
-           is_suppressed(c, (Wf__Service *)c->is->thing, p.from) && add_suppression(c, p);
-}
-
-bool wf_find_long_silence(struct wf_survey_diff *c)
-{
-    enum { SERVICES_SHOWN = 5 };
-    const Wf__Silence *silence = c->is ? (Wf__Silence *)c->is->thing : NULL;
-    bool same_alerts = silence && c->was && same_field(c, "service") && same_field(c, "matchers") &&
-                       same_field(c, "hours") && same_field(c, "monthly");
-    Wf__Consequence *m = NULL;
-    struct wf_period p;
-
-    if (!silence || added_time(c, "starts_at", "ends_at", same_alerts, &p) <= 0 ||
-        p.until - p.from <= WEEK_MS)
-        return false;
-    for (GTreeNode *n = g_tree_lower_bound(
-             c->after->items, &(struct wf_surveyed){.kind = "service", .name = silence->service});
-         n && !(m && m->n_services == SERVICES_SHOWN);
-         n = *silence->service ? NULL : g_tree_node_next(n)) {
-        const struct wf_surveyed *item = g_tree_node_value(n);
-        if (strcmp(item->kind, "service") != 0)
-            break;
-        const Wf__Service *s = (Wf__Service *)item->thing;
-        struct wf_arena_mark mark = wf_arena_here(c->op->arena);
-        enum wf_match match =
-            wf_service_matchers_test(c->op->arena, silence->matchers, silence->n_matchers, s,
-                                     wf_any_critical_alert(c->op->arena, s), WF_EVERY_RECIPIENT,
-                                     &(int64_t){WF_SILENCE_STEPS});
-        wf_arena_back(c->op->arena, mark);
-        if (match != WF_MATCH_YES || !is_suppressed(c, s, p.from))
+    for (struct wf_survey_iter it = wf_survey_items(c->before, "route", ""); wf_survey_next(&it);) {
+        const Wf__Route *r = (Wf__Route *)it.item->thing;
+        const struct wf_surveyed *now =
+            *r->to_label ? wf_survey_find(c->after, "route", it.item->name) : NULL;
+        if (!now || strcmp(r->service, c->was->name) == 0 ||
+            !may_take(c->op->arena, r, r->to_label, name))
             continue;
-        m = m ? m : add_suppression(c, p);
-        m->services = wf_arena_grow(c->op->arena, m->services, m->n_services++, (void *)s->name);
+        struct wf_compared_alerts alerts =
+            alerts_of(c, r, r->use_target_routes ? beyond_routes(c->before, own) : own,
+                      default_of(c->after, r->service));
+        route_sample(c, &alerts, name);
+        wf_report_losses(c, &alerts);
+        for (unsigned i = found; i < c->found->len; i++)
+            ((Wf__Consequence *)c->found->pdata[i])->label =
+                wf_arena_printf(c->op->arena, "%s=%s", r->to_label, name);
+        if (c->found->len > found)
+            break;
     }
-    return m != NULL;
+}
+
+void wf_find_lost_names(struct wf_survey_diff *c)
+{
+    const Wf__Service *was = c->was ? (Wf__Service *)c->was->thing : NULL;
+
+    if (!was || !c->before->routes_by_label || !wf_service_is_live(was) ||
+        wf_unchanged_thing(c, "service", c->was->name))
+        return;
+    for (size_t i = 0; i <= was->n_former_names; i++) {
+        const char *name = i == 0 ? was->name : was->former_names[i - 1];
+        if (!wf_service_in(c->after, wf_service_current_name(&c->op->s->db, c->op->arena, name)))
+            report_lost_name(c, name);
+    }
 }

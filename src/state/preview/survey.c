@@ -55,6 +55,22 @@ struct wf_surveyed *wf_survey_find(const struct wf_survey *s, const char *kind, 
     return g_tree_lookup(s->items, &(struct wf_surveyed){.kind = kind, .name = name});
 }
 
+struct wf_survey_iter wf_survey_items(const struct wf_survey *s, const char *kind, const char *from)
+{
+    const struct wf_surveyed first = {.kind = kind, .name = from};
+
+    return (struct wf_survey_iter){.kind = kind, .next = g_tree_lower_bound(s->items, &first)};
+}
+
+bool wf_survey_next(struct wf_survey_iter *it)
+{
+    if (!it->next)
+        return false;
+    it->item = g_tree_node_value(it->next);
+    it->next = g_tree_node_next(it->next);
+    return strcmp(it->item->kind, it->kind) == 0;
+}
+
 static struct wf_surveyed *add(struct wf_survey *s, const char *kind, const char *name)
 {
     struct wf_surveyed *item = wf_arena_calloc(&s->arena, 1, sizeof *item);
@@ -238,7 +254,7 @@ static void survey_policy(struct surveyor *v, struct wf_surveyed *item)
     item->n_steps = p->n_steps;
     for (size_t i = 0; i < p->n_steps; i++)
         survey_step(v, *p->steps[i], &item->steps[i]);
-    item->levels = wf_outlook_policy(&v->s->outlook, p);
+    item->levels = wf_outlook_policy(&v->s->outlook, p, WF__URGENCY__HIGH);
 }
 
 static void set_last_resort(struct wf_survey *s, struct wf_surveyed *item, const char *const *names,

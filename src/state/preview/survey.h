@@ -73,6 +73,17 @@ void wf_survey_free(struct wf_survey *s);
 // An integration key is found by the hash of its secret. NULL if there is no such item.
 struct wf_surveyed *wf_survey_find(const struct wf_survey *s, const char *kind, const char *name);
 
+// for (struct wf_survey_iter it = wf_survey_items(s, "route", ""); wf_survey_next(&it);) visits the items
+// of a kind by name, from that name on.
+struct wf_survey_iter {
+    const struct wf_surveyed *item;
+    const char *kind;
+    GTreeNode *next;
+};
+struct wf_survey_iter wf_survey_items(const struct wf_survey *s, const char *kind,
+                                      const char *from);
+bool wf_survey_next(struct wf_survey_iter *it);
+
 // Why the person is not woken; UNSPECIFIED if they are.
 Wf__ConsequenceCause wf_survey_cause(const struct wf_reachability *r);
 

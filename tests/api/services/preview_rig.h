@@ -16,6 +16,7 @@
 #include "check.h"
 #include "delivery/notify/key.h"
 #include "proto/arena.h"
+#include "proto/names.h"
 #include "net/rpc/json.h"
 #include "state/core/queries/reader.h"
 #include "watchfire/v1/preview.pb-c.h"
@@ -126,7 +127,8 @@ static inline Wf__PreviewChangesResponse *preview(const char *fields)
     for (size_t i = 0; i < r->n_consequences; i++)
         if (!*r->consequences[i]->description ||
             (r->consequences[i]->kind != WF__CONSEQUENCE_KIND__RULES_CHANGED &&
-             strstr(r->consequences[i]->description, "affect")))
+             (strstr(r->consequences[i]->description, "affect") ||
+              strstr(r->consequences[i]->description, "changes settings"))))
             fail_msg("consequence %zu has no description of its own: %s", i, rig.answer);
     return r;
 }
@@ -134,6 +136,31 @@ static inline Wf__PreviewChangesResponse *preview(const char *fields)
 static inline Wf__PreviewChangesResponse *preview_call(const char *method, const char *fields)
 {
     return preview(TEXT("'asAdmin':true,'calls':[%s]", call(method, fields)));
+}
+
+// Entries read "GAP ops", with "!" for a warning and "*" for unpageable, or "REASON field".
+static inline const char *summary(const Wf__PreviewChangesResponse *r)
+{
+    const char *all = "";
+
+    for (size_t i = 0; i < r->n_consequences; i++) {
+        const Wf__Consequence *c = r->consequences[i];
+        all = TEXT("%s%s%s %s%s%s", all, i ? ", " : "",
+                   c->refusal ? c->refusal->reason
+                              : wf_enum_name(&wf__consequence_kind__descriptor, (int)c->kind),
+                   c->refusal     ? c->refusal->field
+                   : *c->resource ? c->resource
+                                  : c->resource_kind,
+                   c->severity == WF__CONSEQUENCE_SEVERITY__WARNING ? "!" : "",
+                   c->unpageable ? "*" : "");
+    }
+    return all;
+}
+#define expect(response, entries) assert_string_equal(summary(response), entries)
+
+static inline Wf__PreviewChangesResponse *preview_both(const char *first, const char *second)
+{
+    return preview(TEXT("'asAdmin':true,'calls':[%s,%s]", first, second));
 }
 
 // So long after rig.began.

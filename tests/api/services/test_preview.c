@@ -6,38 +6,12 @@
 #include "api/core/rule.h"
 #include "base/limits/previews.h"
 #include "preview_rig.h"
-#include "proto/names.h"
 #include "proto/previewable.h"
 #include "proto/time.h"
 #include "proto/wire.h"
 
 #define KEY_SECRET "kkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkk"
 #define NO_POLICY  "'service':{'name':'shop'},'updateMask':'policy'"
-
-// Entries read "GAP ops", with "!" for a warning and "*" for unpageable, or "REASON field".
-static const char *summary(const Wf__PreviewChangesResponse *r)
-{
-    const char *all = "";
-
-    for (size_t i = 0; i < r->n_consequences; i++) {
-        const Wf__Consequence *c = r->consequences[i];
-        all = TEXT("%s%s%s %s%s%s", all, i ? ", " : "",
-                   c->refusal ? c->refusal->reason
-                              : wf_enum_name(&wf__consequence_kind__descriptor, (int)c->kind),
-                   c->refusal     ? c->refusal->field
-                   : *c->resource ? c->resource
-                                  : c->resource_kind,
-                   c->severity == WF__CONSEQUENCE_SEVERITY__WARNING ? "!" : "",
-                   c->unpageable ? "*" : "");
-    }
-    return all;
-}
-#define expect(response, entries) assert_string_equal(summary(response), entries)
-
-static Wf__PreviewChangesResponse *preview_both(const char *first, const char *second)
-{
-    return preview(TEXT("'asAdmin':true,'calls':[%s,%s]", first, second));
-}
 
 static const char *rotation(const char *users, int first_day)
 {

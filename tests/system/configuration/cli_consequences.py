@@ -113,6 +113,22 @@ def review():
     check(cli.ok("audit", "-q") == audit, "a dry run is in the audit log")
 
 
+def waking():
+    step("a change that only stops waking people warns, and neither fails nor asks a script")
+    quiet = "services: [{name: shop, policy: ops, never_urgent: true}]"
+    apply(quiet, "--dry-run --fail-on-unpageable", UNPAGEABLE, out="no low-urgency messages")
+    cli.ok("user", "profile", "bo", "--rule", "webhook high", "--rule", "webhook low")
+    apply(quiet, "--dry-run --fail-on-unpageable", out="Critical alerts of service shop will wake nobody")
+    run("service update shop --support-hours 09:00-17:00 --timezone UTC", err="will wake nobody")
+    apply(FILES, "-y")
+
+    step("simulate shows when a delayed message leaves")
+    cli.ok("user", "profile", "bo", "--rule", "webhook high 30m")
+    shown = run("simulate --service shop --at 21:00", out="only 30m after step 1 begins")
+    check(":30:00Z" in shown, shown)
+    run("user profile bo --rule none")
+
+
 def removals():
     step("--prune spares self-monitoring with its policy")
     run("policy create operators --step cy")
@@ -172,6 +188,6 @@ with Cluster(1) as c:
     token = pathlib.Path(c.home, "token")
     token.write_text(cli.ok("token", "create", "ci", "--role", "viewer", "-q"))
     viewer = f"--token @{token}"
-    for part in single_commands, show, review, removals, validate:
+    for part in single_commands, show, review, waking, removals, validate:
         part()
 print("ok")

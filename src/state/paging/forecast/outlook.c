@@ -6,6 +6,7 @@
 
 #include "base/assert.h"
 #include "domain/pager/time/hours.h"
+#include "proto/time.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
 #include "state/oncall/holidays.h"
@@ -13,6 +14,7 @@
 #include "state/paging/alerts/owners.h"
 #include "state/paging/rules/clocks.h"
 #include "state/paging/rules/service.h"
+#include "state/paging/rules/silence.h"
 
 static const wf_unix_ms HOUR_MS = 3600 * 1000LL, DAY_MS = 24 * 3600 * 1000LL;
 static const struct wf_timeline always = {.steps = &(struct wf_step){INT64_MIN, 1}, .n = 1}, never;
@@ -115,9 +117,10 @@ static const struct wf_coverage *shifts_of(struct wf_outlook *o, const char *sch
 // --- escalation policies ---
 
 // The levels of the people on call, as bits.
-static const struct wf_timeline *levels_in(struct wf_outlook *o, const char *schedule)
+static const struct wf_timeline *levels_in(struct wf_outlook *o, const char *schedule,
+                                           Wf__Urgency urgency)
 {
-    const void **known = slot(o, "levels", schedule);
+    const void **known = slot(o, urgency == WF__URGENCY__HIGH ? "levels" : "low levels", schedule);
     wf_people with_level[WF_SHIFTS_UNKNOWN] = {0};
 
     if (*known)
@@ -125,8 +128,7 @@ static const struct wf_timeline *levels_in(struct wf_outlook *o, const char *sch
     const struct wf_coverage *c = shifts_of(o, schedule);
     struct wf_timeline *t = new_timeline(o);
     for (unsigned i = 0; i < c->n_names; i++)
-        with_level[wf_reach_of(&o->forecaster, c->names[i], WF__URGENCY__HIGH)->level] |=
-            WF_PERSON(i);
+        with_level[wf_reach_of(&o->forecaster, c->names[i], urgency)->level] |= WF_PERSON(i);
     for (size_t i = 0; i < c->shifts.n; i++) {
         unsigned levels = 0;
         for (unsigned k = 0; k < WF_SHIFTS_UNKNOWN; k++)
@@ -158,7 +160,8 @@ static bool on_call_then(void *ctx, const char *schedule, wf_unix_ms at, const c
     return true;
 }
 
-static enum wf_reach_level level_at(struct wf_outlook *o, const Wf__Policy *policy, wf_unix_ms at)
+static enum wf_reach_level level_at(struct wf_outlook *o, const Wf__Policy *policy,
+                                    Wf__Urgency urgency, wf_unix_ms at)
 {
     struct frozen_time then = {o, .at = at};
     struct wf_arena scratch;
@@ -166,15 +169,21 @@ static enum wf_reach_level level_at(struct wf_outlook *o, const Wf__Policy *poli
     wf_arena_init_sure(&scratch);
     o->forecaster.on_call = (struct wf_on_call_source){on_call_then, &then};
     enum wf_reach_level level =
-        wf_forecast_policy(&o->forecaster, &scratch, policy, WF__URGENCY__HIGH, at).best->level;
+        wf_forecast_policy(&o->forecaster, &scratch, policy, urgency, at).best->level;
     o->forecaster.on_call = (struct wf_on_call_source){0};
     wf_arena_free(&scratch);
     return level;
 }
 
 // A year has thousands of shifts, but few combinations of levels. Each needs one forecast.
-const struct wf_timeline *wf_outlook_policy(struct wf_outlook *o, const Wf__Policy *policy)
+const struct wf_timeline *wf_outlook_policy(struct wf_outlook *o, const Wf__Policy *policy,
+                                            Wf__Urgency urgency)
 {
+    const void **known =
+        slot(o, urgency == WF__URGENCY__HIGH ? "policy" : "low policy", policy->name);
+
+    if (*known)
+        return *known;
     g_autoptr(GHashTable) results = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     g_autoptr(GPtrArray) levels = g_ptr_array_new();
     struct wf_timeline *t = new_timeline(o);
@@ -184,7 +193,7 @@ const struct wf_timeline *wf_outlook_policy(struct wf_outlook *o, const Wf__Poli
         const char *schedules[WF_STEP_SCHEDULES_MAX];
         for (size_t k = wf_step_schedules(o->forecaster.db, &o->arena, policy->steps[i], schedules);
              k-- > 0;) {
-            g_ptr_array_add(levels, (void *)levels_in(o, schedules[k]));
+            g_ptr_array_add(levels, (void *)levels_in(o, schedules[k], urgency));
             const struct wf_coverage *c = shifts_of(o, schedules[k]);
             end = c->ends > o->period.from ? MIN(end, c->ends) : end;
         }
@@ -196,13 +205,13 @@ const struct wf_timeline *wf_outlook_policy(struct wf_outlook *o, const Wf__Poli
         enum wf_reach_level *level = g_hash_table_lookup(results, key);
         if (!level) {
             level = g_new(enum wf_reach_level, 1);
-            *level = level_at(o, policy, at);
+            *level = level_at(o, policy, urgency, at);
             g_hash_table_insert(results, g_strdup(key), level);
         }
         wf_timeline_set(t, at, *level);
     }
     wf_timeline_set(t, end, WF_SHIFTS_UNKNOWN);
-    return t;
+    return *known = t;
 }
 
 // --- hours ---
@@ -237,7 +246,8 @@ static const struct wf_timeline *within(struct wf_outlook *o, Wf__Hours **hours,
     return *known = t;
 }
 
-const struct wf_timeline *wf_outlook_urgent(struct wf_outlook *o, const Wf__Service *service)
+const struct wf_timeline *wf_outlook_urgent(struct wf_outlook *o, const Wf__Service *service,
+                                            const Wf__Signal *signal)
 {
     const struct wf_timeline *hours =
         service->n_support_hours == 0
@@ -251,9 +261,9 @@ const struct wf_timeline *wf_outlook_urgent(struct wf_outlook *o, const Wf__Serv
     // Other settings can overrule the hours, inside or outside.
     critical.severity = WF__ALERT_SEVERITY__CRITICAL;
     for (size_t i = 0; i < hours->n && i < 2; i++) {
-        bool urgent = wf_service_urgency(o->forecaster.db, &o->arena, service, &critical,
-                                         MAX(hours->steps[i].at, o->period.from),
-                                         &rises) == WF__URGENCY__HIGH;
+        bool urgent = wf_service_urgency(
+                          o->forecaster.db, &o->arena, service, signal ? signal : &critical,
+                          MAX(hours->steps[i].at, o->period.from), &rises) == WF__URGENCY__HIGH;
         if (urgent != (hours->steps[i].who != 0))
             return urgent ? &always : &never;
     }
@@ -274,6 +284,38 @@ const struct wf_timeline *wf_outlook_route(struct wf_outlook *o, const Wf__Route
     return within(o, route->hours, route->n_hours, route->time_zone,
                   (struct wf_holidays){.dates = route->holidays, .n = route->n_holidays},
                   route->team_holidays ? team : NULL, !route->outside_hours);
+}
+
+// --- suppression ---
+
+const struct wf_timeline *wf_outlook_maintenance(struct wf_outlook *o, const Wf__Service *service)
+{
+    wf_unix_ms from = MAX(o->period.from, wf_timestamp_ms(service->maintenance_starts_at));
+    wf_unix_ms until = wf_service_pages_from(service, from);
+
+    if (until <= from)
+        return NULL;
+    struct wf_timeline *t = new_timeline(o);
+    wf_timeline_set(t, from, 1);
+    wf_timeline_set(t, until, 0);
+    return t;
+}
+
+const struct wf_timeline *wf_outlook_add_silence(struct wf_outlook *o, const struct wf_timeline *to,
+                                                 const Wf__Silence *silence)
+{
+    const void **known = slot(o, "silence", wf_arena_printf(&o->arena, "%p", (void *)silence));
+
+    if (!*known) {
+        struct wf_timeline *t = new_timeline(o);
+        wf_unix_ms at = o->period.from, until;
+        for (; at < o->period.until; at = until)
+            wf_timeline_set(t, at,
+                            wf_silence_is_active(o->forecaster.db, &o->arena, silence, at, &until));
+        wf_timeline_set(t, at, 0); // otherwise its last hours would look endless
+        *known = t;
+    }
+    return either(o, to ? to : &never, *known);
 }
 
 // --- what depends on a policy or schedule ---
@@ -310,8 +352,9 @@ static bool add_use(struct wf_outlook *o, struct policy_use *use, const Wf__Serv
         return true;
     use->used = true;
     use->live |= wf_service_is_live(s);
-    use->needed = either(o, use->needed,
-                         r && r->n_hours > 0 ? wf_outlook_route(o, r) : wf_outlook_urgent(o, s));
+    use->needed =
+        either(o, use->needed,
+               r && r->n_hours > 0 ? wf_outlook_route(o, r) : wf_outlook_urgent(o, s, NULL));
     return !use->live || use->needed != &always;
 }
 

@@ -31,12 +31,19 @@ void wf_outlook_set_shifts(struct wf_outlook *o, const char *schedule, const str
 unsigned wf_value_at(const struct wf_timeline *t, wf_unix_ms at, wf_unix_ms *until);
 bool wf_timelines_equal(const struct wf_timeline *a, const struct wf_timeline *b);
 
-// The best enum wf_reach_level of an urgent alert in the policy.
+// The best enum wf_reach_level of an alert in the stored policy.
 enum { WF_SHIFTS_UNKNOWN = WF_REACH_WOKEN + 1 };
-const struct wf_timeline *wf_outlook_policy(struct wf_outlook *o, const Wf__Policy *policy);
+const struct wf_timeline *wf_outlook_policy(struct wf_outlook *o, const Wf__Policy *policy,
+                                            Wf__Urgency urgency);
 
-// 1 while the service's critical alerts are urgent.
-const struct wf_timeline *wf_outlook_urgent(struct wf_outlook *o, const Wf__Service *service);
+// 1 while the signal is urgent in the service. NULL stands for a critical alert.
+const struct wf_timeline *wf_outlook_urgent(struct wf_outlook *o, const Wf__Service *service,
+                                            const Wf__Signal *signal);
+// 1 during the service's maintenance; NULL if it has none ahead.
+const struct wf_timeline *wf_outlook_maintenance(struct wf_outlook *o, const Wf__Service *service);
+// 1 while `to`, which may be NULL, is 1 or the silence is active. The silence must outlive the outlook.
+const struct wf_timeline *wf_outlook_add_silence(struct wf_outlook *o, const struct wf_timeline *to,
+                                                 const Wf__Silence *silence);
 // 1 during the route's hours.
 const struct wf_timeline *wf_outlook_route(struct wf_outlook *o, const Wf__Route *route);
 // 1 while the policy can get urgent alerts; always if nothing uses it yet.

@@ -1,0 +1,324 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/preview/losses.h"
+
+#include <string.h>
+
+#include "base/assert.h"
+#include "state/paging/alerts/owners.h"
+#include "state/paging/rules/restriction.h"
+#include "state/paging/rules/route.h"
+#include "state/paging/rules/service_names.h"
+
+const Wf__Service *wf_service_in(const struct wf_survey *s, const char *name)
+{
+    const struct wf_surveyed *item = wf_survey_find(s, "service", name);
+
+    return item ? (Wf__Service *)item->thing : NULL;
+}
+
+const struct wf_surveyed *wf_policy_at(const struct wf_survey *s, struct wf_destination d,
+                                       Wf__ConsequenceCause *cause)
+{
+    const Wf__Service *service = wf_service_in(s, d.service);
+
+    *cause = service ? CAUSE(SHADOW_MODE) : CAUSE(DELETED);
+    if (!service || service->shadow)
+        return NULL;
+    const struct wf_surveyed *policy =
+        wf_survey_find(s, "policy", *d.policy ? d.policy : service->policy);
+    *cause = policy ? CAUSE(NO_RESPONDER) : CAUSE(NO_POLICY);
+    return policy;
+}
+
+const void *wf_unchanged_thing(const struct wf_survey_diff *c, const char *kind, const char *name)
+{
+    const struct wf_surveyed *was = wf_survey_find(c->before, kind, name),
+                             *is = wf_survey_find(c->after, kind, name);
+
+    return was && is && was->thing == is->thing ? is->thing : NULL;
+}
+
+// Moves p->to to where the alerts go at that time. False if a route's own entry covers them.
+static bool follow_routes(struct wf_survey_diff *c, struct wf_alert_path *p, wf_unix_ms at,
+                          wf_unix_ms *until)
+{
+    const struct wf_surveyed *router = p->router;
+    wf_unix_ms changes = INT64_MAX;
+    bool taken = false;
+
+    for (size_t i = 0; router && i < router->n_routes; i++)
+        taken |=
+            wf_value_at(wf_outlook_route(&c->after->outlook, router->routes[i]), at, &changes) &&
+            wf_route_takes_all(router->routes[i]);
+    *until = MIN(*until, changes);
+    if (!router || !p->sample)
+        return !taken;
+    if (at < p->routed_until)
+        return true;
+    struct wf_arena_mark mark = wf_arena_here(c->op->arena);
+    struct wf_case routed = {&c->op->s->db, c->op->arena, (Wf__Service *)router->thing,
+                             p->sample,     at,           .steps = wf_route_steps(p->sample)};
+    const Wf__Route *last = wf_route_find(&routed);
+    p->route = last ? wf_unchanged_thing(c, "route", last->name) : NULL;
+    const Wf__Service *service = wf_service_in(c->after, routed.service->name);
+    const struct wf_surveyed *policy = wf_survey_find(c->after, "policy", routed.service->policy);
+    // The service's own policy may have been another one before the changes.
+    bool chosen = service && policy && strcmp(service->policy, policy->name) != 0;
+    p->to = (struct wf_destination){service ? service->name : "", chosen ? policy->name : ""};
+    p->routed_until = changes;
+    wf_arena_back(c->op->arena, mark);
+    return true;
+}
+
+bool wf_route_precedes(const Wf__Route *a, const Wf__Route *b)
+{
+    return strcmp(a->service, b->service) == 0 &&
+           (a->position != b->position ? a->position < b->position : strcmp(a->name, b->name) < 0);
+}
+
+// True if an unchanged route takes the sample, and took it before: ahead of the alerts' route, or at its target.
+static bool went_there_before(const struct wf_compared_alerts *alerts)
+{
+    const Wf__Route *r = alerts->is.route, *own = alerts->during;
+
+    return r && own &&
+           (wf_route_precedes(r, own) ||
+            (own->use_target_routes && strcmp(r->service, own->service) != 0 &&
+             strcmp(r->service, alerts->was.to.service) == 0));
+}
+
+static bool is_urgent(struct wf_survey_diff *c, const Wf__Service *s, wf_unix_ms at,
+                      wf_unix_ms *until)
+{
+    return wf_value_at(wf_outlook_urgent(&c->after->outlook, s, NULL), at, until) != 0;
+}
+
+bool wf_silence_covers(struct wf_survey_diff *c, const Wf__Silence *silence, const Wf__Service *s,
+                       const char *name)
+{
+    struct wf_arena *a = c->op->arena;
+    struct wf_arena_mark mark = wf_arena_here(a);
+    bool matches = (!*silence->service || strcmp(silence->service, name) == 0) &&
+                   wf_service_matchers_test(a, silence->matchers, silence->n_matchers, s,
+                                            wf_any_critical_alert(a, s), WF_EVERY_RECIPIENT,
+                                            &(int64_t){WF_SILENCE_STEPS}) == WF_MATCH_YES &&
+                   !wf_silence_skips(&c->op->s->db, a, silence, s);
+
+    wf_arena_back(a, mark);
+    return matches;
+}
+
+// Sets the timelines of the path's service. For the time after the changes, suppression that has an entry of its own
+// is left out: other changed silences, and maintenance if a silence is being compared.
+static void look_at_service(struct wf_survey_diff *c, const struct wf_survey *s,
+                            struct wf_alert_path *p)
+{
+    struct wf_outlook *o = &c->after->outlook;
+    const Wf__Service *stored = wf_service_in(s, p->to.service);
+    const Wf__Service *service = stored ? stored : wf_service_in(c->after, p->to.service);
+    bool by_silence = s == c->after && c->is && strcmp(c->is->kind, "silence") == 0;
+
+    if (!service || service == p->service)
+        return;
+    p->service = service;
+    p->urgent = wf_outlook_urgent(o, service, p->sample);
+    p->suppressed = stored && !by_silence ? wf_outlook_maintenance(o, service) : NULL;
+    for (struct wf_survey_iter it = wf_survey_items(s, "silence", ""); wf_survey_next(&it);) {
+        const Wf__Silence *silence = (Wf__Silence *)it.item->thing;
+        if (wf_silence_covers(c, silence, service, p->to.service) &&
+            (s == c->before || it.item == c->is || wf_unchanged_thing(c, "silence", silence->name)))
+            p->suppressed = wf_outlook_add_silence(o, p->suppressed, silence);
+    }
+}
+
+struct loss {
+    bool found, unknown;
+    bool added;     // the alerts were not meant to page before
+    unsigned level; // that is left
+    Wf__ConsequenceCause cause;
+    const struct wf_surveyed *policy;
+};
+
+// Finds one kind of loss for an alert that arrives at that time, and lowers *until to when the result may change.
+typedef struct loss loss_finder(struct wf_survey_diff *c, struct wf_compared_alerts *alerts,
+                                wf_unix_ms at, wf_unix_ms *until);
+
+static struct loss reach_lost_at(struct wf_survey_diff *c, struct wf_compared_alerts *alerts,
+                                 wf_unix_ms at, wf_unix_ms *until)
+{
+    const Wf__Service *old = wf_service_in(c->before, alerts->was.to.service),
+                      *service = wf_service_in(c->after, alerts->is.to.service);
+    struct loss l = {.added = !old || old->shadow};
+    const struct wf_surveyed *was = wf_policy_at(c->before, alerts->was.to, &l.cause);
+
+    l.policy = wf_policy_at(c->after, alerts->is.to, &l.cause);
+    // Self-monitoring without a policy pages the admins, whom the settings' entry covers.
+    if (!service || (l.added && service->shadow) ||
+        ((!l.policy || l.policy->n_steps == 0) && strcmp(service->name, WF_OWNERS_SERVICE) == 0))
+        return l;
+    unsigned before = l.added ? WF_REACH_QUIET : wf_value_at(was ? was->levels : NULL, at, until);
+    l.level = wf_value_at(l.policy ? l.policy->levels : NULL, at, until);
+    l.unknown = before == WF_SHIFTS_UNKNOWN || l.level == WF_SHIFTS_UNKNOWN;
+    if (!l.policy || l.level >= WF_REACH_WOKEN || (l.level >= before && old == service)) {
+        l.found = l.level < before;
+        return l;
+    }
+    if (was && !is_urgent(c, old, at, until)) // new support hours must have somebody too
+        before = WF_REACH_QUIET;
+    l.found = l.level < before && is_urgent(c, service, at, until);
+    return l;
+}
+
+// Looks at both services. Returns the policy that gets the alerts afterwards, if it has steps.
+static const struct wf_surveyed *look_at_services(struct wf_survey_diff *c,
+                                                  struct wf_compared_alerts *alerts)
+{
+    Wf__ConsequenceCause unused;
+    const struct wf_surveyed *policy = wf_policy_at(c->after, alerts->is.to, &unused);
+
+    if (!policy || policy->n_steps == 0)
+        return NULL;
+    look_at_service(c, c->before, &alerts->was);
+    look_at_service(c, c->after, &alerts->is);
+    return policy;
+}
+
+// True if the alerts were urgent in a live service, and its policy woke somebody.
+static bool woke_somebody(struct wf_survey_diff *c, const struct wf_compared_alerts *alerts,
+                          wf_unix_ms at, wf_unix_ms *until)
+{
+    Wf__ConsequenceCause unused;
+    const struct wf_surveyed *policy = wf_policy_at(c->before, alerts->was.to, &unused);
+
+    return policy && !alerts->minor && wf_service_is_live(alerts->was.service) &&
+           wf_value_at(alerts->was.urgent, at, until) &&
+           wf_value_at(policy->levels, at, until) >= WF_REACH_WOKEN;
+}
+
+static struct loss urgency_lost_at(struct wf_survey_diff *c, struct wf_compared_alerts *alerts,
+                                   wf_unix_ms at, wf_unix_ms *until)
+{
+    struct loss l = {.level = WF_REACH_QUIET, .policy = look_at_services(c, alerts)};
+
+    l.found = l.policy && !wf_value_at(alerts->is.urgent, at, until) &&
+              woke_somebody(c, alerts, at, until);
+    if (l.found && alerts->is.urgent->n <= 1) { // no support hours will make them urgent later
+        const struct wf_timeline *low =
+            wf_outlook_policy(&c->after->outlook, (Wf__Policy *)l.policy->thing, WF__URGENCY__LOW);
+        l.level = MIN(l.level, wf_value_at(low, at, until));
+    }
+    return l;
+}
+
+// An alert that waits longer than before, and for more than a week, counts as reaching nobody.
+static struct loss suppressed_at(struct wf_survey_diff *c, struct wf_compared_alerts *alerts,
+                                 wf_unix_ms at, wf_unix_ms *until)
+{
+    struct loss l = {.level = WF_REACH_WOKEN, .policy = look_at_services(c, alerts)};
+    wf_unix_ms ended = INT64_MAX, ends = INT64_MAX;
+
+    if (!l.policy)
+        return l;
+    bool was = wf_value_at(alerts->was.suppressed, at, &ended);
+    bool is = wf_value_at(alerts->is.suppressed, at, &ends);
+    *until = MIN(*until, MIN(ended, ends));
+    if (is && ends - at > WEEK_MS && (!was || ended < ends))
+        l.level = WF_REACH_NONE;
+    else if (is && !was && woke_somebody(c, alerts, at, until))
+        l.level = WF_REACH_QUIET;
+    l.found = l.level < WF_REACH_WOKEN;
+    return l;
+}
+
+// Returns the worst loss, and fills in when there is any.
+static struct loss find_losses(struct wf_survey_diff *c, struct wf_compared_alerts *alerts,
+                               loss_finder *find, struct wf_timeline *times)
+{
+    wf_unix_ms end = c->after->outlook.period.until;
+    const struct wf_timeline *hours =
+        alerts->during ? wf_outlook_route(&c->after->outlook, alerts->during) : NULL;
+    struct loss worst = {0};
+
+    alerts->was.routed_until = alerts->is.routed_until = 0;
+    for (wf_unix_ms at = c->op->time, until = end; at < end; at = until, until = end) {
+        struct loss l = {0};
+        if ((!hours || wf_value_at(hours, at, &until)) &&
+            follow_routes(c, &alerts->is, at, &until) &&
+            follow_routes(c, &alerts->was, at, &until) && !went_there_before(alerts))
+            l = find(c, alerts, at, &until);
+        // A new service does not answer for a distant gap that its policy has already.
+        if (l.unknown || (l.added && !worst.found && at >= c->after->horizon))
+            break;
+        wf_timeline_set(times, at, l.found);
+        if (l.found && (!worst.found || l.level < worst.level))
+            worst = l;
+    }
+    WF_ASSERT(!times->failed);
+    return worst;
+}
+
+bool wf_report_lost_reach(struct wf_survey_diff *c, struct wf_compared_alerts *alerts)
+{
+    WF_SCOPED_TIMELINE(times);
+    struct loss l = find_losses(c, alerts, reach_lost_at, &times);
+
+    if (!l.found)
+        return false;
+    struct wf_periods periods = wf_periods_of(c->op->arena, &times);
+    Wf__Consequence *m = wf_consequence_add(c, KIND(SERVICE_UNPAGEABLE), !l.added);
+    m->cause = l.level >= WF_REACH_EMAIL_LEFT ? CAUSE(ONLY_EMAIL) : l.cause;
+    // A new service that only routes alerts needs no policy.
+    m->unpageable =
+        l.level < WF_REACH_QUIET && !(l.added && !l.policy && c->is && c->is->has_routes);
+    // Without a policy, the description has no period, so one entry is enough.
+    periods.longest = l.policy ? periods.longest : periods.first;
+    wf_consequence_set_periods(c, m, periods);
+    for (size_t i = 0; m->unpageable && l.policy && i < l.policy->n_steps; i++)
+        for (size_t k = 0; k < l.policy->steps[i].n_schedules; k++)
+            g_hash_table_add(c->losing, (void *)l.policy->steps[i].schedules[k]->name);
+    return !l.policy || (!m->starts_at && periods.first.until >= c->after->horizon);
+}
+
+Wf__Consequence *wf_report_lasting_loss(struct wf_survey_diff *c, struct wf_compared_alerts *alerts,
+                                        Wf__ConsequenceKind kind)
+{
+    WF_SCOPED_TIMELINE(times);
+    struct loss l = find_losses(
+        c, alerts, kind == KIND(URGENCY_LOST) ? urgency_lost_at : suppressed_at, &times);
+
+    if (!l.found)
+        return NULL;
+    const struct wf_step *last = &times.steps[times.n - 1];
+    struct wf_periods periods = wf_periods_of(c->op->arena, &times);
+    if (l.level >= WF_REACH_EMAIL_LEFT && !last->who && last->at - periods.first.from <= WEEK_MS)
+        return NULL;
+    Wf__Consequence *m = wf_consequence_add(c, kind, true);
+    m->cause = alerts->unopened ? CAUSE(DISABLED) : CAUSE(UNSPECIFIED);
+    m->unpageable = l.level < WF_REACH_EMAIL_LEFT;
+    wf_consequence_set_periods(c, m, periods);
+    return m;
+}
+
+bool wf_report_losses(struct wf_survey_diff *c, struct wf_compared_alerts *alerts)
+{
+    if (wf_report_lost_reach(c, alerts))
+        return true;
+    if (!alerts->is.sample && wf_service_in(c->before, alerts->was.to.service) ==
+                                  wf_service_in(c->after, alerts->is.to.service))
+        return false;
+    wf_report_lasting_loss(c, alerts, KIND(URGENCY_LOST));
+    const Wf__Consequence *m = wf_report_lasting_loss(c, alerts, KIND(LONG_SUPPRESSION));
+    return m && m->unpageable;
+}
+
+bool wf_has_losses(struct wf_survey_diff *c, struct wf_compared_alerts *alerts)
+{
+    loss_finder *const finders[] = {reach_lost_at, urgency_lost_at, suppressed_at};
+    bool found = false;
+
+    for (size_t i = 0; i < G_N_ELEMENTS(finders) && !found; i++) {
+        WF_SCOPED_TIMELINE(times);
+        found = find_losses(c, alerts, finders[i], &times).found;
+    }
+    return found;
+}
