@@ -4,9 +4,7 @@
 #include <string.h>
 
 #include "base/limits/state.h"
-#include "domain/pager/delivery/channel.h"
 #include "domain/pager/match/signal.h"
-#include "domain/pager/delivery/way.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/grants.h"
@@ -17,17 +15,13 @@
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
-#include "state/core/db/schema.h"
 #include "state/core/resources/things.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/not_notified.h"
 #include "state/paging/delivery/notified.h"
-#include "state/paging/delivery/outbox.h"
-#include "state/paging/delivery/reroute.h"
 #include "state/paging/delivery/overrun.h"
-#include "state/paging/delivery/waking.h"
 #include "state/paging/forecast/next_step.h"
 #include "state/paging/ingest/late.h"
 #include "state/paging/ingest/routing_keys.h"
@@ -372,47 +366,6 @@ int wf_alert_get(struct wf_state_reader *r, const char *id, Wf__Alert **out, str
     return *out ? WF_OK
                 : wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT, NO_SUCH_ALERT,
                                  wf_arena_cut(&r->arena, id, WF_USER_NAME_MAX));
-}
-
-enum wf_pages_fate wf_alert_fate(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
-                                 const Wf__PagedPerson *who, wf_unix_ms now)
-{
-    enum wf_pages_fate fate = WF_FATE_FAILED;
-    enum wf_waking waking = WF_WAKING_NEVER;
-    int64_t alert = wf_alert_number(m->id), page = 0, next, ignored = 0;
-
-    if (wf_schema_version(db) < WF_SCHEMA_7)
-        ignored = wf_reroute_ignored_channels(db, a, alert, who->user);
-    else if (m->urgency == WF__URGENCY__HIGH)
-        waking = wf_waking_of(db, a, who->user);
-    if (waking != WF_WAKING_NEVER)
-        ignored = wf_channels_quiet();
-    while ((next = wf_db_int(db, 0,
-                             "SELECT page FROM told INDEXED BY told_alive"
-                             " CROSS JOIN contacts c ON c.id = contact"
-                             " WHERE alert = ? AND page > ? AND live AND user = ? AND at >= ?"
-                             " AND NOT ? >> channel & 1 ORDER BY page",
-                             "iisii", alert, page, who->user, wf_timestamp_ms(who->paged_at),
-                             ignored)) != 0) {
-        page = next;
-        const Wf__Page *p = wf_outbox_read(db, a, page);
-        if (p && wf_way_arrived(p))
-            return WF_FATE_ARRIVED;
-        if (p && !wf_db_int(db, 0, "SELECT 1 FROM outbox WHERE page = ?", "i", page))
-            continue;
-        bool failing = p && p->passed_on &&
-                       wf_db_int(db, 0, "SELECT made_at FROM pages WHERE id = ?", "i", page) <=
-                           now - WF_FAILING_MS;
-        fate = failing && fate != WF_FATE_OPEN ? WF_FATE_FAILING : WF_FATE_OPEN;
-    }
-    // Without a page, one is still to come, unless nothing is left to send it to.
-    bool expected = page == 0 && !(waking == WF_WAKING_LOST && who->rules_done_at);
-    return expected || wf_db_int(db, 0,
-                                 "SELECT 1 FROM waiting CROSS JOIN contacts c ON c.id = contact"
-                                 " WHERE alert = ? AND user = ? AND NOT ? >> channel & 1",
-                                 "isi", alert, who->user, ignored)
-               ? WF_FATE_OPEN
-               : fate;
 }
 
 // Adds what the alert's service and its pages know.
