@@ -44,6 +44,7 @@ struct wf_beside {
     const char *next;         // who is paged if nobody answers: "Sam and 2 more"; NULL: not known
     const char *unreachable;  // who would be paged before or with them, but cannot be; or NULL
     const char *escalates_to; // like next, if the reader escalates now
+    bool cannot_escalate;     // the alert is no longer the reader's to escalate
     const char *pager;        // a schedule of the policy in which the reader is on call, or NULL
     wf_unix_ms pager_until;   // 0: for weeks
     const char *time_zone;    // the reader's; NULL: times are in UTC

@@ -602,7 +602,7 @@ static void put_escalate(struct page *p, bool plain)
 {
     const char *next = p->many ? NULL : p->b->escalates_to;
 
-    if (!is_unused(p, "escalate"))
+    if (!is_unused(p, "escalate") || (p->b->cannot_escalate && !p->many))
         return;
     open_button(p, "escalate", plain ? "plain" : "");
     put(p, next ? "Escalate to " : "Escalate", next, NAME, p->many ? " all" : "");

@@ -35,6 +35,7 @@
 #include "state/paging/triage/service_changes.h"
 #include "state/site/news.h"
 #include "domain/wording/alerts.h"
+#include "state/paging/alerts/answers.h"
 #include "state/paging/forecast/next_step.h"
 
 bool wf_state_node_is_down(struct wf_state_reader *r, const char *name)
@@ -201,7 +202,8 @@ static void find_people(struct wf_state_reader *r, const Wf__Delivery *d, wf_uni
         next = wf_forecast_next_step(r->db, &r->arena, m, NULL, wf_timestamp_ms(m->escalates_at));
     out->next = name_chosen(r, d, &next.paged);
     out->unreachable = name_chosen(r, d, &next.skipped);
-    out->escalates_to = name_chosen(r, d, &escalated.paged);
+    out->cannot_escalate = !wf_page_may_escalate(m, d->page->user);
+    out->escalates_to = out->cannot_escalate ? NULL : name_chosen(r, d, &escalated.paged);
     out->reader = user_name(r, d->page->user);
     out->responder = strcmp(m->resolved_by, "watchfire") == 0
                          ? "Watchfire"

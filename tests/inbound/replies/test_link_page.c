@@ -69,6 +69,9 @@ static void buttons_follow_the_alert(void **state)
     beside.unreachable = "Bob";
     assert_true(!shows("Escalates to") && shows(". Bob cannot be paged."));
     alert.escalates_at = NULL;
+    beside.cannot_escalate = true;
+    assert_true(!shows(">Escalate"));
+    beside.cannot_escalate = false;
     page.answers = 1 << WF__ANSWER__ACKNOWLEDGE;
     assert_true(!shows(">Acknowledge<") && shows("use a newer notification"));
     alert.state = WF__ALERT_STATE__ACKNOWLEDGED;

@@ -66,12 +66,11 @@ static bool need_no_leak(struct wf_op *op, const Wf__Page *p, wf_unix_ms at)
     return !provider || wf_refuse_provider(op, provider);
 }
 
-// True if the alert is still the user's to pass on.
-static bool may_pass_on(const struct wf_alert *a, const char *user)
+bool wf_page_may_escalate(const Wf__Alert *m, const char *user)
 {
-    const Wf__PagedPerson *p = wf_alert_person(a->m, user);
+    const Wf__PagedPerson *p = wf_alert_person(m, user);
 
-    return !a->service || strcmp(a->m->acknowledged_by, user) == 0 || (p && p->rules_done_at);
+    return strcmp(m->acknowledged_by, user) == 0 || (p && p->rules_done_at);
 }
 
 // With left, an alert that was reassigned to others is only counted there.
@@ -92,8 +91,10 @@ static bool answer_one(struct wf_op *op, int64_t alert, const Wf__Actor *by, int
         a.m->no_action = no_action;
         a.m->test_arrived = a.m->signal->test;
     }
-    bool changed = there && (answer != WF__ANSWER__ESCALATE || may_pass_on(&a, by->name)) &&
-                   wf_alert_answer(op, &a, by, answer, 0);
+    bool changed =
+        there &&
+        (answer != WF__ANSWER__ESCALATE || !a.service || wf_page_may_escalate(a.m, by->name)) &&
+        wf_alert_answer(op, &a, by, answer, 0);
 
     if (changed)
         wf_quiet_put(op, &a, by, wf_contact_id(op->arena, contact));

@@ -27,4 +27,7 @@ void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c);
 // now on it has. "" is no id.
 bool wf_answer_came_before(struct wf_op *op, int64_t contact, const char *id);
 
+// True if the user can still escalate the service's alert from one of their pages.
+bool wf_page_may_escalate(const Wf__Alert *m, const char *user);
+
 #endif
