@@ -31,6 +31,11 @@ for (const file of ['schedule', 'policy']) files[file] = files[file].replace(/\b
 files.incident = files.incident.replace('repeated ServiceChange', 'repeated bytes');
 // And for what its customers are waiting for, which screens/room/summary.ts decodes.
 files.incident = files.incident.replace(/\bCustomerSummary(?= \w+ = \d+;)/, 'bytes');
+// Only the setup screen asks why somebody is paged. It gets the kinds from a file of their own.
+files.alert = files.alert
+  .replace(/^enum PageReasonKind \{[^]*?^\}\n/m, (kinds) => ((files.page_reason = files.alert.split(/^import /m)[0] + kinds), ''))
+  .replace(/^message PageReason \{[^]*?^\}\n/m, (reason) => reason.replace('PageReasonKind', 'int32').replace(/^ {2}\w+ (?!kind |name ).*\n/gm, ''))
+  .replace(/^ {2}repeated PageReason reasons .*\n/m, '');
 // The console's dry runs use none of these, and Change alone needs the descriptors of every resource.
 files.preview = files.preview.replace(/\b(Change|ShiftReport|RoutingKey)(?= \w+ = \d+;)/g, 'bytes');
 

@@ -1,6 +1,7 @@
 <!-- The path that a test alert would take now: service, escalation policy, schedule and people. -->
 <script lang="ts">
-  import { AlertService, PageReasonKind, type SignalSchema } from '$proto/alert_pb';
+  import { AlertService, type SignalSchema } from '$proto/alert_pb';
+  import { PageReasonKind } from '$proto/page_reason_pb';
   import type { Service } from '$proto/service_pb';
   import type { MessageInitShape } from '@bufbuild/protobuf';
   import { client } from '../../api/client';
