@@ -33,8 +33,9 @@ set(yielding nice -n 5)
 
 # These replace functions of the product or of libc, export symbols, or execute themselves. Each has its own
 # program, such as test_state_twin.
-set(own_program api.comments api.problem_codes notify.sender probe.lookout replication.guard replication.guard_feed
-  replication.node_memory site.draft state.image state.model state.paging_faults state.paging_front state.twin tls.listener)
+set(own_program api.comments api.company api.problem_codes notify.sender probe.lookout replication.guard
+  replication.guard_feed replication.node_memory
+  site.draft state.image state.model state.paging_faults state.paging_front state.twin tls.listener)
 
 include(unit/modules.cmake)
 
@@ -65,6 +66,14 @@ target_link_options(test_api_comments PRIVATE -Wl,--wrap=wf_schema_embedded)
 
 # Skips the time for which a problem must last.
 target_link_options(test_api_problem_codes PRIVATE -Wl,--wrap=uv_now)
+
+# api.company has simulated clocks, callers and senders. It plays fixed seeds, and in --full fresh ones.
+foreach(function wf_clock_unix_ms wf_clock_mono_ns uv_now wf_exchange_peer
+    wf_sender_new wf_sender_turn wf_sender_beat wf_sender_idle wf_sender_close)
+  target_link_options(test_api_company PRIVATE -Wl,--wrap=${function})
+endforeach()
+add_test(NAME api.company_fresh COMMAND ${yielding} $<TARGET_FILE:test_api_company> --seconds 600)
+set_tests_properties(api.company_fresh PROPERTIES LABELS full TIMEOUT 1800 COST 600)
 
 # The pager's behaviours stand side by side, also those that need the senders or the front.
 target_link_libraries(test_state_paging_faults PRIVATE wf_notify)

@@ -1,19 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 // Changes random configurations with failing providers, and triggers real alerts after each change.
 // Every view of who would be woken must agree with the delivery attempts, in both directions.
+// The schedules, policies and rules come from the generator of api.company, with few of its features.
 //
 //   test_api agreement [FIRST_SEED [SEEDS]]
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster.h"
+#include "company/generator.h"
 #include "proto/arena.h"
 #include "proto/time.h"
 #include "state/paging/rules/pageable.h"
 #include "watchfire/v1/preview.pb-c.h"
 
-enum { USERS = 4, CONTACTS = 3, SCHEDULES = 2, HALVES = 2, CHANGES = 10, ADMIN = 0 };
-static const char *const users[USERS] = {"ricardo", "bo", "cy", "di"};
+enum { USERS = COMPANY_USERS, SCHEDULES = COMPANY_SCHEDULES };
+enum { CONTACTS = 3, HALVES = 2, CHANGES = 10, ADMIN = 0 };
+static const char *const *const users = company_users;
 static const char *const providers[] = {"sms", "sms2", "voice", "email", "ops", "sales"};
 enum { PROVIDERS = G_N_ELEMENTS(providers) };
 
@@ -34,7 +37,6 @@ struct observation {
 
 static unsigned first_seed = 1, seeds = 4, seen[RESULTS], warned, harmless;
 static struct {
-    GRand *dice;
     const char *story;
     bool broken[PROVIDERS], had_waking[USERS], urgent_email[USERS], worked, round_robin;
     const char *contacts[USERS][CONTACTS];
@@ -62,49 +64,12 @@ static int index_in(const char *const *names, size_t n, const char *name)
 
 // --- random changes ---
 
-static int below(int n)
+static const char *policy_p(void)
 {
-    return g_rand_int_range(game.dice, 0, n);
-}
+    const char *policy = some_policy("p");
 
-static const char *one_of(const char *choices)
-{
-    g_auto(GStrv) all = g_strsplit(choices, "|", 0);
-
-    return TEXT("%s", all[below((int)g_strv_length(all))]);
-}
-
-#define MORNING "{'starts':'00:00','ends':'12:00'}"
-#define EVENING "{'starts':'12:00','ends':'00:00'}"
-
-static const char *some_schedule(int i)
-{
-    const char *user = users[below(USERS)];
-
-    return TEXT("'schedule':{'name':'s%d','timeZone':'UTC','layers':[{'users':['%s'],'unit':'TURN_"
-                "UNIT_WEEK',"
-                "'firstHandover':'%.10sT00:00','hours':[%s]}]}",
-                i, user, time_in(-2 * DAY_MS), one_of("|" MORNING "|" EVENING));
-}
-
-static const char *some_policy(void)
-{
-    const char *steps = "";
-
-    for (int n = 1 + below(2); n > 0; n--)
-        steps = TEXT("%s{'wait':'600s',%s}%s", steps,
-                     one_of("'schedules':['s0']|'schedules':['s1']|'schedules':['s0','s1']|'users':"
-                            "['bo']|'users':['cy','di']|"
-                            "'users':['bo','di'],'roundRobin':true"),
-                     n > 1 ? "," : "");
-    game.round_robin |= strstr(steps, "roundRobin") != NULL;
-    return TEXT("'policy':{'name':'p','steps':[%s]}", steps);
-}
-
-static const char *some_rules(void)
-{
-    return one_of("{'urgency':'URGENCY_HIGH'}|{'urgency':'URGENCY_HIGH'}|{'urgency':'URGENCY_HIGH',"
-                  "'after':'120s'}|{'urgency':'URGENCY_LOW'}");
+    game.round_robin |= strstr(policy, "roundRobin") != NULL;
+    return policy;
 }
 
 struct change {
@@ -133,7 +98,7 @@ static struct change some_change(void)
     case 2:
         return UPDATE(Schedule, schedule, "%s", some_schedule(below(SCHEDULES)));
     case 3:
-        return UPDATE(Policy, policy, "%s", some_policy());
+        return UPDATE(Policy, policy, "%s", policy_p());
     case 4:
         return UPDATE(Service, service,
                       "'service':{'name':'runtime','timeZone':'UTC','supportHours':[%s]},'"
@@ -198,7 +163,7 @@ static void furnish(void)
     }
     for (int i = 0; i < SCHEDULES; i++)
         call("ScheduleService/CreateSchedule", "{%s}", some_schedule(i));
-    call("PolicyService/UpdatePolicy", "{%s}", some_policy());
+    call("PolicyService/UpdatePolicy", "{%s}", policy_p());
     call("ServiceService/CreateService", "{'service':{'name':'router'}}");
     call("RouteService/CreateRoute",
          "{'route':{'name':'r','service':'router','toLabel':'to','matchers':['env=prod']}}");
@@ -501,10 +466,12 @@ static void every_view_agrees_with_the_attempts(void **state)
     for (unsigned seed = first_seed; seed < first_seed + seeds; seed++) {
         cluster_open();
         memset(&game, 0, sizeof game);
-        game.dice = g_rand_new_with_seed(seed);
+        generator_open(seed, FEATURE(WITH_RULE_DELAYS) | FEATURE(WITH_LOW_RULES) |
+                                 FEATURE(WITH_SCHEDULES) | FEATURE(WITH_ROUND_ROBIN));
+        generator.now_ms = cluster_now();
         game.story = TEXT("seed %u", seed);
         play();
-        g_rand_free(game.dice);
+        generator_close();
         cluster_close();
     }
     print_message("people: %u without an attempt, %u failed, %u with email left, %u only email, %u "

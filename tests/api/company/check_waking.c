@@ -1,0 +1,299 @@
+// SPDX-License-Identifier: Apache-2.0
+// Guarantee A: an urgent alert that nothing suppresses wakes somebody.
+// Guarantee B: what wakes nobody never delays what does.
+#include "facts.h"
+
+// A merged spool dates a step by the merge, although its pages left during the outage.
+static int64_t pages_count_from(const Wf__PagedPerson *p)
+{
+    int64_t paged = time_of(p->paged_at);
+
+    return near_outage(paged) ? MIN(paged, seen.outage_began) : paged;
+}
+
+// --- one person ---
+
+// True if only the limits of urgent pages hold a message that is due.
+static void require_limit(struct track *t, const Wf__Contact *c, int64_t due, const char *kind)
+{
+    int64_t ends = limit_ends(c, false);
+
+    t->limited |= ends > due;
+    if (is_overdue(MAX(due, ends)))
+        violate(
+            limit_ends(c, true) > seen.now - tolerance() ? "B/urgent-page-waits" : kind,
+            "%s has not been sent to %s of %s. It was due at %s, and urgent pages hold it until %s",
+            t->name, c->id, c->user, clock_of(due), clock_of(ends));
+}
+
+// Each urgent rule sends a message.
+static void check_rules(struct track *t, const Wf__PagedPerson *p)
+{
+    const GPtrArray *attempts = attempts_for(t);
+
+    EACH_WAY (c, p->user)
+        EACH (rule, c, rules) {
+            int64_t due = time_of(p->paged_at) + length_of(rule->after, 0);
+            bool sent = false;
+            if (rule->urgency != WF__URGENCY__HIGH || due > seen.now ||
+                due < seen.ways_changed_at || !has_provider(c->channel, false))
+                continue;
+            EACH_ATTEMPT (a, attempts)
+                sent |= g_str_equal(a->contact, c->id) &&
+                        a->sent_at >= (near_outage(due) ? pages_count_from(p) : due);
+            if (!sent)
+                require_limit(t, c, due, "A/rule-sends-nothing");
+        }
+}
+
+struct failures {
+    int64_t first_round_ends; // retries through the same provider and server do not count
+    int64_t gives_up_at;      // NEVER: nothing was sent
+};
+
+// c NULL: of all the person's contact methods.
+static struct failures failures_of(const struct track *t, const Wf__PagedPerson *p,
+                                   const Wf__Contact *c)
+{
+    const GPtrArray *attempts = attempts_for(t);
+    g_autoptr(GHashTable) tried = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    struct failures f = {0};
+
+    EACH_ATTEMPT (a, attempts) {
+        if (a->created_at < pages_count_from(p) || a->health == WORKING ||
+            !(c ? g_str_equal(a->contact, c->id) : g_str_equal(a->user, p->user)))
+            continue;
+        if (g_hash_table_add(tried, g_strconcat(a->message, a->provider, a->node, NULL)))
+            f.first_round_ends = MAX(f.first_round_ends, a->ends_at);
+        f.gives_up_at = MAX(f.gives_up_at, a->health >= UNREACHABLE
+                                               ? MAX(f.first_round_ends, a->created_at + 2 * MINUTE)
+                                               : a->ends_at);
+    }
+    f.gives_up_at = f.gives_up_at != 0 ? f.gives_up_at : NEVER;
+    return f;
+}
+
+// A failed message goes to the next provider, and then to the next contact method.
+static void check_failover(struct track *t, const Wf__PagedPerson *p)
+{
+    int64_t failed = failures_of(t, p, NULL).first_round_ends;
+    const Wf__Contact *working = NULL;
+    bool waking_failed = false;
+
+    if (has_reached(t, user_bit(p->user), pages_count_from(p), false) ||
+        time_of(p->paged_at) < seen.ways_changed_at)
+        return;
+    EACH_WAY (c, p->user) {
+        int64_t due = time_of(p->paged_at) + first_delay(c);
+        bool impossible = !has_provider(c->channel, false) && due <= seen.now;
+        waking_failed |=
+            wakes(c->channel) && (impossible || failures_of(t, p, c).gives_up_at != NEVER);
+        failed = MAX(failed, impossible ? due : 0);
+        if (wakes(c->channel) && has_provider(c->channel, true) &&
+            (!working || limit_ends(c, false) > limit_ends(working, false)))
+            working = c;
+    }
+    if (waking_failed && working)
+        require_limit(t, working, failed, "A/no-failover");
+}
+
+// Returns when every way of waking the person has failed; NEVER: one has not.
+static int64_t person_fails_at(const struct track *t, const Wf__PagedPerson *p, bool email_counts)
+{
+    int64_t paged = time_of(p->paged_at), first = first_delay_of(p->user);
+    int64_t fails = first == NEVER ? paged : paged + first;
+    bool fails_over = failures_of(t, p, NULL).gives_up_at != NEVER;
+
+    if (has_reached(t, user_bit(p->user), pages_count_from(p), email_counts))
+        return NEVER;
+    EACH_WAY (c, p->user) {
+        int64_t gives_up = failures_of(t, p, c).gives_up_at;
+        if (!wakes(c->channel) && !email_counts)
+            continue;
+        if (!has_provider(c->channel, false) && gives_up == NEVER)
+            fails = MAX(fails, first_delay(c) == NEVER ? 0 : paged + first_delay(c));
+        else if (first_delay(c) != NEVER || fails_over)
+            fails = MAX(fails, gives_up);
+    }
+    return fails;
+}
+
+// --- steps ---
+
+static bool is_reassigned(const Wf__Alert *a)
+{
+    return time_of(a->escalates_at) != 0 && a->escalated_seq != 0;
+}
+
+// The people of each step that the alert has just taken are paged, and a step that wakes somebody waits.
+static void check_steps_taken(struct track *t, const Wf__Policy *policy)
+{
+    const Wf__Alert *a = t->alert;
+    bool goes_on = t->was.state == WF__ALERT_STATE__TRIGGERED && t->was.escalates_at != 0;
+    uint32_t from = goes_on && t->was.step < policy->n_steps ? t->was.step : 0;
+    user_set paged = newly_paged(t), pageable = 0;
+
+    EACH (u, seen.config.users, users)
+        pageable |= first_delay_of(u->name) != NEVER ? user_bit(u->name) : 0;
+    for (uint32_t i = from; i < a->step && i < policy->n_steps; i++) {
+        const Wf__PolicyStep *step = policy->steps[i];
+        user_set due = members_of(step) & pageable;
+        REQUIRE(step->round_robin ? !due || (due & paged) : !(due & ~paged), "A/step-misses-people",
+                "%s has passed step %u without paging its people", t->name, i + 1);
+    }
+    int64_t wait = length_of(policy->steps[a->step - 1]->wait, 5 * MINUTE);
+    REQUIRE(ABS(time_of(a->escalates_at) - seen.since - wait) <= tolerance(), "A/wrong-wait",
+            "%s took step %u at %s, and escalates at %s", t->name, a->step, clock_of(seen.since),
+            clock_of(time_of(a->escalates_at)));
+}
+
+static void check_move(struct track *t, const Wf__Policy *policy)
+{
+    const Wf__Alert *a = t->alert;
+    bool commanded = commands_on(t->key)->last_at > t->was.until && t->was.state;
+    bool by_itself = t->was.state == WF__ALERT_STATE__TRIGGERED && t->was.escalates_at != 0 &&
+                     !commanded && seen.changed_at <= t->was.until;
+    bool on_time = seen.since >= t->was.escalates_at;
+    bool retried = t->was.state == WF__ALERT_STATE__TRIGGERED && t->was.step >= policy->n_steps &&
+                   t->urgent_since < t->was.until && a->round == t->was.round;
+
+    if (!near_outage(seen.since)) {
+        REQUIRE(!by_itself || on_time || !t->step_holds, "C/escalates-early",
+                "%s was to escalate at %s, and its step has not failed", t->name,
+                clock_of(t->was.escalates_at));
+        REQUIRE(!by_itself || !on_time || !t->step_is_silent || t->was.step >= policy->n_steps,
+                "A/step-passes-in-silence", "a rate limit held %s for all of step %u", t->name,
+                t->was.step);
+        REQUIRE(!by_itself || !t->step_holds || a->round > t->was.round || a->step > t->was.step ||
+                    !a->escalates_at,
+                "A/step-repeats", "%s went from step %u to step %u", t->name, t->was.step, a->step);
+        if (a->escalates_at && a->step > 0 && a->step <= policy->n_steps && !commanded &&
+            !retried &&
+            !(t->was.state == WF__ALERT_STATE__ACKNOWLEDGED && t->was.escalates_at != 0))
+            check_steps_taken(t, policy);
+    }
+    user_set members =
+        a->step > 0 && a->step <= policy->n_steps ? members_of(policy->steps[a->step - 1]) : 0;
+    int64_t latest = 0;
+    EACH (p, a, people)
+        latest = MAX(latest, time_of(p->paged_at));
+    t->step_people = 0;
+    EACH (p, a, people)
+        t->step_people |= time_of(p->paged_at) == latest ? user_bit(p->user) : 0;
+    if ((t->step_people & members) && a->escalates_at && !(commanded && is_reassigned(a)))
+        t->step_people &= members;
+}
+
+// Returns when the present step has failed; NEVER: it has not.
+static int64_t judge_step(struct track *t)
+{
+    bool email_counts = are_email_only(t->step_people), attempted = false, held = false;
+    const GPtrArray *attempts = attempts_for(t);
+    int64_t fails = t->urgent_since;
+
+    t->step_holds = false;
+    EACH (p, t->alert, people) {
+        if (!(t->step_people & user_bit(p->user)) || p->answer)
+            continue;
+        bool due = time_of(p->paged_at) + first_delay_of(p->user) < seen.now - tolerance();
+        bool can = can_be_woken(p->user, email_counts);
+        fails = MAX(fails, person_fails_at(t, p, email_counts));
+        t->step_holds |=
+            can && has_reached(t, user_bit(p->user), time_of(p->paged_at), email_counts);
+        held |= can && first_delay_of(p->user) == 0 && time_of(p->paged_at) > seen.ways_changed_at;
+        attempted |= can && !due;
+        EACH_ATTEMPT (a, attempts)
+            attempted |= g_str_equal(a->user, p->user) && a->sent_at >= pages_count_from(p);
+    }
+    t->step_is_silent = held && !attempted;
+    return fails;
+}
+
+// --- after the last step ---
+
+static void check_operators(struct track *t)
+{
+    g_autofree char *key = g_strconcat("deserted/", t->alert->service, NULL);
+
+    EACH (a, seen.alerts, alerts) {
+        bool is_news = a->escalates_at || time_of(a->triggered_at) > t->failed_at - MINUTE;
+        EACH (p, a, people)
+            is_news |= time_of(p->paged_at) > t->failed_at - MINUTE;
+        t->operators_told |=
+            g_str_equal(a->signal->key, key) && is_news &&
+            (a->urgency == WF__URGENCY__HIGH || !is_live(service_named(t->alert->service)));
+    }
+    t->operators_told |= commands_on(key)->answered_at > t->failed_at;
+    REQUIRE(t->operators_told || near_outage(seen.now) ||
+                !is_overdue(MAX(t->failed_at, seen.changed_at) + 35 * SECOND),
+            "A/operators-not-paged", "%s has woken nobody, and its last step failed at %s", t->name,
+            clock_of(t->failed_at));
+}
+
+// Whoever can be woken later is paged within 30 seconds, or half an hour after their last turn.
+static void check_retries(struct track *t, const Wf__Policy *policy)
+{
+    int64_t changed = MAX(t->failed_at, MAX(seen.changed_at, seen.shifts_changed_at));
+    user_set members = 0;
+
+    EACH (step, policy, steps)
+        members |= members_of(step);
+    EACH (u, seen.config.users, users) {
+        int64_t due = changed + 35 * SECOND;
+        EACH (p, t->alert, people)
+            if (g_str_equal(p->user, u->name) && (p->answer || p->failing || !p->unreachable))
+                due = MAX(due, MAX(time_of(p->paged_at), time_of(p->answered_at)) + 31 * MINUTE);
+        REQUIRE(!(members & user_bit(u->name)) || !can_be_woken(u->name, false) ||
+                    !is_overdue(due) || seen.now > time_of(t->alert->repeated_at) + 24 * HOUR,
+                "A/not-retried", "%s has woken nobody, and %s could be woken", t->name, u->name);
+    }
+}
+
+static void check_steps(struct track *t, const Wf__Policy *policy)
+{
+    const Wf__Alert *a = t->alert;
+    user_set everybody = 0;
+
+    if (has_moved(t) || newly_paged(t))
+        check_move(t, policy);
+    int64_t fails = judge_step(t);
+    REQUIRE(a->escalates_at || (a->step >= policy->n_steps && a->round >= policy->repeats) ||
+                !is_overdue(t->urgent_since),
+            "A/escalation-stops", "%s stays at step %u of round %u", t->name, a->step,
+            a->round + 1);
+    REQUIRE(a->step >= policy->n_steps || !is_overdue(fails), "A/failed-step-waits",
+            "step %u of %s failed at %s, and the next step is not paged", a->step, t->name,
+            clock_of(fails));
+    EACH (p, a, people)
+        everybody |= user_bit(p->user);
+    if (a->step < policy->n_steps || fails > seen.now ||
+        has_reached(t, everybody, t->urgent_since, are_email_only(everybody)))
+        return;
+    EACH (p, a, people) // of an earlier step, and still to be woken
+        if (p->rules_done_at && person_fails_at(t, p, are_email_only(everybody)) > seen.now)
+            return;
+    t->failed_at = t->failed_at != 0 ? t->failed_at : seen.since;
+    check_operators(t);
+    check_retries(t, policy);
+}
+
+void check_waking(struct track *t)
+{
+    const Wf__Alert *a = t->alert;
+    const Wf__Policy *policy = policy_of(a);
+
+    if (a->state != WF__ALERT_STATE__TRIGGERED || a->urgency != WF__URGENCY__HIGH || a->shadow ||
+        a->signal->test || a->drill || a->kind == WF__ALERT_KIND__HANDOFF) {
+        t->urgent_since = t->failed_at = 0;
+        t->operators_told = t->step_holds = t->step_is_silent = false;
+        return;
+    }
+    t->urgent_since = t->urgent_since != 0 ? t->urgent_since : seen.since - tolerance();
+    if (policy)
+        check_steps(t, policy);
+    EACH (p, a, people)
+        if (p->rules_done_at || ((t->step_people & user_bit(p->user)) && !p->answer && policy)) {
+            check_rules(t, p);
+            check_failover(t, p);
+        }
+}

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+// Follows the alerts from period to period. check_*.c have the guarantees.
+#include "facts.h"
+
+void checker_open(GPtrArray *violations)
+{
+    facts_open(violations);
+    forecasts_open();
+}
+
+void checker_close(void)
+{
+    forecasts_close();
+    facts_close();
+}
+
+void checker_note_command(const char *key, Wf__Answer answer, int64_t snooze_ms)
+{
+    struct commands *c = commands_on(key);
+    int64_t quiet_ms = answer == WF__ANSWER__SNOOZE ? snooze_ms : 0;
+
+    EACH (a, seen.alerts, alerts) {
+        const Wf__Service *s = service_named(a->service);
+        if (s && answer == WF__ANSWER__ACKNOWLEDGE && g_str_equal(a->signal->key, key))
+            quiet_ms = MAX(quiet_ms, length_of(s->ack_timeout, 30 * MINUTE));
+    }
+    c->last_at = seen.now;
+    c->answered_at = answer ? seen.now : c->answered_at;
+    c->resolved_at = answer == WF__ANSWER__RESOLVE ? seen.now : c->resolved_at;
+    c->quiet_until = MAX(c->quiet_until, seen.now + quiet_ms);
+}
+
+user_set newly_paged(const struct track *t)
+{
+    user_set people = 0;
+
+    EACH (p, t->alert, people)
+        people |= time_of(p->paged_at) > t->was.until ? user_bit(p->user) : 0;
+    return people;
+}
+
+bool has_moved(const struct track *t)
+{
+    const Wf__Alert *a = t->alert;
+
+    return a->step != t->was.step || a->round != t->was.round ||
+           time_of(a->escalates_at) != t->was.escalates_at;
+}
+
+// An alert that disappears wakes nobody either.
+static void check_vanished(struct track *t)
+{
+    bool replaced = commands_on(t->key)->last_at > t->was.until; // by a worse repeat, or resolved
+
+    REQUIRE(t->may_vanish || replaced, "A/alert-vanishes", "%s is gone, and nobody resolved it",
+            t->name);
+    t->was.state = WF__ALERT_STATE__UNSPECIFIED;
+}
+
+static void remember(struct track *t)
+{
+    const Wf__Alert *a = t->alert;
+    const Wf__Service *s = service_named(a->service);
+
+    t->was.state = a->state;
+    t->was.step = a->step;
+    t->was.round = a->round;
+    t->was.escalates_at = time_of(a->escalates_at);
+    t->was.quiet_until = !a->hold             ? time_of(a->ack_ends_at)
+                         : *a->hold->alert_id ? 0
+                                              : time_of(a->hold->ends_at);
+    t->was.until = seen.now;
+    t->may_vanish = !s || a->kind || a->signal->test || *a->merged_into || s->idle_timeout ||
+                    (a->hold && a->hold->kind == WF__HOLD_KIND__GROUP) ||
+                    seen.outage_ended > seen.now;
+}
+
+void check_period(void)
+{
+    EACH (a, seen.alerts, alerts) {
+        struct track *t = track_of(a);
+        t->alert = a;
+        check_waking(t);
+        check_statements(t);
+        check_forecasts(t);
+        remember(t);
+    }
+    g_autoptr(GList) tracks = all_tracks();
+    for (GList *i = tracks; i; i = i->next) {
+        struct track *t = i->data;
+        if (t->was.state && t->was.until != seen.now)
+            check_vanished(t);
+    }
+}

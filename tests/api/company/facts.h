@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+// The terms of the guarantees, as questions about the observations. For the checker's files.
+#ifndef WF_TESTS_API_COMPANY_FACTS_H
+#define WF_TESTS_API_COMPANY_FACTS_H
+
+#include "checker.h"
+
+// A set of users.
+typedef unsigned user_set;
+user_set user_bit(const char *user);
+
+// What the checker remembers of an alert.
+struct track {
+    const char *name;
+    const Wf__Alert *alert; // in this period
+    struct {
+        Wf__AlertState state;
+        uint32_t step, round;
+        int64_t escalates_at, quiet_until, until;
+    } was;                // in the period before
+    user_set step_people; // whom its present step has paged
+    bool step_holds;      // they had been woken, or were still to be
+    bool step_is_silent;  // a rate limit held all their messages
+    bool limited;         // a rate limit has held one of its messages
+    bool operators_told;
+    int64_t urgent_since, failed_at;
+    const char *key;
+    bool may_vanish; // without a command
+};
+struct track *track_of(const Wf__Alert *a);
+
+// What the accepted commands have done to the alerts with one key.
+struct commands {
+    int64_t last_at, answered_at, resolved_at;
+    int64_t quiet_until; // by an acknowledgement or snooze
+};
+struct commands *commands_on(const char *key);
+
+void facts_open(GPtrArray *violations);
+void facts_close(void);
+GList *all_tracks(void);
+void violate(const char *kind, const char *format, ...) G_GNUC_PRINTF(2, 3);
+#define REQUIRE(condition, kind, ...) ((condition) ? (void)0 : violate(kind, __VA_ARGS__))
+// Returns "10:05:00", valid until the checker closes.
+const char *clock_of(int64_t time);
+
+// --- time ---
+
+bool near_outage(int64_t since);
+// How far "at once" may be off.
+int64_t tolerance(void);
+bool is_overdue(int64_t deadline);
+bool in_hours(Wf__Hours *const *hours, size_t n);
+
+// --- configuration ---
+
+const Wf__Service *service_named(const char *name);
+// NULL: the alert has no steps.
+const Wf__Policy *policy_of(const Wf__Alert *a);
+user_set members_of(const Wf__PolicyStep *step);
+bool is_live(const Wf__Service *s);
+
+// --- people ---
+
+// Visits the user's verified and enabled contact methods, if the user may be paged.
+#define EACH_WAY(contact, name)                                                                    \
+    EACH (contact, seen.config.contacts, contacts)                                                 \
+        if (is_way(contact, name))
+bool is_way(const Wf__Contact *c, const char *user);
+bool wakes(Wf__Channel channel);
+// Returns the delay of the first urgent rule of a contact method, or of all a user's. NEVER: there is none.
+int64_t first_delay(const Wf__Contact *c);
+int64_t first_delay_of(const char *user);
+bool has_provider(Wf__Channel channel, bool working);
+// True if an urgent page would arrive; by_email: or only by email.
+bool can_be_woken(const char *user, bool or_emailed);
+bool are_email_only(user_set users);
+// False if the product cannot know how a provider will treat its next message.
+bool providers_are_as_observed(void);
+
+// --- messages ---
+
+#define EACH_ATTEMPT(item, list)                                                                   \
+    for (guint item##_at = 0; item##_at < (list)->len; item##_at++)                                \
+        for (const struct attempt *item = (list)->pdata[item##_at]; item; item = NULL)
+const GPtrArray *attempts_for(const struct track *t);
+// True if a message for the alert has reached one of the users since then.
+bool has_reached(const struct track *t, user_set users, int64_t since, bool or_emailed);
+// Returns until when the documented rate limits may hold an urgent page. With count_all, the messages that
+// must not count do.
+int64_t limit_ends(const Wf__Contact *c, bool count_all);
+
+// --- the checker's parts ---
+
+void check_waking(struct track *t);
+void check_statements(struct track *t);
+void forecasts_open(void);
+void forecasts_close(void);
+void check_forecasts(struct track *t);
+// Returns the people to whom the alert has come in this period.
+user_set newly_paged(const struct track *t);
+bool has_moved(const struct track *t);
+
+#endif

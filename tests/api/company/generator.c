@@ -1,0 +1,408 @@
+// SPDX-License-Identifier: Apache-2.0
+// The dice, and what happens in a company's days. generator_config.c draws its configuration.
+#include "generator.h"
+
+#include <string.h>
+
+enum { EVENTS = 50, RECENT_ALERTS = 3 };
+
+struct generator generator;
+const char *const company_users[COMPANY_USERS] = {"ricardo", "bo", "cy", "di"};
+
+// --- dice ---
+
+void generator_open(unsigned seed, uint64_t features)
+{
+    generator = (struct generator){.dice = g_rand_new_with_seed(seed),
+                                   .strings = g_string_chunk_new(4096),
+                                   .features = features,
+                                   .now_ms = STORY_BEGINS_MS,
+                                   .story = story_new()};
+}
+
+void generator_close(void)
+{
+    g_rand_free(generator.dice);
+    g_string_chunk_free(generator.strings);
+    g_ptr_array_unref(generator.story);
+}
+
+bool has_feature(enum company_feature f)
+{
+    return f == ALWAYS || (generator.features & FEATURE(f));
+}
+
+int below(int n)
+{
+    return g_rand_int_range(generator.dice, 0, n);
+}
+
+const char *drawn_text(const char *format, ...)
+{
+    va_list args;
+
+    va_start(args, format);
+    g_autofree char *text = g_strdup_vprintf(format, args);
+    va_end(args);
+    return g_string_chunk_insert(generator.strings, text);
+}
+
+const char *one_of(const char *choices)
+{
+    g_auto(GStrv) all = g_strsplit(choices, "|", 0);
+
+    return drawn_text("%s", all[below((int)g_strv_length(all))]);
+}
+
+void tell_one_of(const struct option *options, size_t n)
+{
+    int total = 0;
+
+    for (size_t i = 0; i < n; i++)
+        total += has_feature(options[i].needs) ? options[i].weight : 0;
+    for (int left = below(total); left >= 0; options++)
+        if (has_feature(options->needs) && (left -= options->weight) < 0)
+            options->tell();
+}
+
+// --- time ---
+
+static void pass(int seconds)
+{
+    TELL("time passes %d", seconds);
+    generator.now_ms += seconds * INT64_C(1000);
+}
+
+static void pass_seconds(void)
+{
+    pass(1 + below(70));
+}
+
+// Old alerts would take most of the story's time with their retries, and keep the rate limits in force.
+static void resolve_all_but(int newest)
+{
+    while (generator.resolved < generator.alerts - newest)
+        TELL("ricardo calls AlertService/ResolveAlert {'alertId':'$a%d'}", ++generator.resolved);
+}
+
+static void pass_minutes(void)
+{
+    resolve_all_but(RECENT_ALERTS + below(3));
+    pass(60 + below(below(3) ? 400 : 2400));
+}
+
+static void close_incident(void)
+{
+    TELL("ricardo calls IncidentService/ChangeIncidentState "
+         "{'incidentId':'$i%d','to':'INCIDENT_STATE_RESOLVED'}",
+         ++generator.closed);
+}
+
+static void pass_hours(void)
+{
+    resolve_all_but(below(5) == 0);
+    while (generator.closed < generator.incidents)
+        close_incident();
+    if (has_feature(WITH_TRIAGE))
+        TELL("ricardo calls AlertService/ResolveAlert {'alertId':'$newest'}");
+    int to_half_day = 43200 - (int)(generator.now_ms / 1000 % 43200);
+    pass(below(2) ? 3600 + below(7200) : MAX(1, to_half_day - below(1200)));
+}
+
+// --- alerts ---
+
+static const char *recent_alert(void)
+{
+    return drawn_text("a%d", MAX(1, generator.alerts - below(1 + below(RECENT_ALERTS + 1))));
+}
+
+static const char *some_labels(void)
+{
+    const char *env = one_of("prod|prod|test");
+
+    if (!has_feature(WITH_ROUTES) || below(2))
+        return drawn_text("{'name':'env','value':'%s'}", env);
+    return drawn_text("{'name':'env','value':'%s'},{'name':'to','value':'%s'}", env,
+                      some_service());
+}
+
+static void trigger(const char *service, const char *key, const char *severity, const char *more)
+{
+    TELL("ricardo calls AlertService/TriggerAlert {'service':'%s','signal':{'key':'%s','summary':"
+         "'%s','severity':'ALERT_SEVERITY_%s','labels':[%s]%s}}",
+         service, key, key, severity, some_labels(), more);
+}
+
+static const char *new_key(void)
+{
+    return drawn_text("a%d", ++generator.alerts);
+}
+
+static void trigger_alert(void)
+{
+    const char *service = some_service(), *severity = one_of("CRITICAL|CRITICAL|ERROR|WARNING");
+
+    trigger(service, new_key(), severity, one_of("|||,'source':'db1'|,'details':'tier: gold'"));
+}
+
+// Nothing disturbs this alert, so all that is said about it can be checked.
+static void trigger_and_wait(void)
+{
+    resolve_all_but(below(3));
+    trigger(some_service(), new_key(), "CRITICAL", "");
+    pass(300 + below(1200));
+}
+
+static void trigger_ticket(void)
+{
+    trigger(some_service(), new_key(), "WARNING", ",'ticket':true");
+    if (below(2)) {
+        pass(1 + below(40));
+        trigger_alert();
+    }
+}
+
+static void repeat_alert(void)
+{
+    const char *service = some_service(), *key = recent_alert();
+
+    trigger(service, key, one_of("CRITICAL|ERROR"), "");
+}
+
+static void trigger_storm(void)
+{
+    const char *service = some_service();
+    int pause = below(2) ? 20 : 90;
+
+    for (int n = 3 + below(6); n > 0; n--) {
+        const char *severity = one_of("CRITICAL|ERROR");
+        trigger(below(3) ? service : some_service(), new_key(), severity, "");
+        pass(1 + below(pause));
+    }
+}
+
+static void send_event(void)
+{
+    const char *action = one_of("trigger|trigger|trigger|acknowledge|resolve");
+    const char *key = *action == 't' && below(4) ? new_key() : recent_alert();
+
+    TELL("source sends {'routing_key':'0123456789abcdef0123456789abcdef','event_action':'%s',"
+         "'dedup_key':'%s','payload':{'summary':'%s','source':'db1','severity':'%s'}}",
+         action, key, key, one_of("critical|error|warning"));
+}
+
+// --- answers ---
+
+static void act(const char *verb, const char *more)
+{
+    const char *user = some_user();
+
+    TELL("%s calls AlertService/%sAlert {'alertId':'$%s'%s}", user, verb,
+         below(5) ? recent_alert() : "newest", more);
+}
+
+static void answer(void)
+{
+    const char *verb = one_of("Acknowledge|Acknowledge|Escalate|Escalate|Escalate|Snooze|Resolve");
+
+    act(verb, g_str_equal(verb, "Snooze") ? one_of("|,'duration':'90s'|,'duration':'600s'") : "");
+}
+
+static void answer_message(void)
+{
+    const char *user = some_user();
+
+    TELL("%s %s", user,
+         one_of("taps ack|taps escalate|taps escalate|taps snooze|taps resolve|texts a|texts e"));
+}
+
+static const char *some_target(void)
+{
+    return below(3) ? some_user() : one_of("team:t|schedule:s0|service:web");
+}
+
+static void triage(void)
+{
+    const char *user = some_user(), *first = recent_alert(), *second = recent_alert();
+
+    switch (below(5)) {
+    case 0:
+        act("Unacknowledge", "");
+        break;
+    case 1:
+        act("Reassign", drawn_text(",'targets':['%s']", some_target()));
+        break;
+    case 2:
+        act("Merge", drawn_text(",'into':'$%s'", first));
+        break;
+    case 3:
+        TELL("%s calls AlertService/CallPeople {'targets':['%s'],'why':'Help'}", user,
+             some_target());
+        break;
+    default:
+        TELL("%s calls AlertService/BulkUpdateAlerts {'alertIds':['$%s','$%s'],'action':"
+             "'BULK_ACTION_%s}",
+             user, first, second,
+             one_of("ACKNOWLEDGE'|RESOLVE'|ESCALATE'|SNOOZE','duration':'120s'|REASSIGN','targets':"
+                    "['cy']|MERGE','into':'$newest'"));
+    }
+}
+
+static void handle_incident(void)
+{
+    const char *user = some_user(), *alert = recent_alert();
+    int last = generator.incidents;
+
+    switch (last > 0 ? below(6) : 0) {
+    case 0:
+        TELL("i%d=%s calls IncidentService/DeclareIncident {'title':'Down','alertId':'$%s'%s}",
+             ++generator.incidents, user, alert, one_of("|,'firstResponder':'cy'"));
+        break;
+    case 1:
+        act("Attach", drawn_text(",'incidentId':'$i%d'", last));
+        break;
+    case 2:
+        TELL("%s calls AlertService/CallCommander {'alertId':'$%s'}", user, alert);
+        break;
+    case 3:
+        TELL("ricardo calls IncidentService/OfferRole {'incidentId':'$i%d','role':"
+             "'INCIDENT_ROLE_COMMANDER','to':'%s'}",
+             last, user);
+        break;
+    case 4:
+        TELL("%s calls AlertService/TriggerAlert "
+             "{'service':'web','incidentId':'$i%d','signal':{'key':'%s'}}",
+             user, last, new_key());
+        break;
+    default:
+        if (generator.closed < last)
+            close_incident();
+    }
+}
+
+// --- messages that wake nobody for a real problem ---
+
+static void send_test(void)
+{
+    const char *user = some_user();
+
+    if (below(2))
+        TELL("%s calls ContactService/TestContact {%s}", user, one_of("|'at':'@30'"));
+    else
+        trigger(some_service(), "", "CRITICAL", ",'test':true");
+    pass(1 + below(40));
+    trigger_alert();
+}
+
+static void run_drill(void)
+{
+    if (generator.incidents > 0 && below(3) == 0) {
+        TELL("ricardo calls DrillService/StopDrill {'incidentId':'$i%d'}", generator.incidents);
+        return;
+    }
+    TELL("i%d=ricardo calls DrillService/StartDrill {'scenario':{'name':'d','title':'Drill','cues':"
+         "[{'alert':'One'},{'at':'140s','alert':'Two'},{'at':'280s','alert':'Three'}]},'speed':%d,"
+         "'participants':['ricardo','bo','cy','di']}",
+         ++generator.incidents, 1 + below(2));
+    pass(1 + below(40));
+    trigger_alert();
+}
+
+// --- faults ---
+
+static void set_health(const char *choices)
+{
+    const char *provider = one_of(generator.providers);
+
+    TELL("%s becomes %s", provider, one_of(choices));
+}
+
+static void refuse(void)
+{
+    set_health("refusing|refusing|working");
+}
+
+static void fail_later(void)
+{
+    const char *provider = one_of("sms|sms|sms2|voice");
+
+    TELL("%s becomes %s", provider, one_of("filtering|filtering|losing|working"));
+}
+
+static void fail_for_now(void)
+{
+    set_health("unreachable|busy|hanging|working|working");
+}
+
+static void lose_quorum(void)
+{
+    static const struct option options[] = {
+        {ALWAYS, 3, trigger_alert},         {ALWAYS, 3, pass_seconds},
+        {WITH_INTEGRATIONS, 2, send_event}, {WITH_ANSWERS, 1, answer},
+        {WITH_ANSWERS, 1, answer_message},  {WITH_LOW_URGENCY, 1, trigger_ticket}};
+
+    TELL("quorum is lost");
+    pass(1 + below(20));
+    for (int n = 1 + below(5); n > 0; n--)
+        tell_one_of(options, G_N_ELEMENTS(options));
+    pass(1 + below(below(2) ? 60 : 400));
+    TELL("quorum is back");
+}
+
+// --- the story ---
+
+static void edit_and_trigger(void)
+{
+    tell_edit();
+    trigger_and_wait();
+}
+
+static void tell_event(void)
+{
+    static const struct option options[] = {{ALWAYS, 10, trigger_alert},
+                                            {ALWAYS, 8, trigger_and_wait},
+                                            {ALWAYS, 2, repeat_alert},
+                                            {ALWAYS, 10, pass_seconds},
+                                            {ALWAYS, 10, pass_minutes},
+                                            {ALWAYS, 4, pass_hours},
+                                            {WITH_STORMS, 3, trigger_storm},
+                                            {WITH_LOW_URGENCY, 5, trigger_ticket},
+                                            {WITH_INTEGRATIONS, 5, send_event},
+                                            {WITH_ANSWERS, 10, answer},
+                                            {WITH_ANSWERS, 8, answer_message},
+                                            {WITH_TRIAGE, 6, triage},
+                                            {WITH_INCIDENTS, 3, handle_incident},
+                                            {WITH_TESTS, 3, send_test},
+                                            {WITH_DRILLS, 2, run_drill},
+                                            {WITH_REFUSALS, 4, refuse},
+                                            {WITH_LATE_FAILURES, 3, fail_later},
+                                            {WITH_FLAKY_PROVIDERS, 3, fail_for_now},
+                                            {WITH_OUTAGES, 2, lose_quorum},
+                                            {WITH_EDITS, 10, tell_edit},
+                                            {WITH_EDITS, 4, edit_and_trigger}};
+
+    tell_one_of(options, G_N_ELEMENTS(options));
+}
+
+GPtrArray *generate_story(unsigned seed)
+{
+    static const int rare[] = {WITH_FLAKY_PROVIDERS, WITH_LATE_FAILURES, WITH_OUTAGES, WITH_STAGES};
+
+    generator_open(seed, 0);
+    int percent = 30 + below(50);
+    for (int f = 0; f < COMPANY_FEATURES; f++)
+        if (below(100) < (f == WITH_EDITS || f == WITH_ANSWERS ? 80 : percent))
+            generator.features |= FEATURE(f);
+    for (size_t i = 0; i < G_N_ELEMENTS(rare); i++) // these keep many forecasts from being checked
+        if (below(3) == 0)
+            generator.features &= ~FEATURE(rare[i]);
+    pass(below(7) * 86400 + 36000 + below(7200));
+    tell_setup();
+    for (int i = 0; i < EVENTS; i++)
+        tell_event();
+    resolve_all_but(RECENT_ALERTS);
+    pass(2000);
+    GPtrArray *story = g_ptr_array_ref(generator.story);
+    generator_close();
+    return story;
+}

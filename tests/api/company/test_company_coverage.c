@@ -1,0 +1,292 @@
+// SPDX-License-Identifier: Apache-2.0
+// Each write method, and each field of a drawn method, is either sent by the generator of random companies
+// or listed here with the reason why it is not.
+#include <string.h>
+
+#include "check.h"
+#include "generator.h"
+#include "net/rpc/json.h"
+#include "proto/fields.h"
+#include "proto/traits.h"
+
+enum { SEEDS = 300 };
+
+struct omission {
+    const char *reason;
+    const char *names; // separated by spaces
+};
+
+static const struct omission methods[] = {
+    {"It changes nothing.", "WatchEvents VerifyLog ExportLog"},
+    {"It manages credentials. What a revocation does to pages is the subject of state.revoked, "
+     "state.decoys and the simulator's --misled.",
+     "CreateToken RevokeToken RevokeCertificate AdoptGrants CreateLoginLink RevokeSessions LogOut "
+     "SetOidc InviteUser SetLoginEmail CreateCalendar RevokeCalendar RotateKey UpdateRoutingKey "
+     "DeleteRoutingKey"},
+    {"It operates the servers, which the simulator does with --pager.",
+     "AddMember AssignMember RemoveMember MoveMember SetAutopilot TransferLeadership TakeSnapshot "
+     "TakeBackup InviteMember PrepareRenewal InstallCertificate SetCaStorage AddCa DropCa "
+     "RenewCertificates SkipWork UnskipWork RetryWork RunChecks SetS3Secret SetBackupKey "
+     "ImportSettings SetRetention SetEventArchive"},
+    {"It leads to the same stored resources as methods that are drawn.",
+     "StageChanges ApplyChanges ProposeContacts ConfirmContacts RequestTimeOff"},
+    {"It configures a source of alerts. An alert pages in the same way whatever has opened it, and "
+     "api.preview checks the warnings about sources.",
+     "CreateHeartbeat UpdateHeartbeat DeleteHeartbeat CreateProbe UpdateProbe DeleteProbe "
+     "SetProbeCredentials CreateVital UpdateVital DeleteVital PushVital CreateMailbox "
+     "UpdateMailbox "
+     "DeleteMailbox SetMailboxSecret CreateHotline UpdateHotline DeleteHotline"},
+    {"Another pager then wakes people, which state.takeover and state.model play.",
+     "CreatePrimaryPager UpdatePrimaryPager DeletePrimaryPager SetPrimaryPagerSecret"},
+    {"It only adds dates to those of Service.holidays and Route.holidays, which are drawn.",
+     "CreateHolidayCalendar UpdateHolidayCalendar DeleteHolidayCalendar"},
+    {"An operator decides not to be paged about a problem of Watchfire.", "AcceptProblem"},
+    {"It bypasses the outbox and its limits.", "TestProvider"},
+    {"It changes no shift, and sends at most a notice like those that are drawn.",
+     "DeclineShift DeleteTimeOff SetHandoffNote"},
+    {"The checker follows services by name. state.service_names checks that a renamed service "
+     "keeps "
+     "its alerts and rules.",
+     "RenameService"},
+    {"It changes who runs an incident, or its record. The calls, offers and reminders that this "
+     "sends "
+     "are like those of CallPeople and OfferRole, which are drawn.",
+     "SetCommandRole DeclareRestrictedIncident AnnounceIncident DiscloseIncident "
+     "AddIncidentMembers "
+     "RemoveIncidentMember MergeIncident UpdateIncident AcceptRole DeclineRole WithdrawOffer "
+     "ClaimRole "
+     "RefuseClaim ReleaseRole RotateCommand AnswerPrompt SetLoop PostSitrep AmendSitrep AddNote "
+     "AddLink "
+     "AddVendorTicket UpdateVendorTicket UpdateImpact AddTask UpdateTask CorrectEvent "
+     "UpdatePostmortem "
+     "PublishPostmortem WaivePostmortem AddAction UpdateAction"},
+    {"It informs customers, stakeholders or other programs, and not responders.",
+     "CreateCustomer UpdateCustomer DeleteCustomer RecordOutreach CreateMaintenance "
+     "UpdateMaintenance "
+     "DeleteMaintenance CreateSite UpdateSite DeleteSite RenameComponent CreateSubscriber "
+     "DeleteSubscriber CreateStakeholder UpdateStakeholder DeleteStakeholder TestStakeholder "
+     "PostStatus "
+     "EditStatusPost WithdrawStatusPost ReportSupportTicket MarkSupportTickets CreateWebhook "
+     "UpdateWebhook DeleteWebhook TestWebhook SetWebhookSecret"},
+    {"It changes only text that people read.",
+     "AddAlertNote ReportChange CreateChecklist UpdateChecklist DeleteChecklist SetCheck "
+     "CreateRunbook "
+     "UpdateRunbook DeleteRunbook RedactText EraseUser"},
+};
+
+// A name without a message stands for that field in every message.
+static const struct omission fields[] = {
+    {"It decides only whether the write takes place.",
+     "request_id dry_run revision command_epoch ChangeIncidentStateRequest.from"},
+    {"It is only shown to people.",
+     "display_name call_url runbook_url Signal.url Signal.runbook_text CallPeopleRequest.url "
+     "Layer.name Override.reason "
+     "OfferShiftRequest.reason ChangeIncidentStateRequest.reason Silence.comment "
+     "Service.board_group Service.checks "
+     "Service.runbooks_need_login CreateRoutingKeyRequest.name CreateRoutingKeyRequest.type "
+     "User.time_zone "
+     "Cue.fact Cue.message Cue.from no_action preview"},
+    {"It describes an incident or a drill.",
+     "DeclareIncidentRequest.severity DeclareIncidentRequest.services "
+     "DeclareIncidentRequest.without_quorum component_groups Scenario.severity "
+     "CallPeopleRequest.incident_id OfferRoleRequest.group OfferRoleRequest.expires_in"},
+    {"A request cannot set it, or only to what the drawn requests imply.",
+     "Contact.user Contact.last_result Contact.test_at Contact.orphaned User.kind User.role "
+     "Override.id Override.offered "
+     "Override.taken Service.former_names"},
+    {"It decides who may read or change something.",
+     "Schedule.manager Schedule.owner_team Policy.manager Policy.owner_team Route.manager "
+     "Route.owner_team Silence.manager "
+     "CreateRoutingKeyRequest.scopes GrantRoleRequest.kind"},
+    {"It narrows or repeats what a drawn request does.",
+     "in_return AcceptShiftRequest.starts_at AcceptShiftRequest.ends_at "
+     "AcceptShiftRequest.schedule "
+     "TestContactRequest.contact_id CreateScheduleRequest.notify"},
+    {"It concerns chat channels or reports, which use no contact method's limits.",
+     "chat_channel Schedule.chat_group Provider.incident_channels "
+     "Provider.create_incident_channels "
+     "Provider.incident_channel_prefix User.no_reports"},
+    {"It tells a sender how to talk to its vendor, and the mock providers replace the senders. "
+     "notify.* tests those.",
+     "CreateContactRequest.subscription Provider.program Provider.one_way Provider.unprobed "
+     "Provider.max_concurrency "
+     "Provider.language Provider.voice Provider.api_key Provider.no_receipts Provider.no_tls "
+     "Provider.oauth_token_url "
+     "Provider.oauth_client_id Provider.oauth_scope Provider.vendor Provider.application_id "
+     "Provider.messaging_profile_id "
+     "Provider.sip_domain Provider.dial_format Provider.sip_register Provider.sip_extension "
+     "Provider.nodes"},
+    {"Several responders open several alerts with one key, and the checker follows alerts by their "
+     "keys. Each of them pages like any alert.",
+     "Label.more_values"},
+    {"It configures the servers.", "ClusterSettings.public_url ClusterSettings.domain "
+                                   "ClusterSettings.acme_directory ClusterSettings.acme_email "
+                                   "ClusterSettings.public_console ClusterSettings.behind_proxy "
+                                   "ClusterSettings.proxy_listen ClusterSettings.s3_url "
+                                   "ClusterSettings.s3_endpoint ClusterSettings.s3_region "
+                                   "ClusterSettings.s3_access_key_id ClusterSettings.heartbeat_url "
+                                   "ClusterSettings.log_level"},
+};
+
+static struct wf_schema *schema;
+static GHashTable *drawn;  // "CreateTeam", "Team.members"
+static GHashTable *listed; // each with whether the API has it
+static int faults;
+
+static const char *name_of(const ProtobufCMessageDescriptor *m, const ProtobufCFieldDescriptor *f)
+{
+    g_autofree char *name = g_strconcat(m->short_name, ".", f->name, NULL);
+
+    return g_intern_string(name);
+}
+
+static const ProtobufCMessageDescriptor *request_of(const char *method)
+{
+    g_autofree char *name = g_strconcat("watchfire.v1.", method, "Request", NULL);
+    const struct wf_type *type = wf_schema_find(schema, name);
+
+    assert_non_null(type);
+    return type->c;
+}
+
+// --- what the generator sends ---
+
+static void note_fields(const ProtobufCMessage *m)
+{
+    for (unsigned i = 0; i < m->descriptor->n_fields; i++)
+        if (wf_field_is_set(&m->descriptor->fields[i], m))
+            g_hash_table_add(drawn, (void *)name_of(m->descriptor, &m->descriptor->fields[i]));
+    for (struct wf_field_iter it = wf_fields_of(m); wf_field_next(&it);)
+        if (it.nested)
+            note_fields(it.nested);
+}
+
+static const char *any_id(const char *name)
+{
+    (void)name;
+    return "1";
+}
+
+static void note_call(const struct story_command *c)
+{
+    g_autofree char *json = story_expand(c->argument, STORY_BEGINS_MS, any_id);
+    const char *method = g_intern_string(strchr(c->method, '/') + 1);
+    ProtobufCMessage *request = NULL;
+    struct wf_arena arena;
+    struct wf_err err;
+
+    wf_arena_init(&arena, SIZE_MAX);
+    if (wf_json_read(schema, request_of(method), json, strlen(json), &arena, &request, &err) !=
+        WF_OK)
+        fail_msg("%s in %s", err.msg, json);
+    g_hash_table_add(drawn, (void *)method);
+    note_fields(request);
+    wf_arena_free(&arena);
+}
+
+static void note_story(unsigned seed)
+{
+    g_autoptr(GPtrArray) story = generate_story(seed);
+    g_autoptr(GStringChunk) strings = g_string_chunk_new(4096);
+
+    for (guint i = 0; i < story->len; i++) {
+        struct story_command c = story_parse(strings, story->pdata[i]);
+        if (*c.method)
+            note_call(&c);
+    }
+}
+
+// --- what the API has ---
+
+static void list(const struct omission *omissions, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        g_auto(GStrv) names = g_strsplit(omissions[i].names, " ", 0);
+        for (char **name = names; *name; name++)
+            g_hash_table_insert(listed, (void *)g_intern_string(*name), NULL);
+    }
+}
+
+static bool is_listed(const char *name)
+{
+    void *key = (void *)g_intern_string(name);
+
+    return g_hash_table_contains(listed, key) && !g_hash_table_insert(listed, key, key);
+}
+
+// Returns whether it is drawn.
+static bool account_for(const char *name, const char *short_name)
+{
+    bool is_drawn = g_hash_table_contains(drawn, g_intern_string(name));
+
+    if (!is_drawn && !is_listed(name) && !is_listed(short_name)) {
+        print_error("%s: draw it in generator*.c, or list it in %s with the reason\n", name,
+                    __FILE__);
+        faults++;
+    }
+    return is_drawn;
+}
+
+static void account_for_fields(const ProtobufCMessageDescriptor *m, GHashTable *visited)
+{
+    if (!g_str_has_prefix(m->name, "watchfire.") || !g_hash_table_add(visited, (void *)m))
+        return;
+    for (const ProtobufCFieldDescriptor *f = m->fields; f < m->fields + m->n_fields; f++)
+        if (!wf_field_has(m, f, WF_SET_BY_CLUSTER) && account_for(name_of(m, f), f->name) &&
+            f->type == PROTOBUF_C_TYPE_MESSAGE)
+            account_for_fields(f->descriptor, visited);
+}
+
+static void account_for_service(const Google__Protobuf__ServiceDescriptorProto *s,
+                                GHashTable *visited)
+{
+    for (size_t i = 0; i < s->n_method; i++) {
+        const Google__Protobuf__MethodDescriptorProto *m = s->method[i];
+        bool reads =
+            m->options && m->options->idempotency_level ==
+                              GOOGLE__PROTOBUF__METHOD_OPTIONS__IDEMPOTENCY_LEVEL__NO_SIDE_EFFECTS;
+        if (!reads && account_for(m->name, m->name))
+            account_for_fields(request_of(m->name), visited);
+    }
+}
+
+static void report_stale(void *name, void *needed, void *unused)
+{
+    (void)unused;
+    if (!needed) {
+        print_error("%s is drawn, or does not exist: remove it from %s\n", (char *)name, __FILE__);
+        faults++;
+    }
+}
+
+static void every_write_is_drawn_or_listed(void **state)
+{
+    struct wf_schema_source source = wf_schema_embedded();
+    const Google__Protobuf__FileDescriptorProto *file;
+    g_autoptr(GHashTable) visited = g_hash_table_new(NULL, NULL);
+    struct wf_err err;
+
+    (void)state;
+    assert_int_equal(wf_schema_new(&source, &schema, &err), WF_OK);
+    drawn = g_hash_table_new(NULL, NULL);
+    listed = g_hash_table_new(NULL, NULL);
+    for (unsigned seed = 1; seed <= SEEDS; seed++)
+        note_story(seed);
+    list(methods, G_N_ELEMENTS(methods));
+    list(fields, G_N_ELEMENTS(fields));
+    for (size_t i = 0; (file = wf_schema_file(schema, i)); i++)
+        for (size_t k = 0; k < file->n_service && g_str_equal(file->package, "watchfire.v1"); k++)
+            account_for_service(file->service[k], visited);
+    g_hash_table_foreach(listed, report_stale, NULL);
+    g_hash_table_unref(drawn);
+    g_hash_table_unref(listed);
+    wf_schema_free(schema);
+    assert_int_equal(faults, 0);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(every_write_is_drawn_or_listed)};
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
