@@ -95,6 +95,28 @@ void checker_note_simulation(const Wf__Alert *opened, const Wf__SimulateAlertRes
     f->simulated_at = seen.now;
 }
 
+// The preview of a policy knows nothing of routes, suppression or low urgency, which simulate puts in notes.
+void check_policy_preview(const Wf__PreviewPolicyResponse *preview,
+                          const Wf__SimulateAlertResponse *simulation)
+{
+    if (simulation->n_notes > 0 || simulation->shadow)
+        return;
+    EACH (p, simulation, people) {
+        bool agrees = false;
+        EACH (step, preview, steps) {
+            bool listed = false, unreachable = false;
+            EACH (user, step, users)
+                listed |= g_str_equal(user, p->user);
+            EACH (user, step, unreachable)
+                unreachable |= g_str_equal(user, p->user);
+            agrees |= listed && unreachable == (p->unreachable || *p->expected->problem) &&
+                      seen.now + length_of(step->after, 0) == time_of(p->paged_at);
+        }
+        REQUIRE(agrees, "C/policy-preview",
+                "the policy's preview and simulate differ about %s (%s)", p->user, p->why);
+    }
+}
+
 static bool is_expected(const struct attempt *a, const Wf__PagedPerson *p)
 {
     return g_str_equal(a->user, p->user) && a->health == WORKING &&
@@ -116,10 +138,7 @@ static void check_simulation(const struct track *t, struct forecasts *f)
 {
     const Wf__Alert *a = t->alert;
     const GPtrArray *attempts = attempts_for(t);
-    bool was_low = false;
 
-    EACH (p, f->simulation, people)
-        was_low |= p->expected->sent_at && wakes(p->expected->channel) && !p->expected->wakes;
     // The end of another alert, or the beginning of the support hours, is a change.
     if (!nothing_changed(t, f->simulated_at) || is_limited(t) || (a->hold && *a->hold->alert_id) ||
         (t->was.step > 0 && t->urgent_since > t->was.until - SECOND) ||
@@ -131,6 +150,9 @@ static void check_simulation(const struct track *t, struct forecasts *f)
         bool sent = !p->expected->sent_at || !is_overdue(time_of(p->expected->sent_at));
         EACH_ATTEMPT (attempt, attempts)
             sent |= is_expected(attempt, p);
+        EACH_WAY (c, p->user) // all earlier messages may hold one with low urgency
+            sent = sent || (a->urgency != WF__URGENCY__HIGH &&
+                            limit_ends(c, true) > time_of(p->expected->sent_at));
         REQUIRE(sent, "C/simulate-promises-page",
                 "simulate said that %s reaches %s at %s on channel %d", t->name, p->user,
                 clock_of(time_of(p->expected->sent_at)), p->expected->channel);
@@ -146,7 +168,6 @@ static void check_simulation(const struct track *t, struct forecasts *f)
         REQUIRE(said, "C/simulate-omits-page", "%s woke %s at %s, which simulate did not say",
                 t->name, attempt->user, clock_of(attempt->sent_at));
     }
-    (void)was_low;
 }
 
 // --- the page behind a link, and the Escalate to buttons ---
@@ -247,48 +268,83 @@ static int64_t time_to_wake(const Wf__SimulateAlertResponse *r, int64_t at)
     return first;
 }
 
-void check_dry_run(const char *method, const Wf__PreviewChangesResponse *said,
-                   const struct sample *samples, size_t n)
+static bool notifies_anybody(const Wf__SimulateAlertResponse *r)
 {
-    bool warns = false;
+    for (size_t i = 0; r && !r->shadow && i < r->n_people; i++)
+        if (r->people[i]->expected->sent_at)
+            return true;
+    return false;
+}
 
-    EACH (c, said, consequences) {
-        REQUIRE(!c->refusal, "C/dry-run-refuses", "%s was accepted after: %s", method,
-                c->description);
-        // These kinds speak of people, shifts or secrets, and not of a service's alerts.
-        warns |=
-            c->severity == WF__CONSEQUENCE_SEVERITY__WARNING &&
-            (g_str_equal(c->resource_kind, "service") || g_str_equal(c->resource_kind, "route") ||
-             g_str_equal(c->resource_kind, "silence"));
+void checker_prepare_sample(struct sample *s)
+{
+    const Wf__Service *service = service_named(s->service);
+
+    s->was_live = service && is_live(service);
+    EACH (r, seen.config.routes, routes)
+        s->may_be_routed |= g_str_equal(r->service, s->service);
+}
+
+// With routes, the warning may name the route or its target.
+static bool warns_about(const Wf__PreviewChangesResponse *said, const struct sample *s)
+{
+    EACH (c, said, consequences)
+        if (c->severity == WF__CONSEQUENCE_SEVERITY__WARNING &&
+            (g_str_equal(c->resource_kind, "route") || g_str_equal(c->resource_kind, "silence") ||
+             (g_str_equal(c->resource_kind, "service") &&
+              (s->may_be_routed || g_str_equal(c->resource, s->service)))))
+            return true;
+    return false;
+}
+
+// The generator's pauses take under an hour, or over a week, or they repeat. Only the first need no warning.
+static void check_loss(const char *method, const Wf__PreviewChangesResponse *said,
+                       const struct sample *s)
+{
+    int lost = 0, delayed = 0, unheard = 0;
+
+    for (int i = 0; i < SAMPLE_TIMES; i++) {
+        int64_t before = time_to_wake(s->before[i], s->at[i]);
+        int64_t after = time_to_wake(s->after[i], s->at[i]);
+        lost += before < 3 * HOUR && after == NEVER;
+        delayed += before < HOUR && after > 4 * HOUR && !*s->labels;
+        unheard += !notifies_anybody(s->after[i]);
     }
-    for (const struct sample *s = samples; s < samples + n; s++) {
-        const Wf__Service *service = service_named(s->service);
-        int lost = 0, woken = 0, soon_before = 0, soon_after = 0;
-        if (!service || !is_live(service))
-            continue;
-        for (int i = 0; i < SAMPLE_TIMES; i++) {
-            int64_t before = time_to_wake(s->before[i], s->at[i]);
-            int64_t after = time_to_wake(s->after[i], s->at[i]);
-            lost += before != NEVER && after == NEVER;
-            woken += after != NEVER;
-            soon_before += before <= 2 * HOUR;
-            soon_after += after <= 2 * HOUR;
-        }
-        bool has_hours = false;
-        EACH (any, seen.config.services, services)
-            has_hours |= any->n_support_hours > 0;
-        const char *kind = g_str_has_prefix(method, "Silence")         ? "C/dry-run-misses-silence"
-                           : g_str_has_suffix(method, "DeleteService") ? "C/dry-run-misses-deletion"
-                           : g_str_has_prefix(method, "Route")         ? "C/dry-run-misses-route"
-                           : g_str_has_prefix(method, "Service")       ? "C/dry-run-misses-service"
-                                                                       : "C/dry-run-misses-loss";
-        REQUIRE(
-            warns || lost == 0 || (has_hours && woken > 0), kind,
+    bool by_labels = g_str_has_prefix(method, "Silence") && *s->labels;
+    REQUIRE(lost + delayed == 0 || by_labels || warns_about(said, s),
+            g_str_has_suffix(method, "DeleteService") ? "C/dry-run-misses-deletion"
+            : lost == 0                               ? "C/dry-run-misses-suppression"
+            : s->may_be_routed                        ? "C/dry-run-misses-routed-loss"
+                                                      : "C/dry-run-misses-loss",
             "after %s, a critical alert of %s with the labels [%s] wakes nobody, without a warning",
             method, s->service, s->labels);
-        REQUIRE(warns || *s->labels || soon_before < SAMPLE_TIMES || soon_after > 1 || lost > 0,
-                "C/dry-run-misses-delay",
-                "after %s, critical alerts of %s wait for most of the day, without a warning",
-                method, s->service);
+    REQUIRE(lost == 0 || by_labels || unheard < SAMPLE_TIMES || said->unpageable ||
+                !warns_about(said, s),
+            "C/dry-run-passes", "after %s, nobody hears of a critical alert of %s", method,
+            s->service);
+}
+
+void check_dry_run(const char *method, const Wf__PreviewChangesResponse *said,
+                   struct sample *samples, size_t n)
+{
+    bool takes_turns = false; // a dry run judges the worst turn, and simulate the next
+
+    EACH (policy, seen.config.policies, policies)
+        takes_turns |= has_round_robin(policy);
+    EACH (c, said, consequences)
+        REQUIRE(!c->refusal, "C/dry-run-refuses", "%s was accepted after: %s", method,
+                c->description);
+    for (struct sample *s = samples; s < samples + n; s++) {
+        const Wf__Service *service = service_named(s->service);
+        EACH (r, seen.config.routes, routes)
+            s->may_be_routed |= g_str_equal(r->service, s->service);
+        if (service && s->was_live && (is_live(service) || service->shadow))
+            check_loss(method, said, s);
+        EACH (c, said, consequences)
+            REQUIRE(c->kind != WF__CONSEQUENCE_KIND__SERVICE_UNPAGEABLE || c->starts_at ||
+                        !g_str_equal(c->resource, s->service) || s->may_be_routed || takes_turns ||
+                        time_to_wake(s->after[0], s->at[0]) > 0,
+                    "C/dry-run-false-alarm", "%s still wakes somebody at once after: %s",
+                    s->service, c->description);
     }
 }

@@ -107,10 +107,9 @@ static void check_quiet(struct track *t, const Wf__Service *s)
     if (a->state == WF__ALERT_STATE__TRIGGERED && a->urgency != WF__URGENCY__HIGH && settled)
         REQUIRE(may_have_low_urgency(a, s), "A/not-urgent", "%s has low urgency", t->name);
     if (a->state == WF__ALERT_STATE__ACKNOWLEDGED && a->urgency == WF__URGENCY__HIGH && !a->shadow)
-        REQUIRE(*a->merged_into ? open_alert(a->merged_into) || !settled
-                : a->ack_hold
-                    ? a->ack_hold->kind == WF__HOLD_KIND__INCIDENT || is_true(a->ack_hold, a, s)
-                    : !is_overdue(commands->quiet_until),
+        REQUIRE(!is_overdue(commands->quiet_until) || open_alert(a->merged_into) ||
+                    (a->ack_hold &&
+                     (a->ack_hold->kind == WF__HOLD_KIND__INCIDENT || is_true(a->ack_hold, a, s))),
                 "A/stays-acknowledged", "%s was acknowledged or snoozed only until %s", t->name,
                 clock_of(commands->quiet_until));
     REQUIRE(a->state != WF__ALERT_STATE__TRIGGERED || t->was.state == a->state ||
@@ -153,7 +152,7 @@ static void check_not_notified(struct track *t, const Wf__PagedPerson *p)
     else if (n->reason == WF__NOT_NOTIFIED_REASON__SENDING)
         is_right = attempted;
     else if (n->reason == WF__NOT_NOTIFIED_REASON__RATE_LIMIT) {
-        is_right = false;
+        is_right = is_held_without_provider(p);
         EACH_WAY (c, p->user)
             is_right |= c->channel == n->channel && limit_ends(c, true) >= time_of(n->until);
     }

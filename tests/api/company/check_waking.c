@@ -58,9 +58,11 @@ static struct failures failures_of(const struct track *t, const Wf__PagedPerson 
     const GPtrArray *attempts = attempts_for(t);
     g_autoptr(GHashTable) tried = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     struct failures f = {0};
+    int64_t first_due =
+        pages_count_from(p) + (near_outage(time_of(p->paged_at)) ? 0 : first_delay_of(p->user));
 
     EACH_ATTEMPT (a, attempts) {
-        if (a->created_at < pages_count_from(p) || a->health == WORKING ||
+        if (a->created_at < first_due || a->health == WORKING ||
             !(c ? g_str_equal(a->contact, c->id) : g_str_equal(a->user, p->user)))
             continue;
         if (g_hash_table_add(tried, g_strconcat(a->message, a->provider, a->node, NULL)))
@@ -106,6 +108,8 @@ static int64_t person_fails_at(const struct track *t, const Wf__PagedPerson *p, 
 
     if (has_reached(t, user_bit(p->user), pages_count_from(p), email_counts))
         return NEVER;
+    if (is_held_without_provider(p))
+        fails = MAX(fails, time_of(p->not_notified->until));
     EACH_WAY (c, p->user) {
         int64_t gives_up = failures_of(t, p, c).gives_up_at;
         if (!wakes(c->channel) && !email_counts)
@@ -161,7 +165,8 @@ static void check_move(struct track *t, const Wf__Policy *policy)
         REQUIRE(!by_itself || on_time || !t->step_holds, "C/escalates-early",
                 "%s was to escalate at %s, and its step has not failed", t->name,
                 clock_of(t->was.escalates_at));
-        REQUIRE(!by_itself || !on_time || !t->step_is_silent || t->was.step >= policy->n_steps,
+        REQUIRE(!by_itself || !on_time || !t->step_is_silent || t->was.step >= policy->n_steps ||
+                    has_reached(t, t->step_people, t->was.until, true),
                 "A/step-passes-in-silence", "a rate limit held %s for all of step %u", t->name,
                 t->was.step);
         REQUIRE(!by_itself || !t->step_holds || a->round > t->was.round || a->step > t->was.step ||
@@ -292,7 +297,8 @@ void check_waking(struct track *t)
     if (policy)
         check_steps(t, policy);
     EACH (p, a, people)
-        if (p->rules_done_at || ((t->step_people & user_bit(p->user)) && !p->answer && policy)) {
+        if (time_of(p->paged_at) >= t->urgent_since &&
+            (p->rules_done_at || ((t->step_people & user_bit(p->user)) && !p->answer && policy))) {
             check_rules(t, p);
             check_failover(t, p);
         }

@@ -28,6 +28,9 @@ void checker_note_command(const char *key, Wf__Answer answer, int64_t snooze_ms)
 
 // What the product says is compared with what happens later.
 void checker_note_simulation(const Wf__Alert *opened, const Wf__SimulateAlertResponse *before);
+// The simulation is itself checked, so it stands in for what happens.
+void check_policy_preview(const Wf__PreviewPolicyResponse *preview,
+                          const Wf__SimulateAlertResponse *simulation);
 // whom: "bo", "bo and 2 more", or NULL. clock: "06:56".
 void checker_note_link_page(const Wf__Alert *a, const char *whom, const char *clock);
 // Call when the user has escalated. button: as whom, from the page behind their link.
@@ -38,10 +41,13 @@ void checker_note_escalation(const Wf__GetAlertResponse *before, const char *use
 enum { SAMPLE_TIMES = 6 };
 struct sample {
     const char *service, *labels;
+    bool was_live, may_be_routed;
     const Wf__SimulateAlertResponse *before[SAMPLE_TIMES], *after[SAMPLE_TIMES]; // NULL: no service
     int64_t at[SAMPLE_TIMES];
 };
+// Fills in was_live and may_be_routed. Call before the change.
+void checker_prepare_sample(struct sample *s);
 void check_dry_run(const char *method, const Wf__PreviewChangesResponse *said,
-                   const struct sample *samples, size_t n);
+                   struct sample *samples, size_t n);
 
 #endif

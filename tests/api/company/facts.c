@@ -345,6 +345,12 @@ static int64_t window_for(Wf__Channel channel, int n)
     return n == 1 ? MINUTE : n == 3 && busy_services() > 3 ? 10 * MINUTE : 0;
 }
 
+static int newest_first(const void *a, const void *b)
+{
+    return (*(const int64_t *)a < *(const int64_t *)b) -
+           (*(const int64_t *)a > *(const int64_t *)b);
+}
+
 int64_t limit_ends(const Wf__Contact *c, bool count_all)
 {
     const GPtrArray *list = attempts_by(c->id);
@@ -357,19 +363,25 @@ int64_t limit_ends(const Wf__Contact *c, bool count_all)
         const struct attempt *a = list->pdata[i];
         if (a->created_at < seen.now - 3 * HOUR - MINUTE || !(a->urgent || count_all))
             continue;
-        bool refused = (a->health == REFUSING || a->health == FILTERING) && a->ends_at <= seen.now;
+        bool may_have_rung = a->channel == WF__CHANNEL__VOICE;
+        bool refused = a->health == REFUSING ||
+                       (a->health == FILTERING && !may_have_rung && a->ends_at <= seen.now);
         if (a->health == FILTERING ||
             (refused && a->created_at > seen.now - MINUTE && ++failed >= 10))
             ends = MAX(ends, a->health == FILTERING ? a->ends_at : a->created_at + MINUTE);
         if (!refused && g_hash_table_add(counted, (void *)a->message))
             g_array_append_val(times, a->created_at);
     }
-    for (guint i = 0; i < times->len; i++) {
-        int64_t at = g_array_index(times, int64_t, i);
-        int later = 0;
-        for (guint k = 0; k < times->len; k++)
-            later += g_array_index(times, int64_t, k) >= at;
-        ends = MAX(ends, at + window_for(c->channel, later));
-    }
+    g_array_sort(times, newest_first);
+    for (guint i = 0; i < times->len; i++)
+        ends = MAX(ends, g_array_index(times, int64_t, i) + window_for(c->channel, (int)i + 1));
     return ends;
+}
+
+bool is_held_without_provider(const Wf__PagedPerson *p)
+{
+    const Wf__NotNotified *n = p->not_notified;
+
+    return n && n->reason == WF__NOT_NOTIFIED_REASON__RATE_LIMIT &&
+           !has_provider(n->channel, false) && time_of(n->until) <= seen.since + MINUTE;
 }

@@ -90,6 +90,9 @@ bool has_reached(const struct track *t, user_set users, int64_t since, bool or_e
 // must not count do.
 int64_t limit_ends(const Wf__Contact *c, bool count_all);
 
+// True if the limit of ten failed messages a minute holds the person. Without a provider, none of them is seen.
+bool is_held_without_provider(const Wf__PagedPerson *p);
+
 // --- the checker's parts ---
 
 void check_waking(struct track *t);

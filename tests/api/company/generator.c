@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-enum { EVENTS = 50, RECENT_ALERTS = 3 };
+enum { EVENTS = 30, RECENT_ALERTS = 3 };
 
 struct generator generator;
 const char *const company_users[COMPANY_USERS] = {"ricardo", "bo", "cy", "di"};
@@ -79,7 +79,7 @@ static void pass_seconds(void)
 }
 
 // Old alerts would take most of the story's time with their retries, and keep the rate limits in force.
-static void resolve_all_but(int newest)
+void resolve_all_but(int newest)
 {
     while (generator.resolved < generator.alerts - newest)
         TELL("ricardo calls AlertService/ResolveAlert {'alertId':'$a%d'}", ++generator.resolved);
@@ -310,28 +310,34 @@ static void run_drill(void)
 
 // --- faults ---
 
-static void set_health(const char *choices)
+// Most faults end with the alert that meets them, because no forecast can be checked while they last.
+static void break_provider(const char *providers, const char *healths, int lasts_one_in)
 {
-    const char *provider = one_of(generator.providers);
+    const char *provider = one_of(providers);
 
-    TELL("%s becomes %s", provider, one_of(choices));
+    TELL("%s becomes %s", provider, one_of(healths));
+    if (below(4) == 0)
+        tell_edit();
+    if (below(3) == 0)
+        trigger_alert();
+    trigger_and_wait();
+    if (below(lasts_one_in))
+        TELL("%s becomes working", provider);
 }
 
 static void refuse(void)
 {
-    set_health("refusing|refusing|working");
+    break_provider(below(2) ? "sms" : generator.providers, "refusing", 2);
 }
 
 static void fail_later(void)
 {
-    const char *provider = one_of("sms|sms|sms2|voice");
-
-    TELL("%s becomes %s", provider, one_of("filtering|filtering|losing|working"));
+    break_provider("sms|sms|sms|voice", "filtering|filtering|losing", 8);
 }
 
 static void fail_for_now(void)
 {
-    set_health("unreachable|busy|hanging|working|working");
+    break_provider(below(2) ? "sms" : generator.providers, "unreachable|busy|hanging", 8);
 }
 
 static void lose_quorum(void)
@@ -351,6 +357,25 @@ static void lose_quorum(void)
 
 // --- the story ---
 
+// The edit meets an alert that is open, and often one that is suppressed.
+static void trigger_and_edit(void)
+{
+    trigger_alert();
+    pass_seconds();
+    tell_edit();
+    pass_minutes();
+}
+
+static void trigger_and_answer(void)
+{
+    trigger_alert();
+    for (int n = 1 + below(3); n > 0; n--) {
+        pass(1 + below(130));
+        (below(2) ? answer : answer_message)();
+    }
+    pass_minutes();
+}
+
 static void edit_and_trigger(void)
 {
     tell_edit();
@@ -359,43 +384,46 @@ static void edit_and_trigger(void)
 
 static void tell_event(void)
 {
-    static const struct option options[] = {{ALWAYS, 10, trigger_alert},
-                                            {ALWAYS, 8, trigger_and_wait},
+    static const struct option options[] = {{ALWAYS, 6, trigger_alert},
+                                            {ALWAYS, 4, trigger_and_wait},
                                             {ALWAYS, 2, repeat_alert},
-                                            {ALWAYS, 10, pass_seconds},
-                                            {ALWAYS, 10, pass_minutes},
+                                            {ALWAYS, 6, pass_seconds},
+                                            {ALWAYS, 5, pass_minutes},
                                             {ALWAYS, 4, pass_hours},
                                             {WITH_STORMS, 3, trigger_storm},
                                             {WITH_LOW_URGENCY, 5, trigger_ticket},
                                             {WITH_INTEGRATIONS, 5, send_event},
-                                            {WITH_ANSWERS, 10, answer},
-                                            {WITH_ANSWERS, 8, answer_message},
+                                            {WITH_ANSWERS, 5, answer},
+                                            {WITH_ANSWERS, 3, answer_message},
                                             {WITH_TRIAGE, 6, triage},
                                             {WITH_INCIDENTS, 3, handle_incident},
                                             {WITH_TESTS, 3, send_test},
                                             {WITH_DRILLS, 2, run_drill},
-                                            {WITH_REFUSALS, 4, refuse},
-                                            {WITH_LATE_FAILURES, 3, fail_later},
-                                            {WITH_FLAKY_PROVIDERS, 3, fail_for_now},
+                                            {WITH_REFUSALS, 6, refuse},
+                                            {WITH_LATE_FAILURES, 4, fail_later},
+                                            {WITH_FLAKY_PROVIDERS, 4, fail_for_now},
                                             {WITH_OUTAGES, 2, lose_quorum},
-                                            {WITH_EDITS, 10, tell_edit},
-                                            {WITH_EDITS, 4, edit_and_trigger}};
+                                            {WITH_EDITS, 4, tell_edit},
+                                            {WITH_EDITS, 5, edit_and_trigger},
+                                            {WITH_EDITS, 5, trigger_and_edit},
+                                            {WITH_ANSWERS, 6, trigger_and_answer}};
 
     tell_one_of(options, G_N_ELEMENTS(options));
 }
 
+static bool is_common(int feature)
+{
+    return feature == WITH_EDITS || feature == WITH_ANSWERS || feature == WITH_EMAIL ||
+           feature == WITH_REFUSALS || feature == WITH_VARIED_STEPS;
+}
+
 GPtrArray *generate_story(unsigned seed)
 {
-    static const int rare[] = {WITH_FLAKY_PROVIDERS, WITH_LATE_FAILURES, WITH_OUTAGES, WITH_STAGES};
-
     generator_open(seed, 0);
-    int percent = 30 + below(50);
+    int percent = 40 + below(45);
     for (int f = 0; f < COMPANY_FEATURES; f++)
-        if (below(100) < (f == WITH_EDITS || f == WITH_ANSWERS ? 80 : percent))
+        if (below(100) < (is_common(f) ? 80 : percent))
             generator.features |= FEATURE(f);
-    for (size_t i = 0; i < G_N_ELEMENTS(rare); i++) // these keep many forecasts from being checked
-        if (below(3) == 0)
-            generator.features &= ~FEATURE(rare[i]);
     pass(below(7) * 86400 + 36000 + below(7200));
     tell_setup();
     for (int i = 0; i < EVENTS; i++)

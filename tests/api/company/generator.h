@@ -72,6 +72,7 @@ extern struct generator {
     const char *providers, *services; // as choices for one_of()
     const char *contact_owners[COMPANY_CONTACTS_MAX];
     int contacts, alerts, overrides, incidents; // labels and keys given out
+    unsigned routes, silences;                  // a bit for each that exists
     int resolved, closed;                       // alerts and incidents that were ended on purpose
 } generator;
 
@@ -105,6 +106,8 @@ const char *some_schedule(int number);
 const char *some_policy(const char *name);
 
 // These append commands.
+// Resolves the older alerts.
+void resolve_all_but(int newest);
 void tell_setup(void);
 void tell_edit(void);
 

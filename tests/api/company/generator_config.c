@@ -477,29 +477,43 @@ static const char *some_route(void)
     return join(fields, maybe(ALWAYS, 2, "'outsideHours':true"));
 }
 
+// Picks one of three resources. A third of those that exist are deleted.
+static enum { CREATE, UPDATE, DELETE } choose_action(unsigned *existing, int *number)
+{
+    unsigned bit = 1U << (*number = below(3));
+
+    if (!(*existing & bit)) {
+        *existing |= bit;
+        return CREATE;
+    }
+    if (below(3))
+        return UPDATE;
+    *existing &= ~bit;
+    return DELETE;
+}
+
 static void edit_route(void)
 {
-    const char *name = one_of("r0|r1|r2"), *service = some_service();
+    int number;
+    int action = choose_action(&generator.routes, &number);
+    const char *service = some_service();
 
-    switch (below(g_str_equal(verb, "calls") ? 2 : 5)) {
-    case 2:
-        WRITE("RouteService/DeleteRoute", "'name':'%s'", name);
-        break;
-    case 3:
-        update("Route", name,
+    if (action == DELETE)
+        WRITE("RouteService/DeleteRoute", "'name':'r%d'", number);
+    else if (action == UPDATE)
+        update("Route", drawn_text("r%d", number),
                "matchers,detailMatchers,toService,toLabel,policy,waitBeforePaging,useTargetRoutes,"
                "hours,timeZone,outsideHours,holidays,teamHolidays,position",
                some_route());
-        break;
-    default:
-        WRITE("RouteService/CreateRoute", "'route':{'name':'%s','service':'%s',%s}", name, service,
-              some_route());
-    }
+    else
+        WRITE("RouteService/CreateRoute", "'route':{'name':'r%d','service':'%s',%s}", number,
+              service, some_route());
 }
 
 static void edit_silence(void)
 {
-    const char *name = one_of("q0|q1|q2");
+    int number;
+    int action = choose_action(&generator.silences, &number);
     const char *fields = below(5) ? drawn_text("'service':'%s'", some_service()) : "";
 
     fields = join(fields, *fields ? some_matchers() : "'matchers':['env=test']");
@@ -507,12 +521,13 @@ static void edit_silence(void)
         join(fields, below(3) ? one_of("'endsAt':'@240'|'endsAt':'@1500'|'startsAt':'@150',"
                                        "'endsAt':'@900'|'endsAt':'@900000'|'monthly':'day 3'," ZONE)
                               : drawn_text(ZONE ",'hours':[%s]", some_hours()));
-    if (below(5) == 0)
-        WRITE("SilenceService/DeleteSilence", "'name':'%s'", name);
-    else if (below(5) == 0)
-        set_field("Silence", name, "endsAt", "'@60'|'@3000'");
+    if (action == DELETE)
+        WRITE("SilenceService/DeleteSilence", "'name':'q%d'", number);
+    else if (action == UPDATE)
+        update("Silence", drawn_text("q%d", number),
+               "matchers,startsAt,endsAt,monthly,hours,timeZone", fields);
     else
-        WRITE("SilenceService/CreateSilence", "'silence':{'name':'%s',%s}", name, fields);
+        WRITE("SilenceService/CreateSilence", "'silence':{'name':'q%d',%s}", number, fields);
 }
 
 static void delete_or_restore(void)
@@ -531,6 +546,7 @@ static void delete_or_restore(void)
         add_service(some_service());
         break;
     default:
+        resolve_all_but(0); // or else it is refused
         WRITE("ServiceService/DeleteService", "'name':'%s'", one_of(generator.services));
     }
 }

@@ -19,6 +19,8 @@ static struct {
     struct wf_arena config, shifts, alerts;
     int64_t shifts_until;
     unsigned members_reported;
+    GPtrArray *violations;
+    const char *until;
 } player;
 
 static const char *time_text(int64_t at)
@@ -167,9 +169,14 @@ static int64_t next_event(int64_t end)
                MAX(stage.now + 1, wf_state_next_due(stage.world->state)));
 }
 
+static bool is_over(void)
+{
+    return player.until && first_like(player.violations, player.until);
+}
+
 static void pass_time(int64_t ms)
 {
-    for (int64_t end = stage.now + ms; stage.now < end;) {
+    for (int64_t end = stage.now + ms; stage.now < end && !is_over();) {
         struct wf_arena_mark mark = wf_arena_here(&stage.scratch);
         if (seen.alerts->n_alerts > 0)
             run_health_checks(false);
@@ -357,6 +364,11 @@ static void trigger(const struct story_command *c, const char *json,
     for (size_t i = 0; said && i < said->n_people; i++)
         narrate("    simulate: %s, %s, sent at %s", said->people[i]->user, said->people[i]->why,
                 time_text(time_of(said->people[i]->expected->sent_at)));
+    const Wf__PreviewPolicyResponse *preview =
+        READ(&stage.scratch, preview_policy, "{'service':'%s','at':'%s'}", r->service,
+             time_text(stage.now));
+    if (said && preview)
+        check_policy_preview(preview, said);
     const Wf__TriggerAlertResponse *response = (const void *)write_call(c, json, &r->base);
     if (!response)
         return;
@@ -384,6 +396,8 @@ static void change(const struct story_command *c, const char *json, const Protob
     size_t n = choose_samples(samples);
     bool refuses = said && said->n_consequences > 0 && said->consequences[0]->refusal;
 
+    for (size_t i = 0; i < n; i++)
+        checker_prepare_sample(&samples[i]);
     simulate_samples(samples, n = refuses ? 0 : n, false);
     if (!write_call(c, json, request) || !said)
         return;
@@ -514,7 +528,15 @@ static void perform(const struct story_command *c)
     }
 }
 
-GPtrArray *play_story(const GPtrArray *story, bool verbose)
+const struct violation *first_like(const GPtrArray *violations, const char *prefix)
+{
+    for (guint i = 0; i < violations->len; i++)
+        if (g_str_has_prefix(((struct violation *)violations->pdata[i])->kind, prefix))
+            return violations->pdata[i];
+    return NULL;
+}
+
+GPtrArray *play_story(const GPtrArray *story, const char *until, bool verbose)
 {
     GPtrArray *violations = g_ptr_array_new_with_free_func(violation_free);
     g_autoptr(GStringChunk) strings = g_string_chunk_new(4096);
@@ -525,6 +547,8 @@ GPtrArray *play_story(const GPtrArray *story, bool verbose)
     player.ids = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     player.signals = g_ptr_array_new();
     player.members_reported = 0;
+    player.violations = violations;
+    player.until = until;
     for (size_t i = 0; i < G_N_ELEMENTS(arenas); i++)
         wf_arena_init_sure(arenas[i]);
     providers_open();
@@ -532,7 +556,7 @@ GPtrArray *play_story(const GPtrArray *story, bool verbose)
     set_servers(1);
     read_configuration();
     read_alerts();
-    for (guint i = 0; i < story->len; i++) {
+    for (guint i = 0; i < story->len && !is_over(); i++) {
         struct story_command c = story_parse(strings, story->pdata[i]);
         narrate("%s", (char *)story->pdata[i]);
         perform(&c);

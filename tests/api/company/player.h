@@ -7,7 +7,10 @@
 #include "checker.h"
 
 // Returns the violations (struct violation), which the caller unrefs. verbose: prints all that happens.
-GPtrArray *play_story(const GPtrArray *story, bool verbose);
+// The story ends early after a violation whose kind begins with `until`, unless that is NULL.
+GPtrArray *play_story(const GPtrArray *story, const char *until, bool verbose);
+// Returns the first violation whose kind has that prefix, or NULL.
+const struct violation *first_like(const GPtrArray *violations, const char *prefix);
 
 // The methods that the stories so far have called, each with whether a call was accepted.
 GHashTable *played_methods(void);

@@ -68,8 +68,15 @@ GPtrArray *shrink_story(const GPtrArray *story,
 {
     struct shrinker s = {story_new(), fails, ctx};
 
-    for (guint i = 0; i < story->len; i++)
-        g_ptr_array_add(s.story, g_strdup(story->pdata[i]));
+    for (guint i = 0; i < story->len; i++) { // dry runs take long, and few failures need them
+        g_auto(GStrv) parts = g_strsplit(story->pdata[i], " changes ", 2);
+        g_ptr_array_add(s.story, g_strjoinv(" calls ", parts));
+    }
+    if (!fails(s.story, ctx)) {
+        g_ptr_array_set_size(s.story, 0);
+        for (guint i = 0; i < story->len; i++)
+            g_ptr_array_add(s.story, g_strdup(story->pdata[i]));
+    }
     for (guint length = story->len / 2; length > 2; length /= 2)
         remove_runs(&s, length);
     do

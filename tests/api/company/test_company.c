@@ -39,17 +39,9 @@ static const GOptionEntry entries[] = {
      "Show the messages and alerts of a failing story", NULL},
     {0}};
 
-static const struct violation *first_like(const GPtrArray *violations, const char *prefix)
-{
-    for (guint i = 0; i < violations->len; i++)
-        if (g_str_has_prefix(((struct violation *)violations->pdata[i])->kind, prefix))
-            return violations->pdata[i];
-    return NULL;
-}
-
 static bool violates(const GPtrArray *story, const void *kind)
 {
-    g_autoptr(GPtrArray) violations = play_story(story, false);
+    g_autoptr(GPtrArray) violations = play_story(story, kind, false);
 
     return first_like(violations, kind) != NULL;
 }
@@ -58,7 +50,7 @@ static void report(GPtrArray *story, const char *kind)
 {
     g_autoptr(GPtrArray) shrunk =
         options.unshrunk ? g_ptr_array_ref(story) : shrink_story(story, violates, kind);
-    g_autoptr(GPtrArray) violations = play_story(shrunk, options.verbose);
+    g_autoptr(GPtrArray) violations = play_story(shrunk, kind, options.verbose);
 
     for (guint i = 0; i < shrunk->len && !options.verbose; i++)
         printf("    %s\n", (char *)shrunk->pdata[i]);
@@ -122,7 +114,8 @@ static bool play_seeds(const char *program)
     for (; options.seconds > 0 ? g_get_monotonic_time() < ends : played < options.count; played++) {
         int seed = options.seed + played;
         g_autoptr(GPtrArray) story = generate_story((unsigned)seed);
-        g_autoptr(GPtrArray) violations = play_story(story, false);
+        g_autoptr(GPtrArray) violations =
+            play_story(story, options.survey ? NULL : options.only, false);
         const struct violation *v = first_like(violations, options.only);
         if (v && !options.survey) {
             printf("seed %d violates %s: %s\nShrunk from %u commands:\n", seed, v->kind, v->text,
@@ -148,7 +141,7 @@ static bool play_file(void)
         return false;
     }
     g_autoptr(GPtrArray) story = story_from_text(text);
-    g_autoptr(GPtrArray) violations = play_story(story, options.verbose);
+    g_autoptr(GPtrArray) violations = play_story(story, NULL, options.verbose);
     for (guint i = 0; i < violations->len; i++) {
         const struct violation *v = violations->pdata[i];
         printf("%s: %s\n", v->kind, v->text);
@@ -167,7 +160,7 @@ int main(int argc, char **argv)
         return 2;
     }
     (void)setvbuf(stdout, NULL, _IOLBF, 0);
-    wf_log_set_level(options.verbose ? WF_LOG_INFO : WF_LOG_NOTHING);
+    wf_log_set_level(WF_LOG_NOTHING);
     if (options.count == 0)
         options.count = options.seed != 0 ? 1 : FIXED_SEEDS;
     if (options.seed == 0)
