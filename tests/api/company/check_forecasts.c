@@ -12,6 +12,7 @@ struct forecasts {
     int64_t link_read_at, link_escalates_at;
     char *button_names;
     user_set escalates_to, escalator;
+    user_set unpredictable; // when the last of these was said
     int64_t escalated_at;
 };
 
@@ -87,7 +88,11 @@ void checker_note_simulation(const Wf__Alert *opened, const Wf__SimulateAlertRes
 
     REQUIRE(opened->shadow == before->shadow, "C/simulate-shadow", "simulate is wrong about %s",
             alert_name(opened));
-    if (opened->shadow || !providers_are_as_observed())
+    user_set unpredictable = unpredictable_users();
+    EACH (p, before, people)
+        if (unpredictable & user_bit(p->user))
+            return;
+    if (opened->shadow)
         return;
     drop_simulation(f);
     f->simulation = wf__simulate_alert_response__unpack(
@@ -179,7 +184,8 @@ void checker_note_link_page(const Wf__Alert *a, const char *whom, const char *cl
     REQUIRE(strncmp(clock, clock_of(time_of(a->escalates_at)), strlen("06:56")) == 0, "C/link-time",
             "the page of %s says that it escalates at %s", alert_name(a), clock);
     g_free(f->link_names);
-    f->link_names = providers_are_as_observed() ? g_strdup(whom) : NULL;
+    f->link_names = g_strdup(whom);
+    f->unpredictable = unpredictable_users();
     f->link_read_at = seen.now;
     f->link_escalates_at = time_of(a->escalates_at);
 }
@@ -189,8 +195,9 @@ void checker_note_escalation(const Wf__GetAlertResponse *before, const char *use
 {
     struct forecasts *f = forecasts_of(alert_name(before->alert));
 
-    if (!providers_are_as_observed() || !*before->alert->service)
+    if (!*before->alert->service)
         return;
+    f->unpredictable = unpredictable_users();
     g_free(f->button_names);
     f->button_names = g_strdup(button);
     f->escalator = user_bit(user);
@@ -200,13 +207,14 @@ void checker_note_escalation(const Wf__GetAlertResponse *before, const char *use
     f->escalated_at = seen.now;
 }
 
-// True if the person was just paged, and a message will arrive.
+// True if the person was just paged, and will be woken or has only ever had email.
 static bool is_paged(const struct track *t, const char *user)
 {
     bool arrives = t->alert->urgency != WF__URGENCY__HIGH;
 
     EACH_WAY (c, user)
-        arrives |= first_delay_of(user) != NEVER && has_provider(c->channel, true);
+        arrives |= first_delay_of(user) != NEVER && has_provider(c->channel, true) &&
+                   (wakes(c->channel) || are_email_only(user_bit(user)));
     return (newly_paged(t) & user_bit(user)) && arrives;
 }
 
@@ -223,6 +231,10 @@ static void check_names(const struct track *t, const char *names, const char *ki
 
 static void check_escalation(const struct track *t, struct forecasts *f)
 {
+    const Wf__Policy *policy = policy_of(t->alert);
+
+    REQUIRE(has_moved(t) || newly_paged(t) || !policy || t->was.step >= policy->n_steps,
+            "A/escalate-does-nothing", "%s stays at step %u", t->name, t->was.step);
     if (f->button_names)
         check_names(t, f->button_names, "C/button-names");
     EACH (u, seen.config.users, users) {
@@ -242,9 +254,12 @@ void check_forecasts(struct track *t)
 
     if (f->simulation)
         check_simulation(t, f);
-    if (f->escalated_at > t->was.until && nothing_changed(t, f->escalated_at) && !t->alert->shadow)
+    bool predictable = !(f->unpredictable & newly_paged(t));
+    if (predictable && f->escalated_at > t->was.until && nothing_changed(t, f->escalated_at) &&
+        !t->alert->shadow)
         check_escalation(t, f);
-    if (f->link_names && has_moved(t) && ABS(seen.since - f->link_escalates_at) <= SECOND &&
+    if (predictable && f->link_names && has_moved(t) &&
+        ABS(seen.since - f->link_escalates_at) <= SECOND &&
         t->alert->state == WF__ALERT_STATE__TRIGGERED && t->was.state == t->alert->state &&
         nothing_changed(t, f->link_read_at))
         check_names(t, f->link_names, "C/link-names");
@@ -298,7 +313,7 @@ static bool warns_about(const Wf__PreviewChangesResponse *said, const struct sam
 }
 
 // The generator's pauses take under an hour, or over a week, or they repeat. Only the first need no warning.
-static void check_loss(const char *method, const Wf__PreviewChangesResponse *said,
+static void check_loss(const char *change, const Wf__PreviewChangesResponse *said,
                        const struct sample *s)
 {
     int lost = 0, delayed = 0, unheard = 0;
@@ -310,21 +325,21 @@ static void check_loss(const char *method, const Wf__PreviewChangesResponse *sai
         delayed += before < HOUR && after > 4 * HOUR && !*s->labels;
         unheard += !notifies_anybody(s->after[i]);
     }
-    bool by_labels = g_str_has_prefix(method, "Silence") && *s->labels;
+    bool by_labels = g_str_has_prefix(change, "Silence") && *s->labels;
     REQUIRE(lost + delayed == 0 || by_labels || warns_about(said, s),
-            g_str_has_suffix(method, "DeleteService") ? "C/dry-run-misses-deletion"
-            : lost == 0                               ? "C/dry-run-misses-suppression"
-            : s->may_be_routed                        ? "C/dry-run-misses-routed-loss"
-                                                      : "C/dry-run-misses-loss",
+            strstr(change, "/DeleteService") ? "C/dry-run-misses-deletion"
+            : lost == 0                      ? "C/dry-run-misses-suppression"
+            : s->may_be_routed               ? "C/dry-run-misses-routed-loss"
+                                             : "C/dry-run-misses-loss",
             "after %s, a critical alert of %s with the labels [%s] wakes nobody, without a warning",
-            method, s->service, s->labels);
+            change, s->service, s->labels);
     REQUIRE(lost == 0 || by_labels || unheard < SAMPLE_TIMES || said->unpageable ||
                 !warns_about(said, s),
-            "C/dry-run-passes", "after %s, nobody hears of a critical alert of %s", method,
+            "C/dry-run-passes", "after %s, nobody hears of a critical alert of %s", change,
             s->service);
 }
 
-void check_dry_run(const char *method, const Wf__PreviewChangesResponse *said,
+void check_dry_run(const char *change, const Wf__PreviewChangesResponse *said,
                    struct sample *samples, size_t n)
 {
     bool takes_turns = false; // a dry run judges the worst turn, and simulate the next
@@ -332,14 +347,14 @@ void check_dry_run(const char *method, const Wf__PreviewChangesResponse *said,
     EACH (policy, seen.config.policies, policies)
         takes_turns |= has_round_robin(policy);
     EACH (c, said, consequences)
-        REQUIRE(!c->refusal, "C/dry-run-refuses", "%s was accepted after: %s", method,
+        REQUIRE(!c->refusal, "C/dry-run-refuses", "%s was accepted after: %s", change,
                 c->description);
     for (struct sample *s = samples; s < samples + n; s++) {
         const Wf__Service *service = service_named(s->service);
         EACH (r, seen.config.routes, routes)
             s->may_be_routed |= g_str_equal(r->service, s->service);
         if (service && s->was_live && (is_live(service) || service->shadow))
-            check_loss(method, said, s);
+            check_loss(change, said, s);
         EACH (c, said, consequences)
             REQUIRE(c->kind != WF__CONSEQUENCE_KIND__SERVICE_UNPAGEABLE || c->starts_at ||
                         !g_str_equal(c->resource, s->service) || s->may_be_routed || takes_turns ||

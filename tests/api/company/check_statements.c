@@ -54,6 +54,15 @@ static bool is_waiting_for(const Wf__Alert *a, const Wf__Service *s)
     return found;
 }
 
+// An alert stands in for others only while people are paged for it, or have taken it.
+static bool can_lead(const Wf__Alert *leader)
+{
+    return leader && !*leader->merged_into &&
+           (leader->state == WF__ALERT_STATE__ACKNOWLEDGED ||
+            (leader->state == WF__ALERT_STATE__TRIGGERED &&
+             (leader->escalates_at || leader->urgency != WF__URGENCY__HIGH)));
+}
+
 static bool is_true(const Wf__Hold *h, const Wf__Alert *a, const Wf__Service *s)
 {
     const Wf__Alert *leader = open_alert(h->alert_id);
@@ -70,11 +79,10 @@ static bool is_true(const Wf__Hold *h, const Wf__Alert *a, const Wf__Service *s)
     case WF__HOLD_KIND__WAIT:
         return is_waiting_for(a, s);
     case WF__HOLD_KIND__GROUP:
-        return leader && s->n_group_by > 0 && g_str_equal(leader->service, s->name) &&
-               leader->state != WF__ALERT_STATE__SILENCED;
+        return can_lead(leader) && s->n_group_by > 0 && g_str_equal(leader->service, s->name) &&
+               leader->signal->severity <= a->signal->severity;
     case WF__HOLD_KIND__DEPENDENCY:
-        return leader && s->n_depends_on > 0 && leader->urgency == WF__URGENCY__HIGH &&
-               leader->state != WF__ALERT_STATE__SILENCED &&
+        return can_lead(leader) && s->n_depends_on > 0 && leader->urgency == WF__URGENCY__HIGH &&
                time_of(h->ends_at) <=
                    time_of(a->triggered_at) + length_of(s->inhibit_for, 30 * MINUTE);
     default:
@@ -128,6 +136,26 @@ static void check_deadline(const struct track *t, const Google__Protobuf__Timest
             what, clock_of(time_of(at)));
 }
 
+// A page that would wait for over a minute takes another way, and a critical page exceeds the limit.
+static void check_long_limit(const struct track *t, const Wf__PagedPerson *p)
+{
+    const Wf__Alert *a = t->alert;
+    int64_t until = time_of(p->not_notified->until);
+    int64_t latest = a->escalates_at ? time_of(a->escalates_at) : time_of(p->paged_at) + 5 * MINUTE;
+
+    EACH_WAY (c, p->user)
+        REQUIRE(until <= seen.now + MINUTE + SECOND || !wakes(c->channel) ||
+                    !has_provider(c->channel, true) || limit_ends(c, false) > seen.since ||
+                    time_of(p->paged_at) < seen.ways_changed_at,
+                "A/held-page-stays", "%s waits until %s, although %s is free", t->name,
+                clock_of(until), c->id);
+    EACH_ATTEMPT (earlier, seen.attempts)
+        if (earlier->urgent && g_str_equal(earlier->user, p->user))
+            latest = MAX(latest, earlier->created_at + 5 * MINUTE);
+    REQUIRE(a->signal->severity != WF__ALERT_SEVERITY__CRITICAL || until <= latest + SECOND,
+            "A/critical-page-waits", "%s waits for %s until %s", t->name, p->user, clock_of(until));
+}
+
 static void check_not_notified(struct track *t, const Wf__PagedPerson *p)
 {
     const Wf__NotNotified *n = p->not_notified;
@@ -152,6 +180,8 @@ static void check_not_notified(struct track *t, const Wf__PagedPerson *p)
     else if (n->reason == WF__NOT_NOTIFIED_REASON__SENDING)
         is_right = attempted;
     else if (n->reason == WF__NOT_NOTIFIED_REASON__RATE_LIMIT) {
+        if (t->urgent_since != 0)
+            check_long_limit(t, p);
         is_right = is_held_without_provider(p);
         EACH_WAY (c, p->user)
             is_right |= c->channel == n->channel && limit_ends(c, true) >= time_of(n->until);
@@ -166,7 +196,10 @@ void check_statements(struct track *t)
     const Wf__Alert *a = t->alert;
     const Wf__Service *s = service_named(a->service);
     const GPtrArray *attempts = attempts_for(t);
-    bool quiet = a->shadow || (a->state == t->was.state && a->state == WF__ALERT_STATE__SILENCED);
+    bool quiet = a->state == t->was.state && a->state != WF__ALERT_STATE__TRIGGERED && s;
+
+    EACH (p, a, people)
+        quiet &= !p->needed;
 
     check_deadline(t, a->escalates_at, "it escalates");
     check_deadline(t, a->ack_ends_at, "its acknowledgement ends");
@@ -184,7 +217,7 @@ void check_statements(struct track *t)
             continue;
         EACH (p, a, people)
             listed |= g_str_equal(p->user, attempt->user);
-        REQUIRE(listed && !quiet, "C/unannounced-page", "%s was sent to %s, whom it does not page",
-                t->name, attempt->user);
+        REQUIRE(listed && !quiet && !a->shadow, "C/unannounced-page",
+                "%s was sent to %s, whom it does not page", t->name, attempt->user);
     }
 }

@@ -99,6 +99,24 @@ static void check_failover(struct track *t, const Wf__PagedPerson *p)
         require_limit(t, working, failed, "A/no-failover");
 }
 
+// A message that may still succeed is retried, with pauses of three minutes at most.
+static void check_retry(const struct track *t, const Wf__PagedPerson *p)
+{
+    const GPtrArray *attempts = attempts_for(t);
+    const struct attempt *last = NULL;
+    int n = 0;
+
+    EACH_ATTEMPT (a, attempts)
+        if (g_str_equal(a->user, p->user) && a->created_at >= time_of(p->paged_at) && ++n)
+            last = a;
+    REQUIRE(!last || last->health < UNREACHABLE || n > 20 || !can_be_woken(p->user, false) ||
+                has_reached(t, user_bit(p->user), time_of(p->paged_at), false) ||
+                !has_provider(last->channel, true) ||
+                !is_overdue(MAX(last->ends_at, seen.changed_at) + 200 * SECOND),
+            "A/no-retry", "the message to %s for %s was last tried at %s", p->user, t->name,
+            clock_of(last->sent_at));
+}
+
 // Returns when every way of waking the person has failed; NEVER: one has not.
 static int64_t person_fails_at(const struct track *t, const Wf__PagedPerson *p, bool email_counts)
 {
@@ -129,64 +147,109 @@ static bool is_reassigned(const Wf__Alert *a)
     return time_of(a->escalates_at) != 0 && a->escalated_seq != 0;
 }
 
-// The people of each step that the alert has just taken are paged, and a step that wakes somebody waits.
+// True if the step has just woken somebody, or is going to.
+static bool must_wait(const struct track *t, user_set people, user_set later)
+{
+    bool email_counts = are_email_only(people);
+
+    EACH (p, t->alert, people)
+        if ((people & ~later & user_bit(p->user)) && !p->rate_limited &&
+            can_be_woken(p->user, email_counts) &&
+            (first_delay_of(p->user) > 0 ||
+             has_reached(t, user_bit(p->user), t->was.until, email_counts)))
+            return true;
+    return false;
+}
+
+// Each step that the alert has just taken has paged its people, and only the last of them waits.
 static void check_steps_taken(struct track *t, const Wf__Policy *policy)
 {
     const Wf__Alert *a = t->alert;
     bool goes_on = t->was.state == WF__ALERT_STATE__TRIGGERED && t->was.escalates_at != 0;
     uint32_t from = goes_on && t->was.step < policy->n_steps ? t->was.step : 0;
-    user_set paged = newly_paged(t), pageable = 0;
+    user_set paged = newly_paged(t), pageable = 0, later = 0;
 
     EACH (u, seen.config.users, users)
         pageable |= first_delay_of(u->name) != NEVER ? user_bit(u->name) : 0;
-    for (uint32_t i = from; i < a->step && i < policy->n_steps; i++) {
+    for (uint32_t i = a->step; i-- > from;) {
         const Wf__PolicyStep *step = policy->steps[i];
-        user_set due = members_of(step) & pageable;
+        user_set members = step->commanders ? ~0U : members_of(step),
+                 due = members_of(step) & pageable;
         REQUIRE(step->round_robin ? !due || (due & paged) : !(due & ~paged), "A/step-misses-people",
                 "%s has passed step %u without paging its people", t->name, i + 1);
+        REQUIRE(i + 1 == a->step || step->round_robin || step->commanders ||
+                    !must_wait(t, members, later),
+                "A/step-does-not-wait", "%s has passed step %u, which had not failed", t->name,
+                i + 1);
+        later |= members;
     }
+    REQUIRE(!(paged & ~later) || !t->step_holds || seen.changed_at > t->was.until,
+            "A/step-pages-others", "step %u of %s has paged somebody who is not in it", a->step,
+            t->name);
     int64_t wait = length_of(policy->steps[a->step - 1]->wait, 5 * MINUTE);
     REQUIRE(ABS(time_of(a->escalates_at) - seen.since - wait) <= tolerance(), "A/wrong-wait",
             "%s took step %u at %s, and escalates at %s", t->name, a->step, clock_of(seen.since),
             clock_of(time_of(a->escalates_at)));
 }
 
-static void check_move(struct track *t, const Wf__Policy *policy)
+static void check_end_of_step(const struct track *t, const Wf__Policy *policy)
 {
     const Wf__Alert *a = t->alert;
-    bool commanded = commands_on(t->key)->last_at > t->was.until && t->was.state;
-    bool by_itself = t->was.state == WF__ALERT_STATE__TRIGGERED && t->was.escalates_at != 0 &&
-                     !commanded && seen.changed_at <= t->was.until;
+    const char *owner = service_named(a->service)->manager;
     bool on_time = seen.since >= t->was.escalates_at;
-    bool retried = t->was.state == WF__ALERT_STATE__TRIGGERED && t->was.step >= policy->n_steps &&
-                   t->urgent_since < t->was.until && a->round == t->was.round;
 
-    if (!near_outage(seen.since)) {
-        REQUIRE(!by_itself || on_time || !t->step_holds, "C/escalates-early",
-                "%s was to escalate at %s, and its step has not failed", t->name,
-                clock_of(t->was.escalates_at));
-        REQUIRE(!by_itself || !on_time || !t->step_is_silent || t->was.step >= policy->n_steps ||
-                    has_reached(t, t->step_people, t->was.until, true),
-                "A/step-passes-in-silence", "a rate limit held %s for all of step %u", t->name,
-                t->was.step);
-        REQUIRE(!by_itself || !t->step_holds || a->round > t->was.round || a->step > t->was.step ||
-                    !a->escalates_at,
-                "A/step-repeats", "%s went from step %u to step %u", t->name, t->was.step, a->step);
-        if (a->escalates_at && a->step > 0 && a->step <= policy->n_steps && !commanded &&
-            !retried &&
-            !(t->was.state == WF__ALERT_STATE__ACKNOWLEDGED && t->was.escalates_at != 0))
-            check_steps_taken(t, policy);
-    }
-    user_set members =
-        a->step > 0 && a->step <= policy->n_steps ? members_of(policy->steps[a->step - 1]) : 0;
+    REQUIRE(on_time || !t->step_holds, "C/escalates-early",
+            "%s was to escalate at %s, and its step has not failed", t->name,
+            clock_of(t->was.escalates_at));
+    REQUIRE(!on_time || !t->step_is_silent || t->was.step >= policy->n_steps ||
+                has_reached(t, t->step_people, t->was.until, true),
+            "A/step-passes-in-silence", "a rate limit held %s for all of step %u", t->name,
+            t->was.step);
+    REQUIRE(!t->step_holds || !a->escalates_at ||
+                a->round == t->was.round + (a->step <= t->was.step) || a->round == t->was.round + 1,
+            "A/wrong-order", "%s went from step %u to step %u", t->name, t->was.step, a->step);
+    REQUIRE(a->escalates_at || first_delay_of(owner) == NEVER || (newly_paged(t) & user_bit(owner)),
+            "A/owner-not-paged", "%s has run out of steps without paging %s", t->name, owner);
+}
+
+static void find_step_people(struct track *t, const Wf__Policy *policy, bool commanded)
+{
+    const Wf__Alert *a = t->alert;
+    bool in_step = a->step > 0 && a->step <= policy->n_steps && a->escalates_at;
+    user_set members = in_step ? members_of(policy->steps[a->step - 1]) : 0;
     int64_t latest = 0;
+
     EACH (p, a, people)
         latest = MAX(latest, time_of(p->paged_at));
     t->step_people = 0;
     EACH (p, a, people)
         t->step_people |= time_of(p->paged_at) == latest ? user_bit(p->user) : 0;
-    if ((t->step_people & members) && a->escalates_at && !(commanded && is_reassigned(a)))
+    if ((t->step_people & members) && !(commanded && is_reassigned(a)))
         t->step_people &= members;
+}
+
+static void check_move(struct track *t, const Wf__Policy *policy)
+{
+    const Wf__Alert *a = t->alert;
+    bool commanded = commands_on(t->key)->last_at > t->was.until && t->was.state;
+    bool was_paging = t->was.state == WF__ALERT_STATE__TRIGGERED && t->urgent_since < t->was.until;
+    bool retried = was_paging && t->was.step >= policy->n_steps && a->round == t->was.round;
+    bool was_partly_acknowledged =
+        t->was.state == WF__ALERT_STATE__ACKNOWLEDGED && t->was.escalates_at != 0;
+    int64_t longest = 5 * MINUTE; // after a reassignment
+
+    EACH (step, policy, steps)
+        longest = MAX(longest, length_of(step->wait, 0));
+    REQUIRE(time_of(a->escalates_at) <= seen.since + longest + tolerance(), "A/wrong-wait",
+            "%s escalates only at %s", t->name, clock_of(time_of(a->escalates_at)));
+    if (!near_outage(seen.since) && !commanded) {
+        if (was_paging && t->was.escalates_at != 0 && seen.changed_at <= t->was.until)
+            check_end_of_step(t, policy);
+        if (a->escalates_at && a->step > 0 && a->step <= policy->n_steps && !retried &&
+            !was_partly_acknowledged)
+            check_steps_taken(t, policy);
+    }
+    find_step_people(t, policy, commanded);
 }
 
 // Returns when the present step has failed; NEVER: it has not.
@@ -296,10 +359,15 @@ void check_waking(struct track *t)
     t->urgent_since = t->urgent_since != 0 ? t->urgent_since : seen.since - tolerance();
     if (policy)
         check_steps(t, policy);
+    if (!t->was.state && !*a->service && a->kind == WF__ALERT_KIND__SELF_MONITORING)
+        EACH (u, seen.config.users, users)
+            REQUIRE(u->role != WF__ROLE__ADMIN || (newly_paged(t) & user_bit(u->name)),
+                    "A/admin-not-paged", "%s has not come to %s", t->name, u->name);
     EACH (p, a, people)
         if (time_of(p->paged_at) >= t->urgent_since &&
             (p->rules_done_at || ((t->step_people & user_bit(p->user)) && !p->answer && policy))) {
             check_rules(t, p);
             check_failover(t, p);
+            check_retry(t, p);
         }
 }

@@ -47,7 +47,7 @@ struct sample {
 };
 // Fills in was_live and may_be_routed. Call before the change.
 void checker_prepare_sample(struct sample *s);
-void check_dry_run(const char *method, const Wf__PreviewChangesResponse *said,
+void check_dry_run(const char *change, const Wf__PreviewChangesResponse *said,
                    struct sample *samples, size_t n);
 
 #endif

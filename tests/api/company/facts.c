@@ -302,21 +302,22 @@ bool has_reached(const struct track *t, user_set users, int64_t since, bool or_e
     return false;
 }
 
-bool providers_are_as_observed(void)
+user_set unpredictable_users(void)
 {
-    EACH (p, seen.config.providers, providers)
-        if (health_of(p->name) > REFUSING)
-            return false;
-    EACH (c, seen.config.contacts,
-          contacts) { // a provider may have recovered since its last message
+    user_set users = 0;
+
+    EACH (c, seen.config.contacts, contacts) {
         const GPtrArray *list = attempts_by(c->id);
-        for (guint i = list->len; i-- > 0;) {
-            const struct attempt *a = list->pdata[i], *last = list->pdata[list->len - 1];
-            if (a->message == last->message && a->health != health_of(a->provider))
-                return false;
-        }
+        const struct attempt *last = list->len > 0 ? list->pdata[list->len - 1] : NULL;
+        EACH (p, seen.config.providers, providers)
+            users |=
+                p->channel == c->channel && health_of(p->name) > REFUSING ? user_bit(c->user) : 0;
+        EACH_ATTEMPT (a, list) // the provider has recovered since
+            if (a->message == last->message && a->health != WORKING &&
+                health_of(a->provider) == WORKING)
+                users |= user_bit(c->user);
     }
-    return true;
+    return users;
 }
 
 static int busy_services(void)

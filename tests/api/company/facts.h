@@ -75,8 +75,8 @@ bool has_provider(Wf__Channel channel, bool working);
 // True if an urgent page would arrive; by_email: or only by email.
 bool can_be_woken(const char *user, bool or_emailed);
 bool are_email_only(user_set users);
-// False if the product cannot know how a provider will treat its next message.
-bool providers_are_as_observed(void);
+// Returns the users for whom the product cannot know how a provider will treat their next message.
+user_set unpredictable_users(void);
 
 // --- messages ---
 

@@ -128,9 +128,15 @@ static const char *some_labels(void)
 
 static void trigger(const char *service, const char *key, const char *severity, const char *more)
 {
+    const char *labels = some_labels();
+
+    if (has_feature(WITH_INBOX) && below(3) == 0) {
+        labels = drawn_text("{'name':'to','value':'%s'}", service);
+        service = "inbox";
+    }
     TELL("ricardo calls AlertService/TriggerAlert {'service':'%s','signal':{'key':'%s','summary':"
          "'%s','severity':'ALERT_SEVERITY_%s','labels':[%s]%s}}",
-         service, key, key, severity, some_labels(), more);
+         service, key, key, severity, labels, more);
 }
 
 static const char *new_key(void)

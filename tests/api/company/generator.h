@@ -35,6 +35,7 @@ enum company_feature {
     WITH_VARIED_STEPS,
     WITH_REPEATS,
     WITH_ROUTES,
+    WITH_INBOX,
     WITH_WAITS,
     WITH_GROUPS,
     WITH_DEPENDENCIES,

@@ -382,7 +382,7 @@ static void edit_urgency(void)
     const char *name = some_service();
 
     if (below(2))
-        set_field("Service", name, "neverUrgent", "true|false");
+        set_field("Service", name, "neverUrgent", "true|true|false");
     else
         set_field("Service", name, "urgentFrom",
                   "'ALERT_SEVERITY_CRITICAL'|'ALERT_SEVERITY_ERROR'|");
@@ -530,9 +530,9 @@ static void edit_silence(void)
         WRITE("SilenceService/CreateSilence", "'silence':{'name':'q%d',%s}", number, fields);
 }
 
-static void delete_or_restore(void)
+static void delete_resource(void)
 {
-    switch (below(6)) {
+    switch (below(8)) {
     case 0:
         WRITE("PolicyService/DeletePolicy", "'name':'%s'", some_policy_name());
         break;
@@ -542,12 +542,12 @@ static void delete_or_restore(void)
     case 2:
         WRITE("TeamService/DeleteTeam", "'name':'%s'", "t");
         break;
-    case 3:
-        add_service(some_service());
-        break;
+
     default:
         resolve_all_but(0); // or else it is refused
-        WRITE("ServiceService/DeleteService", "'name':'%s'", one_of(generator.services));
+        const char *name = one_of(generator.services);
+        WRITE("ServiceService/DeleteService", "'name':'%s'", name);
+        add_service(name);
     }
 }
 
@@ -577,7 +577,7 @@ static const struct option edits[] = {
     {WITH_TEAMS, 2, edit_team},
     {WITH_MAINTENANCE, 3, edit_maintenance},
     {WITH_TURNOVER, 2, edit_role},
-    {WITH_DELETIONS, 4, delete_or_restore},
+    {WITH_DELETIONS, 7, delete_resource},
 };
 
 void tell_edit(void)
@@ -616,6 +616,11 @@ void tell_setup(void)
     for (int i = 0; i < 3; i++)
         WRITE("PolicyService/CreatePolicy", "%s", some_policy(drawn_text("p%d", i)));
     for_each_of(generator.services, add_service);
+    if (has_feature(WITH_INBOX)) {
+        WRITE("ServiceService/CreateService", "'service':{'name':'%s'}", "inbox");
+        WRITE("RouteService/CreateRoute",
+              "'route':{'name':'by-label','service':'%s','toLabel':'to'}", "inbox");
+    }
     if (has_feature(WITH_INTEGRATIONS))
         WRITE("ServiceService/CreateRoutingKey",
               "'service':'%s','secret':'0123456789abcdef0123456789abcdef'", some_service());

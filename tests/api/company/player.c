@@ -11,7 +11,7 @@
 #include "story.h"
 
 // A command takes COMMAND_MS. The product has settled in a period that lasts SETTLED_MS.
-enum { COMMAND_MS = 50, SETTLED_MS = 20, SAMPLES_MAX = 12 };
+enum { COMMAND_MS = 50, SETTLED_MS = 20, SAMPLES_MAX = 14 };
 
 static struct {
     GHashTable *ids;    // by label
@@ -211,7 +211,7 @@ static void simulate_samples(struct sample *samples, size_t n, bool after)
         }
 }
 
-// The samples are an alert without labels for each service, and the newest kinds of real alerts.
+// The samples are an alert without labels for each service, an alert for each target of a route by label, and the newest kinds of real alerts.
 static size_t choose_samples(struct sample samples[SAMPLES_MAX])
 {
     size_t n = 0;
@@ -219,6 +219,14 @@ static size_t choose_samples(struct sample samples[SAMPLES_MAX])
     EACH (s, seen.config.services, services)
         if (!g_str_equal(s->name, "watchfire"))
             samples[n++] = (struct sample){.service = SCRATCH("%s", s->name), .labels = ""};
+    EACH (r, seen.config.routes, routes)
+        EACH (s, seen.config.services, services)
+            if (*r->to_label && n < SAMPLES_MAX - 3 && !g_str_equal(s->name, r->service) &&
+                !g_str_equal(s->name, "watchfire"))
+                samples[n++] = (struct sample){
+                    .service = SCRATCH("%s", r->service),
+                    .labels = SCRATCH("{'name':'%s','value':'%s'},{'name':'env','value':'prod'}",
+                                      r->to_label, s->name)};
     for (guint i = player.signals->len; i > 0 && n < SAMPLES_MAX; i--) {
         const char *signal = player.signals->pdata[i - 1], *labels = strchr(signal, ' ');
         if (seen.config.routes->n_routes > 0)
@@ -402,7 +410,7 @@ static void change(const struct story_command *c, const char *json, const Protob
     if (!write_call(c, json, request) || !said)
         return;
     simulate_samples(samples, n, true);
-    check_dry_run(c->method, said, samples, n);
+    check_dry_run(SCRATCH("%s %s", c->method, c->argument), said, samples, n);
 }
 
 static void call(const struct story_command *c)
