@@ -177,15 +177,20 @@ static void check_simulation(const struct track *t, struct forecasts *f)
 
 // --- the page behind a link, and the Escalate to buttons ---
 
-void checker_note_link_page(const Wf__Alert *a, const char *whom, const char *clock)
+void checker_note_link_page(const Wf__Alert *a, const char *whom, const char *clock,
+                            const char *unreachable)
 {
     struct forecasts *f = forecasts_of(alert_name(a));
+    g_autofree char *first = unreachable ? g_strndup(unreachable, strcspn(unreachable, " ")) : NULL;
 
     REQUIRE(strncmp(clock, clock_of(time_of(a->escalates_at)), strlen("06:56")) == 0, "C/link-time",
             "the page of %s says that it escalates at %s", alert_name(a), clock);
     g_free(f->link_names);
     f->link_names = g_strdup(whom);
     f->unpredictable = unpredictable_users();
+    REQUIRE(!first || !can_be_woken(first, false) || (f->unpredictable & user_bit(first)),
+            "C/link-unreachable", "the page of %s says that %s cannot be paged", alert_name(a),
+            first);
     f->link_read_at = seen.now;
     f->link_escalates_at = time_of(a->escalates_at);
 }

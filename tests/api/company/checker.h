@@ -31,8 +31,9 @@ void checker_note_simulation(const Wf__Alert *opened, const Wf__SimulateAlertRes
 // The simulation is itself checked, so it stands in for what happens.
 void check_policy_preview(const Wf__PreviewPolicyResponse *preview,
                           const Wf__SimulateAlertResponse *simulation);
-// whom: "bo", "bo and 2 more", or NULL. clock: "06:56".
-void checker_note_link_page(const Wf__Alert *a, const char *whom, const char *clock);
+// whom: "bo", "bo and 2 more", or NULL; likewise who cannot be paged. clock: "06:56".
+void checker_note_link_page(const Wf__Alert *a, const char *whom, const char *clock,
+                            const char *unreachable);
 // Call when the user has escalated. button: as whom, from the page behind their link.
 void checker_note_escalation(const Wf__GetAlertResponse *before, const char *user,
                              const char *button);

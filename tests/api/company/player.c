@@ -126,14 +126,17 @@ static void read_messages(void)
     EACH (u, seen.config.users, users) {
         struct inbox_message *m = newest_message(u->name, WF__CHANNEL__UNSPECIFIED);
         const Wf__Alert *a = m && !m->read ? only_alert_of(m) : NULL;
-        const char *line =
-            a && !spool_is_running() ? between(open_link(m), "Escalates ", " UTC") : NULL;
+        const char *page = a && !spool_is_running() ? open_link(m) : NULL;
+        const char *line = between(page, "Escalates ", " UTC");
         if (m)
             m->read = true;
         if (!line)
             continue;
-        narrate("    %s's page says: Escalates %s", u->name, line);
-        checker_note_link_page(a, between(line, "to ", " at "), strrchr(line, ' ') + 1);
+        const char *unreachable = between(strstr(page, "Escalates "), ". ", " cannot be paged.");
+        narrate("    %s's page says: Escalates %s; cannot be paged: %s", u->name, line,
+                unreachable ? unreachable : "nobody");
+        checker_note_link_page(a, between(line, "to ", " at "), strrchr(line, ' ') + 1,
+                               unreachable);
     }
 }
 
@@ -449,18 +452,17 @@ static void tap(const struct story_command *c)
 {
     const struct inbox_message *m = newest_message(c->actor, WF__CHANNEL__UNSPECIFIED);
     const Wf__Alert *a = m && g_str_equal(c->argument, "escalate") ? only_alert_of(m) : NULL;
-    const char *button = a ? between(open_link(m), "Escalate", "\n") : NULL;
+    const char *page = a ? open_link(m) : NULL;
+    const char *button = between(page, "Escalate to ", " now\n");
     const Wf__GetAlertResponse *said = a ? ask_who_is_next(a->id, c->actor) : NULL;
+    const char *result = m ? request_page("POST", m->link, SCRATCH("do=%s", c->argument)) : NULL;
 
-    if (!m || !request_page("POST", m->link, SCRATCH("do=%s", c->argument)))
+    if (!result || strstr(result, "already used"))
         return;
     note_answer(m, *c->argument);
-    if (button && *button == 's') // that was the line "Escalates to", and the button follows
-        button = between(SCRATCH("%s\n", button), "Escalate", "\n");
-    if (button && g_str_has_suffix(button, " now"))
-        button = wf_arena_copy(&stage.scratch, button, strlen(button) - strlen(" now"));
-    if (button && said)
-        checker_note_escalation(said, c->actor, between(SCRATCH("%s\n", button), " to ", "\n"));
+    if (said)
+        checker_note_escalation(said, c->actor,
+                                button ? button : between(page, "Escalate to ", "\n"));
 }
 
 static void text(const struct story_command *c)

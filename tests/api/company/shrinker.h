@@ -6,7 +6,7 @@
 #include <glib.h>
 #include <stdbool.h>
 
-// Returns a new story that still fails, and from which no single command can be removed. The story must fail.
+// Returns a new story that still fails, and from which no single command can be removed, unless finding that takes over half a minute. The story must fail.
 GPtrArray *shrink_story(const GPtrArray *story,
                         bool (*fails)(const GPtrArray *story, const void *ctx), const void *ctx);
 
