@@ -174,7 +174,7 @@ static void check_not_notified(struct track *t, const Wf__PagedPerson *p)
     }
     check_deadline(t, n->until, "a message leaves");
     if (n->reason == WF__NOT_NOTIFIED_REASON__RULE_DELAY)
-        is_right = time_of(n->until) == time_of(p->paged_at) + first_delay_of(p->user) || attempted;
+        is_right = time_of(n->until) == rules_begin(p) + first_delay_of(p->user) || attempted;
     else if (n->reason == WF__NOT_NOTIFIED_REASON__NO_CONTACT_METHOD)
         is_right = first_delay_of(p->user) == NEVER;
     else if (n->reason == WF__NOT_NOTIFIED_REASON__SENDING)
@@ -186,7 +186,7 @@ static void check_not_notified(struct track *t, const Wf__PagedPerson *p)
         EACH_WAY (c, p->user)
             is_right |= c->channel == n->channel && limit_ends(c, true) >= time_of(n->until);
     }
-    REQUIRE(!reached && (is_right || time_of(p->paged_at) < seen.ways_changed_at), "C/false-reason",
+    REQUIRE(!reached && (is_right || rules_begin(p) < seen.ways_changed_at), "C/false-reason",
             "%s says that %s is not notified for the reason %d, until %s", t->name, p->user,
             n->reason, clock_of(time_of(n->until)));
 }

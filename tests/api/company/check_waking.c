@@ -6,7 +6,7 @@
 // A merged spool dates a step by the merge, although its pages left during the outage.
 static int64_t pages_count_from(const Wf__PagedPerson *p)
 {
-    int64_t paged = time_of(p->paged_at);
+    int64_t paged = rules_begin(p);
 
     return near_outage(paged) ? MIN(paged, seen.outage_began) : paged;
 }
@@ -33,7 +33,7 @@ static void check_rules(struct track *t, const Wf__PagedPerson *p)
 
     EACH_WAY (c, p->user)
         EACH (rule, c, rules) {
-            int64_t due = time_of(p->paged_at) + length_of(rule->after, 0);
+            int64_t due = rules_begin(p) + length_of(rule->after, 0);
             bool sent = false;
             if (rule->urgency != WF__URGENCY__HIGH || due > seen.now ||
                 due < seen.ways_changed_at || !has_provider(c->channel, false))
@@ -83,10 +83,10 @@ static void check_failover(struct track *t, const Wf__PagedPerson *p)
     bool waking_failed = false;
 
     if (has_reached(t, user_bit(p->user), pages_count_from(p), false) ||
-        time_of(p->paged_at) < seen.ways_changed_at)
+        rules_begin(p) < seen.ways_changed_at)
         return;
     EACH_WAY (c, p->user) {
-        int64_t due = time_of(p->paged_at) + first_delay(c);
+        int64_t due = rules_begin(p) + first_delay(c);
         bool impossible = !has_provider(c->channel, false) && due <= seen.now;
         waking_failed |=
             wakes(c->channel) && (impossible || failures_of(t, p, c).gives_up_at != NEVER);
@@ -120,7 +120,7 @@ static void check_retry(const struct track *t, const Wf__PagedPerson *p)
 // Returns when every way of waking the person has failed; NEVER: one has not.
 static int64_t person_fails_at(const struct track *t, const Wf__PagedPerson *p, bool email_counts)
 {
-    int64_t paged = time_of(p->paged_at), first = first_delay_of(p->user);
+    int64_t paged = rules_begin(p), first = first_delay_of(p->user);
     int64_t fails = first == NEVER ? paged : paged + first;
     bool fails_over = failures_of(t, p, NULL).gives_up_at != NEVER;
 
@@ -132,6 +132,9 @@ static int64_t person_fails_at(const struct track *t, const Wf__PagedPerson *p, 
         int64_t gives_up = failures_of(t, p, c).gives_up_at;
         if (!wakes(c->channel) && !email_counts)
             continue;
+        if (gives_up ==
+            paged) // that may have been the step before, and this step's message is held
+            gives_up = MAX(gives_up, limit_ends(c, false));
         if (!has_provider(c->channel, false) && gives_up == NEVER)
             fails = MAX(fails, first_delay(c) == NEVER ? 0 : paged + first_delay(c));
         else if (first_delay(c) != NEVER || fails_over)
@@ -263,12 +266,12 @@ static int64_t judge_step(struct track *t)
     EACH (p, t->alert, people) {
         if (!(t->step_people & user_bit(p->user)) || p->answer)
             continue;
-        bool due = time_of(p->paged_at) + first_delay_of(p->user) < seen.now - tolerance();
+        bool due = rules_begin(p) + first_delay_of(p->user) < seen.now - tolerance();
         bool can = can_be_woken(p->user, email_counts);
         fails = MAX(fails, person_fails_at(t, p, email_counts));
         t->step_holds |=
             can && has_reached(t, user_bit(p->user), time_of(p->paged_at), email_counts);
-        held |= can && first_delay_of(p->user) == 0 && time_of(p->paged_at) > seen.ways_changed_at;
+        held |= can && first_delay_of(p->user) == 0 && rules_begin(p) > seen.ways_changed_at;
         attempted |= can && !due;
         EACH_ATTEMPT (a, attempts)
             attempted |= g_str_equal(a->user, p->user) && a->sent_at >= pages_count_from(p);
@@ -334,12 +337,15 @@ static void check_steps(struct track *t, const Wf__Policy *policy)
             clock_of(fails));
     EACH (p, a, people)
         everybody |= user_bit(p->user);
-    if (a->step < policy->n_steps || fails > seen.now ||
-        has_reached(t, everybody, t->urgent_since, are_email_only(everybody)))
-        return;
+    bool has_failed = a->step >= policy->n_steps && fails <= seen.now &&
+                      !has_reached(t, everybody, t->urgent_since, are_email_only(everybody));
     EACH (p, a, people) // of an earlier step, and still to be woken
-        if (p->rules_done_at && person_fails_at(t, p, are_email_only(everybody)) > seen.now)
-            return;
+        has_failed &=
+            !p->rules_done_at || person_fails_at(t, p, are_email_only(everybody)) <= seen.now;
+    if (!has_failed) {
+        t->failed_at = 0;
+        return;
+    }
     t->failed_at = t->failed_at != 0 ? t->failed_at : seen.since;
     check_operators(t);
     check_retries(t, policy);
@@ -364,7 +370,7 @@ void check_waking(struct track *t)
             REQUIRE(u->role != WF__ROLE__ADMIN || (newly_paged(t) & user_bit(u->name)),
                     "A/admin-not-paged", "%s has not come to %s", t->name, u->name);
     EACH (p, a, people)
-        if (time_of(p->paged_at) >= t->urgent_since &&
+        if (rules_begin(p) >= t->urgent_since &&
             (p->rules_done_at || ((t->step_people & user_bit(p->user)) && !p->answer && policy))) {
             check_rules(t, p);
             check_failover(t, p);

@@ -237,6 +237,11 @@ int64_t first_delay_of(const char *user)
     return first;
 }
 
+int64_t rules_begin(const Wf__PagedPerson *p)
+{
+    return p->rules_from ? MIN(time_of(p->rules_from), time_of(p->paged_at)) : time_of(p->paged_at);
+}
+
 bool has_provider(Wf__Channel channel, bool working)
 {
     EACH (p, seen.config.providers, providers)
@@ -256,6 +261,11 @@ bool can_be_woken(const char *user, bool or_emailed)
 
 void checker_note_configuration(void)
 {
+    user_set existing = 0; // a removed user's history is erased
+
+    EACH (u, seen.config.users, users)
+        existing |= user_bit(u->name);
+    known.had_more_than_email &= existing;
     EACH (c, seen.config.contacts, contacts)
         if (c->verified && !c->disabled && wakes(c->channel) && first_delay(c) != NEVER)
             known.had_more_than_email |= user_bit(c->user);

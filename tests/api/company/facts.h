@@ -71,6 +71,8 @@ bool wakes(Wf__Channel channel);
 // Returns the delay of the first urgent rule of a contact method, or of all a user's. NEVER: there is none.
 int64_t first_delay(const Wf__Contact *c);
 int64_t first_delay_of(const char *user);
+// Returns when the delays of the person's rules begin.
+int64_t rules_begin(const Wf__PagedPerson *p);
 bool has_provider(Wf__Channel channel, bool working);
 // True if an urgent page would arrive; by_email: or only by email.
 bool can_be_woken(const char *user, bool or_emailed);

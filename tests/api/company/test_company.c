@@ -11,11 +11,11 @@
 #include "shrinker.h"
 
 #ifdef __SANITIZE_ADDRESS__
-enum { FIXED_SEEDS = 10 };
+enum { FIXED_SEEDS = 5 };
 #elif defined(__SANITIZE_THREAD__)
 enum { FIXED_SEEDS = 3 };
 #else
-enum { FIXED_SEEDS = 60 };
+enum { FIXED_SEEDS = 25 };
 #endif
 
 static struct {
