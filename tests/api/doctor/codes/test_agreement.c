@@ -131,6 +131,8 @@ static void add_contacts(int u)
                                        : TEXT("+1555123020%d", u);
         game.contacts[u][i] =
             i < n ? add_contact(users[u], channels[k], address) : game.contacts[u][0];
+        game.had_waking[u] |=
+            i < n && k != 1; // it is verified with the default rule, which is urgent
         if (i < n)
             call("ContactService/UpdateContact",
                  "{'contact':{'id':'%s','noUpdates':true,'rules':[%s]}}", game.contacts[u][i],
@@ -150,6 +152,7 @@ static void furnish(void)
         call("ProviderService/SetProviderSecret", "{'name':'%s','secret':'https://chat.test/a'}",
              more[i][0]);
     }
+    game.had_waking[ADMIN] = true;
     disable_contact(cluster.admin_sms, true);
     disable_contact(cluster.admin_email, true);
     for (int u = 0; u < USERS; u++) {
