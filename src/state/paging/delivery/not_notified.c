@@ -33,13 +33,20 @@ static struct progress *progress_of(const Wf__Alert *m, struct progress *all, co
     return NULL;
 }
 
+// True if the reason says when the message leaves. Of two such messages, the earlier one counts.
+static bool is_timed(Wf__NotNotifiedReason reason)
+{
+    return reason == REASON(RATE_LIMIT) || reason == REASON(RULE_DELAY);
+}
+
 // Of several messages, the one with the best prospects gives the reason. The enum has that order.
 static void offer(struct progress *p, Wf__NotNotifiedReason reason, Wf__Channel channel,
                   wf_unix_ms due, wf_unix_ms until)
 {
     if (due != 0 && (p->due == 0 || due < p->due))
         p->due = due;
-    if (p->reason && (reason > p->reason || (reason == p->reason && until >= p->until)))
+    bool by_time = reason == p->reason || (is_timed(reason) && is_timed(p->reason));
+    if (p->reason && (by_time ? until >= p->until : reason > p->reason))
         return;
     p->reason = reason;
     p->channel = channel;

@@ -42,10 +42,9 @@ static void page(struct escalation *e, size_t step, const char *user, const Wf__
     *p = (struct wf_forecast_person){
         wf_reach_of(e->f, user, e->urgency),         step, e->at, e->at, why,
         schedule_of(e, e->policy->steps[step], user)};
-    for (size_t i = 0; wf_is_reached(p->reach) && p->reach->after_ms > 0 && i < e->people->len;
-         i++) {
+    for (size_t i = 0; p->reach->rule_ms > 0 && i < e->people->len; i++) {
         const struct wf_forecast_person *earlier = e->people->pdata[i];
-        if (earlier->reach == p->reach && earlier->rules_from + p->reach->after_ms >= e->at)
+        if (earlier->reach == p->reach && earlier->rules_from + p->reach->rule_ms >= e->at)
             p->rules_from = earlier->rules_from;
     }
     g_ptr_array_add(e->people, p);
@@ -109,10 +108,19 @@ static enum wf_step_result take_step(struct wf_step_walk *w, const Wf__PolicySte
         choose_worst_turn(e, i, people);
         wf_step_mark_reasons(e->arena, people, i, true);
     }
-    for (size_t k = 0; k < people->n; k++)
+    wf_unix_ms fails_at = w->at; // nobody knows of a failure before the message has been tried
+    for (size_t k = 0; k < people->n; k++) {
         page(e, i, people->user[k], people->why[k]);
-    return e->f->rules_only && people->n > 0 ? WF_STEP_WAITS
-                                             : wf_forecast_step(e->f, people, e->urgency);
+        const struct wf_forecast_person *p = e->people->pdata[e->people->len - 1];
+        if (!wf_can_be_paged(p->reach))
+            fails_at = MAX(fails_at, p->rules_from + p->reach->rule_ms);
+    }
+    if (e->f->rules_only && people->n > 0)
+        return WF_STEP_WAITS;
+    enum wf_step_result result = wf_forecast_step(e->f, people, e->urgency);
+    if (result == WF_STEP_FAILS && fails_at > w->at && wf_schema_version(w->db) >= WF_SCHEMA_7)
+        w->at = MIN(fails_at, w->at + wf_step_wait_ms(step));
+    return result;
 }
 
 // False if the alert would be undeliverable with the people so far.

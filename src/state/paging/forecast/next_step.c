@@ -13,6 +13,7 @@ struct preview {
     struct wf_forecaster *f;
     const Wf__Alert *alert;
     struct wf_next_step next;
+    bool delayed; // a step fails only after a notification rule's delay, and waits until then
 };
 
 static enum wf_step_result preview_step(struct wf_step_walk *w, const Wf__PolicyStep *step,
@@ -33,8 +34,10 @@ static enum wf_step_result preview_step(struct wf_step_walk *w, const Wf__Policy
                           people->why[i]);
         if (paged && i >= judged.n)
             result = WF_STEP_WAITS;
+        if (!paged && i < judged.n && wf_reach_of(p->f, *user, w->urgency)->rule_ms > 0)
+            p->delayed = true;
     }
-    return result;
+    return p->delayed ? WF_STEP_WAITS : result;
 }
 
 static bool has_turn(void *ctx, const char *user)
@@ -84,7 +87,7 @@ struct wf_next_step wf_forecast_next_step(struct wf_db *db, struct wf_arena *a, 
                              .round = m->round};
     wf_step_walk_next(&w);
     w.escalated_by = user;
-    if (m->urgency == WF__URGENCY__HIGH && !m->signal->test &&
+    if (m->urgency == WF__URGENCY__HIGH && !m->signal->test && !p.delayed &&
         !wf_alert_reaches_somebody(db, a, m, user))
         preview_undeliverable(&w, &p.next.paged);
     return p.next;

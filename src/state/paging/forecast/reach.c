@@ -415,7 +415,15 @@ const struct wf_reachability *wf_reach_of(struct wf_forecaster *f, const char *u
         p.pages[i].after_ms = at == INT64_MAX ? at : at - paged;
     }
     r = wf_arena_alloc(&f->arena, sizeof *r);
+    int64_t first = INT64_MAX, first_waking = INT64_MAX;
+    for (size_t i = 0; i < p.n; i++) {
+        first = MIN(first, p.pages[i].after_ms);
+        if (!wf_channel_of(p.contacts[i]->channel)->quiet)
+            first_waking = MIN(first_waking, p.pages[i].after_ms);
+    }
     *r = low ? reach_quietly(f, &p) : reach_urgently(f, &p);
+    first = r->waking == WF_WAKING_NEVER ? first : first_waking;
+    r->rule_ms = first != INT64_MAX ? first : 0;
     r->user = name;
     if (p.n == 0 && !wf_user_responds(f->db, user))
         r->obstacle = WF_OBSTACLE_NO_ROLE;

@@ -51,6 +51,8 @@ struct wf_reachability {
     enum wf_reach_level level;
     enum wf_obstacle obstacle; // below WF_REACH_QUIET
     enum wf_waking waking;     // only for an urgent alert
+    int64_t
+        rule_ms; // the delay of their first rule that counts, whether or not its message arrives
 
     // From WF_REACH_EMAIL_LEFT: the first message of that level.
     Wf__Channel channel;
