@@ -71,7 +71,9 @@ static bool nothing_changed(const struct track *t, int64_t since)
 
     if (has_round_robin(policy_of(t->alert)))
         EACH (other, seen.alerts, alerts)
-            turn_taken |= other != t->alert && has_round_robin(policy_of(other));
+            EACH (p, other, people)
+                turn_taken |= other != t->alert && time_of(p->paged_at) > since &&
+                              policy_of(other) == policy_of(t->alert);
     for (size_t i = 0; i < G_N_ELEMENTS(turns); i++)
         turn_taken |= turns[i].alert != t->name && turns[i].at > since &&
                       has_round_robin(policy_of(t->alert));

@@ -154,7 +154,11 @@ static void trigger_alert(void)
 // Nothing disturbs this alert, so all that is said about it can be checked.
 static void trigger_and_wait(void)
 {
-    resolve_all_but(below(3));
+    if (below(4)) { // and no rate limit does
+        resolve_all_but(0);
+        pass(below(2) ? 61 : 901);
+    }
+    resolve_all_but(2);
     trigger(some_service(), new_key(), "CRITICAL", "");
     pass(300 + below(1200));
 }
@@ -420,7 +424,7 @@ static void tell_event(void)
 static bool is_common(int feature)
 {
     return feature == WITH_EDITS || feature == WITH_ANSWERS || feature == WITH_EMAIL ||
-           feature == WITH_REFUSALS || feature == WITH_VARIED_STEPS;
+           feature == WITH_REFUSALS || feature == WITH_RULE_DELAYS || feature == WITH_VARIED_STEPS;
 }
 
 GPtrArray *generate_story(unsigned seed)

@@ -125,8 +125,8 @@ const char *some_rules(void)
 
     for (int n = has_feature(WITH_SEVERAL_RULES) ? 1 + below(3) : 1; n > 0; n--) {
         const char *low = maybe(WITH_LOW_RULES, *rules ? 2 : 5, "{'urgency':'URGENCY_LOW'}");
-        const char *delay =
-            maybe(WITH_RULE_DELAYS, 3, "'after':'120s'|'after':'120s'|'after':'45s'");
+        const char *delay = maybe(WITH_RULE_DELAYS, has_feature(WITH_VARIED_STEPS) ? 2 : 3,
+                                  "'after':'120s'|'after':'120s'|'after':'45s'");
         if (*delay && has_feature(WITH_VARIED_STEPS) && below(3) == 0)
             delay = "'after':'420s'";
         const char *rule = *low ? low : drawn_text("{%s}", join("'urgency':'URGENCY_HIGH'", delay));
