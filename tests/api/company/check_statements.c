@@ -156,6 +156,16 @@ static void check_long_limit(const struct track *t, const Wf__PagedPerson *p)
             "A/critical-page-waits", "%s waits for %s until %s", t->name, p->user, clock_of(until));
 }
 
+static bool has_rule_at(const Wf__PagedPerson *p, int64_t at)
+{
+    EACH_WAY (c, p->user)
+        EACH (rule, c, rules)
+            if (rule->urgency == WF__URGENCY__HIGH &&
+                rules_begin(p) + length_of(rule->after, 0) == at)
+                return true;
+    return false;
+}
+
 static void check_not_notified(struct track *t, const Wf__PagedPerson *p)
 {
     const Wf__NotNotified *n = p->not_notified;
@@ -174,7 +184,7 @@ static void check_not_notified(struct track *t, const Wf__PagedPerson *p)
     }
     check_deadline(t, n->until, "a message leaves");
     if (n->reason == WF__NOT_NOTIFIED_REASON__RULE_DELAY)
-        is_right = time_of(n->until) == rules_begin(p) + first_delay_of(p->user) || attempted;
+        is_right = has_rule_at(p, time_of(n->until));
     else if (n->reason == WF__NOT_NOTIFIED_REASON__NO_CONTACT_METHOD)
         is_right = first_delay_of(p->user) == NEVER;
     else if (n->reason == WF__NOT_NOTIFIED_REASON__SENDING)

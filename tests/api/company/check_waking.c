@@ -286,14 +286,14 @@ static void check_operators(struct track *t)
     g_autofree char *key = g_strconcat("deserted/", t->alert->service, NULL);
 
     EACH (a, seen.alerts, alerts) {
-        bool is_news = a->escalates_at || time_of(a->triggered_at) > t->failed_at - MINUTE;
+        bool is_news = a->escalates_at || time_of(a->triggered_at) > t->last_step_since - MINUTE;
         EACH (p, a, people)
-            is_news |= time_of(p->paged_at) > t->failed_at - MINUTE;
+            is_news |= time_of(p->paged_at) > t->last_step_since - MINUTE;
         t->operators_told |=
             g_str_equal(a->signal->key, key) && is_news &&
             (a->urgency == WF__URGENCY__HIGH || !is_live(service_named(t->alert->service)));
     }
-    t->operators_told |= commands_on(key)->answered_at > t->failed_at;
+    t->operators_told |= commands_on(key)->answered_at > t->last_step_since;
     REQUIRE(t->operators_told || near_outage(seen.now) ||
                 !is_overdue(MAX(t->failed_at, seen.changed_at) + 35 * SECOND),
             "A/operators-not-paged", "%s has woken nobody, and its last step failed at %s", t->name,
@@ -326,6 +326,8 @@ static void check_steps(struct track *t, const Wf__Policy *policy)
 
     if (has_moved(t) || newly_paged(t))
         check_move(t, policy);
+    if (a->step >= policy->n_steps && t->last_step_since == 0)
+        t->last_step_since = seen.since;
     int64_t fails = judge_step(t);
     REQUIRE(a->escalates_at || (a->step >= policy->n_steps && a->round >= policy->repeats) ||
                 !is_overdue(t->urgent_since),
@@ -357,7 +359,7 @@ void check_waking(struct track *t)
 
     if (a->state != WF__ALERT_STATE__TRIGGERED || a->urgency != WF__URGENCY__HIGH || a->shadow ||
         a->signal->test || a->drill || a->kind == WF__ALERT_KIND__HANDOFF) {
-        t->urgent_since = t->failed_at = 0;
+        t->urgent_since = t->last_step_since = t->failed_at = 0;
         t->operators_told = t->step_holds = t->step_is_silent = false;
         return;
     }

@@ -23,7 +23,7 @@ struct track {
     bool step_is_silent;  // a rate limit held all their messages
     bool limited;         // a rate limit has held one of its messages
     bool operators_told;
-    int64_t urgent_since, failed_at;
+    int64_t urgent_since, last_step_since, failed_at;
     const char *key;
     bool may_vanish; // without a command
 };

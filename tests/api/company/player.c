@@ -455,7 +455,10 @@ static void tap(const struct story_command *c)
     const char *page = a ? open_link(m) : NULL;
     const char *button = between(page, "Escalate to ", " now\n");
     const Wf__GetAlertResponse *said = a ? ask_who_is_next(a->id, c->actor) : NULL;
-    const char *result = m ? request_page("POST", m->link, SCRATCH("do=%s", c->argument)) : NULL;
+    bool has_button =
+        !a || strstr(page ? page : "", "Escalate\n") || strstr(page ? page : "", "Escalate ");
+    const char *result =
+        m && has_button ? request_page("POST", m->link, SCRATCH("do=%s", c->argument)) : NULL;
 
     if (!result || strstr(result, "already used"))
         return;
