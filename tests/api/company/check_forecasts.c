@@ -8,7 +8,8 @@
 struct forecasts {
     Wf__SimulateAlertResponse *simulation;
     int64_t simulated_at;
-    char *link_names; // "bo and 2 more"
+    bool was_undeliverable; // simulate shows one round, and no retries
+    char *link_names;       // "bo and 2 more"
     int64_t link_read_at, link_escalates_at;
     char *button_names;
     user_set escalates_to, escalator;
@@ -153,6 +154,7 @@ static void check_simulation(const struct track *t, struct forecasts *f)
         drop_simulation(f);
         return;
     }
+    f->was_undeliverable |= t->failed_at != 0;
     EACH (p, f->simulation, people) {
         bool sent = !p->expected->sent_at || !is_overdue(time_of(p->expected->sent_at));
         EACH_ATTEMPT (attempt, attempts)
@@ -168,7 +170,7 @@ static void check_simulation(const struct track *t, struct forecasts *f)
     }
     EACH_ATTEMPT (attempt, attempts) {
         bool said = !attempt->urgent || attempt->health != WORKING || !wakes(attempt->channel) ||
-                    a->round > 0 || !a->escalates_at || t->failed_at != 0;
+                    a->round > 0 || !a->escalates_at || f->was_undeliverable;
         EACH (p, f->simulation, people)
             said |= g_str_equal(p->user, attempt->user) && p->expected->wakes &&
                     time_of(p->expected->sent_at) <= attempt->sent_at + SECOND;
@@ -303,8 +305,15 @@ void checker_prepare_sample(struct sample *s)
     const Wf__Service *service = service_named(s->service);
 
     s->was_live = service && is_live(service);
-    EACH (r, seen.config.routes, routes)
-        s->may_be_routed |= g_str_equal(r->service, s->service);
+    EACH (r, seen.config.routes, routes) {
+        if (!g_str_equal(r->service, s->service))
+            continue;
+        s->may_be_routed = true;
+        EACH (target, seen.config.services, services) // a routed alert belongs to its target
+            if (g_str_equal(r->to_service, target->name) ||
+                (*r->to_label && strstr(s->labels, target->name)))
+                s->was_live &= is_live(target);
+    }
 }
 
 // With routes, the warning may name the route or its target.
@@ -332,7 +341,7 @@ static void check_loss(const char *change, const Wf__PreviewChangesResponse *sai
         delayed += before < HOUR && after > 4 * HOUR && !*s->labels;
         unheard += !notifies_anybody(s->after[i]);
     }
-    bool by_labels = g_str_has_prefix(change, "Silence") && *s->labels;
+    bool by_labels = g_str_has_prefix(change, "Silence") && (*s->labels || strstr(change, "'env"));
     REQUIRE(lost + delayed == 0 || by_labels || warns_about(said, s),
             strstr(change, "/DeleteService") ? "C/dry-run-misses-deletion"
             : lost == 0                      ? "C/dry-run-misses-suppression"

@@ -187,7 +187,10 @@ void regain_quorum(void)
     server.lost = false;
     stage.world->failing = NULL;
     seen.outage_ended = seen.changed_at = stage.now;
-    world_pass(stage.world, 0); // after an election, the cluster ticks before the spools arrive
+    // After an election, the cluster ticks and sends before the spools arrive.
+    world_pass(stage.world, 0);
+    for (int i = 0; i < stage.servers; i++)
+        work_outbox(stage.world->api->reader, server_names[i], commit_command);
     run_spool();
 }
 

@@ -142,11 +142,6 @@ static void read_messages(void)
 
 // --- time ---
 
-static void commit(struct wf_bytes command)
-{
-    world_commit(stage.world, command);
-}
-
 static void settle(void)
 {
     if (spool_is_running())
@@ -156,7 +151,7 @@ static void settle(void)
         if (busy)
             world_pass(stage.world, 0);
         for (int i = 0; i < stage.servers; i++)
-            busy |= work_outbox(stage.world->api->reader, server_names[i], commit);
+            busy |= work_outbox(stage.world->api->reader, server_names[i], commit_command);
     }
 }
 
@@ -476,9 +471,10 @@ static void text(const struct story_command *c)
     if (!m || !has_quorum() || (answers && m->reply_code == 0))
         return;
     const char *body = answers ? SCRATCH("%u%s", m->reply_code, c->argument) : c->argument;
-    commit(node_command(server_names[0], "reply",
-                        SCRATCH("{'provider':'%s','from':'%s','text':'%s','id':'%" PRId64 "'}",
-                                m->attempt->provider, m->address, body, stage.now)));
+    commit_command(
+        node_command(server_names[0], "reply",
+                     SCRATCH("{'provider':'%s','from':'%s','text':'%s','id':'%" PRId64 "'}",
+                             m->attempt->provider, m->address, body, stage.now)));
     if (answers)
         note_answer(m, *c->argument);
     else
@@ -508,9 +504,9 @@ static void set_servers(int n)
             SCRATCH("%s%s{'name':'%s','region':'%.3s','address':'%s.test:7411','role':"
                     "'MEMBER_ROLE_VOTER'}",
                     members, i > 0 ? "," : "", server_names[i], server_names[i], server_names[i]);
-    commit(node_command(server_names[0], "members",
-                        SCRATCH("{'incarnation':1,'configuration':%u,'members':[%s]}",
-                                ++player.members_reported, members)));
+    commit_command(node_command(server_names[0], "members",
+                                SCRATCH("{'incarnation':1,'configuration':%u,'members':[%s]}",
+                                        ++player.members_reported, members)));
     g_strlcpy(stage.world->view->leader, server_names[0], sizeof stage.world->view->leader);
 }
 

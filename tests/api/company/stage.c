@@ -110,6 +110,11 @@ struct wf_bytes node_command(const char *node, const char *name, const char *jso
                                               node, node, name, json)));
 }
 
+void commit_command(struct wf_bytes command)
+{
+    world_commit(stage.world, command);
+}
+
 void *read_state(struct wf_arena *into, const ProtobufCMessage *request)
 {
     struct wf_state_reader *reader = current_reader();

@@ -28,6 +28,7 @@ void stage_close(void);
 void *message_from(const ProtobufCMessageDescriptor *type, const char *json);
 // Packs a command of command.proto in a server's name.
 struct wf_bytes node_command(const char *node, const char *name, const char *json);
+void commit_command(struct wf_bytes command);
 // Runs a read on the cluster's state, or without a quorum on the private copy. NULL if it fails.
 void *read_state(struct wf_arena *into, const ProtobufCMessage *request);
 #define READ(into, type, ...)                                                                      \
