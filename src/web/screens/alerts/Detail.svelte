@@ -231,7 +231,12 @@
             : ''}
         </small>
       </div>
-      <Steps {policy} at={alert.step} nextAt={alert.state === AlertState.TRIGGERED ? moment(alert.escalatesAt) : 0} />
+      <!-- A time beside somebody who cannot be paged would promise a page. -->
+      <Steps
+        {policy}
+        at={alert.step}
+        nextAt={alert.state === AlertState.TRIGGERED && !skipped ? moment(alert.escalatesAt) : 0}
+      />
     </section>
   {/if}
   <NotificationLog {alert} />
