@@ -15,6 +15,7 @@
 #include "state/paging/rules/memo.h"
 
 // True if the person is being paged, and their first rule that can wake them, or else their first rule, is still to come.
+// False once the alert has restarted, because its urgency may have changed.
 static bool awaits_first_rule(const struct wf_alert *a, const Wf__PagedPerson *p,
                               const struct wf_memo_contacts *own)
 {
@@ -27,7 +28,7 @@ static bool awaits_first_rule(const struct wf_alert *a, const Wf__PagedPerson *p
             waking = wf_earlier(waking, at);
     }
     wf_unix_ms first = waking != INT64_MAX ? waking : any;
-    return p->rules_done_at && !p->unreachable && first != INT64_MAX &&
+    return p->rules_done_at && !p->unreachable && !p->earlier && first != INT64_MAX &&
            first > wf_timestamp_ms(p->rules_done_at);
 }
 

@@ -102,6 +102,20 @@ static void a_later_step_does_not_postpone_a_delayed_rule(void **state)
     got("120 sam NTFY ALT-1");
 }
 
+static void an_alert_that_becomes_urgent_starts_the_rules_again(void **state)
+{
+    (void)state;
+    contact("sam", "NTFY", "{'urgency':'URGENCY_LOW'}," AFTER(100) "," AFTER(200));
+    steps(STEP("sam", 600));
+    ok("ada", "trigger_alert", "'service':'web','signal':{'key':'a','summary':'a','ticket':true}");
+    got("0 sam NTFY ALT-1");
+    until(300);
+    ok("ada", "trigger_alert", "'service':'web','signal':{'key':'a','summary':'a'}");
+    until(600);
+    got("400 sam NTFY ALT-1");
+    got("500 sam NTFY ALT-1");
+}
+
 static const char *sms_is_busy(const char *node, const char *provider)
 {
     (void)node;
@@ -135,6 +149,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_step_with_nobody_else_is_skipped),
+        PAGING_TEST(an_alert_that_becomes_urgent_starts_the_rules_again),
         PAGING_TEST(a_later_step_does_not_postpone_a_delayed_rule),
         PAGING_TEST(the_others_of_a_step_are_paged),
         PAGING_TEST(a_round_robin_step_takes_the_next_person),
