@@ -159,6 +159,15 @@ static void end_for_service(struct wf_op *op, struct wf_alert *a, int64_t grant,
     wf_alert_store(op, a, op->time);
 }
 
+static const Wf__PageReason *same_reason(struct wf_op *op, const Wf__PagedPerson *p)
+{
+    const Wf__PageReason *why =
+        wf_page_reason_of(p, wf_arena_alloc(op->arena, sizeof(struct wf_page_reason_buffer)));
+
+    // A redacted sentence may have no typed value. As a role without a kind, it stays as it is.
+    return why ? why : WF_PAGE_REASON(op->arena, UNSPECIFIED, .role = p->why);
+}
+
 // Calls all again who have no answer now. One commander who comes is enough.
 static void end_answer(struct wf_op *op, struct wf_alert *a, const char *by)
 {
@@ -178,10 +187,7 @@ static void end_answer(struct wf_op *op, struct wf_alert *a, const char *by)
             (p->answer == WF__ANSWER__SNOOZE && !m->for_commander))
             m->acknowledged_by = p->user;
         else if (!p->answer && p->paged_at && !p->rules_done_at)
-            wf_choose_targets(
-                &op->s->db, op->arena, &again, &p->user, 1,
-                wf_page_reason_of(p,
-                                  wf_arena_alloc(op->arena, sizeof(struct wf_page_reason_buffer))));
+            wf_choose_targets(&op->s->db, op->arena, &again, &p->user, 1, same_reason(op, p));
     }
     m->state = *m->acknowledged_by ? WF__ALERT_STATE__ACKNOWLEDGED : WF__ALERT_STATE__TRIGGERED;
     if (m->for_commander && *m->acknowledged_by)
