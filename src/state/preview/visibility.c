@@ -98,5 +98,7 @@ bool wf_preview_filter(const struct wf_principal *who, Wf__Consequence *c)
         c->n_before = c->n_after = 0;
     if (!wf_preview_may_read(who, "service"))
         c->n_services = 0;
+    if (!wf_preview_may_read(who, "route"))
+        c->label = "";
     return wf_preview_may_read(who, c->resource_kind);
 }

@@ -266,6 +266,11 @@ static void a_route_by_label_loses_its_target(void **state)
     expect(preview(TEXT("'calls':[%s]", delete)), "RULES_CHANGED db");
     must("Service/UpdateService", "'service':{'name':'inbox','neverUrgent':true}");
     expect(preview(TEXT("'calls':[%s]", delete)), "URGENCY_LOST db!, RULES_CHANGED db");
+
+    rig.token = add_token("vic", "VIEWER", "'ServiceService'"); // which cannot read routes
+    r = preview(TEXT("'calls':[%s]", delete));
+    assert_string_equal(r->consequences[0]->label, "");
+    assert_null(strstr(r->consequences[0]->description, "app="));
 }
 
 static void a_simulation_explains_delays(void **state)
