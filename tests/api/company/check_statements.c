@@ -190,7 +190,7 @@ static void check_not_notified(struct track *t, const Wf__PagedPerson *p)
     else if (n->reason == WF__NOT_NOTIFIED_REASON__SENDING)
         is_right = attempted;
     else if (n->reason == WF__NOT_NOTIFIED_REASON__RATE_LIMIT) {
-        if (t->urgent_since != 0)
+        if (t->urgent_since != 0 && !attempted) // nobody is held while a message is under way
             check_long_limit(t, p);
         is_right = is_held_without_provider(p);
         EACH_WAY (c, p->user)

@@ -67,8 +67,10 @@ static struct failures failures_of(const struct track *t, const Wf__PagedPerson 
             continue;
         if (g_hash_table_add(tried, g_strconcat(a->message, a->provider, a->node, NULL)))
             f.first_round_ends = MAX(f.first_round_ends, a->ends_at);
-        f.gives_up_at = MAX(
-            f.gives_up_at, a->health >= UNREACHABLE ? f.first_round_ends + 2 * MINUTE : a->ends_at);
+        int64_t second_try = a->ends_at - a->sent_at; // a lone server makes it itself
+        f.gives_up_at = MAX(f.gives_up_at, a->health >= UNREACHABLE
+                                               ? f.first_round_ends + second_try + 2 * MINUTE
+                                               : a->ends_at);
     }
     f.gives_up_at = f.gives_up_at != 0 ? f.gives_up_at : NEVER;
     return f;

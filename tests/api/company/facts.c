@@ -316,6 +316,12 @@ user_set unpredictable_users(void)
 {
     user_set users = 0;
 
+    EACH_ATTEMPT (
+        a,
+        seen.attempts) // the last news of a broken provider is the receipt for an earlier message
+        if (a->health == WORKING && a->ends_at > seen.health_changed_at &&
+            health_of(a->provider) != WORKING)
+            return ~users;
     EACH (c, seen.config.contacts, contacts) {
         const GPtrArray *list = attempts_by(c->id);
         const struct attempt *last = list->len > 0 ? list->pdata[list->len - 1] : NULL;

@@ -68,7 +68,7 @@ extern struct observations {
     GHashTable *health;                   // by provider
     int64_t changed_at;                   // the configuration, a provider's health or the quorum
     int64_t ways_changed_at;              // roles, contact methods, providers or their health
-    int64_t shifts_changed_at;
+    int64_t shifts_changed_at, health_changed_at;
     int64_t outage_began, outage_ended; // of the last loss of the quorum; NEVER while it lasts
 } seen;
 

@@ -47,6 +47,7 @@ void set_provider_health(const char *provider, const char *health)
         found++;
     if (found == HEALTHS)
         g_error("a provider cannot become %s", health);
+    seen.health_changed_at = stage.now;
     g_hash_table_insert(seen.health, g_strdup(provider), GINT_TO_POINTER(found));
 }
 
