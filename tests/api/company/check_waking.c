@@ -230,6 +230,10 @@ static void find_step_people(struct track *t, const Wf__Policy *policy, bool com
         t->step_people |= time_of(p->paged_at) == latest ? user_bit(p->user) : 0;
     if ((t->step_people & members) && !(commanded && is_reassigned(a)))
         t->step_people &= members;
+    user_set candidates = t->step_people;
+    if (in_step && policy->steps[a->step - 1]->round_robin && !commanded)
+        EACH (p, a, people) // the others are from steps that it took in the same moment
+            t->step_people = candidates & user_bit(p->user) ? user_bit(p->user) : t->step_people;
 }
 
 static void check_move(struct track *t, const Wf__Policy *policy)
@@ -292,8 +296,8 @@ static void check_operators(struct track *t)
         EACH (p, a, people)
             is_news |= time_of(p->paged_at) > t->last_step_since - MINUTE;
         t->operators_told |=
-            g_str_equal(a->signal->key, key) && is_news &&
-            (a->urgency == WF__URGENCY__HIGH || !is_live(service_named(t->alert->service)));
+            g_str_equal(a->signal->key, key) && ((a->urgency == WF__URGENCY__HIGH && is_news) ||
+                                                 !is_live(service_named(t->alert->service)));
     }
     t->operators_told |= commands_on(key)->answered_at > t->last_step_since;
     REQUIRE(t->operators_told || near_outage(seen.now) ||
@@ -338,10 +342,14 @@ static void check_steps(struct track *t, const Wf__Policy *policy)
     REQUIRE(a->step >= policy->n_steps || !is_overdue(fails), "A/failed-step-waits",
             "step %u of %s failed at %s, and the next step is not paged", a->step, t->name,
             clock_of(fails));
-    EACH (p, a, people)
-        everybody |= user_bit(p->user);
+    int64_t since =
+        t->urgent_since; // some may have been paged since before a partial acknowledgement
+    EACH (p, a, people) {
+        everybody |= p->paged_at ? user_bit(p->user) : 0;
+        since = p->rules_done_at ? MIN(since, time_of(p->paged_at)) : since;
+    }
     bool has_failed = a->step >= policy->n_steps && fails <= seen.now &&
-                      !has_reached(t, everybody, t->urgent_since, are_email_only(everybody));
+                      !has_reached(t, everybody, since, are_email_only(everybody));
     EACH (p, a, people) // of an earlier step, and still to be woken
         has_failed &=
             !p->rules_done_at || person_fails_at(t, p, are_email_only(everybody)) <= seen.now;
