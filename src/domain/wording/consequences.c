@@ -6,12 +6,11 @@
 #include "proto/kinds.h"
 #include "domain/wording/rules.h"
 
-#define PERIOD "< from {starts_at:moment}>< until {ends_at:moment}>" WF_RECURRENCE
-#define LONG   "<{?unpageable} for more than a week>."
-#define LOW_URGENCY                                                                                \
-    " will wake nobody" PERIOD ": they will have low urgency<{?unpageable}, and a responder gets " \
-                               "no low-urgency messages at all>."
-#define PEOPLE "< No longer paged: {before:user}.>< Newly paged: {after:user}.>"
+#define PERIOD      "< from {starts_at:moment}>< until {ends_at:moment}>" WF_RECURRENCE
+#define LONG        "<{?unpageable} for more than a week>."
+#define UNHEARD     "<{?unpageable}, and a responder gets no low-urgency messages at all>."
+#define LOW_URGENCY " will wake nobody" PERIOD ": they will have low urgency" UNHEARD
+#define PEOPLE      "< No longer paged: {before:user}.>< Newly paged: {after:user}.>"
 
 // {1} is the resource, such as "service Shop", or the ID of a user or channel.
 // clang-format off
