@@ -341,7 +341,10 @@ static void check_loss(const char *change, const Wf__PreviewChangesResponse *sai
         delayed += before < HOUR && after > 4 * HOUR && !*s->labels;
         unheard += !notifies_anybody(s->after[i]);
     }
-    bool by_labels = g_str_has_prefix(change, "Silence") && (*s->labels || strstr(change, "'env"));
+    // The guarantee's limit: a dry run does not know which labels senders use.
+    bool by_labels = g_str_has_prefix(change, "Silence")
+                         ? *s->labels || strstr(change, "'env")
+                         : strstr(change, "/CreateRoute") && strstr(change, "'toLabel'");
     REQUIRE(lost + delayed == 0 || by_labels || warns_about(said, s),
             strstr(change, "/DeleteService") ? "C/dry-run-misses-deletion"
             : lost == 0                      ? "C/dry-run-misses-suppression"

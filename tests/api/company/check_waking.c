@@ -287,6 +287,18 @@ static int64_t judge_step(struct track *t)
 
 // --- after the last step ---
 
+// True if the operators have an urgent alert about this very alert.
+static bool names_alert(const struct track *t)
+{
+    g_autofree char *key = g_strconcat("deserted/", t->alert->service, NULL);
+
+    EACH (a, seen.alerts, alerts)
+        if (g_str_equal(a->signal->key, key) && a->urgency == WF__URGENCY__HIGH && a->worded_from &&
+            g_str_equal(a->worded_from->other_id, t->alert->id))
+            return true;
+    return false;
+}
+
 static void check_operators(struct track *t)
 {
     g_autofree char *key = g_strconcat("deserted/", t->alert->service, NULL);
@@ -354,6 +366,7 @@ static void check_steps(struct track *t, const Wf__Policy *policy)
         has_failed &=
             !p->rules_done_at || person_fails_at(t, p, are_email_only(everybody)) <= seen.now;
     if (!has_failed) {
+        t->operators_told |= names_alert(t); // it may be undeliverable while an email's step waits
         t->failed_at = 0;
         return;
     }
