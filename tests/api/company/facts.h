@@ -82,9 +82,11 @@ user_set unpredictable_users(void);
 
 // --- messages ---
 
+// NOLINTBEGIN(bugprone-macro-parentheses): item is a declarator
 #define EACH_ATTEMPT(item, list)                                                                   \
     for (guint item##_at = 0; item##_at < (list)->len; item##_at++)                                \
         for (const struct attempt *item = (list)->pdata[item##_at]; item; item = NULL)
+// NOLINTEND(bugprone-macro-parentheses)
 const GPtrArray *attempts_for(const struct track *t);
 // True if a message for the alert has reached one of the users since then.
 bool has_reached(const struct track *t, user_set users, int64_t since, bool or_emailed);

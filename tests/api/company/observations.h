@@ -96,9 +96,11 @@ static inline const char *alert_name(const Wf__Alert *a)
     return g_intern_string(name);
 }
 
+// NOLINTBEGIN(bugprone-macro-parentheses): item is a declarator
 #define EACH(item, list, field)                                                                    \
     for (__typeof__(*(list)->field) item, *item##_at = (list)->field;                              \
          (size_t)(item##_at - (list)->field) < (list)->n_##field && (item = *item##_at);           \
          item##_at++)
+// NOLINTEND(bugprone-macro-parentheses)
 
 #endif

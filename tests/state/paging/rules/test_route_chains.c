@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Routes with a wait, routes that continue at their target, and routed heartbeats.
+#include "base/version.h"
 #include "paging_rig.h"
 
 // web pages sam, and db pages ada.
