@@ -168,6 +168,51 @@ static void low_urgency_rules_use_no_limit_of_urgent_pages(void **state)
     got("245 sam SMS ALT-6");
 }
 
+static const char *sms_is_busy(const char *node, const char *provider)
+{
+    (void)node;
+    return strcmp(provider, "sms") == 0 ? "BUSY" : "SENT";
+}
+
+// Pages that a provider refused together retry 1.5 seconds apart.
+static void low_urgency_messages_take_no_turn_of_urgent_retries(void **state)
+{
+    (void)state;
+    contact("tia", "SMS", BOTH_RULES);
+    contact("ada", "SMS", BOTH_RULES);
+    contact("sam", "SMS", "");
+    steps("{'users':['tia','ada','sam']}");
+    ok("ada", "create_policy", "'policy':{'name':'q','steps':[" STEP("sam", 300) "]}");
+    ok("ada", "create_service", "'service':{'name':'db','policy':'q'}");
+    rig.outcome = sms_is_busy;
+    ok("ada", "trigger_alert", "'service':'web','signal':{'summary':'slow','ticket':true}");
+    ok("ada", "trigger_alert", "'service':'db','signal':{'summary':'down'}");
+    while (next_message())
+        continue;
+    rig.outcome = NULL;
+    until(2);
+    bool retried = false;
+    for (const struct message *m; (m = next_message());)
+        retried |= strcmp(m->line, "2 sam SMS ALT-2") == 0;
+    assert_true(retried);
+    assert_true(recorded("cannot take it now") > 0 && recorded("no contact for low urgency") > 0);
+}
+
+// The second rule's message is under two minutes old when the first has failed for good.
+static void a_second_rule_does_not_reopen_a_failing_phone(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", AFTER(0) "," AFTER(100));
+    steps(STEP("sam", 1800) "," STEP("chris", 1800));
+    rig.outcome = sms_is_busy;
+    fire("a");
+    until(130);
+    assert_int_equal(alert(1)->step, 2);
+    while (next_message())
+        continue;
+    assert_true(recorded("cannot take it now") > 0 && recorded("does not wait") > 0);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, setup, rig_close)
@@ -180,6 +225,8 @@ int main(void)
         TEST(the_operators_are_paged_if_only_emails_arrived),
         TEST(the_preview_names_who_will_be_woken),
         TEST(low_urgency_rules_use_no_limit_of_urgent_pages),
+        TEST(low_urgency_messages_take_no_turn_of_urgent_retries),
+        TEST(a_second_rule_does_not_reopen_a_failing_phone),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
