@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which messages may use the requests that a provider keeps for urgent pages.
+#include <stdbool.h>
+
 #include "check.h"
 #include "delivery/notify/traffic.h"
 
