@@ -396,6 +396,9 @@
     X(OUT_OF_SCOPE, "PERMISSION_DENIED", \
       "the token's scopes do not cover this API service, or the scopes of the token that it would create", \
       "use another token, or name scopes that it has") \
+    X(PROVISIONAL_SESSION, "PERMISSION_DENIED", \
+      "the session was opened without a quorum, and can only read, respond, page and post", \
+      "log in again when the quorum is back") \
     X(NODE, "PERMISSION_DENIED", \
       "a server's certificate asked for more than the cluster's status", \
       "use a user's certificate or a token") \

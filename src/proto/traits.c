@@ -24,7 +24,7 @@ const struct wf_trait_row wf_trait_rows[] = {
     {"Label", "cut", CLUSTER},
     {"Layer", "moved", CLUSTER | WF_IN_FILES}, // it decides who is on call
     {"Oidc", "has_secret", CLUSTER},
-    {"Override", "made_by declined_by time_off", CLUSTER},
+    {"Override", "made_by declined_by time_off shifts in_return_shifts", CLUSTER},
     {"RoutingKey", "last_rejection", CLUSTER},
     {"Signal", "cut_fields dropped_labels dropped_names", CLUSTER},
     {"Silence", "author", CLUSTER},

@@ -317,6 +317,7 @@ struct wf_principal {
     int role;           // watchfire.v1.Role; UNSPECIFIED: no role in the cluster
     char token_id[24];  // "" if they showed a certificate
     bool session;       // the token is a browser's session
+    bool provisional;   // the session was opened without a quorum (state/accounts/provisional.h)
     bool lesser;        // the token has fewer rights than its owner
     char scopes[8][32]; // services; n_scopes 0: all
     int n_scopes;

@@ -58,6 +58,7 @@ enum { INCIDENT, ALERT, POSTMORTEM, KINDS };
 static bool retry_omits_other_fields(const ProtobufCMessageDescriptor *d)
 {
     return d == &wf__trigger_alert_response__descriptor ||
+           d == &wf__call_people_response__descriptor ||
            d == &wf__publish_postmortem_response__descriptor;
 }
 

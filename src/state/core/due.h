@@ -75,8 +75,12 @@ enum wf_due {
     WF_DUE_LATE_FIRING = 1790,  // a postponed firing was not resolved again
     WF_DUE_ACCEPTED = 1900,     // the acceptance of a problem ends
 
+    WF_DUE_REQUEST = 3500,        // a request for responders or a commander has news for its sender
+    WF_DUE_COVER_REMINDER = 3501, // a schedule has shifts that still need cover
+
     WF_DUE_RESEND = 145,       // an incident's recipients get its current state after a merge
     WF_DUE_RESEND_STORY = 146, // likewise, the subscribers of a story on the status page
+    WF_DUE_RETURNED = 3200, // an incident's merged posts may have brought an outage back
 
     WF_DUE_DISCLOSURE = 147, // more events of an incident that was private get their texts
 

@@ -68,6 +68,9 @@ struct wf_hooks {
                          const Wf__MessageFacts *facts);
     void (*owners_resolve)(struct wf_op *op, const char *key, const char *why);
 
+    // state/paging/alerts/requests.h, for incident
+    void (*requests_follow_offers)(struct wf_op *op, const Wf__Incident *inc);
+
     // state/paging/alerts/summons.h, for incident
     void (*summons_look)(struct wf_op *op, const Wf__Incident *inc);
 
@@ -135,6 +138,10 @@ struct wf_hooks {
     // state/outbound/rounds.h, for outbox
     void (*outbound_over)(struct wf_op *op, const Wf__Page *p, const Wf__Attempt *arrived);
     void (*outbound_resume)(struct wf_op *op);
+
+    // state/outbound/audience.h, for incident, spooled_post
+    void (*audience_pass_on)(struct wf_op *op, const Wf__Incident *from, const Wf__Incident *to);
+    void (*audience_record)(struct wf_op *op, uint64_t seq, Wf__SpooledPost *post);
 
     // state/outbound/fan_out.h, for events
     void (*outbound_event)(struct wf_op *op, const Wf__Event *e);

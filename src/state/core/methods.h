@@ -200,6 +200,7 @@
     READ(User, GetUser, VIEWER, NULL, query_user) \
     READ(User, ListUsers, VIEWER, NULL, query_users) \
     LOOK(Report, GetPagerReport, VIEWER, wf_get_report, NO_QUERY) \
+    LOOK(Report, GetPagerReview, VIEWER, wf_get_report, NO_QUERY) \
     LOOK(Report, ListReportAlerts, VIEWER, wf_get_report, NO_QUERY) \
     LOOK(Report, GetShadowReport, VIEWER, wf_get_report, NO_QUERY) \
     LOOK(Report, GetOnCallHours, VIEWER, wf_get_report, NO_QUERY) \

@@ -60,6 +60,7 @@ struct wf_node_status {
     struct wf_member self;
     enum wf_raft_state state;
     uint64_t term, commit, applied, last_index, first_index, image_index;
+    uint64_t last_term;     // of the entry at last_index
     uint64_t leader_id;     // 0: none known
     uint64_t configuration; // index of the committed membership; 0: a change is in progress
     bool change_pending;

@@ -130,7 +130,19 @@
     X(WARNED, 2304, "<form ID>", "", ALL, "in a private copy: 1 for a chat form whose user saw its recipients") \
     X(RESEND, 2305, "<incident>|<number>", "|superseded|user <user>|incident", ALL, "the least `sent` of " \
       "wf_resend_later(); an incident's count of superseded posts, and 1 for each author; the incident of a post " \
-      "that named the story and was not applied")
+      "that named the story and was not applied") \
+    X(DUPLICATES, 3200, "<incident>", "<incident>", NONE, "the number of an incident that was merged into it, also " \
+      "through others; that one may have been reopened since") \
+    X(RETURNED, 3201, "<incident>", "since|call|twin|user <user>", NONE, "since when a server with posts to it was cut " \
+      "off; the alert about its returned outage; the incident that had ended it; 1 for a commander on that server") \
+    X(LOGINS_ENDED, 3300, "<user>|", "", ALL, "the log index at which all sessions of the user, or all login links, " \
+      "were last revoked") \
+    X(COMMAND_CONFLICT, 3301, "<incident>", "<user>", NONE, "the alert that paged the user about a superseded change " \
+      "of command") \
+    X(REQUEST, 3500, "<alert>", "|told <user>|offered <user>", NONE, "when its sender was last told of answers; the " \
+      "NoticeKind that told of that user; 1 if that user was offered command") \
+    X(COVER_REMINDED, 3501, "<schedule>", "<request> <user>", NONE, "the end of the last uncovered shift of which the " \
+      "user was reminded")
 
 // A row with its own macro can be used in WF_MARK_SQL().
 #define WF_MARK_ROW_HELD(X) X(HELD, 35, "<number>", "", ALL, "the event that says that this contact method's pages are delayed")
