@@ -9,7 +9,9 @@
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/paging/alerts/alerts.h"
+#include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/low_urgency.h"
 
 #define REASON(name) WF__NOT_NOTIFIED_REASON__##name
@@ -145,6 +147,17 @@ static void read_rules(struct wf_db *db, struct wf_arena *arena, const Wf__Alert
     wf_arena_back(arena, mark);
 }
 
+static Wf__NotNotifiedReason why_unreachable(struct wf_db *db, struct wf_arena *arena,
+                                             const Wf__Alert *m, const Wf__PagedPerson *who)
+{
+    if (who->failing)
+        return REASON(UNDELIVERABLE);
+    // The alert has started again since it came to the person, perhaps with another urgency.
+    bool outdated = who->earlier && wf_schema_version(db) >= WF_SCHEMA_7 &&
+                    wf_contacts_reach(db, arena, who->user, m->urgency);
+    return outdated ? REASON(STOPPED) : REASON(NO_CONTACT_METHOD);
+}
+
 static Wf__NotNotified *result(struct wf_arena *arena, const struct progress *p)
 {
     Wf__NotNotified *n = WF_NEW(arena, Wf__NotNotified, wf__not_notified__init);
@@ -185,7 +198,7 @@ void wf_not_notified_fill(struct wf_db *db, struct wf_arena *arena, Wf__Alert *m
         if (who->rules_done_at && who->pending && !who->unreachable)
             read_rules(db, arena, m, who, p);
         if (who->unreachable)
-            offer(p, who->failing ? REASON(UNDELIVERABLE) : REASON(NO_CONTACT_METHOD), 0, 0, 0);
+            offer(p, why_unreachable(db, arena, m, who), 0, 0, 0);
         if (!who->rules_done_at && complete)
             offer(p, REASON(STOPPED), 0, 0, 0);
         if (p->reason && (who->rules_done_at || !p->notified_before))

@@ -383,6 +383,20 @@ static bool has_low_urgency(struct wf_db *db, const Wf__Page *p)
                      (int64_t)p->alert, (int64_t)p->number) > LOW;
 }
 
+// Moves the last of n pages to its place. Pages from a spool are numbered at the merge, after newer pages.
+static void sort_in(wf_unix_ms *at, const char **about, size_t n)
+{
+    wf_unix_ms made = at[n - 1];
+    const char *subject = about[n - 1];
+
+    for (; n > 1 && at[n - 2] < made; n--) {
+        at[n - 1] = at[n - 2];
+        about[n - 1] = about[n - 2];
+    }
+    at[n - 1] = made;
+    about[n - 1] = subject;
+}
+
 // Lists the contact's last pages for alerts that may have arrived. *backoff is when its failed pages
 // allow the next one.
 static struct wf_sent sent_to(struct wf_op *op, const Wf__Contact *c, enum counted counted,
@@ -415,6 +429,8 @@ static struct wf_sent sent_to(struct wf_op *op, const Wf__Contact *c, enum count
             about[n++] = wf_arena_text(op->arena, wf_db_text(q, 3));
         else if (++failed == WF_FAILED_PAGES_MINUTE)
             *backoff = at[n] + WF_THROTTLE_MS;
+        if (n > 0 && wf_has_schema(op, WF_SCHEMA_7))
+            sort_in(at, about, n);
     }
     wf_db_done(q);
     return (struct wf_sent){at, n};

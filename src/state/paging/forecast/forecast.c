@@ -134,6 +134,16 @@ static bool is_settled(const struct escalation *e)
     return wf_forecast_step(e->f, &all, e->urgency) == WF_STEP_WAITS;
 }
 
+// Moves on to when the last of the people so far turns out to be unreachable.
+static void await_failures(struct escalation *e)
+{
+    for (size_t i = 0; i < e->people->len && wf_schema_version(e->f->db) >= WF_SCHEMA_7; i++) {
+        const struct wf_forecast_person *p = e->people->pdata[i];
+        if (!wf_can_be_paged(p->reach))
+            e->at = MAX(e->at, p->rules_from + p->reach->rule_ms);
+    }
+}
+
 // An urgent alert that has reached nobody goes to the other people of a round-robin step.
 static void take_other_turns(struct escalation *e, size_t step)
 {
@@ -144,6 +154,7 @@ static void take_other_turns(struct escalation *e, size_t step)
     for (size_t i = 0; i < c.n; i++) {
         if (wf_reach_of(e->f, c.user[i], e->urgency)->level <= e->round.best->level)
             continue;
+        await_failures(e);
         page(e, step, c.user[i], c.why[i]);
         if (is_settled(e))
             return;
