@@ -310,6 +310,58 @@ static bool overtakes(struct wf_survey_diff *c, const Wf__Route *r, const Wf__Ro
     return takes;
 }
 
+// Says in the entries from that one on which label the lost alerts have.
+static void name_label(struct wf_survey_diff *c, unsigned first, const Wf__Route *r,
+                       const char *value)
+{
+    for (unsigned i = first; i < c->found->len; i++)
+        ((Wf__Consequence *)c->found->pdata[i])->label =
+            wf_arena_printf(c->op->arena, "%s=%s", r->to_label, value);
+}
+
+// Reports the first live service that wakes nobody, and to which the route by label can now send alerts that went
+// to `from`. They are those that match the route `like`.
+static void report_lost_target(struct wf_survey_diff *c, const Wf__Route *by_label,
+                               const Wf__Route *like, struct wf_destination from)
+{
+    unsigned found = c->found->len;
+
+    if (!wf_service_in(c->before, from.service))
+        return;
+    for (struct wf_survey_iter it = wf_survey_items(c->after, "service", "");
+         c->found->len == found && wf_survey_next(&it);) {
+        const char *name = it.item->name;
+        struct wf_compared_alerts alerts =
+            alerts_of(c, like, from, (struct wf_destination){name, ""});
+        if (strcmp(name, like->service) == 0 ||
+            !wf_service_is_live((Wf__Service *)it.item->thing) ||
+            !may_take(c->op->arena, by_label, by_label->to_label, name) ||
+            !wf_has_losses(c, &alerts))
+            continue;
+        route_sample(c, &alerts, name);
+        if (like != by_label && !alerts.is.sample)
+            return;
+        if (like != by_label)
+            add_label(c->op->arena, (Wf__Signal *)alerts.is.sample, by_label->to_label, name);
+        wf_report_losses(c, &alerts);
+        name_label(c, found, by_label, name);
+    }
+}
+
+// A route's alerts can go to a route by label once it is changed or deleted.
+static void report_alerts_left_to_label(struct wf_survey_diff *c, const Wf__Route *was)
+{
+    if (*was->to_label || !c->after->routes_by_label)
+        return;
+    for (struct wf_survey_iter it = wf_survey_items(c->after, "route", ""); wf_survey_next(&it);) {
+        const Wf__Route *r = (Wf__Route *)it.item->thing;
+        if (*r->to_label && (it.item == c->is || wf_route_precedes(was, r))) {
+            report_lost_target(c, r, was, target_of(c->before, was));
+            return;
+        }
+    }
+}
+
 // Reports the alerts that a route did not have before: those without a route, and those of routes behind it.
 static bool report_gained_alerts(struct wf_survey_diff *c, const Wf__Route *was,
                                  const Wf__Route *is)
@@ -319,18 +371,22 @@ static bool report_gained_alerts(struct wf_survey_diff *c, const Wf__Route *was,
     bool widens = !was || !(same_field(c, "matchers") && same_field(c, "hours") &&
                             was->outside_hours == is->outside_hours);
 
-    if (*is->to_label)
-        return false;
-    bool all =
-        widens && confirm_losses(c, alerts_of(c, is, default_of(c->before, is->service), to));
+    if (*is->to_label && (widens || !same_field(c, "to_label")))
+        report_lost_target(c, is, is, default_of(c->before, is->service));
+    bool all = widens && !*is->to_label &&
+               confirm_losses(c, alerts_of(c, is, default_of(c->before, is->service), to));
     for (struct wf_survey_iter it = wf_survey_items(c->before, "route", ""); wf_survey_next(&it);) {
         const Wf__Route *other = (Wf__Route *)it.item->thing;
         if (c->found->len > found)
             break;
         // A changed route has its own entry.
-        if (overtakes(c, is, other) && !overtakes(c, was, other) &&
-            wf_unchanged_thing(c, "route", other->name))
+        if (!overtakes(c, is, other) || overtakes(c, was, other) ||
+            !wf_unchanged_thing(c, "route", other->name))
+            continue;
+        if (!*is->to_label)
             confirm_losses(c, alerts_of(c, other, target_of(c->before, other), to));
+        else if (!*other->to_label)
+            report_lost_target(c, is, other, target_of(c->before, other));
     }
     return all;
 }
@@ -365,8 +421,11 @@ bool wf_find_lost_routed_pages(struct wf_survey_diff *c, struct wf_destination *
     if (!wf_service_in(c->after, alerts.was.to.service) && !is) // both are retired
         return false;
     route_sample(c, &alerts, alerts.was.to.service);
-    return wf_report_losses(c, &alerts) ||
-           (is && c->found->len == found && report_gained_alerts(c, was, is));
+    if (wf_report_losses(c, &alerts))
+        return true;
+    if (c->found->len == found)
+        report_alerts_left_to_label(c, was);
+    return is && c->found->len == found && report_gained_alerts(c, was, is);
 }
 
 // --- routes by label ---
@@ -389,9 +448,7 @@ static void report_lost_name(struct wf_survey_diff *c, const char *name)
                       default_of(c->after, r->service));
         route_sample(c, &alerts, name);
         wf_report_losses(c, &alerts);
-        for (unsigned i = found; i < c->found->len; i++)
-            ((Wf__Consequence *)c->found->pdata[i])->label =
-                wf_arena_printf(c->op->arena, "%s=%s", r->to_label, name);
+        name_label(c, found, r, name);
         if (c->found->len > found)
             break;
     }

@@ -273,6 +273,32 @@ static void a_route_by_label_loses_its_target(void **state)
     assert_null(strstr(r->consequences[0]->description, "app="));
 }
 
+static void a_new_route_by_label_leads_to_a_quiet_service(void **state)
+{
+    const char *by_label = route("apps", "shop", "'toLabel':'app'");
+
+    (void)state;
+    add_service("db", "'policy':'ops'");
+    add_service("trial", "'policy':'ops','shadow':true");
+    expect(preview_call("Route/CreateRoute", by_label), "RULES_CHANGED apps");
+
+    add_quiet_service();
+    const Wf__PreviewChangesResponse *r = preview_call("Route/CreateRoute", by_label);
+    expect(r, "URGENCY_LOST apps!, RULES_CHANGED apps");
+    assert_has(r->consequences[0]->description, "with the label app=quiet, even critical ones");
+    expect(preview_call("Route/CreateRoute",
+                        route("apps", "shop", "'toLabel':'app','matchers':['app!=quiet']")),
+           "RULES_CHANGED apps");
+
+    must("Route/CreateRoute", route("apps", "shop", "'toService':'db'"));
+    expect(preview_call("Route/UpdateRoute",
+                        "'route':{'name':'apps','toLabel':'app'},'updateMask':'toLabel,toService'"),
+           "URGENCY_LOST apps!, RULES_CHANGED apps");
+    must("Route/CreateRoute", route("later", "shop", "'toLabel':'app'"));
+    expect(preview_call("Route/DeleteRoute", "'name':'apps'"),
+           "URGENCY_LOST apps!, RULES_CHANGED apps");
+}
+
 static void a_simulation_explains_delays(void **state)
 {
     (void)state;
@@ -303,6 +329,7 @@ int main(void)
         TEST(a_route_that_overtakes_another),
         TEST(alerts_that_other_routes_take_lose_nothing),
         TEST(a_route_by_label_loses_its_target),
+        TEST(a_new_route_by_label_leads_to_a_quiet_service),
         TEST(a_simulation_explains_delays),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
