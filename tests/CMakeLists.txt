@@ -74,6 +74,13 @@ foreach(function wf_clock_unix_ms wf_clock_mono_ns uv_now wf_exchange_peer
 endforeach()
 add_test(NAME api.company_fresh COMMAND ${yielding} $<TARGET_FILE:test_api_company> --seconds 600)
 set_tests_properties(api.company_fresh PROPERTIES LABELS full TIMEOUT 1800 COST 600)
+# Shrunk stories that once failed.
+file(GLOB stories CONFIGURE_DEPENDS api/company/stories/*.txt)
+foreach(story ${stories})
+  get_filename_component(name ${story} NAME_WE)
+  add_test(NAME api.company_${name} COMMAND $<TARGET_FILE:test_api_company> --story ${story})
+  set_tests_properties(api.company_${name} PROPERTIES LABELS unit)
+endforeach()
 
 # The pager's behaviours stand side by side, also those that need the senders or the front.
 target_link_libraries(test_state_paging_faults PRIVATE wf_notify)

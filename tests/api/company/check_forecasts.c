@@ -7,7 +7,7 @@
 
 struct forecasts {
     Wf__SimulateAlertResponse *simulation;
-    int64_t simulated_at;
+    int64_t simulated_at, round_ended;
     bool was_undeliverable; // simulate shows one round, and no retries
     char *link_names;       // "bo and 2 more"
     int64_t link_read_at, link_escalates_at;
@@ -101,6 +101,7 @@ void checker_note_simulation(const Wf__Alert *opened, const Wf__SimulateAlertRes
     f->simulation = wf__simulate_alert_response__unpack(
         NULL, protobuf_c_message_pack(&before->base, packed), packed);
     f->simulated_at = seen.now;
+    f->round_ended = NEVER;
 }
 
 // The preview of a policy knows nothing of routes, suppression or low urgency, which simulate puts in notes.
@@ -110,15 +111,19 @@ void check_policy_preview(const Wf__PreviewPolicyResponse *preview,
     if (simulation->n_notes > 0 || simulation->shadow)
         return;
     EACH (p, simulation, people) {
-        bool agrees = false;
+        bool agrees = false, is_spare = false; // paged once the person whose turn it is has failed
+        EACH (turn, simulation, people)
+            is_spare |=
+                turn != p && turn->reason->round_robin && turn->reason->step == p->reason->step;
         EACH (step, preview, steps) {
             bool listed = false, unreachable = false;
             EACH (user, step, users)
                 listed |= g_str_equal(user, p->user);
             EACH (user, step, unreachable)
                 unreachable |= g_str_equal(user, p->user);
+            int64_t late = time_of(p->paged_at) - seen.now - length_of(step->after, 0);
             agrees |= listed && unreachable == (p->unreachable || *p->expected->problem) &&
-                      seen.now + length_of(step->after, 0) == time_of(p->paged_at);
+                      (late == 0 || (is_spare && late > 0));
         }
         REQUIRE(agrees, "C/policy-preview",
                 "the policy's preview and simulate differ about %s (%s)", p->user, p->why);
@@ -155,13 +160,19 @@ static void check_simulation(const struct track *t, struct forecasts *f)
         return;
     }
     f->was_undeliverable |= t->failed_at != 0;
+    if (t->urgent_since != 0 && (a->round > 0 || !a->escalates_at))
+        f->round_ended = MIN(f->round_ended, seen.since);
     EACH (p, f->simulation, people) {
-        bool sent = !p->expected->sent_at || !is_overdue(time_of(p->expected->sent_at));
+        bool sent = !p->expected->sent_at || !is_overdue(time_of(p->expected->sent_at)) ||
+                    time_of(p->paged_at) > f->round_ended + SECOND;
         EACH_ATTEMPT (attempt, attempts)
             sent |= is_expected(attempt, p);
         EACH_WAY (c, p->user) // all earlier messages may hold one with low urgency
-            sent = sent || (a->urgency != WF__URGENCY__HIGH &&
-                            limit_ends(c, true) > time_of(p->expected->sent_at));
+            if (!sent && c->channel == p->expected->channel &&
+                limit_ends(c, a->urgency != WF__URGENCY__HIGH) > time_of(p->expected->sent_at)) {
+                drop_simulation(f); // a prediction ignores rate limits
+                return;
+            }
         REQUIRE(sent, "C/simulate-promises-page",
                 "simulate said that %s reaches %s at %s on channel %d", t->name, p->user,
                 clock_of(time_of(p->expected->sent_at)), p->expected->channel);
@@ -300,20 +311,26 @@ static bool notifies_anybody(const Wf__SimulateAlertResponse *r)
     return false;
 }
 
+// A routed alert belongs to its target.
+static void note_routes(struct sample *s)
+{
+    EACH (r, seen.config.routes, routes) {
+        if (!g_str_equal(r->service, s->service))
+            continue;
+        s->may_be_routed = true;
+        EACH (target, seen.config.services, services)
+            if (g_str_equal(r->to_service, target->name) ||
+                (*r->to_label && strstr(s->labels, target->name)))
+                s->was_live &= is_live(target);
+    }
+}
+
 void checker_prepare_sample(struct sample *s)
 {
     const Wf__Service *service = service_named(s->service);
 
     s->was_live = service && is_live(service);
-    EACH (r, seen.config.routes, routes) {
-        if (!g_str_equal(r->service, s->service))
-            continue;
-        s->may_be_routed = true;
-        EACH (target, seen.config.services, services) // a routed alert belongs to its target
-            if (g_str_equal(r->to_service, target->name) ||
-                (*r->to_label && strstr(s->labels, target->name)))
-                s->was_live &= is_live(target);
-    }
+    note_routes(s);
 }
 
 // With routes, the warning may name the route or its target.
@@ -342,9 +359,7 @@ static void check_loss(const char *change, const Wf__PreviewChangesResponse *sai
         unheard += !notifies_anybody(s->after[i]);
     }
     // The guarantee's limit: a dry run does not know which labels senders use.
-    bool by_labels = g_str_has_prefix(change, "Silence")
-                         ? *s->labels || strstr(change, "'env")
-                         : strstr(change, "/CreateRoute") && strstr(change, "'toLabel'");
+    bool by_labels = g_str_has_prefix(change, "Silence") && (*s->labels || strstr(change, "'env"));
     REQUIRE(lost + delayed == 0 || by_labels || warns_about(said, s),
             strstr(change, "/DeleteService") ? "C/dry-run-misses-deletion"
             : lost == 0                      ? "C/dry-run-misses-suppression"
@@ -352,6 +367,10 @@ static void check_loss(const char *change, const Wf__PreviewChangesResponse *sai
                                              : "C/dry-run-misses-loss",
             "after %s, a critical alert of %s with the labels [%s] wakes nobody, without a warning",
             change, s->service, s->labels);
+    EACH (c, said, consequences) // they become urgent when the support hours begin
+        EACH (service, seen.config.services, services)
+            if (c->kind == WF__CONSEQUENCE_KIND__URGENCY_LOST && service->n_support_hours > 0)
+                unheard = 0;
     REQUIRE(lost == 0 || by_labels || unheard < SAMPLE_TIMES || said->unpageable ||
                 !warns_about(said, s),
             "C/dry-run-passes", "after %s, nobody hears of a critical alert of %s", change,
@@ -372,6 +391,8 @@ void check_dry_run(const char *change, const Wf__PreviewChangesResponse *said,
         const Wf__Service *service = service_named(s->service);
         EACH (r, seen.config.routes, routes)
             s->may_be_routed |= g_str_equal(r->service, s->service);
+        if (strstr(change, "'toLabel'"))
+            note_routes(s);
         if (service && s->was_live && (is_live(service) || service->shadow))
             check_loss(change, said, s);
         EACH (c, said, consequences)

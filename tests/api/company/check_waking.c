@@ -118,6 +118,46 @@ static void check_retry(const struct track *t, const Wf__PagedPerson *p)
             clock_of(last->sent_at));
 }
 
+static bool may_be_retried(const struct attempt *a)
+{
+    return a->health == UNREACHABLE || a->health == BUSY;
+}
+
+// The pauses of an urgent message double from two seconds. Only other urgent messages may lengthen them.
+static void check_pause(const struct track *t, const struct attempt *retry)
+{
+    const struct attempt *before = NULL;
+    int64_t longest = SECOND;
+
+    EACH_ATTEMPT (a, seen.attempts) {
+        if (a->message != retry->message) {
+            if (a->urgent && a->health >= UNREACHABLE && a->ends_at > retry->sent_at - 4 * MINUTE)
+                return;
+            continue;
+        }
+        if (before && !may_be_retried(before))
+            return;
+        if (before && a->sent_at > before->ends_at)
+            longest = MIN(2 * longest, 3 * MINUTE);
+        if (a == retry)
+            break;
+        before = a;
+    }
+    REQUIRE(!before || retry->sent_at - before->ends_at <= longest + SECOND / 2, "B/retry-waits",
+            "the message to %s for %s failed at %s, and was retried only at %s", retry->user,
+            t->name, clock_of(before->ends_at), clock_of(retry->sent_at));
+}
+
+static void check_pauses(const struct track *t)
+{
+    const GPtrArray *attempts = attempts_for(t);
+
+    EACH_ATTEMPT (a, attempts)
+        if (a->urgent && a->sent_at > MAX(t->was.until, a->created_at) &&
+            a->created_at > seen.ways_changed_at && !near_outage(a->created_at))
+            check_pause(t, a);
+}
+
 // Returns when every way of waking the person has failed; NEVER: one has not.
 static int64_t person_fails_at(const struct track *t, const Wf__PagedPerson *p, bool email_counts)
 {
@@ -165,6 +205,26 @@ static bool must_wait(const struct track *t, user_set people, user_set later)
     return false;
 }
 
+// True if the alert may return to earlier steps, because it has woken nobody although it should have.
+static bool may_be_undeliverable(const struct track *t)
+{
+    user_set everybody = 0;
+
+    EACH (p, t->alert, people)
+        everybody |= user_bit(p->user);
+    return !are_email_only(everybody) && !has_reached(t, everybody, t->urgent_since, false);
+}
+
+// True if a message for another alert has taken the place that a rate limit freed just as the step ended.
+static bool was_overtaken(const struct track *t)
+{
+    EACH_ATTEMPT (a, seen.attempts)
+        if (a->urgent && a->created_at >= t->was.escalates_at &&
+            (t->step_people & user_bit(a->user)))
+            return true;
+    return false;
+}
+
 // Each step that the alert has just taken has paged its people, and only the last of them waits.
 static void check_steps_taken(struct track *t, const Wf__Policy *policy)
 {
@@ -187,7 +247,8 @@ static void check_steps_taken(struct track *t, const Wf__Policy *policy)
                 i + 1);
         later |= members;
     }
-    REQUIRE(!(paged & ~later) || !t->step_holds || seen.changed_at > t->was.until,
+    REQUIRE(!(paged & ~later) || !t->step_holds || seen.changed_at > t->was.until ||
+                may_be_undeliverable(t),
             "A/step-pages-others", "step %u of %s has paged somebody who is not in it", a->step,
             t->name);
     int64_t wait = length_of(policy->steps[a->step - 1]->wait, 5 * MINUTE);
@@ -202,15 +263,17 @@ static void check_end_of_step(const struct track *t, const Wf__Policy *policy)
     const char *owner = service_named(a->service)->manager;
     bool on_time = seen.since >= t->was.escalates_at;
 
-    REQUIRE(on_time || !t->step_holds, "C/escalates-early",
-            "%s was to escalate at %s, and its step has not failed", t->name,
+    REQUIRE(on_time || !t->step_holds ||
+                (t->was.step >= policy->n_steps && may_be_undeliverable(t)),
+            "C/escalates-early", "%s was to escalate at %s, and its step has not failed", t->name,
             clock_of(t->was.escalates_at));
     REQUIRE(!on_time || !t->step_is_silent || t->was.step >= policy->n_steps ||
-                has_reached(t, t->step_people, t->was.until, true),
+                has_reached(t, t->step_people, t->was.until, true) || was_overtaken(t),
             "A/step-passes-in-silence", "a rate limit held %s for all of step %u", t->name,
             t->was.step);
     REQUIRE(!t->step_holds || !a->escalates_at ||
-                a->round == t->was.round + (a->step <= t->was.step) || a->round == t->was.round + 1,
+                a->round == t->was.round + (a->step <= t->was.step) ||
+                a->round == t->was.round + 1 || may_be_undeliverable(t),
             "A/wrong-order", "%s went from step %u to step %u", t->name, t->was.step, a->step);
     REQUIRE(a->escalates_at || first_delay_of(owner) == NEVER || (newly_paged(t) & user_bit(owner)),
             "A/owner-not-paged", "%s has run out of steps without paging %s", t->name, owner);
@@ -274,8 +337,8 @@ static int64_t judge_step(struct track *t)
         bool due = rules_begin(p) + first_delay_of(p->user) < seen.now - tolerance();
         bool can = can_be_woken(p->user, email_counts);
         fails = MAX(fails, person_fails_at(t, p, email_counts));
-        t->step_holds |=
-            can && has_reached(t, user_bit(p->user), time_of(p->paged_at), email_counts);
+        t->step_holds |= can && p->rules_done_at &&
+                         has_reached(t, user_bit(p->user), time_of(p->paged_at), email_counts);
         held |= can && first_delay_of(p->user) == 0 && rules_begin(p) > seen.ways_changed_at;
         attempted |= can && !due;
         EACH_ATTEMPT (a, attempts)
@@ -389,6 +452,7 @@ void check_waking(struct track *t)
     t->urgent_since = t->urgent_since != 0 ? t->urgent_since : seen.since - tolerance();
     if (policy)
         check_steps(t, policy);
+    check_pauses(t);
     if (!t->was.state && !*a->service && a->kind == WF__ALERT_KIND__SELF_MONITORING)
         EACH (u, seen.config.users, users)
             REQUIRE(u->role != WF__ROLE__ADMIN || (newly_paged(t) & user_bit(u->name)),

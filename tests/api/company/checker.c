@@ -71,6 +71,7 @@ static void remember(struct track *t)
                                               : time_of(a->hold->ends_at);
     t->was.until = seen.now;
     t->may_vanish = !s || a->kind || a->signal->test || *a->merged_into || s->idle_timeout ||
+                    g_str_has_prefix(t->key, "provider/") || // a provider's test has passed again
                     (a->hold && a->hold->kind == WF__HOLD_KIND__GROUP) ||
                     seen.outage_ended > seen.now;
 }

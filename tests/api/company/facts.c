@@ -324,12 +324,15 @@ user_set unpredictable_users(void)
             return ~users;
     EACH (c, seen.config.contacts, contacts) {
         const GPtrArray *list = attempts_by(c->id);
-        const struct attempt *last = list->len > 0 ? list->pdata[list->len - 1] : NULL;
+        int64_t proven = 0; // when a page is last known to have arrived
+        EACH_ATTEMPT (a, list)
+            if (a->health == WORKING && *a->alerts && (a->has_receipt || a->ends_at == a->sent_at))
+                proven = a->created_at;
         EACH (p, seen.config.providers, providers)
             users |=
                 p->channel == c->channel && health_of(p->name) > REFUSING ? user_bit(c->user) : 0;
         EACH_ATTEMPT (a, list) // the provider has recovered since
-            if (a->message == last->message && a->health != WORKING &&
+            if (a->created_at >= proven && a->health != WORKING &&
                 health_of(a->provider) == WORKING)
                 users |= user_bit(c->user);
     }
@@ -381,8 +384,8 @@ int64_t limit_ends(const Wf__Contact *c, bool count_all)
         if (a->created_at < seen.now - 3 * HOUR - MINUTE || !(a->urgent || count_all))
             continue;
         bool may_have_rung = a->channel == WF__CHANNEL__VOICE;
-        bool refused = a->health == REFUSING ||
-                       (a->health == FILTERING && !may_have_rung && a->ends_at <= seen.now);
+        bool refused =
+            a->health == REFUSING || (a->health == FILTERING && !may_have_rung && a->has_receipt);
         if (a->health == FILTERING ||
             (refused && a->created_at > seen.now - MINUTE && ++failed >= 10))
             ends = MAX(ends, a->health == FILTERING ? a->ends_at : a->created_at + MINUTE);

@@ -159,8 +159,13 @@ static void trigger_and_wait(void)
         pass(below(2) ? 61 : 901);
     }
     resolve_all_but(2);
-    trigger(some_service(), new_key(), "CRITICAL", "");
-    pass(300 + below(1200));
+    const char *service = some_service();
+    if (has_feature(WITH_LOW_URGENCY) && below(4) == 0) // what wakes nobody must not delay it
+        trigger(service, new_key(), "WARNING", ",'ticket':true");
+    else if (has_feature(WITH_TESTS) && below(4) == 0)
+        trigger(service, "", "CRITICAL", ",'test':true");
+    trigger(service, new_key(), "CRITICAL", "");
+    pass(300 + below(generator.focus ? 2400 : 1200));
 }
 
 static void trigger_ticket(void)
@@ -392,6 +397,31 @@ static void edit_and_trigger(void)
     trigger_and_wait();
 }
 
+// Several settings of one service meet in one alert.
+static void pile_up_edits(void)
+{
+    generator.focus = some_service();
+    for (int n = 2 + below(3); n > 0; n--)
+        tell_timing_edit();
+    trigger_and_wait();
+    generator.focus = NULL;
+}
+
+static void lose_phones(void)
+{
+    const char *user = some_user();
+    bool before_the_alert = below(3);
+
+    if (!before_the_alert) {
+        trigger_alert();
+        pass_seconds();
+    }
+    tell_lost_phones(user, true);
+    (before_the_alert ? trigger_and_wait : pass_minutes)();
+    if (below(3))
+        tell_lost_phones(user, false);
+}
+
 static void tell_event(void)
 {
     static const struct option options[] = {{ALWAYS, 6, trigger_alert},
@@ -416,6 +446,8 @@ static void tell_event(void)
                                             {WITH_EDITS, 4, tell_edit},
                                             {WITH_EDITS, 5, edit_and_trigger},
                                             {WITH_EDITS, 5, trigger_and_edit},
+                                            {WITH_EDITS, 5, pile_up_edits},
+                                            {WITH_LOST_PHONES, 4, lose_phones},
                                             {WITH_ANSWERS, 6, trigger_and_answer}};
 
     tell_one_of(options, G_N_ELEMENTS(options));

@@ -56,6 +56,9 @@ enum company_feature {
     WITH_EDITS,
     WITH_DELETIONS,
     WITH_TURNOVER,
+    WITH_EMAIL_ONLY,
+    WITH_PAIRS,
+    WITH_LOST_PHONES,
     COMPANY_FEATURES
 };
 #define FEATURE(f) (UINT64_C(1) << (f))
@@ -71,7 +74,9 @@ extern struct generator {
     int64_t now_ms;
     GPtrArray *story;
     const char *providers, *services; // as choices for one_of()
+    const char *focus;                // if not NULL, some_service() returns it
     const char *contact_owners[COMPANY_CONTACTS_MAX];
+    bool is_email[COMPANY_CONTACTS_MAX];
     int contacts, alerts, overrides, incidents; // labels and keys given out
     unsigned routes, silences;                  // a bit for each that exists
     int resolved, closed;                       // alerts and incidents that were ended on purpose
@@ -111,5 +116,9 @@ const char *some_policy(const char *name);
 void resolve_all_but(int newest);
 void tell_setup(void);
 void tell_edit(void);
+// An edit of when a service's alerts page, or of their urgency.
+void tell_timing_edit(void);
+// Takes away all of a user's contact methods but email, or gives back those that were only disabled.
+void tell_lost_phones(const char *user, bool lost);
 
 #endif

@@ -30,6 +30,8 @@ const char *some_user(void)
 
 const char *some_service(void)
 {
+    if (generator.focus)
+        return generator.focus;
     return below(3) ? one_of(generator.services) : "web";
 }
 
@@ -144,6 +146,7 @@ static void add_contact_on(const char *user, const char *channel)
 
     if (number == COMPANY_CONTACTS_MAX)
         return;
+    generator.is_email[number] = *channel == 'E';
     generator.contact_owners[generator.contacts++] = user;
     TELL("c%d=%s calls ContactService/CreateContact {'contact':{'channel':'CHANNEL_%s','address':"
          "'%s'%s}}",
@@ -158,6 +161,8 @@ static void add_contacts(const char *user)
     const char *channels =
         has_feature(WITH_EMAIL) ? "S|N|V|E|SE|SE|ES|NE|SV|SEV|NSE|VEN|" : "S|S|N|V|SV|NS|NSV|SS|VN";
 
+    if (has_feature(WITH_EMAIL_ONLY) && below(3) == 0)
+        channels = "E";
     for (const char *c = one_of(channels); *c; c++)
         add_contact_on(user, *c == 'S'   ? "SMS"
                              : *c == 'N' ? "NTFY"
@@ -187,6 +192,20 @@ static void edit_contact(void)
         TELL("%s texts %s", generator.contact_owners[number], one_of("STOP|START"));
     else
         WRITE("ContactService/UpdateContact", "'contact':{'id':'$c%d',%s", number, change);
+}
+
+void tell_lost_phones(const char *user, bool lost)
+{
+    for (int i = 0; i < generator.contacts; i++) {
+        if (generator.is_email[i] || !g_str_equal(generator.contact_owners[i], user))
+            continue;
+        if (lost && below(8) == 0)
+            WRITE("ContactService/DeleteContact", "'contactId':'$c%d'", i);
+        else
+            WRITE("ContactService/UpdateContact",
+                  "'contact':{'id':'$c%d','disabled':%s},'updateMask':'disabled'", i,
+                  lost ? "true" : "false");
+    }
 }
 
 static void edit_default_rules(void)
@@ -318,6 +337,10 @@ static const char *some_step(void)
         who = below(3) ? drawn_text("'users':['%s']", some_user()) : who;
         wait = one_of("'wait':'30s'|'wait':'90s'|'wait':'180s'|'wait':'600s'|");
     }
+    if (has_feature(WITH_PAIRS) && below(2))
+        who = one_of(
+            "'users':['bo','cy']|'users':['cy','bo']|'users':['di','bo']|'users':['bo','di']|"
+            "'users':['di','cy','ricardo']");
     if (has_feature(WITH_SCHEDULES) && below(2))
         who = one_of("'schedules':['s0']|'schedules':['s1']|'schedules':['s0','s1']");
     if (has_feature(WITH_TEAMS) && below(4) == 0)
@@ -583,6 +606,20 @@ static const struct option edits[] = {
 void tell_edit(void)
 {
     tell_one_of(edits, G_N_ELEMENTS(edits));
+}
+
+void tell_timing_edit(void)
+{
+    static const struct option options[] = {{ALWAYS, 1, edit_service},
+                                            {WITH_LOW_URGENCY, 1, edit_urgency},
+                                            {WITH_SUPPORT_HOURS, 5, edit_support_hours},
+                                            {WITH_WAITS, 2, edit_wait},
+                                            {WITH_TIMEOUTS, 1, edit_timeouts},
+                                            {WITH_ROUTES, 2, edit_route},
+                                            {WITH_SILENCES, 4, edit_silence},
+                                            {WITH_MAINTENANCE, 2, edit_maintenance}};
+
+    tell_one_of(options, G_N_ELEMENTS(options));
 }
 
 static void for_each_of(const char *choices, void (*tell)(const char *name))

@@ -43,6 +43,7 @@ struct attempt {
     const char **alerts;      // their names (alert_name()), then NULL. Empty for other messages
     bool urgent;              // one of them is urgent, and no test, drill or offer of a role
     enum health health;       // it arrives if that is WORKING
+    bool has_receipt;         // none is awaited once the message is cancelled
     int64_t created_at;       // of the message's first attempt
     int64_t sent_at, ends_at; // at the latter, its outcome is known or overdue
 };

@@ -380,8 +380,9 @@ static void trigger(const struct story_command *c, const char *json,
         return;
     note_signal(r);
     checker_note_command(r->signal->key, WF__ANSWER__UNSPECIFIED, 0);
+    // simulate cannot be asked about a test alert, or about a page for an incident.
     if (said && response->alert && response->alert->count == 1 && !r->signal->test &&
-        time_of(response->alert->triggered_at) == stage.now)
+        !*r->incident_id && time_of(response->alert->triggered_at) == stage.now)
         checker_note_simulation(response->alert, said);
 }
 

@@ -135,6 +135,7 @@ static struct attempt *send_attempt(struct wf_state_reader *reader, uint64_t pag
     a->provider = wf_arena_text(&stage.lasting, last->provider);
     a->node = wf_arena_text(&stage.lasting, last->node);
     a->health = health;
+    a->has_receipt = false;
     a->sent_at = stage.now;
     a->ends_at = health == HANGING  ? MAX(last->ends_ms, stage.now + RESPONSE_LIMIT_MS)
                  : health == LOSING ? stage.now + RECEIPT_LIMIT_S * SECOND
@@ -220,6 +221,8 @@ bool work_outbox(struct wf_state_reader *reader, const char *node, void (*report
             report(node_command(node, "outcome",
                                 SCRATCH("{'page':%" PRIu64 ",'attempt':%u,'outcome':'OUTCOME_%s}",
                                         l.page, l.attempt, outcome)));
+        if (outcome && l.awaits_receipt)
+            a->has_receipt = true;
         reported |= outcome != NULL;
     }
     return reported;
