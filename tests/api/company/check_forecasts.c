@@ -345,7 +345,17 @@ static bool warns_about(const Wf__PreviewChangesResponse *said, const struct sam
     return false;
 }
 
-// The generator's pauses take under an hour, or over a week, or they repeat. Only the first need no warning.
+// The generator's pauses take under an hour, or over a week, or they repeat. Only the first need no warning, even
+// if they move an alert into a gap of its schedule.
+static bool is_short_pause(const char *change)
+{
+    if (g_str_has_prefix(change, "Service") && strstr(change, "'waitBeforePaging'"))
+        return true;
+    bool ends = g_str_has_prefix(change, "Silence") ? strstr(change, "'endsAt':")
+                                                    : strstr(change, "'maintenanceEndsAt':");
+    return ends && !strstr(change, "@900000");
+}
+
 static void check_loss(const char *change, const Wf__PreviewChangesResponse *said,
                        const struct sample *s)
 {
@@ -393,7 +403,8 @@ void check_dry_run(const char *change, const Wf__PreviewChangesResponse *said,
             s->may_be_routed |= g_str_equal(r->service, s->service);
         if (strstr(change, "'toLabel'"))
             note_routes(s);
-        if (service && s->was_live && (is_live(service) || service->shadow))
+        if (service && s->was_live && (is_live(service) || service->shadow) &&
+            !is_short_pause(change))
             check_loss(change, said, s);
         EACH (c, said, consequences)
             REQUIRE(c->kind != WF__CONSEQUENCE_KIND__SERVICE_UNPAGEABLE || c->starts_at ||

@@ -151,14 +151,19 @@ static void trigger_alert(void)
     trigger(service, new_key(), severity, one_of("|||,'source':'db1'|,'details':'tier: gold'"));
 }
 
-// Nothing disturbs this alert, so all that is said about it can be checked.
-static void trigger_and_wait(void)
+// Most of the time, no earlier alert and no rate limit is left.
+static void calm_down(void)
 {
-    if (below(4)) { // and no rate limit does
+    if (below(4)) {
         resolve_all_but(0);
         pass(below(2) ? 61 : 901);
     }
     resolve_all_but(2);
+}
+
+// Nothing disturbs this alert, so all that is said about it can be checked.
+static void trigger_undisturbed(void)
+{
     const char *service = some_service();
     if (has_feature(WITH_LOW_URGENCY) && below(4) == 0) // what wakes nobody must not delay it
         trigger(service, new_key(), "WARNING", ",'ticket':true");
@@ -166,6 +171,24 @@ static void trigger_and_wait(void)
         trigger(service, "", "CRITICAL", ",'test':true");
     trigger(service, new_key(), "CRITICAL", "");
     pass(300 + below(generator.focus ? 2400 : 1200));
+}
+
+static void trigger_and_wait(void)
+{
+    calm_down();
+    trigger_undisturbed();
+}
+
+// Whoever was paged last acknowledges, and the service fails once more.
+static void trigger_twice(void)
+{
+    calm_down();
+    generator.focus = some_service();
+    trigger_undisturbed();
+    TELL("ricardo calls AlertService/AcknowledgeAlert {'alertId':'$newest'}");
+    pass(1 + below(300));
+    trigger_undisturbed();
+    generator.focus = NULL;
 }
 
 static void trigger_ticket(void)
@@ -335,7 +358,7 @@ static void break_provider(const char *providers, const char *healths, int lasts
         tell_edit();
     if (below(3) == 0)
         trigger_alert();
-    trigger_and_wait();
+    (below(4) ? trigger_and_wait : trigger_twice)();
     if (below(lasts_one_in))
         TELL("%s becomes working", provider);
 }
@@ -343,6 +366,22 @@ static void break_provider(const char *providers, const char *healths, int lasts
 static void refuse(void)
 {
     break_provider(below(2) ? "sms" : generator.providers, "refusing", 2);
+}
+
+static void switch_provider(const char *provider, const char *disabled)
+{
+    TELL("ricardo changes ProviderService/UpdateProvider "
+         "{'provider':{'name':'%s','disabled':%s},'updateMask':'disabled'}",
+         provider, disabled);
+}
+
+static void disable_provider(void)
+{
+    const char *provider = one_of("sms|sms|voice|push");
+
+    switch_provider(provider, "true");
+    trigger_and_wait();
+    switch_provider(provider, "false");
 }
 
 static void fail_later(void)
@@ -400,10 +439,11 @@ static void edit_and_trigger(void)
 // Several settings of one service meet in one alert.
 static void pile_up_edits(void)
 {
+    calm_down();
     generator.focus = some_service();
     for (int n = 2 + below(3); n > 0; n--)
         tell_timing_edit();
-    trigger_and_wait();
+    trigger_undisturbed();
     generator.focus = NULL;
 }
 
@@ -426,6 +466,7 @@ static void tell_event(void)
 {
     static const struct option options[] = {{ALWAYS, 6, trigger_alert},
                                             {ALWAYS, 4, trigger_and_wait},
+                                            {ALWAYS, 1, trigger_twice},
                                             {ALWAYS, 2, repeat_alert},
                                             {ALWAYS, 6, pass_seconds},
                                             {ALWAYS, 5, pass_minutes},
@@ -440,6 +481,7 @@ static void tell_event(void)
                                             {WITH_TESTS, 3, send_test},
                                             {WITH_DRILLS, 2, run_drill},
                                             {WITH_REFUSALS, 6, refuse},
+                                            {WITH_REFUSALS, 3, disable_provider},
                                             {WITH_LATE_FAILURES, 4, fail_later},
                                             {WITH_FLAKY_PROVIDERS, 4, fail_for_now},
                                             {WITH_OUTAGES, 2, lose_quorum},

@@ -469,7 +469,9 @@ static void text(const struct story_command *c)
     const struct inbox_message *m = newest_message(c->actor, WF__CHANNEL__SMS);
     bool answers = strlen(c->argument) == 1;
 
-    if (!m || !has_quorum() || (answers && m->reply_code == 0))
+    // After an hour, the code may belong to a newer message that did not arrive.
+    if (!m || !has_quorum() ||
+        (answers && (m->reply_code == 0 || m->attempt->created_at < stage.now - HOUR)))
         return;
     const char *body = answers ? SCRATCH("%u%s", m->reply_code, c->argument) : c->argument;
     commit_command(
