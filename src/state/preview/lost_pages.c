@@ -233,11 +233,12 @@ static void add_label(struct wf_arena *a, Wf__Signal *s, const char *name, const
     s->labels = wf_arena_grow(a, s->labels, s->n_labels++, l);
 }
 
-// False if the route's matchers rule out every alert with that label.
+// False if the route's matchers rule out every critical alert with that label.
 static bool may_take(struct wf_arena *a, const Wf__Route *r, const char *name, const char *value)
 {
     Wf__Signal s = WF__SIGNAL__INIT;
 
+    s.severity = WF__ALERT_SEVERITY__CRITICAL;
     s.dropped_labels = 1; // so that matchers on other labels are undecided
     add_label(a, &s, name, value);
     return wf_matchers_test(r->matchers, r->n_matchers, r->service, &s, WF_ANY_RECIPIENT,
@@ -333,8 +334,7 @@ static void report_lost_target(struct wf_survey_diff *c, const Wf__Route *by_lab
         const char *name = it.item->name;
         struct wf_compared_alerts alerts =
             alerts_of(c, like, from, (struct wf_destination){name, ""});
-        if (strcmp(name, like->service) == 0 ||
-            !wf_service_is_live((Wf__Service *)it.item->thing) ||
+        if (!wf_service_is_live((Wf__Service *)it.item->thing) ||
             !may_take(c->op->arena, by_label, by_label->to_label, name) ||
             !wf_has_losses(c, &alerts))
             continue;
@@ -430,8 +430,9 @@ bool wf_find_lost_routed_pages(struct wf_survey_diff *c, struct wf_destination *
 
 // --- routes by label ---
 
-// Reports the first route by label whose alerts are lost once no service has that name.
-static void report_lost_name(struct wf_survey_diff *c, const char *name)
+// Reports the first route by label whose alerts for that name of the service lose something. bypassing: only a
+// route that skips the service's own routes.
+static void report_lost_name(struct wf_survey_diff *c, const char *name, bool bypassing)
 {
     const struct wf_destination own = {c->was->name, ""};
     unsigned found = c->found->len;
@@ -440,7 +441,7 @@ static void report_lost_name(struct wf_survey_diff *c, const char *name)
         const Wf__Route *r = (Wf__Route *)it.item->thing;
         const struct wf_surveyed *now =
             *r->to_label ? wf_survey_find(c->after, "route", it.item->name) : NULL;
-        if (!now || strcmp(r->service, c->was->name) == 0 ||
+        if (!now || strcmp(r->service, c->was->name) == 0 || (bypassing && r->use_target_routes) ||
             !may_take(c->op->arena, r, r->to_label, name))
             continue;
         struct wf_compared_alerts alerts =
@@ -458,12 +459,16 @@ void wf_find_lost_names(struct wf_survey_diff *c)
 {
     const Wf__Service *was = c->was ? (Wf__Service *)c->was->thing : NULL;
 
-    if (!was || !c->before->routes_by_label || !wf_service_is_live(was) ||
-        wf_unchanged_thing(c, "service", c->was->name))
+    if (!was || !c->before->routes_by_label || !wf_service_is_live(was))
+        return;
+    // The service's own entry leaves out the times at which a route takes every alert.
+    if (c->is && c->is->n_routes > 0 && !is_unchanged(c, (struct wf_destination){c->is->name, ""}))
+        report_lost_name(c, was->name, true);
+    if (wf_unchanged_thing(c, "service", c->was->name))
         return;
     for (size_t i = 0; i <= was->n_former_names; i++) {
         const char *name = i == 0 ? was->name : was->former_names[i - 1];
         if (!wf_service_in(c->after, wf_service_current_name(&c->op->s->db, c->op->arena, name)))
-            report_lost_name(c, name);
+            report_lost_name(c, name, false);
     }
 }

@@ -299,6 +299,19 @@ static void a_new_route_by_label_leads_to_a_quiet_service(void **state)
            "URGENCY_LOST apps!, RULES_CHANGED apps");
 }
 
+static void a_route_by_label_skips_its_targets_routes(void **state)
+{
+    (void)state;
+    add_service("db", "'policy':'ops'");
+    add_service("inbox", "'displayName':'Inbox'");
+    must("Route/CreateRoute", route("all", "db", "'policy':'ops'"));
+    const char *change = "'service':{'name':'db'},'updateMask':'policy'";
+    expect(preview_call("Service/UpdateService", change), "RULES_CHANGED db");
+    must("Route/CreateRoute", route("apps", "inbox", "'toLabel':'app'"));
+    expect(preview_call("Service/UpdateService", change),
+           "SERVICE_UNPAGEABLE db!*, RULES_CHANGED db");
+}
+
 static void a_simulation_explains_delays(void **state)
 {
     (void)state;
@@ -329,6 +342,7 @@ int main(void)
         TEST(a_route_that_overtakes_another),
         TEST(alerts_that_other_routes_take_lose_nothing),
         TEST(a_route_by_label_loses_its_target),
+        TEST(a_route_by_label_skips_its_targets_routes),
         TEST(a_new_route_by_label_leads_to_a_quiet_service),
         TEST(a_simulation_explains_delays),
     };

@@ -15,6 +15,7 @@
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
+#include "state/core/queries/read_time.h"
 #include "state/core/resources/things.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/ledger.h"
@@ -396,7 +397,7 @@ int wf_query_alert(struct wf_state_reader *r, const Wf__GetAlertRequest *q, Prot
     if (!*q->escalated_by)
         return WF_OK;
     struct wf_next_step next =
-        wf_forecast_next_step(r->db, &r->arena, answer->alert, q->escalated_by, 0);
+        wf_forecast_next_step(r->db, &r->arena, answer->alert, q->escalated_by, wf_reader_now(r));
     answer->escalates_to = next.paged.user;
     answer->n_escalates_to = next.paged.n;
     answer->escalation_skips = next.skipped.user;
