@@ -333,12 +333,23 @@ void checker_prepare_sample(struct sample *s)
     note_routes(s);
 }
 
-// With routes, the warning may name the route or its target.
+static bool is_taken_in_turns(const struct sample *s)
+{
+    for (int i = 0; i < SAMPLE_TIMES; i++)
+        for (size_t k = 0; s->before[i] && k < s->before[i]->n_people; k++)
+            if (s->before[i]->people[k]->reason->round_robin)
+                return true;
+    return false;
+}
+
+// With routes, the warning may name the route or its target. If other turns of a round-robin step woke nobody
+// already, it names only the person.
 static bool warns_about(const Wf__PreviewChangesResponse *said, const struct sample *s)
 {
     EACH (c, said, consequences)
         if (c->severity == WF__CONSEQUENCE_SEVERITY__WARNING &&
-            (g_str_equal(c->resource_kind, "route") || g_str_equal(c->resource_kind, "silence") ||
+            ((g_str_equal(c->resource_kind, "user") && is_taken_in_turns(s)) ||
+             g_str_equal(c->resource_kind, "route") || g_str_equal(c->resource_kind, "silence") ||
              (g_str_equal(c->resource_kind, "service") &&
               (s->may_be_routed || g_str_equal(c->resource, s->service)))))
             return true;
@@ -382,7 +393,7 @@ static void check_loss(const char *change, const Wf__PreviewChangesResponse *sai
             if (c->kind == WF__CONSEQUENCE_KIND__URGENCY_LOST && service->n_support_hours > 0)
                 unheard = 0;
     REQUIRE(lost == 0 || by_labels || unheard < SAMPLE_TIMES || said->unpageable ||
-                !warns_about(said, s),
+                !warns_about(said, s) || is_taken_in_turns(s),
             "C/dry-run-passes", "after %s, nobody hears of a critical alert of %s", change,
             s->service);
 }

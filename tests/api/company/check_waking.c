@@ -433,7 +433,8 @@ static void check_steps(struct track *t, const Wf__Policy *policy)
         t->failed_at = 0;
         return;
     }
-    t->failed_at = t->failed_at != 0 ? t->failed_at : seen.since;
+    bool owner_failed = newly_paged(t) && t->was.escalates_at != 0 && !a->escalates_at;
+    t->failed_at = t->failed_at != 0 && !owner_failed ? t->failed_at : seen.since;
     check_operators(t);
     check_retries(t, policy);
 }
