@@ -151,16 +151,44 @@ static void trigger_alert(void)
     trigger(service, new_key(), severity, one_of("|||,'source':'db1'|,'details':'tier: gold'"));
 }
 
-// Nothing disturbs this alert, so all that is said about it can be checked.
-static void trigger_and_wait(void)
+// Most of the time, no earlier alert and no rate limit is left.
+static void calm_down(void)
 {
-    if (below(4)) { // and no rate limit does
+    if (below(4)) {
         resolve_all_but(0);
         pass(below(2) ? 61 : 901);
     }
     resolve_all_but(2);
-    trigger(some_service(), new_key(), "CRITICAL", "");
-    pass(300 + below(1200));
+}
+
+// Nothing disturbs this alert, so all that is said about it can be checked.
+static void trigger_undisturbed(void)
+{
+    const char *service = some_service();
+    if (has_feature(WITH_LOW_URGENCY) && below(4) == 0) // what wakes nobody must not delay it
+        trigger(service, new_key(), "WARNING", ",'ticket':true");
+    else if (has_feature(WITH_TESTS) && below(4) == 0)
+        trigger(service, "", "CRITICAL", ",'test':true");
+    trigger(service, new_key(), "CRITICAL", "");
+    pass(300 + below(generator.focus ? 2400 : 1200));
+}
+
+static void trigger_and_wait(void)
+{
+    calm_down();
+    trigger_undisturbed();
+}
+
+// Whoever was paged last acknowledges, and the service fails once more.
+static void trigger_twice(void)
+{
+    calm_down();
+    generator.focus = some_service();
+    trigger_undisturbed();
+    TELL("ricardo calls AlertService/AcknowledgeAlert {'alertId':'$newest'}");
+    pass(1 + below(300));
+    trigger_undisturbed();
+    generator.focus = NULL;
 }
 
 static void trigger_ticket(void)
@@ -330,7 +358,7 @@ static void break_provider(const char *providers, const char *healths, int lasts
         tell_edit();
     if (below(3) == 0)
         trigger_alert();
-    trigger_and_wait();
+    (below(4) ? trigger_and_wait : trigger_twice)();
     if (below(lasts_one_in))
         TELL("%s becomes working", provider);
 }
@@ -338,6 +366,22 @@ static void break_provider(const char *providers, const char *healths, int lasts
 static void refuse(void)
 {
     break_provider(below(2) ? "sms" : generator.providers, "refusing", 2);
+}
+
+static void switch_provider(const char *provider, const char *disabled)
+{
+    TELL("ricardo changes ProviderService/UpdateProvider "
+         "{'provider':{'name':'%s','disabled':%s},'updateMask':'disabled'}",
+         provider, disabled);
+}
+
+static void disable_provider(void)
+{
+    const char *provider = one_of("sms|sms|voice|push");
+
+    switch_provider(provider, "true");
+    trigger_and_wait();
+    switch_provider(provider, "false");
 }
 
 static void fail_later(void)
@@ -392,10 +436,37 @@ static void edit_and_trigger(void)
     trigger_and_wait();
 }
 
+// Several settings of one service meet in one alert.
+static void pile_up_edits(void)
+{
+    calm_down();
+    generator.focus = some_service();
+    for (int n = 2 + below(3); n > 0; n--)
+        tell_timing_edit();
+    trigger_undisturbed();
+    generator.focus = NULL;
+}
+
+static void lose_phones(void)
+{
+    const char *user = some_user();
+    bool before_the_alert = below(3);
+
+    if (!before_the_alert) {
+        trigger_alert();
+        pass_seconds();
+    }
+    tell_lost_phones(user, true);
+    (before_the_alert ? trigger_and_wait : pass_minutes)();
+    if (below(3))
+        tell_lost_phones(user, false);
+}
+
 static void tell_event(void)
 {
     static const struct option options[] = {{ALWAYS, 6, trigger_alert},
                                             {ALWAYS, 4, trigger_and_wait},
+                                            {ALWAYS, 1, trigger_twice},
                                             {ALWAYS, 2, repeat_alert},
                                             {ALWAYS, 6, pass_seconds},
                                             {ALWAYS, 5, pass_minutes},
@@ -410,12 +481,15 @@ static void tell_event(void)
                                             {WITH_TESTS, 3, send_test},
                                             {WITH_DRILLS, 2, run_drill},
                                             {WITH_REFUSALS, 6, refuse},
+                                            {WITH_REFUSALS, 3, disable_provider},
                                             {WITH_LATE_FAILURES, 4, fail_later},
                                             {WITH_FLAKY_PROVIDERS, 4, fail_for_now},
                                             {WITH_OUTAGES, 2, lose_quorum},
                                             {WITH_EDITS, 4, tell_edit},
                                             {WITH_EDITS, 5, edit_and_trigger},
                                             {WITH_EDITS, 5, trigger_and_edit},
+                                            {WITH_EDITS, 5, pile_up_edits},
+                                            {WITH_LOST_PHONES, 4, lose_phones},
                                             {WITH_ANSWERS, 6, trigger_and_answer}};
 
     tell_one_of(options, G_N_ELEMENTS(options));
