@@ -8,6 +8,7 @@
 #include "base/text/utf8.h"
 #include "domain/pager/delivery/chat_command.h"
 #include "inbound/replies/chat_input.h"
+#include "inbound/replies/chat_options.h"
 #include "inbound/replies/slack_form.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
@@ -45,6 +46,9 @@ static void read_as(struct wf_arena *a, Wf__Channel chat, const char *body)
     check_text(in.trigger);
     check_text(in.response_url);
     check_text(in.token);
+    struct wf_err err;
+    if (wf_chat_check_options(&in, a, &err) != WF_OK)
+        check_text(err.msg);
     const char *post = wf_linked_post(a, &in.command, &link);
     WF_ASSERT(!post || !strpbrk(post, "/?#.%"));
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/core/private_replies.h"
 
+#include "api/core/spooling.h"
 #include "api/core/write.h"
 #include "base/text/utf8.h"
 #include "net/rpc/envelope.h"
@@ -72,5 +73,37 @@ void wf_reveal_error(struct wf_api *api, struct wf_call *call, struct wf_err *re
         refusal->code == WF_PERMISSION_DENIED ? "" : current_member_name(api, call);
     if (wf_state_reveal(api->reader, &a, member, incident_of(call), &holder.base))
         wf_utf8_copy(refusal->msg, sizeof refusal->msg, holder.message);
+    wf_drop_placeholder_hashes(refusal->msg);
     wf_arena_free(&a);
+}
+
+void wf_drop_placeholder_hashes(char *text)
+{
+    for (char *p = text; (p = strstr(p, WF_PLACEHOLDER_PREFIX)); p++)
+        if (wf_starts_with_placeholder(p))
+            memmove(p + strlen(WF_PRIVATE_TEXT), p + WF_PLACEHOLDER_LEN,
+                    strlen(p + WF_PLACEHOLDER_LEN) + 1);
+}
+
+// NOLINTNEXTLINE(misc-no-recursion): the API's messages do not contain themselves
+void wf_drop_all_placeholder_hashes(ProtobufCMessage *m)
+{
+    for (struct wf_field_iter it = wf_fields_of(m); wf_field_next(&it);)
+        if (it.text)
+            wf_drop_placeholder_hashes((char *)(uintptr_t)*it.text);
+        else
+            wf_drop_all_placeholder_hashes(it.nested);
+}
+
+void wf_warn_of_unreadable_page(struct wf_api *api, struct wf_call *call,
+                                ProtobufCMessage *response)
+{
+    bool pages = response->descriptor == &wf__call_people_response__descriptor ||
+                 response->descriptor == &wf__trigger_alert_response__descriptor;
+
+    if (pages && wf_spool_stranded(api) && wf_state_is_private(api->reader, incident_of(call)))
+        *(const char **)wf_field_at(response, "warning") =
+            "The incident is private and there is no quorum, so nobody can read your message, and "
+            "new responders cannot read the incident, until the quorum is back. The page says only "
+            "\"" WF_PRIVATE_TEXT "\": phone them.";
 }

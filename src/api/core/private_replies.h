@@ -18,4 +18,13 @@ int wf_reveal_scratch(struct wf_api *api, struct wf_call *call, struct wf_err *e
 // Likewise for the message of a refusal.
 void wf_reveal_error(struct wf_api *api, struct wf_call *call, struct wf_err *refusal);
 
+// Turns the placeholders whose texts are gone into "Private incident", in place: those of a refused request, and
+// those in a remembered response after the incident was opened. The message must have been unpacked.
+void wf_drop_placeholder_hashes(char *text);
+void wf_drop_all_placeholder_hashes(ProtobufCMessage *m);
+
+// Sets the warning of a response to a page, if it was for a private incident and there is no quorum.
+void wf_warn_of_unreadable_page(struct wf_api *api, struct wf_call *call,
+                                ProtobufCMessage *response);
+
 #endif

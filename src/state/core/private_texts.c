@@ -229,3 +229,10 @@ bool wf_state_reveal(struct wf_state_reader *r, struct wf_arena *a, const char *
     wf_private_reveal(r->db, a, user, wf_incident_number(incident_id), m);
     return wf_reader_finish(r, WF_OK, NULL) == WF_OK;
 }
+
+bool wf_state_is_private(struct wf_state_reader *r, const char *incident_id)
+{
+    bool is_private = wf_incident_is_private(r->db, wf_incident_number(incident_id));
+
+    return wf_reader_finish(r, WF_OK, NULL) == WF_OK && is_private;
+}

@@ -42,5 +42,6 @@ bool wf_private_reveal(struct wf_db *db, struct wf_arena *a, const char *user, u
 // The same on a reader. False if the database has failed.
 bool wf_state_reveal(struct wf_state_reader *r, struct wf_arena *a, const char *user,
                      const char *incident_id, ProtobufCMessage *m);
+bool wf_state_is_private(struct wf_state_reader *r, const char *incident_id);
 
 #endif

@@ -204,6 +204,14 @@ bool wf_need_names(struct wf_op *op, const char *field, const char **names, size
     return wf_need_names_up_to(op, field, names, n, WF_LIST_MAX);
 }
 
+// Refusals are remembered and may be audited, so they cannot quote a private incident's text.
+static const char *name_to_quote(struct wf_op *op, const char *name)
+{
+    bool hidden = op->private_incident != 0 && wf_starts_with_placeholder(name);
+
+    return hidden && wf_has_schema(op, WF_SCHEMA_7) ? "the same item" : name;
+}
+
 bool wf_need_names_up_to(struct wf_op *op, const char *field, const char **names, size_t n, int max)
 {
     bool good = true;
@@ -218,7 +226,7 @@ bool wf_need_names_up_to(struct wf_op *op, const char *field, const char **names
         for (size_t j = 0; j < i && (good || n <= WF_LIST_MAX); j++)
             if (strcmp(names[i], names[j]) == 0)
                 good = wf_refuse_field(op, WF_WHY_TWICE, item, 0, "%s names %s twice", field,
-                                       names[i]);
+                                       name_to_quote(op, names[i]));
     }
     return good;
 }

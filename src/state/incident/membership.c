@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/incident/membership.h"
 
+#include "proto/time.h"
 #include "state/core/db/rows.h"
 #include "state/core/events/audit.h"
 #include "state/core/events/events.h"
@@ -63,7 +64,31 @@ static void warn_members(struct wf_op *op, const Wf__Incident *inc, const Wf__Ev
                                                  .n_to_users = joined ? 0 : e->privacy->n_users));
 }
 
-// Returns the event, or NULL if all of the users are members already.
+// True if the command is spooled, and the user was removed after it or without its server's knowledge.
+static bool was_removed_meanwhile(struct wf_op *op, uint64_t incident, const char *user)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (!op->spooled || !wf_has_schema(op, WF_SCHEMA_7))
+        return false;
+    uint64_t known = op->spooled->private_page ? op->spooled->private_page->known_seq : 0;
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    sqlite3_stmt *q = wf_db_query(db, "SELECT seq FROM events WHERE incident = ? AND kind = ?",
+                                  "ii", (int64_t)incident, (int64_t)WF__EVENT__WHAT_PRIVACY);
+    bool removed = false;
+    while (!removed && wf_db_next(db, q)) {
+        const Wf__Event *e = wf_event_read(db, op->arena, (uint64_t)sqlite3_column_int64(q, 0));
+        // A restore gives out the numbers of lost events again, so the time counts too.
+        removed = e && e->privacy->action == WF__PRIVACY_ACTION__MEMBER_REMOVED &&
+                  strcmp(e->privacy->users[0], user) == 0 &&
+                  (e->seq > known || wf_timestamp_ms(e->at) > wf_when(op));
+        wf_arena_back(op->arena, mark);
+    }
+    wf_db_done(q);
+    return removed;
+}
+
+// Returns the event, or NULL if nobody is added.
 static const Wf__Event *admit(struct wf_op *op, const Wf__Incident *inc, const char *const *users,
                               size_t n)
 {
@@ -76,7 +101,8 @@ static const Wf__Event *admit(struct wf_op *op, const Wf__Incident *inc, const c
     size_t n_added = 0;
 
     for (size_t i = 0; i < n; i++) {
-        if (wf_incident_has_member(db, incident, users[i]) || !wf_user_find(db, users[i], &user))
+        if (wf_incident_has_member(db, incident, users[i]) || !wf_user_find(db, users[i], &user) ||
+            was_removed_meanwhile(op, incident, users[i]))
             continue;
         wf_db_run(db, "INSERT INTO incident_members VALUES(?, ?)", "is", (int64_t)incident,
                   users[i]);

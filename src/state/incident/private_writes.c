@@ -7,10 +7,13 @@
 #include "base/limits/state.h"
 #include "base/text/words.h"
 #include "proto/fields.h"
+#include "proto/time.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/savepoint.h"
 #include "state/core/private_texts.h"
 #include "state/core/refuse.h"
+#include "state/core/resources/update.h"
+#include "state/incident/incident.h"
 #include "state/incident/notes.h"
 
 enum { TEXTS_MAX = 1024 }; // in one request: several times those of a whole incident
@@ -18,6 +21,8 @@ enum { TEXTS_MAX = 1024 }; // in one request: several times those of a whole inc
 // IDs, names of users and teams, and field masks. All other strings of a request are hidden.
 #define VISIBLE_FIELDS                                                                             \
     "request_id incident_id alert_id id first_responder to owner user users paths"
+// What an update can change without replacing a text.
+#define VISIBLE_PATHS "severity closed owner support_tickets customers_affected"
 
 enum treatment {
     UNSUPPORTED,
@@ -72,15 +77,20 @@ static ProtobufCMessage *request_of(const Wf__Command *c)
     return (ProtobufCMessage *)c->add_note; // any member of the oneof
 }
 
-uint64_t wf_private_incident_of(struct wf_db *db, const Wf__Command *c)
+static uint64_t incident_of(const Wf__Command *c)
 {
-    if (treatment_of(c) == UNSUPPORTED)
-        return 0;
     const ProtobufCMessage *wrapped = wf_field_message(request_of(c), "request");
     const char *id = wf_field_text(wrapped ? wrapped : request_of(c), "incident_id");
+
     if (c->request_case == WF__COMMAND__REQUEST_UPDATE_INCIDENT && c->update_incident->incident)
         id = c->update_incident->incident->id;
-    uint64_t incident = wf_incident_number(id);
+    return wf_incident_number(id);
+}
+
+uint64_t wf_private_incident_of(struct wf_db *db, const Wf__Command *c)
+{
+    uint64_t incident = treatment_of(c) == UNSUPPORTED ? 0 : incident_of(c);
+
     return wf_incident_is_private(db, incident) ? incident : 0;
 }
 
@@ -107,6 +117,8 @@ bool wf_need_not_private(struct wf_op *op, const char *field, uint64_t incident)
                       "it to everyone first");
 }
 
+// --- requests with texts ------------------------------------------------------------------------
+
 // NOLINTNEXTLINE(misc-no-recursion): requests do not contain themselves
 static void hide_fields(struct wf_op *op, ProtobufCMessage *m, size_t *texts)
 {
@@ -127,59 +139,52 @@ bool wf_hide_request(struct wf_op *op, ProtobufCMessage *request)
                      "the request has %zu texts, at most %d: shorten its lists", texts, TEXTS_MAX);
 }
 
-static const char *join_lines(struct wf_arena *a, const char *first, const char *second)
+// replaces: the request's texts take the place of stored texts.
+// NOLINTNEXTLINE(misc-no-recursion): requests do not contain themselves
+static bool overwrites_text(const ProtobufCMessage *m, bool replaces)
 {
-    return wf_arena_printf(a, "%s%s%s", first, *first && *second ? "\n\n" : "", second);
+    bool found = false;
+
+    for (struct wf_field_iter it = wf_fields_of(m); !found && wf_field_next(&it);)
+        if (!it.text)
+            found = overwrites_text(it.nested, replaces);
+        else if (strcmp(it.field->name, "paths") == 0)
+            found = !wf_word_among(*it.text, VISIBLE_PATHS);
+        else if (!wf_word_among(it.field->name, VISIBLE_FIELDS))
+            found = replaces || strcmp(*it.text, WF_PRIVATE_TEXT) == 0;
+    return found;
 }
 
-// Removes the text from a page, and returns it. An alert keeps what routes and deduplicates it.
-static const char *take_page_text(struct wf_op *op)
+// Clients before 0.5.0 read "Private incident" for every text. Their editors send that back, also in a new sitrep.
+static bool need_no_blind_overwrite(struct wf_op *op)
 {
-    if (op->cmd->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE) {
-        Wf__CallPeopleRequest *r = op->cmd->call_people;
-        const char *text = join_lines(op->arena, r->why, r->url);
-        wf_need_line(op, "why", r->why, 1, WF_SUMMARY_MAX);
-        wf_need_url(op, "url", r->url, 0);
-        r->why = WF_PRIVATE_TEXT;
-        r->url = "";
-        return text;
-    }
-    Wf__Signal *s = op->cmd->trigger_alert->signal;
-    if (!s)
-        return "";
-    const char **fields[] = {&s->summary, &s->details,     &s->source,
-                             &s->url,     &s->runbook_url, &s->runbook_text};
-    const char *text = "";
-    for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
-        text = join_lines(op->arena, text, *fields[i]);
-        *fields[i] = "";
-    }
-    return text;
-}
+    const ProtobufCMessage *request = request_of(op->cmd);
+    int client = wf_client_schema(op);
+    bool replaces =
+        op->cmd->request_case == WF__COMMAND__REQUEST_CORRECT_EVENT ||
+        protobuf_c_message_descriptor_get_field_by_name(request->descriptor, "update_mask");
 
-static void run_page(struct wf_op *op, void (*rule)(struct wf_op *op))
-{
-    const char *text = take_page_text(op);
-
-    if (wf_fits(op))
-        rule(op);
-    if (!wf_fits(op) || !*text)
-        return;
-    text = wf_arena_printf(op->arena, "Paged responders: %s", text);
-    wf_note_append(op, op->private_incident,
-                   wf_private_hide(op, wf_arena_cut(op->arena, text, WF_BODY_MAX)));
+    return !wf_has_schema(op, WF_SCHEMA_7) || client == 0 || client >= WF_SCHEMA_6 ||
+           !overwrites_text(request, replaces) ||
+           wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_PRIVATE_INCIDENT,
+                     "INC-%" PRIu64 " is private, and this client is too old to read the texts "
+                     "that it would replace: upgrade the client, or use the console",
+                     op->private_incident);
 }
 
 static void run_hidden(struct wf_op *op, void (*rule)(struct wf_op *op))
 {
     if (op->spooled) { // a post that is rejected at the merge is quoted in the event log
-        wf_refuse(
-            op, WF_FAILED_PRECONDITION, WF_WHY_PRIVATE_INCIDENT,
-            "INC-%" PRIu64
-            " is private, so notes and sitreps need a quorum: post this when the quorum is back",
-            op->private_incident);
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_PRIVATE_INCIDENT,
+                  "INC-%" PRIu64
+                  " is private, so %s need a quorum: post this when the quorum is back",
+                  op->private_incident,
+                  wf_has_schema(op, WF_SCHEMA_7) ? "notes, sitreps and all other changes"
+                                                 : "notes and sitreps");
         return;
     }
+    if (!need_no_blind_overwrite(op))
+        return;
     struct wf_meta before = wf_apply_try(op);
     if (wf_hide_request(op, request_of(op->cmd)))
         rule(op);
@@ -189,13 +194,97 @@ static void run_hidden(struct wf_op *op, void (*rule)(struct wf_op *op))
         wf_apply_take_back(op, &before);
 }
 
+// --- pages --------------------------------------------------------------------------------------
+
+static const char *join_lines(struct wf_arena *a, const char *first, const char *second)
+{
+    return wf_arena_printf(a, "%s%s%s", first, *first && *second ? "\n\n" : "", second);
+}
+
+// Removes the text from a page, and returns it. An alert keeps what routes and deduplicates it.
+static const char *take_page_text(struct wf_arena *a, const Wf__Command *c)
+{
+    if (c->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE) {
+        Wf__CallPeopleRequest *r = c->call_people;
+        const char *text = join_lines(a, r->why, r->url);
+        r->why = WF_PRIVATE_TEXT;
+        r->url = "";
+        return text;
+    }
+    Wf__Signal *s = c->trigger_alert->signal;
+    if (!s)
+        return "";
+    const char **fields[] = {&s->summary, &s->details,     &s->source,
+                             &s->url,     &s->runbook_url, &s->runbook_text};
+    const char *text = "";
+    for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
+        text = join_lines(a, text, *fields[i]);
+        *fields[i] = "";
+    }
+    return text;
+}
+
+// Returns 0 if there is no such incident.
+static wf_unix_ms time_declared(struct wf_db *db, struct wf_arena *a, uint64_t incident)
+{
+    const Wf__Incident *inc = wf_incident_read(db, a, incident, false);
+
+    return inc ? wf_timestamp_ms(inc->declared_at) : 0;
+}
+
+Wf__PrivatePage *wf_private_page_split(struct wf_db *db, struct wf_arena *a, const Wf__Command *c)
+{
+    uint64_t incident = treatment_of(c) == PAGE ? wf_private_incident_of(db, c) : 0;
+
+    if (incident == 0)
+        return NULL;
+    Wf__PrivatePage *page = WF_NEW(a, Wf__PrivatePage, wf__private_page__init);
+    page->text = take_page_text(a, c);
+    page->declared_ms = time_declared(db, a, incident);
+    return page;
+}
+
+// Returns the message that was split from a spooled page, or NULL.
+static const Wf__PrivatePage *spooled_message(const struct wf_op *op)
+{
+    return op->spooled && treatment_of(op->cmd) == PAGE ? op->spooled->private_page : NULL;
+}
+
+// The incident of a spooled page may have been opened since, or lost in a restore.
+static void run_page(struct wf_op *op, void (*rule)(struct wf_op *op))
+{
+    const Wf__PrivatePage *spooled = spooled_message(op);
+    uint64_t incident = incident_of(op->cmd);
+
+    if (op->cmd->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE) {
+        wf_need_line(op, "why", op->cmd->call_people->why, 1, WF_SUMMARY_MAX);
+        wf_need_url(op, "url", op->cmd->call_people->url, 0);
+    }
+    if (spooled && spooled->declared_ms != time_declared(&op->s->db, op->arena, incident))
+        wf_refuse(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_INCIDENT,
+                  "a restore has lost the private incident INC-%" PRIu64, incident);
+    const char *text = spooled ? spooled->text : take_page_text(op->arena, op->cmd);
+    if (wf_fits(op))
+        rule(op);
+    if (!wf_fits(op) || !*text)
+        return;
+    text = wf_arena_printf(op->arena, "Paged responders: %s", text);
+    text = wf_arena_cut(op->arena, text, WF_BODY_MAX);
+    wf_note_append(op, incident, op->private_incident ? wf_private_hide(op, text) : text);
+}
+
+// --- all commands -------------------------------------------------------------------------------
+
 void wf_run_with_privacy(struct wf_op *op, void (*rule)(struct wf_op *op))
 {
     struct wf_err why;
 
     op->private_incident = wf_private_incident_of(&op->s->db, op->cmd);
     if (op->private_incident == 0) {
-        rule(op);
+        if (spooled_message(op))
+            run_page(op, rule);
+        else
+            rule(op);
         return;
     }
     wf_private_salt_digest(op);

@@ -24,4 +24,8 @@ bool wf_need_not_private(struct wf_op *op, const char *field, uint64_t incident)
 // Returns the private incident that wf_run_with_privacy() would hide the command's texts for, or 0.
 uint64_t wf_private_incident_of(struct wf_db *db, const Wf__Command *c);
 
+// If the command pages somebody for a private incident, removes its message and returns that. Otherwise NULL.
+// A spool stores the two apart, so that whatever quotes a spooled command has nothing private to quote.
+Wf__PrivatePage *wf_private_page_split(struct wf_db *db, struct wf_arena *a, const Wf__Command *c);
+
 #endif

@@ -52,6 +52,16 @@ static void store(struct wf_op *op, const Wf__Postmortem *p)
 }
 
 // The timeline begins with the incident's first event and its end.
+// A private incident gets its post-mortem only when it is opened, which may be long after its resolution.
+static uint64_t resolution_seq(struct wf_op *op, const Wf__Incident *inc)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_7))
+        return op->s->meta.last_seq;
+    return (uint64_t)wf_db_int(
+        &op->s->db, 0, "SELECT seq FROM events WHERE incident = ? AND kind = ? ORDER BY seq DESC",
+        "ii", (int64_t)wf_incident_number(inc->id), (int64_t)WF__EVENT__WHAT_STATE_CHANGED);
+}
+
 static Wf__Postmortem *first_draft(struct wf_op *op, const Wf__Incident *inc)
 {
     Wf__Postmortem *p = WF_NEW(op->arena, Wf__Postmortem, wf__postmortem__init);
@@ -64,7 +74,7 @@ static Wf__Postmortem *first_draft(struct wf_op *op, const Wf__Incident *inc)
     p->timeline_seqs[p->n_timeline_seqs++] =
         (uint64_t)wf_db_int(&op->s->db, 0, "SELECT min(seq) FROM events WHERE incident = ?", "i",
                             (int64_t)wf_incident_number(inc->id));
-    p->timeline_seqs[p->n_timeline_seqs++] = op->s->meta.last_seq;
+    p->timeline_seqs[p->n_timeline_seqs++] = resolution_seq(op, inc);
     return p;
 }
 

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "base/limits/state.h"
+#include "state/core/events/events.h"
 #include "state/core/private_texts.h"
 
 static int declare_private(struct world *w, const char *title, uint8_t seed)
@@ -238,6 +239,89 @@ static void pages_leave_room_for_texts_and_opening_waits_for_a_redaction(void **
     world_close(&w);
 }
 
+// Sends the request as ricardo's CLI of 0.4.0.
+static int do_as_older_client(struct world *w, ProtobufCMessage *request)
+{
+    uint8_t older[1024];
+    size_t len;
+    uint8_t *packed = world_pack(w, "ricardo", request, &len);
+    Wf__Command *c = wf__command__unpack(NULL, len, packed);
+
+    c->caller->client_schema = WF_SCHEMA_5;
+    assert_true(wf__command__get_packed_size(c) <= sizeof older);
+    int code = world_apply(w, older, wf__command__pack(c, older));
+    wf__command__free_unpacked(c, NULL);
+    free(packed);
+    return code;
+}
+
+static void a_client_that_cannot_read_a_text_cannot_replace_it(void **state)
+{
+    Wf__AmendSitrepRequest amend = WF__AMEND_SITREP_REQUEST__INIT;
+    Wf__PostSitrepRequest post = WF__POST_SITREP_REQUEST__INIT;
+    Wf__UpdateIncidentRequest update = WF__UPDATE_INCIDENT_REQUEST__INIT;
+    Wf__Sitrep amended = WF__SITREP__INIT;
+    Wf__Incident facts = WF__INCIDENT__INIT;
+    struct world w;
+
+    (void)state;
+    setup(&w);
+    assert_int_equal(sitrep(&w, "ricardo", "The bucket was public"), WF_OK);
+    amend.incident_id = post.incident_id = facts.id = INC;
+    amend.sitrep = &amended;
+    amended.number = 1;
+    amended.impact = "500 accounts";
+    assert_int_equal(do_as_older_client(&w, &amend.base), WF_FAILED_PRECONDITION);
+    refused(&w, "PRIVATE_INCIDENT", "upgrade the client");
+    assert_int_equal(world_do(&w, "ricardo", &amend.base), WF_OK);
+    post.impact = post.being_done = post.who = "New";
+    post.what_is_broken = WF_PRIVATE_TEXT; // from its editor
+    assert_int_equal(do_as_older_client(&w, &post.base), WF_FAILED_PRECONDITION);
+    post.what_is_broken = "New";
+    assert_int_equal(do_as_older_client(&w, &post.base), WF_OK);
+    update.incident = &facts;
+    facts.severity = WF__SEVERITY__SEV1;
+    update.update_mask = MASK("severity", "services"); // it has read an empty list
+    assert_int_equal(do_as_older_client(&w, &update.base), WF_FAILED_PRECONDITION);
+    update.update_mask = MASK("severity");
+    assert_int_equal(do_as_older_client(&w, &update.base), WF_OK);
+    world_close(&w);
+}
+
+static void a_refusal_quotes_no_placeholder(void **state)
+{
+    Wf__UpdateIncidentRequest update = WF__UPDATE_INCIDENT_REQUEST__INIT;
+    Wf__Incident facts = WF__INCIDENT__INIT;
+    struct world w;
+
+    (void)state;
+    setup(&w);
+    update.incident = &facts;
+    facts.id = INC;
+    facts.services = (const char *[]){"payroll", "payroll"};
+    facts.n_services = 2;
+    assert_int_equal(world_do(&w, "ricardo", &update.base), WF_INVALID_ARGUMENT);
+    refused(&w, "TWICE", "names the same item twice");
+    world_close(&w);
+}
+
+static void the_postmortem_of_an_opened_incident_ends_with_its_resolution(void **state)
+{
+    Wf__GetPostmortemRequest get = WF__GET_POSTMORTEM_REQUEST__INIT;
+    struct world w;
+
+    (void)state;
+    setup(&w);
+    assert_int_equal(change(&w, "ricardo", WF__INCIDENT_STATE__RESOLVED), WF_OK);
+    assert_int_equal(disclose(&w, "ricardo"), WF_OK);
+    get.incident_id = INC;
+    const Wf__Postmortem *p = ((Wf__GetPostmortemResponse *)query(&w, &get.base))->postmortem;
+    assert_int_equal(p->n_timeline_seqs, 2);
+    assert_int_equal(wf_event_read(&w.s->db, &w.s->arena, p->timeline_seqs[1])->what_case,
+                     WF__EVENT__WHAT_STATE_CHANGED);
+    world_close(&w);
+}
+
 static void an_unfinished_upgrade_refuses_the_declaration(void **state)
 {
     struct world w;
@@ -262,6 +346,9 @@ int main(void)
         cmocka_unit_test(no_claim_or_rotation_brings_a_removed_member_back),
         cmocka_unit_test(a_long_resolved_incident_opens_in_batches),
         cmocka_unit_test(pages_leave_room_for_texts_and_opening_waits_for_a_redaction),
+        cmocka_unit_test(a_client_that_cannot_read_a_text_cannot_replace_it),
+        cmocka_unit_test(a_refusal_quotes_no_placeholder),
+        cmocka_unit_test(the_postmortem_of_an_opened_incident_ends_with_its_resolution),
         cmocka_unit_test(an_unfinished_upgrade_refuses_the_declaration),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
