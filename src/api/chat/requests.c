@@ -16,6 +16,7 @@
 #include "inbound/replies/button.h"
 #include "inbound/replies/slash.h"
 #include "html/site/draft.h"
+#include "inbound/replies/chat_options.h"
 #include "state/paging.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/provider_reads.h"
@@ -254,6 +255,8 @@ static int begin_command(struct wf_visit *v, struct wf_err *err)
         return wf_fail(err, WF_INVALID_ARGUMENT,
                        "the command has %zu bytes, and the limit is %d: shorten it",
                        strlen(c->text), WF_BODY_MAX);
+    if ((rc = wf_chat_check_options(&in, v->arena, err)) != WF_OK)
+        return rc;
     c->provider = v->note;
     if (chat_of(v) == WF__CHANNEL__MATTERMOST && !quote_linked_post(v, c))
         return wf_fail(err, WF_UNAVAILABLE, "the request waits for Mattermost");

@@ -129,13 +129,13 @@ static const char *unavailable_text(const struct wf_err *err)
 static void read_failure(struct answer *a, const struct wf_err *err)
 {
     a->failed = true;
-    if (err->code != WF_UNAVAILABLE)
-        a->text = wf_arena_printf(a->v->arena, "Nothing was done: %s", worded(a, err->msg));
-    else if (a->in.source == WF_CHAT_TYPED && a->in.command.text && *a->in.command.text)
-        a->text = wf_arena_printf(a->v->arena, "%s\nYour command:\n%s", unavailable_text(err),
-                                  a->in.command.text);
-    else
-        a->text = unavailable_text(err);
+    a->text = err->code == WF_UNAVAILABLE
+                  ? unavailable_text(err)
+                  : wf_arena_printf(a->v->arena, "Nothing was done: %s", worded(a, err->msg));
+    if ((err->code == WF_UNAVAILABLE || wf_reason_is(err->reason, WF_WHY_UNKNOWN_FIELD)) &&
+        a->in.source == WF_CHAT_TYPED && a->in.command.text && *a->in.command.text)
+        a->text =
+            wf_arena_printf(a->v->arena, "%s\nYour command:\n%s", a->text, a->in.command.text);
 }
 
 static const char *with_quorum_warning(struct wf_visit *v, const char *text, bool stale)

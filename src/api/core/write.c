@@ -109,6 +109,7 @@ void wf_write_refuse(struct wf_api *api, struct wf_call *call, const result *r)
     wf_reveal_error(api, call, &err);
     // Move each message to its violation, so that it is not freed twice.
     for (size_t i = 0; r->detail && i < r->detail->n_violations && i < r->n_messages; i++) {
+        wf_drop_placeholder_hashes((char *)(uintptr_t)r->messages[i]);
         r->detail->violations[i]->message = r->messages[i];
         r->messages[i] = NULL;
     }
@@ -170,6 +171,7 @@ static bool reply_described(struct wf_api *api, struct wf_call *call, struct wf_
             if (it.nested && it.nested->descriptor == &wf__alert__descriptor)
                 wf_state_explain_waits(api->reader, &arena, (Wf__Alert *)it.nested);
         wf_state_describe(api->reader, &arena, m, (struct wf_time_zone){0});
+        wf_warn_of_unreadable_page(api, call, m);
         wf_call_reply(call, m);
     }
     wf_arena_free(&arena);
@@ -177,7 +179,8 @@ static bool reply_described(struct wf_api *api, struct wf_call *call, struct wf_
 }
 
 // False if the response has no placeholders of a private incident, or must keep them.
-static bool reply_revealed(struct wf_api *api, struct wf_call *call, struct wf_bytes response)
+static bool reply_revealed(struct wf_api *api, struct wf_call *call, struct wf_bytes response,
+                           bool repeated)
 {
     struct wf_err err;
     if (!wf_may_have_placeholder(response.data, response.len))
@@ -186,7 +189,16 @@ static bool reply_revealed(struct wf_api *api, struct wf_call *call, struct wf_b
     if (wf_buf_append(&api->scratch, response.data, response.len) != WF_OK ||
         wf_reveal_scratch(api, call, &err) != WF_OK)
         return false;
-    wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
+    ProtobufCMessage *m = repeated ? protobuf_c_message_unpack(wf_call_method(call)->response, NULL,
+                                                               api->scratch.len, api->scratch.data)
+                                   : NULL;
+    if (m) {
+        wf_drop_all_placeholder_hashes(m);
+        wf_call_reply(call, m);
+        protobuf_c_message_free_unpacked(m, NULL);
+    } else {
+        wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
+    }
     return true;
 }
 
@@ -195,7 +207,8 @@ static void reply(struct wf_api *api, const struct write *w, struct wf_bytes res
 {
     if (w->x.finish)
         w->x.finish(api, w->call, response, repeated, w->x.extra);
-    else if (!reply_described(api, w->call, response) && !reply_revealed(api, w->call, response))
+    else if (!reply_described(api, w->call, response) &&
+             !reply_revealed(api, w->call, response, repeated))
         wf_call_reply_packed(w->call, response.data, response.len);
 }
 

@@ -139,6 +139,8 @@ static void warn(struct wf_cli *cli, const ProtobufCMessage *response)
     }
     if (*near)
         wf_cli_aside(cli, "a limit is near: %s", near);
+    if (*wf_field_text(response, "warning"))
+        wf_cli_put_clean(cli->err, "Warning: ", wf_field_text(response, "warning"), cli->width_err);
     if (shadow)
         wf_cli_aside(cli, "SHADOW MODE: the service pages nobody");
 }

@@ -419,7 +419,7 @@ static int take_judged(struct wf_gasp *g, const Wf__Command *c, struct wf_bytes 
         return WF_OK;
     item.post = r->post;
     g->copy->posts += r->post ? item.id : 0;
-    wf_spooled_promise(g->copy->state, &item);
+    wf_spooled_promise(g->copy->state, &g->arena, c, &item);
     note_hearsay(g, &item);
     // The first try may be a thief's. The merge drops a true twin.
     return r->code == WF_OK && (!r->repeated || item.judged_at != 0) ? keep(g, &item) : WF_OK;

@@ -128,10 +128,17 @@ void wf_spooled_heed(struct wf_op *op, const char *person, int64_t alert)
     h->alert = alert;
 }
 
-void wf_spooled_promise(const struct wf_state *copy, Wf__SpoolItem *item)
+void wf_spooled_promise(struct wf_state *copy, struct wf_arena *a, const Wf__Command *c,
+                        Wf__SpoolItem *item)
 {
     item->person = copy->heeded.person;
     item->alert = (uint64_t)copy->heeded.alert;
+    if (copy->schema < WF_SCHEMA_7 ||
+        !(item->private_page = wf_private_page_split(&copy->db, a, c)))
+        return;
+    struct wf_bytes packed = wf_row_pack(a, &c->base);
+    item->command = (ProtobufCBinaryData){packed.len, (uint8_t *)(uintptr_t)packed.data};
+    item->private_page->known_seq = copy->alone->known_seq;
 }
 
 const char *wf_spooled_mark(struct wf_op *op, Wf__PagerRecord *r, const char *sentence)

@@ -39,8 +39,10 @@ static inline bool wf_spooled_is_own(const Wf__SpoolItem *item)
 
 // In a private copy the response is the Result of the last item's command.
 void wf_spooled_merge(struct wf_op *op, const Wf__SpoolCommand *c);
-// Notes in an item that the copy has just merged whose word it is. The name belongs to the copy.
-void wf_spooled_promise(const struct wf_state *copy, Wf__SpoolItem *item);
+// Notes in an item that the copy has just merged whose word it is. The name belongs to the copy. Moves the message of
+// a private page out of c, which is the item's command.
+void wf_spooled_promise(struct wf_state *copy, struct wf_arena *a, const Wf__Command *c,
+                        Wf__SpoolItem *item);
 void wf_spooled_signal(struct wf_op *op, const Wf__SignalCommand *c);
 
 // Return the number of the row that a number stands for.

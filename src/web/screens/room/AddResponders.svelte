@@ -8,6 +8,7 @@
   import { ScheduleService } from '$proto/schedule_pb';
   import { all, client } from '../../api/client';
   import { isPrivate } from '../../api/incident';
+  import { link } from '../../api/link';
   import { clock, localDate, MINUTE, moment, startOfDay, wallClock, wire } from '../../api/time';
   import { matches } from '../../forms/pages';
   import Picker from '../../forms/Picker.svelte';
@@ -142,7 +143,10 @@
 
 <Dialog title="Add responders" {verb} {submit} {onclose}>
   <p class="dim">Watchfire pages them until they accept or decline.</p>
-  {#if isPrivate(incident)}<p class="notice">
+  {#if isPrivate(incident) && $link.state === 'no quorum'}<p class="notice warn">
+      The page says only “Private incident”. Until the quorum is back, nobody can read your message, and new responders
+      cannot read the incident. Phone them too.
+    </p>{:else if isPrivate(incident)}<p class="notice">
       They become members. The page says only “Private incident”, and your message goes into the timeline.
     </p>{/if}
   <div class="field">

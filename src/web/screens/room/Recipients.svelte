@@ -4,6 +4,7 @@
   import { IncidentVisibility } from '$proto/incident_pb';
   import { StakeholderService, type UpdateRecipient } from '$proto/stakeholder_pb';
   import { client } from '../../api/client';
+  import { link } from '../../api/link';
   import { query } from '../../api/live';
   import { changes } from '../../api/words';
   import { resourceName } from '../../shell/names.svelte';
@@ -60,7 +61,12 @@
 </script>
 
 <div class="recipients stack tight" aria-live="polite">
-  {#if visibility === IncidentVisibility.PRIVATE}
+  {#if visibility && !incidentId && $link.state === 'no quorum'}
+    <p class="notice warn">
+      A private or quiet incident cannot be declared without a quorum. Wait for the quorum, or declare an open incident
+      with a title that everybody may read.
+    </p>
+  {:else if visibility === IncidentVisibility.PRIVATE}
     <p class="notice" data-private>
       Only members can read this. Stakeholders, chat and webhooks get nothing. The incident’s people, times and alerts
       stay visible.
