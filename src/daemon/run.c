@@ -448,6 +448,7 @@ static int open_press(struct run *r, struct wf_err *err)
 {
     r->crew.threads[r->crew.n++] = &r->press.thread;
     r->press.gasp = r->lifeboat.gasp;
+    r->press.unread_status = &r->lifeboat.unread_status;
     return wf_press_open(&r->press, r->config, wf_consensus_hub(r->consensus), r->state, err);
 }
 

@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "delivery/gasp/posts.h"
 
+#include "base/limits/posts.h"
 #include "base/limits/state.h"
 #include "state/paging/spool/posts.h"
 
 Wf__SpooledPost *wf_gasp_draft(struct wf_gasp *g, const Wf__Command *c, Wf__SpoolItem item)
 {
-    // The copy adds an incident's title and services at most.
-    enum { GROWTH = WF_TITLE_MAX + (WF_LIST_MAX + 4) * (WF_NAME_MAX + 2) };
+    // The copy adds a summary, the recipients, and an incident's title and services at most. For a status post, it
+    // adds three lists of components instead of the services.
+    enum { LIST = (WF_LIST_MAX + 4) * (WF_NAME_MAX + 2) };
+    bool status = c->request_case == WF__COMMAND__REQUEST_POST_STATUS ||
+                  c->request_case == WF__COMMAND__REQUEST_CHAT;
+    int growth = WF_TITLE_MAX + 2 * WF_POST_LINE_MAX + (status ? 3 : 1) * LIST;
     bool may_post =
         wf_is_post((int)c->request_case) || c->request_case == WF__COMMAND__REQUEST_CHAT;
 
@@ -18,7 +23,7 @@ Wf__SpooledPost *wf_gasp_draft(struct wf_gasp *g, const Wf__Command *c, Wf__Spoo
     post->known_seq = g->alone.known_seq;
     post->draft = true;
     Wf__SpooledPost largest = *post;
-    largest.title = wf_arena_printf(&g->arena, "%*s", GROWTH, "");
+    largest.title = wf_arena_printf(&g->arena, "%*s", growth, "");
     item.post = &largest;
     return wf_backlog_check(&g->backlog, &g->arena, &item, false) == WF_OK ? post : NULL;
 }

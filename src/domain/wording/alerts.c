@@ -22,6 +22,12 @@ static const struct {
      "{user:user} is taking over the {detail:duty} role in {id} from {to_users:user}"},
     {WF__ALERT_KIND__TAKEOVER, "{user:user} is taking over command of {id} from {to_users:user}"},
     {WF__ALERT_KIND__SITREP_DUE, "A sitrep is due for {id}"},
+    {WF__ALERT_KIND__OUTAGE_RETURNED,
+     "The status page shows an outage< of {text}> again: a server that was cut off posted to {id}. "
+     "If the outage ended with {other_id}, merge {id} into {other_id}"},
+    {WF__ALERT_KIND__OUTAGE_RETURNED,
+     "The status page shows an outage< of {text}><{?number} again>: a server that was cut off "
+     "posted to {id}. If the outage is over, post a status update"},
     {WF__ALERT_KIND__COMMANDER_REQUEST,
      "{user:user} needs an incident commander for {id} of {other_id:service}: {text}"},
     {WF__ALERT_KIND__COMMANDER_REQUEST,
@@ -82,6 +88,8 @@ static const char *label_of(Wf__AlertKind kind)
     };
     if (kind == WF__ALERT_KIND__UPDATE_OVERDUE)
         return "Update overdue";
+    if (kind == WF__ALERT_KIND__OUTAGE_RETURNED)
+        return "Status page";
     return labels[kind];
 }
 

@@ -217,6 +217,8 @@ PROBLEM(SPOOL_REFUSED, SERVICES, WARNING, OWN_ALERT, "runbooks/refused-spool",
           TITLES(
               {"refused/*", "Spooled alerts are refused ({other_id}), and page nobody: see the event "
                             "log<. The first: {text}>"},
+              {"post/*", "A post that {user:user} sent without a quorum was rejected ({other_id}): "
+                         "\"{text}\". Tell its recipients what applies now. {detail}"},
               {"post/*", "A post that {user:user} sent without a quorum was rejected ({other_id}). "
                          "People may have read it: see the event log"},
               {NULL, "Spooled answers are refused ({other_id}), and stop nothing: see the event log"})))

@@ -74,6 +74,7 @@
     LOOK(Incident, GetOverview, VIEWER, wf_get_overview, query_overview) \
     READ(Incident, GetIncident, VIEWER, NULL, query_incident) \
     READ(Incident, ListIncidents, VIEWER, NULL, query_incidents) \
+    READ(Incident, PreviewMerge, VIEWER, NULL, wf_query_merge_preview) \
     READ(Incident, GetBrief, VIEWER, NULL, query_brief) \
     READ(Incident, ListSitreps, VIEWER, NULL, query_sitreps) \
     LOOK(Incident, RenderMarkdown, VIEWER, wf_render_markdown, NO_QUERY) \

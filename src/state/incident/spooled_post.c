@@ -7,6 +7,7 @@
 #include "proto/time.h"
 #include "state/core/db/rows.h"
 #include "state/core/events/events.h"
+#include "state/core/hooks.h"
 #include "state/core/queries/reader.h"
 #include "state/incident/incident.h"
 
@@ -51,6 +52,8 @@ void wf_post_record(struct wf_op *op, uint64_t incident, uint64_t seq)
     if (op->spooled)
         wf_db_run(&op->s->db, "REPLACE INTO spooled_posts VALUES(?, ?, ?, 0)", "iii",
                   (int64_t)op->spooled->id, (int64_t)incident, (int64_t)seq);
+    if (op->spooled && op->result.post)
+        op->s->hooks->audience_record(op, seq, op->result.post);
 }
 
 bool wf_post_is_pending(struct wf_db *db, const Wf__NoQuorumPost *mark)

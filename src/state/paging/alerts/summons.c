@@ -149,8 +149,11 @@ void wf_summons_fall_due(struct wf_op *op, const char *id)
                WF__ALERT_KIND__SITREP_DUE, *WF_FACTS(.id = id),
                wf_arena_printf(op->arena, "A sitrep is due: watchfire sitrep post %s", id));
     dismiss_others(&c);
-    // Who is called to a duplicate is still needed.
-    if (inc->resolved_at && inc->duplicate_of[0] == '\0' && !wf_muster_dismiss_all(op, inc)) {
+    // Who is called to a duplicate is still needed, unless it was merged into a resolved incident.
+    bool needed =
+        *inc->duplicate_of && !(wf_has_schema(op, WF_SCHEMA_7) &&
+                                wf_incident_survivor(&op->s->db, op->arena, inc)->resolved_at);
+    if (inc->resolved_at && !needed && !wf_muster_dismiss_all(op, inc)) {
         op->work = WF_DUE_STEP;
         due = op->time;
     }

@@ -2,6 +2,7 @@
 #include "state/paging/spool/posts.h"
 
 #include "base/limits/alerts.h"
+#include "base/limits/posts.h"
 #include "domain/pager/match/signal.h"
 #include "proto/time.h"
 #include "state/core/events/events.h"
@@ -70,9 +71,32 @@ static void resend_current_state(struct wf_op *op, const Wf__Command *c)
                 inc ? (int64_t)wf_incident_number(inc->id) : 0);
 }
 
+// Each post that had recipients gets an alert of its own, up to a limit. The others share one.
+static void page_operators(struct wf_op *op, const Wf__SpoolItem *item, const char *reason)
+{
+    enum { MINUTE_MS = 60000, ALERTS_A_MINUTE = 20 };
+    struct wf_arena *a = op->arena;
+    // The operators may have acknowledged an earlier alert.
+    const char *key = wf_arena_printf(a, "spool/post/%lld", (long long)op->time / MINUTE_MS);
+    const char *summary = wf_arena_printf(
+        a, "A post that %s sent without a quorum was rejected (%s)", item->person, reason);
+    Wf__MessageFacts facts = *WF_FACTS(.user = item->person, .other_id = reason);
+
+    for (int i = 1; *item->post->audience && !facts.text && i <= ALERTS_A_MINUTE; i++) {
+        const char *own = wf_arena_printf(a, "%s/%d", key, i);
+        if (wf_owners_find(&op->s->db, own) != 0)
+            continue;
+        key = own;
+        facts.text = wf_signal_line(a, item->post->summary, WF_POST_LINE_MAX);
+        facts.detail = wf_signal_line(a, item->post->audience, WF_POST_LINE_MAX);
+        summary =
+            wf_arena_printf(a, "%s: \"%s\". It went to: %s", summary, facts.text, facts.detail);
+    }
+    wf_owners_raise(op, key, true, summary, &facts);
+}
+
 void wf_post_reject(struct wf_op *op, const Wf__Command *c, const char *reason)
 {
-    enum { MINUTE_MS = 60000 };
     const Wf__SpoolItem *item = op->spooled;
     Google__Protobuf__Timestamp *at = wf_arena_time(op->arena, wf_when(op));
     struct wf_arena *a = op->arena;
@@ -88,12 +112,7 @@ void wf_post_reject(struct wf_op *op, const Wf__Command *c, const char *reason)
     wf_notices_warn(
         op, item->person,
         WF_NOTICE(POST_REJECTED, "Your post without a quorum was rejected", .starts_at = at));
-    // The operators may have acknowledged an earlier alert.
-    const char *key = wf_arena_printf(a, "spool/post/%lld", (long long)op->time / MINUTE_MS);
-    wf_owners_raise(op, key, true,
-                    wf_arena_printf(a, "A post that %s sent without a quorum was rejected (%s)",
-                                    item->person, reason),
-                    WF_FACTS(.user = item->person, .other_id = reason));
+    page_operators(op, item, reason);
 }
 
 // An earlier attempt with the same request ID has reached the log. The node's numbers name that post.

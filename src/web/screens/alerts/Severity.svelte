@@ -16,6 +16,7 @@
     [AlertKind.COMMANDER_ASSIGNED]: ['you', 'flame'],
     [AlertKind.SITREP_DUE]: ['warn', 'clock'],
     [AlertKind.UPDATE_OVERDUE]: ['warn', 'clock'],
+    [AlertKind.OUTAGE_RETURNED]: ['warn', 'globe'],
     [AlertKind.REGION_LOST]: ['fire', 'globe'],
   };
   const severities: Partial<Record<AlertSeverity, Look>> = {

@@ -17,6 +17,7 @@
     [AlertKind.COMMANDER_ASSIGNED]: 'Open incident',
     [AlertKind.SITREP_DUE]: 'Post sitrep',
     [AlertKind.UPDATE_OVERDUE]: 'Post status update',
+    [AlertKind.OUTAGE_RETURNED]: 'Open incident',
   };
   // A handoff or takeover has the banner above every screen.
   const shown = $derived(list.filter(({ kind }) => kind !== AlertKind.HANDOFF && kind !== AlertKind.TAKEOVER));

@@ -24,6 +24,7 @@
   interface Props {
     incident: Incident;
     status?: StatusPost;
+    isPublic: boolean; // it has an open entry on the status page
     summary: Summary;
     posts: boolean; // I may tell customers
     reported: boolean; // the incident has a sitrep
@@ -40,7 +41,7 @@
     run: () => unknown;
     prompt?: Prompt;
   }
-  let { incident, status, summary, posts, reported, write, ask }: Props = $props();
+  let { incident, status, isPublic, summary, posts, reported, write, ask }: Props = $props();
   const putOff = $state<Record<string, number>>({});
   const incidentId = untrack(() => incident.id),
     sending = new Sending();
@@ -107,7 +108,7 @@
       run: () => ask((q) => q.changeState(incident, to)),
     });
     if (!isOpen(incident)) {
-      if (posts && status && status.kind !== StatusKind.RESOLVED && !incident.duplicateOf)
+      if (posts && (isPublic || (status && status.kind !== StatusKind.RESOLVED)) && !incident.duplicateOf)
         yield post('The status page still shows this incident as open');
       if (comms === me.name && summary.unansweredTickets)
         yield customers(

@@ -227,13 +227,20 @@
       {:else if me.responds}<Due
           {incident}
           status={brief.status}
+          isPublic={!!brief.statusEntry}
           {summary}
           {posts}
           reported={!!brief.sitrep}
           {write}
           {ask}
         />{/if}
-      {#if leads && works && anyProvisional && $link.state === 'live'}
+      {#if works && brief.possibleDuplicateOf}
+        {#await import('./ReturnedOutage.svelte') then { default: ReturnedOutage }}
+          <ReturnedOutage {brief} {incident} {leads} {ask} />
+        {:catch}
+          <Problem text={NOT_LOADED} />
+        {/await}
+      {:else if leads && works && anyProvisional && $link.state === 'live'}
         {#await import('./PossibleDuplicate.svelte') then { default: PossibleDuplicate }}
           <PossibleDuplicate {incident} {ask} />
         {:catch}

@@ -3,7 +3,7 @@
   import { tick, untrack } from 'svelte';
   import { DraftFindingKind, type DraftFinding } from '$proto/common_pb';
   import { IncidentState, type Incident } from '$proto/incident_pb';
-  import { StatusKind, StatusService, type PreviewStatusPostResponse, type StatusPost } from '$proto/status_pb';
+  import { StatusKind, StatusService, type PreviewStatusPostResponse, type StatusEntry, type StatusPost } from '$proto/status_pb';
   import { client, reasonOf } from '../../api/client';
   import { pieces, rewrite } from '../../api/draft';
   import { isOpen } from '../../api/incident';
@@ -20,7 +20,7 @@
   import { postKinds } from './feed';
   import { asCommander } from './command';
 
-  let { incident, last, close }: { incident: Incident; last?: StatusPost; close: () => void } = $props();
+  let { incident, last, entry, close }: { incident: Incident; last?: StatusPost; entry?: StatusEntry; close: () => void } = $props();
   const status = client(StatusService),
     sending = new Sending(),
     looking = new Sending();
@@ -35,23 +35,31 @@
       return last?.kind === RESOLVED
         ? { kind: UPDATE, body: '' }
         : { kind: RESOLVED, body: 'This incident is resolved. We are sorry for the trouble.' };
-    if (last) return { kind: UPDATE, body: '' };
+    if (last || entry) return { kind: UPDATE, body: '' };
     if (incident.state === IncidentState.INVESTIGATING)
       return { kind: INVESTIGATING, body: `We are investigating possible problems with ${what}.` };
     return { kind: INVESTIGATING, body: `There are problems with ${what}. Our engineers are working on them.` };
   }
   // A group that an earlier post has called healthy stays so.
-  const componentGroups = untrack(() => (last && last.kind !== RESOLVED ? last : incident).componentGroups);
+  const componentGroups = untrack(() => (entry?.componentGroups.length ? entry : last && last.kind !== RESOLVED ? last : incident).componentGroups);
   // Nothing is prefilled for a private incident.
   const { fields, drop } = untrack(() =>
     draft(`post ${incident.id} ${isOpen(incident)}`, {
       title: '',
       componentGroups,
+      offered: componentGroups,
       minutes: 30,
       ...template(),
       ...(incident.callerIsMember && { body: '' }),
     }),
   );
+  // A merge may add components while the draft is open or kept. Leaving them out would make them operational.
+  $effect(() => {
+    const added = (entry?.componentGroups ?? []).filter((name) => !hasComponent(fields.offered, name));
+    if (!added.length) return;
+    fields.offered = [...fields.offered, ...added];
+    fields.componentGroups = [...fields.componentGroups, ...added.filter((name) => !hasComponent(fields.componentGroups, name))];
+  });
   // The promised time is a multiple of five minutes. 0: nothing is promised.
   const nextUpdate = $derived(
     isOpen(incident) && fields.minutes ? Math.ceil(($now / MINUTE + fields.minutes) / 5) * 5 * MINUTE : 0,
@@ -81,7 +89,7 @@
   let components = $state.raw<string[]>([]),
     noComponent = $state(false),
     asked = $state(false);
-  const continued = $derived(!!last && last.kind !== RESOLVED);
+  const continued = $derived(!!entry || (!!last && last.kind !== RESOLVED));
   const affected = $derived((fields.componentGroups.length || continued ? fields : incident).componentGroups);
   const named = $derived(affected.map((name) => name.toLowerCase()));
   const unnamed = $derived(
@@ -96,7 +104,7 @@
   );
   const posts = $derived([...(last ? [last] : []), ...($earlier.data?.posts ?? [])]);
   const choice = untrack(() => draft(`states ${incident.id}`, { states: [] as [string, State][] }));
-  const stateOf = (name: string) => new Map(choice.fields.states).get(name) ?? proposedState(incident, posts, name);
+  const stateOf = (name: string) => new Map(choice.fields.states).get(name) ?? proposedState(incident, posts, name, entry);
   const stated = $derived(isOpen(incident) ? affected.filter((name) => hasComponent(components, name)) : []);
   const states = $derived(stated.length ? statesOf(stated, stateOf) : undefined);
   let overriding = $state(false);

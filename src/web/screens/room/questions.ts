@@ -204,14 +204,16 @@ export function edit(incident: Incident): Questionnaire {
   };
 }
 
+function mergeChoices(incident: Incident, suggested?: string): Choices {
+  const choices: Choices = others(incident).map(({ id, title, resolvedAt }) => [id, `${id} ${title}${resolvedAt ? ' (resolved)' : ''}`]);
+  return suggested && !choices.some(([id]) => id === suggested) ? [[suggested, suggested], ...choices] : choices;
+}
+
 export const merge = (incident: Incident, suggested?: string): Questionnaire => ({
   title: `Merge ${incident.id}`,
-  text: 'This incident is closed as a duplicate, and the response continues in the other incident.',
+  text: 'This incident is closed as a duplicate. The other incident takes over its components and recipients.',
   verb: 'Merge',
-  fields: [
-    { label: 'Into', value: suggested, choices: others(incident).map(({ id, title }) => [id, `${id} ${title}`]) },
-    typeNumber(numberOf(incident.id)),
-  ],
-  extra: { load: () => import('./StateChange.svelte'), props: () => ({ incident }) },
+  fields: [{ label: 'Into', value: suggested, choices: mergeChoices(incident, suggested) }, typeNumber(numberOf(incident.id))],
+  extra: { load: () => import('./MergePreview.svelte'), props: (into) => ({ incident, into }) },
   submit: (into) => incidents.mergeIncident({ ...asCommander(incident), into }).then(() => go(roomOf(into))),
 });
