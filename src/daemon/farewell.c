@@ -4,9 +4,11 @@
 #include <openssl/rand.h>
 #include <systemd/sd-daemon.h>
 
+#include "base/limits/alerts.h"
 #include "daemon/runtime/node_dir.h"
 #include "daemon/threads/spool_file.h"
 #include "delivery/gasp/backlog.h"
+#include "domain/pager/match/signal.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/spool/alone.h"
 #include "state/paging/spool/spooled.h"
@@ -15,6 +17,7 @@ enum {
     BEAT_MS = 50,
     LATE_MS = 2000,      // there is no quorum to look for, and no other node to wait for
     LONGEST_MS = 300000, // providers are tried again, but nobody can acknowledge
+    SAID_MAX = WF_SUMMARY_MAX - 300, // the rest is for the page's own words
 };
 
 struct farewell {
@@ -23,7 +26,8 @@ struct farewell {
     struct wf_gasp *gasp;
     struct wf_spool_file *file;
     struct wf_arena arena;
-    unsigned alerts;
+    unsigned alerts, posts;
+    char said[SAID_MAX + 1]; // the posts that had recipients, newest first
 };
 
 static void store(void *ctx, struct wf_bytes record)
@@ -48,6 +52,23 @@ static const char *alarm_of(struct wf_arena *a, const Wf__SpoolItem *item, const
                                        : "the alerts of a page");
 }
 
+// Before schema 7 a post has no summary, and only a declaration has a title.
+static void add_post(struct farewell *f, const Wf__SpoolItem *item)
+{
+    const Wf__SpooledPost *post = item->post;
+    char when[WF_RFC3339_SIZE];
+    f->posts++;
+    wf_log(WF_LOG_ERROR, "the spool has a post that the cluster may lack", "accepted",
+           wf_rfc3339(item->at_ms, when), "author", item->person, "incident",
+           wf_log_u(post->incident), "summary", *post->summary ? post->summary : post->title,
+           "recipients", post->audience, NULL);
+    if (!*post->audience)
+        return;
+    const char *all =
+        wf_arena_printf(&f->arena, " \"%s\" went to %s.%s", post->summary, post->audience, f->said);
+    snprintf(f->said, sizeof f->said, " %s", wf_signal_line(&f->arena, all + 1, SAID_MAX - 1));
+}
+
 static void load(void *ctx, struct wf_bytes record)
 {
     struct farewell *f = ctx;
@@ -62,8 +83,12 @@ static void load(void *ctx, struct wf_bytes record)
     if (c && c->request_case == WF__COMMAND__REQUEST_SIGNAL)
         return; // the cluster probes for itself
     wf_gasp_load(f->gasp, record);
-    if (!wf_gasp_holds(f->gasp)) // all so far were handed over
-        f->alerts = 0;
+    if (!wf_gasp_holds(f->gasp)) { // all so far were handed over
+        f->alerts = f->posts = 0;
+        *f->said = '\0';
+    }
+    if (c && item->post && !wf_state_has_item(f->reader, item->id, item->at_ms))
+        add_post(f, item);
     const char *alarm = c ? alarm_of(&f->arena, item, c) : NULL;
     if (!alarm || wf_state_has_item(f->reader, item->id, item->at_ms))
         return;
@@ -84,11 +109,18 @@ static bool rests_until(struct farewell *f, wf_unix_ms end)
     return rc == WF_OK && pulse.due > end;
 }
 
+static const char *counted(struct farewell *f, unsigned n, const char *noun)
+{
+    return n > 0 ? wf_arena_printf(&f->arena, "%u %s%s", n, noun, n == 1 ? "" : "s") : "";
+}
+
 static void page(struct farewell *f, wf_unix_ms began)
 {
     const char *why = wf_arena_printf(
-        &f->arena, "it is no longer a member, and its spool has %u alert%s: see its log", f->alerts,
-        f->alerts == 1 ? "" : "s");
+        &f->arena, "it is no longer a member, and its spool has %s%s%s: see its log%s%s",
+        counted(f, f->alerts, "alert"), f->alerts > 0 && f->posts > 0 ? " and " : "",
+        counted(f, f->posts, "post"), *f->said ? ". Tell the recipients what applies now." : "",
+        f->said);
     // As for a poison entry, an earlier page about the quorum does not stand for this one.
     struct wf_gasp_moment m = {.now = began, .parked = why, .poisoned = true};
     wf_mono_ns start = wf_clock_mono_ns();
@@ -131,7 +163,7 @@ void wf_farewell(const struct wf_lifeboat_options *o)
         wf_log(WF_LOG_ERROR, "the spool pages nobody: start the node again", "why", err.msg, NULL);
         return;
     }
-    if (f.alerts > 0)
+    if (f.alerts + f.posts > 0)
         page(&f, now);
     wf_spool_file_close(f.file);
 }

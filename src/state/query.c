@@ -67,6 +67,7 @@
 #include "state/reports/go_live.h"
 #include "state/reports/retention.h"
 #include "state/reports/team_timeline.h"
+#include "state/site/entry_reading.h"
 #include "state/site/status.h"
 #include "state/outbound/stakeholder.h"
 #include "state/primary/link.h"
@@ -221,6 +222,7 @@ static int query_brief(struct wf_state_reader *r, const Wf__GetBriefRequest *req
     uint64_t number = wf_incident_number(answer->incident->id);
     answer->sitrep = wf_sitrep_read(r->db, &r->arena, number, 0);
     answer->status = wf_status_newest(r->db, &r->arena, number);
+    wf_entry_brief(r->db, &r->arena, answer);
     wf_brief_fill(r->db, &r->arena, number, answer);
     *out = &answer->base;
     return WF_OK;

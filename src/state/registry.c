@@ -19,6 +19,7 @@
 #include "state/oncall/schedule.h"
 #include "state/oncall/shifts.h"
 #include "state/oncall/time_off_cover.h"
+#include "state/outbound/audience.h"
 #include "state/outbound/fan_out.h"
 #include "state/outbound/resend.h"
 #include "state/outbound/rounds.h"
@@ -72,6 +73,7 @@
 #include "state/site/auto_post.h"
 #include "state/site/maintenance.h"
 #include "state/site/news.h"
+#include "state/site/returned.h"
 #include "state/site/site.h"
 #include "state/site/spooled_status.h"
 #include "state/site/stories.h"
@@ -130,6 +132,7 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_RESEND] = wf_resend_fall_due,
     [WF_DUE_DISCLOSURE] = wf_disclosure_fall_due,
     [WF_DUE_RESEND_STORY] = wf_story_resend_fall_due,
+    [WF_DUE_RETURNED] = wf_returned_fall_due,
     [WF_DUE_PRIMARY] = wf_primary_fall_due,
     [WF_DUE_CONFIRM] = wf_subscribers_fall_due,
     [WF_DUE_SOUNDING] = wf_sounding_fall_due,
@@ -204,6 +207,8 @@ const struct wf_hooks wf_state_hooks = {
     .outbound_event = wf_outbound_event,
     .outbound_over = wf_outbound_over,
     .outbound_resume = wf_outbound_resume,
+    .audience_pass_on = wf_audience_pass_on,
+    .audience_record = wf_audience_record,
     .story_merge = wf_story_merge,
     .customers_look = wf_customers_look,
     .support_in_words = wf_support_in_words,

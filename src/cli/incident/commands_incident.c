@@ -5,6 +5,7 @@
 #include "cli/incident/runs.h"
 #include "cli/paging/declare.h"
 #include "cli/paging/runs.h"
+#include "cli/incident/merge.h"
 #include "cli/paging/triage.h"
 #include "watchfire/v1/incident.pb-c.h"
 
@@ -101,8 +102,9 @@ static const struct wf_cli_command commands[] = {
      .alias = "duplicate",
      .summary = "Merge a duplicate into another incident",
      INCIDENT_CALL("MergeIncident"),
-     .params = PARAMS(INCIDENT_ARG, ARG("INTO", "into", INCIDENT, "the incident to keep"),
+     .params = PARAMS(INCIDENT_ARG, ARG("INTO", "into", INCIDENT, "the incident to keep; it may be resolved"),
                       REASON_ARG, EPOCH_FLAG, FILE_FLAG),
+     .send = wf_cli_send_incident_merge,
      VIEW("incident", "duplicate_of"),
      .done = "{incident.id} is a duplicate of {incident.duplicate_of}: {incident.title}",
      .next = "watchfire brief {incident.duplicate_of}"},

@@ -6,6 +6,7 @@
 
 #include "daemon/runtime/node_dir.h"
 #include "daemon/threads/spool_file.h"
+#include "delivery/gasp/unread.h"
 #include "state/paging/spool/alone.h"
 
 // --- the disk ------------------------------------------------------------------------------------
@@ -233,6 +234,8 @@ static void turn(void *ctx)
 {
     struct wf_lifeboat *b = ctx;
     wf_gasp_turn(b->gasp);
+    if (b->unread_status)
+        b->unread_status = wf_gasp_has_unread_status(b->gasp);
     wf_handover_turn(&b->handover);
     b->holds = wf_gasp_holds(b->gasp);
     answer(b);
@@ -338,6 +341,7 @@ int wf_lifeboat_open(struct wf_lifeboat *b, const struct wf_lifeboat_options *o,
     b->hub.take = take_ask;
     b->hub.ctx = b;
     beat(b, 0);
+    b->unread_status = wf_gasp_has_unread_status(b->gasp);
     return WF_OK;
 }
 

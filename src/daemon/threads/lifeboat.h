@@ -32,6 +32,8 @@ struct wf_lifeboat {
     struct wf_hub hub;  // for a port of each front: its commands go to the spool
     atomic_uint fronts; // each counts down when it has closed; the thread ends behind them
     atomic_bool well;   // wf_gasp_well() for other threads, which may outlive gasp
+    // wf_gasp_has_unread_status() has been true since the start. It is cleared after wf_gasp_posts() changes.
+    atomic_bool unread_status;
     // For lifeboat.c only.
     struct wf_lifeboat_options o;
     struct wf_port port;

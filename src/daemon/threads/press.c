@@ -22,8 +22,10 @@ static void add_own_view(const struct wf_press *p, struct wf_site_facts *f)
         f->as_of = f->now - age;
 }
 
-// False if the private copy is busy, or has just been deleted.
-static bool add_pending_posts(struct wf_press *p, struct wf_site_facts *f, uint64_t *own)
+// False if the private copy is busy or has just been deleted, or if the site has changed since that version: a post
+// that was merged meanwhile would be neither in the facts nor pending.
+static bool add_pending_posts(struct wf_press *p, struct wf_site_facts *f, uint64_t version,
+                              uint64_t *own)
 {
     if (p->posts == 0)
         return true;
@@ -34,7 +36,20 @@ static bool add_pending_posts(struct wf_press *p, struct wf_site_facts *f, uint6
     }
     *own = wf_state_site_add_pending(p->thread.reader, copy, p->config->node.name, f);
     wf_gasp_give_back(p->gasp);
-    return true;
+    if (wf_state_site_version(p->thread.reader) != version)
+        p->posts = 0;
+    return p->posts != 0;
+}
+
+// The flag is read first, because it is cleared only once the posts are there.
+static void look_at_spool(struct wf_press *p)
+{
+    bool incomplete = p->gasp && *p->unread_status;
+    uint64_t posts = p->gasp ? wf_gasp_posts(p->gasp) : 0;
+    if (posts != p->posts || incomplete != p->incomplete)
+        p->render_at = 0;
+    p->posts = posts;
+    p->incomplete = incomplete;
 }
 
 static struct wf_work status_page(uint64_t version)
@@ -49,14 +64,15 @@ static bool render(struct wf_press *p)
     struct wf_edition *e = NULL;
     struct wf_site_facts f;
     uint64_t own_post = 0;
-    const struct wf_work page = status_page(wf_state_site_version(p->thread.reader));
+    uint64_t version = wf_state_site_version(p->thread.reader);
+    const struct wf_work page = status_page(version);
     if (wf_is_set_aside(&page))
         return false;
     WF_WORKING_WITHIN(&page, WF_HANG_THREAD);
     int rc = wf_state_site(p->thread.reader, &f, &err);
     if (rc == WF_OK && f.site) {
         add_own_view(p, &f);
-        if (!add_pending_posts(p, &f, &own_post))
+        if (!add_pending_posts(p, &f, version, &own_post))
             return false;
         e = wf_site_render(&f);
     }
@@ -71,6 +87,8 @@ static bool render(struct wf_press *p)
     snprintf(p->program, sizeof p->program, "%s", f.site ? f.site->publish : "");
     p->within_ms = f.site ? wf_site_within_ms(f.site) : 0;
     p->own_post = own_post;
+    if (e)
+        e->incomplete = p->incomplete;
     wf_stand_put(&p->stand, e);
     return true;
 }
@@ -79,10 +97,8 @@ static bool render(struct wf_press *p)
 static void renew(struct wf_press *p, const struct wf_view *view, uint64_t now)
 {
     uint64_t applied = p->thread.port.board->applied;
-    uint64_t posts = p->gasp ? wf_gasp_posts(p->gasp) : 0;
-    if (posts != p->posts)
-        p->render_at = 0;
-    p->posts = posts;
+    look_at_spool(p);
+    uint64_t posts = p->posts;
     if (view->fenced || now < p->rest_until || (applied == p->applied && now < p->render_at))
         return;
     if (!wf_markdown_ready(&p->markdown))
@@ -173,6 +189,10 @@ static void publish(struct wf_press *p, const struct wf_view *view, uint64_t now
         (p->sent == version && now < p->publish_at))
         return;
     struct wf_edition *e = wf_stand_take(&p->stand);
+    if (e && e->incomplete) {
+        wf_edition_unref(e);
+        return;
+    }
     uint64_t mirror = wf_state_mirror_version(p->thread.reader);
     if (mirror != p->mirror || alone)
         wf_publisher_forget(&p->publisher);
@@ -220,6 +240,7 @@ int wf_press_open(struct wf_press *p, const struct wf_config *config, struct wf_
     p->publisher.programs = config->pager.programs;
     p->publisher.data_dir = config->data_dir;
     wf_board_view(p->thread.port.board, &view);
+    look_at_spool(p);
     const struct wf_work page = status_page(0);
     if (!view.fenced && !wf_has_crashed(&page)) // a hang here would keep the whole node down
         render(p); // the first request finds the site, with its updates as typed

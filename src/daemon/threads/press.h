@@ -20,6 +20,8 @@ struct wf_press {
     struct wf_thread thread;
     const struct wf_config *config;
     struct wf_gasp *gasp;           // set by the owner; its pending status posts are shown too
+    const atomic_bool *unread_status; // set with gasp: the spool has status posts that it cannot show yet
+    bool incomplete; // that was so at the last look
     uint64_t posts;                 // wf_gasp_posts() at the last look
     uint64_t own_post;              // the newest pending post of this node in the edition, or 0
     uint64_t mirror;                // wf_state_mirror_version() at the publisher's last start

@@ -23,6 +23,7 @@ struct wf_edition {
     const char *host;   // without a port
     const char *policy; // for its content
     bool failed;        // a file did not fit
+    bool incomplete;    // it lacks posts from the spool, and is not served. Set before it is shared
     size_t n, room;
     struct wf_site_file *files; // by path
     struct wf_arena arena;

@@ -5,6 +5,7 @@
 #include "state/customers/affected.h"
 #include "state/customers/promise.h"
 #include "state/customers/tickets.h"
+#include "state/site/returned.h"
 #include "state/site/spooled_status.h"
 
 void wf_customers_look(struct wf_op *op, const Wf__Incident *inc)
@@ -12,6 +13,8 @@ void wf_customers_look(struct wf_op *op, const Wf__Incident *inc)
     if (!wf_has_schema(op, WF_SCHEMA_4))
         return;
     wf_story_resolve_superseded(op, inc);
+    if (inc->resolved_at)
+        wf_returned_settle(op, inc);
     wf_promise_look(op, inc);
     wf_affected_look(op, inc);
     wf_support_look(op, inc);

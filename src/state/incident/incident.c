@@ -8,6 +8,7 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "base/limits/state.h"
+#include "domain/pager/bulletin.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
@@ -295,6 +296,7 @@ static Wf__Incident *merge_declaration(struct wf_op *op, const Wf__DeclareIncide
     int64_t alert = op->s->hooks->declared_alert(op, r->alert_id, &number);
     Wf__Incident *other = wf_incident_read(&op->s->db, op->arena, number, false);
     if (other && !other->visibility && (!other->resolved_at || number > post->known_incidents)) {
+        op->s->hooks->audience_pass_on(op, inc, other);
         join_declaration(op, other, inc->title);
         return other;
     }
@@ -437,6 +439,8 @@ static void go(struct wf_op *op, Wf__Incident *inc, int to, const char *announce
     change->by_admin = op->by_admin;
     change->duplicate_of =
         to == WF__INCIDENT_STATE__RESOLVED ? inc->duplicate_of : change->duplicate_of;
+    change->into_resolved =
+        *change->duplicate_of && wf_incident_survivor(&op->s->db, op->arena, inc)->resolved_at;
     e->state_changed = change;
     e->announcement = wf_arena_printf(op->arena, "%s%s%s", announcement,
                                       op->by_admin ? ", by " : "", op->by_admin ? op->display : "");
@@ -505,7 +509,24 @@ const Wf__Incident *wf_incident_survivor(struct wf_db *db, struct wf_arena *a,
     return inc;
 }
 
-// Returns the open incident into which the duplicate is merged, or NULL after refusing.
+const Wf__Incident *wf_incident_twin(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc)
+{
+    int64_t number = wf_mark(db, WF_MARK_RETURNED, inc->id, "twin");
+
+    return number != 0 ? wf_incident_read(db, a, (uint64_t)number, false) : NULL;
+}
+
+static bool may_merge(struct wf_op *op, const Wf__Incident *inc, const Wf__MergeIncidentRequest *r)
+{
+    const Wf__Incident *twin = wf_incident_twin(&op->s->db, op->arena, inc);
+    uint64_t into = twin ? wf_incident_resolve(&op->s->db, wf_incident_number(r->into)) : 0;
+
+    if (twin && into == wf_incident_number(twin->id) && wf_commands(op, twin))
+        return wf_need_epoch(op, inc, r->command_epoch);
+    return wf_need_command(op, inc, r->command_epoch);
+}
+
+// Returns the incident into which the duplicate is merged, or NULL after refusing.
 static Wf__Incident *merge_into(struct wf_op *op, const Wf__Incident *inc, const char *into)
 {
     uint64_t number = wf_need_incident_at(op, "into", into);
@@ -525,7 +546,35 @@ static Wf__Incident *merge_into(struct wf_op *op, const Wf__Incident *inc, const
                   "%s is quiet, and %s is not: announce %s first", other->id, inc->id, other->id);
         return NULL;
     }
-    return wf_need_open(op, other, "merge another into it") ? other : NULL;
+    if (!wf_has_schema(op, WF_SCHEMA_7))
+        return wf_need_open(op, other, "merge another into it") ? other : NULL;
+    if (*other->duplicate_of) {
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_INCIDENT_RESOLVED,
+                  "%s is itself a duplicate of %s: choose the incident that was kept", other->id,
+                  other->duplicate_of);
+        return NULL;
+    }
+    return other;
+}
+
+// Gives the other incident the duplicate's components, recipients and earlier duplicates.
+static void pass_on(struct wf_op *op, const Wf__Incident *inc, Wf__Incident *other)
+{
+    struct wf_db *db = &op->s->db;
+    size_t had = other->n_component_groups, *n = &other->n_component_groups;
+
+    op->s->hooks->audience_pass_on(op, inc, other);
+    wf_db_run(db,
+              "INSERT OR IGNORE INTO marks SELECT kind, ?, part, n FROM marks"
+              " WHERE kind = ? AND name = ?",
+              "sis", other->id, (int64_t)WF_MARK_DUPLICATES, inc->id);
+    wf_mark_set(db, WF_MARK_DUPLICATES, other->id, inc->id, (int64_t)wf_incident_number(inc->id));
+    for (size_t i = 0; !other->resolved_at && i < inc->n_component_groups && *n < WF_LIST_MAX; i++)
+        if (wf_group_place(other->component_groups, *n, inc->component_groups[i]) == *n)
+            other->component_groups = wf_arena_grow(op->arena, other->component_groups, (*n)++,
+                                                    (void *)inc->component_groups[i]);
+    if (*n > had)
+        wf_incident_store(op, other);
 }
 
 void wf_incident_merge(struct wf_op *op, const Wf__MergeIncidentRequest *r)
@@ -533,14 +582,17 @@ void wf_incident_merge(struct wf_op *op, const Wf__MergeIncidentRequest *r)
     Wf__Incident *inc = wf_incident_load(op, r->incident_id), *other;
 
     if (!inc || !wf_need_text(op, "reason", r->reason, 0, WF_BODY_MAX) ||
-        !wf_need_command(op, inc, r->command_epoch) || !wf_need_open(op, inc, "merge it") ||
+        !may_merge(op, inc, r) || !wf_need_open(op, inc, "merge it") ||
         !(other = merge_into(op, inc, r->into)))
         return;
     inc->duplicate_of = other->id;
     go(op, inc, WF__INCIDENT_STATE__RESOLVED,
-       wf_arena_printf(op->arena, "@all: %s Is a Duplicate of %s", inc->id, other->id),
+       wf_arena_printf(op->arena, "@all: %s Is a Duplicate of %s%s", inc->id, other->id,
+                       other->resolved_at ? ", Which Is Resolved" : ""),
        wf_arena_printf(op->arena, "merged %s into %s", inc->id, other->id), r->reason);
     wf_incident_store(op, inc);
+    if (wf_has_schema(op, WF_SCHEMA_7))
+        pass_on(op, inc, other);
     op->s->hooks->story_merge(op, inc->id, other->id);
     op->s->hooks->customers_look(op, other);
     wf_note_append(op, wf_incident_number(other->id),

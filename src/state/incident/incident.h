@@ -8,8 +8,8 @@
 //   investigating | major | resolved, major -> confirmed | resolved, resolved -> investigating. The
 //   commander decides, or an admin; the event then says by_admin. Everybody who may command may
 //   reopen an incident, and takes command by it, because the former commander may be asleep.
-// - A duplicate is merged into an open incident: the duplicate is resolved and names the other one.
-//   Its record stays where it is, and a note in it says so.
+// - A merge resolves the duplicate, which names the other incident and keeps its timeline. From schema 7,
+//   the other incident may be resolved, and it gets the duplicate's components and recipients.
 // - Resolving ends what is open: offers are withdrawn, claims refused, and no sitrep is due. A
 //   resolved incident still accepts notes, links, tickets, tasks, impact, corrections of its facts,
 //   amended sitreps, and status posts that look back. Its roles cannot change until it is reopened.
@@ -42,6 +42,9 @@ Wf__Incident *wf_incident_read(struct wf_db *db, struct wf_arena *a, uint64_t nu
 // Returns the incident in which a duplicate goes on, or inc itself if it is none.
 const Wf__Incident *wf_incident_survivor(struct wf_db *db, struct wf_arena *a,
                                          const Wf__Incident *inc);
+
+// Returns the resolved incident whose outage inc has brought back (state/site/returned.h), or NULL.
+const Wf__Incident *wf_incident_twin(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc);
 
 // Writes the incident to the database.
 void wf_incident_store(struct wf_op *op, const Wf__Incident *inc);

@@ -1,14 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/outbound/audience.h"
 
+#include "base/limits/outbound.h"
 #include "base/limits/state.h"
 #include "base/text/words.h"
 #include "domain/pager/bulletin.h"
+#include "domain/pager/match/signal.h"
 #include "state/auth/grants.h"
+#include "state/core/events/events.h"
 #include "state/core/incident_ids.h"
 #include "state/core/db/rows.h"
 #include "state/core/private_texts.h"
 #include "state/incident/incident.h"
+#include "state/outbound/filter.h"
 #include "state/outbound/queue.h"
 #include "state/outbound/stakeholder.h"
 #include "state/outbound/webhook.h"
@@ -160,4 +164,55 @@ const char **wf_audience_of_post(struct wf_db *db, struct wf_arena *a,
     to.lines[to.n_lines++] = "People who open the incident on this server";
     *n = to.n_lines;
     return to.lines;
+}
+
+void wf_audience_record(struct wf_op *op, uint64_t seq, Wf__SpooledPost *post)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Event *e = wf_has_schema(op, WF_SCHEMA_7) ? wf_event_read(db, op->arena, seq) : NULL;
+    Wf__GetRecipientsRequest req = WF__GET_RECIPIENTS_REQUEST__INIT;
+    size_t n;
+
+    if (!e)
+        return;
+    const Wf__Incident *inc = wf_incident_of_event(db, op->arena, e);
+    bool declares = e->what_case == WF__EVENT__WHAT_DECLARED; // its incident is not stored yet
+    const char *text = !inc || wf_is_private(inc) ? "the text is private" : e->text;
+    post->summary = wf_signal_line(
+        op->arena, declares ? text : wf_arena_printf(op->arena, "%s: %s", e->incident_id, text),
+        WF_POST_LINE_MAX);
+    req.incident_id = declares ? "" : e->incident_id;
+    req.severity = (Wf__Severity)post->severity;
+    req.services = post->services;
+    req.n_services = post->n_services;
+    req.post_kind = declares                                  ? WF__POST_KIND__DECLARATION
+                    : e->what_case == WF__EVENT__WHAT_STATUS ? WF__POST_KIND__STATUS
+                    : e->what_case == WF__EVENT__WHAT_NOTE   ? WF__POST_KIND__NOTE
+                                                             : WF__POST_KIND__SITREP;
+    const char **lines = wf_audience_of_post(db, op->arena, &req, &n), *all = "";
+    for (size_t i = 0; i + 1 < n; i++) // the last line is about the console
+        all = wf_arena_printf(op->arena, "%s%s%s", all, i > 0 ? "; " : "", lines[i]);
+    post->audience = *all ? wf_signal_line(op->arena, all, WF_POST_LINE_MAX) : "";
+}
+
+void wf_audience_pass_on(struct wf_op *op, const Wf__Incident *from, const Wf__Incident *to)
+{
+    struct wf_db *db = &op->s->db;
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+
+    if (!wf_has_schema(op, WF_SCHEMA_7))
+        return;
+    for (sqlite3_stmt *q = all_of(db, WF_STAKEHOLDER); wf_db_next(db, q);) {
+        const Wf__Stakeholder *s = wf_row_doc(db, op->arena, &wf__stakeholder__descriptor, q);
+        if (s && wf_stakeholder_wants(db, s, from))
+            wf_filter_add(db, (struct wf_subscription){WF_STAKEHOLDER, s->name}, to);
+        wf_arena_back(op->arena, mark);
+    }
+    for (sqlite3_stmt *q = all_of(db, WF_WEBHOOK); wf_db_next(db, q);) {
+        const Wf__Webhook *w = wf_row_doc(db, op->arena, &wf__webhook__descriptor, q);
+        if (w && (wf_webhook_wants(db, w, from, "incident.resolved") ||
+                  wf_webhook_wants(db, w, from, "incident.status_posted")))
+            wf_filter_add(db, (struct wf_subscription){WF_WEBHOOK, w->name}, to);
+        wf_arena_back(op->arena, mark);
+    }
 }

@@ -47,6 +47,12 @@ bool wf_filter_matches(struct wf_db *db, const struct wf_incident_filter *f,
            ((severe && affected) || known_severity(db, f->of, inc) >= 0);
 }
 
+void wf_filter_add(struct wf_db *db, struct wf_subscription s, const Wf__Incident *inc)
+{
+    wf_db_run(db, "INSERT OR IGNORE INTO outbound_incidents VALUES(?, ?, ?, ?)", "iisi",
+              (int64_t)wf_incident_number(inc->id), s.kind, s.name, (int64_t)inc->severity);
+}
+
 bool wf_filter_follow(struct wf_op *op, struct wf_subscription s, const Wf__Event *e,
                       const Wf__Incident *inc)
 {
@@ -55,7 +61,11 @@ bool wf_filter_follow(struct wf_op *op, struct wf_subscription s, const Wf__Even
 
     if (inc->state == WF__INCIDENT_STATE__RESOLVED) {
         bool awaits_postmortem = s.kind == WF_STAKEHOLDER && wf_has_schema(op, WF_SCHEMA_4);
-        if (e->what_case == WF__EVENT__WHAT_STATE_CHANGED && !awaits_postmortem)
+        // Customers are told of the resolution afterwards.
+        bool awaits_status =
+            wf_has_schema(op, WF_SCHEMA_7) &&
+            wf_db_int(db, 0, "SELECT 1 FROM stories WHERE owner = ?", "s", inc->id);
+        if (e->what_case == WF__EVENT__WHAT_STATE_CHANGED && !awaits_postmortem && !awaits_status)
             wf_db_run(db, "DELETE" ROW, "isi", s.kind, s.name, number);
         return false;
     }

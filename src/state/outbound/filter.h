@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which incidents a subscription receives. Once it has received an update, it follows the incident,
 // even if that no longer matches: a webhook until the incident is resolved, and a stakeholder also
-// afterwards, for the post-mortem.
+// afterwards, for the post-mortem. From schema 7, a webhook stays too if the incident is on the status page.
 #ifndef WF_STATE_OUTBOUND_FILTER_H
 #define WF_STATE_OUTBOUND_FILTER_H
 
@@ -18,6 +18,9 @@ bool wf_list_contains(const char *const *list, size_t n, const char *item);
 
 bool wf_filter_matches(struct wf_db *db, const struct wf_incident_filter *f,
                        const Wf__Incident *inc);
+
+// Has the subscription follow an incident that may not match it.
+void wf_filter_add(struct wf_db *db, struct wf_subscription s, const Wf__Incident *inc);
 
 // Records that the subscription follows the incident. True if it is open, and either the incident or
 // its severity is new to the subscription.

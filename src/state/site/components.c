@@ -14,6 +14,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
 #include "state/core/resources/update.h"
+#include "state/site/shown.h"
 #include "state/site/site.h"
 #include "state/site/status.h"
 #include "state/site/stories.h"
@@ -21,17 +22,6 @@
 static bool has_component(const Wf__Site *s, const char *name)
 {
     return wf_group_place(s->groups, s->n_groups, name) < s->n_groups;
-}
-
-const char **wf_components_current(const Wf__Site *site, struct wf_arena *a, const char **names,
-                                   size_t n)
-{
-    if (!site || site->n_renamed_groups == 0)
-        return names;
-    const char **current = (const char **)wf_arena_calloc(a, n + 1, sizeof(char *));
-    for (size_t i = 0; i < n; i++)
-        current[i] = wf_site_current_name(site, names[i]);
-    return current;
 }
 
 // --- changes ------------------------------------------------------------------------------------
@@ -291,7 +281,7 @@ const char **wf_components_kept(struct wf_db *db, struct wf_arena *a, const Wf__
         *n = last ? last->n_component_groups : *n;
         return last ? last->component_groups : names;
     }
-    const Wf__Bulletin *own = wf_story_newest(db, a, inc->id);
+    const Wf__Bulletin *own = wf_bulletin_with_components(db, a, wf_story_newest(db, a, inc->id));
     if (own && (*n == 0 || (own->level != 0 && has_named_components(db, own)))) {
         *n = own->n_groups;
         return own->groups;
@@ -302,45 +292,6 @@ const char **wf_components_kept(struct wf_db *db, struct wf_arena *a, const Wf__
         if (!is_listed(site, names, *n, automatic->groups[i]))
             append(a, &names, n, automatic->groups[i]);
     return names;
-}
-
-void wf_components_inherit_states(const Wf__Site *site, struct wf_arena *a, Wf__Bulletin *b,
-                                  const Wf__Bulletin *before)
-{
-    const Wf__ComponentStates *earlier = before && before->level != 0 ? before->states : NULL;
-    Wf__ComponentStates own = WF__COMPONENT_STATES__INIT;
-
-    if (!b->states && !earlier)
-        return;
-    if (b->states)
-        own = *b->states;
-    // If its components have recovered or are deleted, the incident is no worse than it was posted.
-    if (b->n_groups == 0) {
-        if (earlier && own.n_degraded + own.n_partial_outage + own.n_major_outage == 0)
-            b->states = before->states;
-        return;
-    }
-    if (earlier && before->n_groups == 0)
-        earlier = NULL;
-    own.degraded = wf_components_current(site, a, own.degraded, own.n_degraded);
-    own.partial_outage = wf_components_current(site, a, own.partial_outage, own.n_partial_outage);
-    own.major_outage = wf_components_current(site, a, own.major_outage, own.n_major_outage);
-    Wf__ComponentStates *all = WF_NEW(a, Wf__ComponentStates, wf__component_states__init);
-    all->degraded = (const char **)wf_arena_calloc(a, b->n_groups + 1, sizeof(char *));
-    all->partial_outage = (const char **)wf_arena_calloc(a, b->n_groups + 1, sizeof(char *));
-    all->major_outage = (const char **)wf_arena_calloc(a, b->n_groups + 1, sizeof(char *));
-    for (size_t i = 0; i < b->n_groups; i++) {
-        enum wf_impact impact = wf_states_impact(&own, b->groups[i]);
-        if (impact == WF_IMPACT_NONE)
-            impact = wf_states_impact(earlier, b->groups[i]);
-        if (impact == WF_IMPACT_DEGRADED)
-            all->degraded[all->n_degraded++] = b->groups[i];
-        else if (impact == WF_IMPACT_PARTIAL)
-            all->partial_outage[all->n_partial_outage++] = b->groups[i];
-        else if (impact == WF_IMPACT_MAJOR)
-            all->major_outage[all->n_major_outage++] = b->groups[i];
-    }
-    b->states = all;
 }
 
 // --- missing components -------------------------------------------------------------------------

@@ -5,7 +5,7 @@
 #ifndef WF_STATE_COMPONENTS_H
 #define WF_STATE_COMPONENTS_H
 
-#include "domain/pager/bulletin.h"
+#include "domain/pager/story.h"
 #include "state/core/machine.h"
 
 void wf_component_rename(struct wf_op *op, const Wf__RenameComponentRequest *r);
@@ -17,10 +17,6 @@ void wf_components_check(struct wf_op *op, Wf__Site *s, const Wf__Site *stored);
 void wf_components_track_added(struct wf_op *op, const Wf__Site *before, const Wf__Site *after);
 // Returns those times in the order of site->groups. Components from before schema 5 are as old as the cluster.
 const wf_unix_ms *wf_components_added(struct wf_db *db, struct wf_arena *a, const Wf__Site *site);
-
-// Returns the list with each renamed component under its current name. site may be NULL.
-const char **wf_components_current(const Wf__Site *site, struct wf_arena *a, const char **names,
-                                   size_t n);
 
 // Checks that a post's states name components of the site, each only once. site and states may be NULL.
 void wf_components_check_states(struct wf_op *op, const Wf__Site *site,
@@ -34,10 +30,6 @@ bool wf_components_are_kept(int schema, int client_schema);
 // Adds the components that the states call affected to the list, and removes the operational ones.
 void wf_components_add_states(const Wf__Site *site, struct wf_arena *a,
                               const Wf__ComponentStates *states, const char ***names, size_t *n);
-// Completes a bulletin's states with those of the bulletin before it, which may be NULL. Both must have only the
-// site's own components (wf_site_own_groups()), and the earlier one must be complete.
-void wf_components_inherit_states(const Wf__Site *site, struct wf_arena *a, Wf__Bulletin *b,
-                                  const Wf__Bulletin *before);
 
 // Fills in missing_components.
 void wf_components_find_missing(struct wf_state_reader *r, const Wf__Site *site,

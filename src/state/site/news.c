@@ -14,6 +14,7 @@
 #include "state/paging/delivery/provider.h"
 #include "state/paging/failover/bulk.h"
 #include "state/paging/spool/updates.h"
+#include "state/site/shown.h"
 #include "state/site/site.h"
 #include "state/site/stories.h"
 #include "state/site/subscribers.h"
@@ -460,6 +461,8 @@ void wf_news_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d)
     n->key = key;
     n->trusted = s->added_by[0] != '\0';
     n->bulletin = b;
-    if (n->bulletin)
-        wf_site_own_groups(site, a, n->bulletin);
+    if (!b)
+        return;
+    *b = *wf_bulletin_with_components(db, a, b);
+    wf_site_own_groups(site, a, b);
 }

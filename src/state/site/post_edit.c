@@ -38,8 +38,16 @@ static void store(struct wf_op *op, int64_t row, const Wf__Bulletin *b)
               row);
 }
 
-// A post does not name its bulletin, but shares its time and kind. The text only breaks ties,
-// because a redaction may have changed just one of the two.
+// An ordinary post does not name its bulletin, but shares its time and kind.
+static bool may_be_of(const Wf__Bulletin *b, const Wf__StatusPost *post)
+{
+    if (b->view)
+        return post->no_quorum && post->no_quorum->id == b->no_quorum->id;
+    return !b->components_only && b->at_ms == wf_timestamp_ms(post->posted_at) &&
+           (int)b->kind == (int)post->kind;
+}
+
+// The text only breaks ties, because a redaction may have changed just one of the two.
 static Wf__Bulletin *find_of_owner(struct wf_op *op, const char *owner, const Wf__StatusPost *post)
 {
     struct wf_db *db = &op->s->db;
@@ -51,8 +59,7 @@ static Wf__Bulletin *find_of_owner(struct wf_op *op, const char *owner, const Wf
 
     while (wf_db_next(db, q)) {
         Wf__Bulletin *b = wf_row_doc(db, op->arena, &wf__bulletin__descriptor, q);
-        if (b && b->at_ms == wf_timestamp_ms(post->posted_at) && (int)b->kind == (int)post->kind &&
-            (!found || strcmp(b->body, post->body) == 0))
+        if (b && may_be_of(b, post) && (!found || strcmp(b->body, post->body) == 0))
             found = b;
     }
     return found;
@@ -151,7 +158,7 @@ void wf_story_edit_post(struct wf_op *op, const Wf__Incident *inc, const Wf__Sta
     wf_story_revised(op, (int64_t)b->story);
     bool generated = strcmp(b->title, wf_story_title(&op->s->db, op->arena, b)) == 0 &&
                      !bulletin_before(op, b->story, b->number);
-    if (edit->body[0] != '\0')
+    if (edit->body[0] != '\0' && !b->components_only)
         b->body = edit->body;
     if (edit->n_component_groups > 0 || (edit->states && edit->states->n_operational > 0)) {
         b->groups = edit->component_groups;
@@ -165,7 +172,7 @@ void wf_story_edit_post(struct wf_op *op, const Wf__Incident *inc, const Wf__Sta
         wf_db_run(&op->s->db, "INSERT OR IGNORE INTO story_groups VALUES(?, ?, ?)", "isi",
                   (int64_t)b->story, b->groups[i], (int64_t)b->number);
     const char *title = generated ? wf_story_title(&op->s->db, op->arena, b) : b->title;
-    if (edit->title[0] != '\0')
+    if (edit->title[0] != '\0' && !b->components_only)
         title = edit->title;
     const Wf__Bulletin *first = bulletin_after(op, b->story, 0);
     if (first && strcmp(title, b->title) != 0)

@@ -52,19 +52,6 @@ void wf_need_groups(struct wf_op *op, const Wf__Site *site, const char *field, c
         }
 }
 
-void wf_site_own_groups(const Wf__Site *site, struct wf_arena *a, Wf__Bulletin *b)
-{
-    const char **own = wf_arena_calloc(a, b->n_groups + 1, sizeof *own);
-    const char **named = wf_components_current(site, a, b->groups, b->n_groups);
-    size_t n = 0;
-
-    for (size_t i = 0; site && i < site->n_groups && n < b->n_groups; i++)
-        if (wf_group_place(named, b->n_groups, site->groups[i]) < b->n_groups)
-            own[n++] = site->groups[i];
-    b->groups = own;
-    b->n_groups = n;
-}
-
 // --- the kind -----------------------------------------------------------------------------------
 
 // True for "https://host" and "https://host:port". With local, also for the local preview's address.

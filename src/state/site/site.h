@@ -15,8 +15,6 @@ Wf__Site *wf_site_read(struct wf_db *db, struct wf_arena *a);
 // Refuses groups that the site does not have. site may be NULL.
 void wf_need_groups(struct wf_op *op, const Wf__Site *site, const char *field, const char **groups,
                     size_t n);
-// Leaves the bulletin only the site's groups, as the site writes and orders them. site may be NULL.
-void wf_site_own_groups(const Wf__Site *site, struct wf_arena *a, Wf__Bulletin *b);
 
 void wf_site_published(struct wf_op *op, const Wf__PublishedCommand *c);
 void wf_site_fall_due(struct wf_op *op, const char *id);

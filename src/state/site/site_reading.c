@@ -12,11 +12,12 @@
 #include "state/incident/incident.h"
 #include "state/incident/spooled_post.h"
 #include "state/site/components.h"
+#include "state/site/shown.h"
 #include "state/site/site.h"
 #include "state/site/stories.h"
 #include "state/site/subscribers.h"
 
-enum { POST_COST = 400, PREVIEW_BYTES = 16384 }; // a post counts for so many bytes more than it has
+enum { PREVIEW_BYTES = 16384 };
 
 uint64_t wf_state_site_version(struct wf_state_reader *r)
 {
@@ -47,35 +48,6 @@ const Wf__Site *wf_state_site_settings(struct wf_state_reader *r)
     return wf_reader_end(r, begun, WF_OK, &err) == WF_OK ? site : NULL;
 }
 
-// Reads a story's newest bulletins while *bytes lasts, and at least one. first goes before them, and
-// may be NULL.
-static struct wf_story read_story(struct wf_state_reader *r, const Wf__Site *site, int64_t number,
-                                  Wf__Bulletin *first, int64_t *bytes)
-{
-    int64_t all =
-        wf_db_int(r->db, 0, "SELECT count(*) FROM bulletins WHERE story = ?", "i", number);
-    struct wf_story s = {.posts = wf_reader_rows(r, (size_t)all + 1)};
-    sqlite3_stmt *q =
-        wf_db_query(r->db, "SELECT doc FROM bulletins WHERE story = ? ORDER BY id DESC LIMIT ?",
-                    "ii", number, all);
-
-    if (first)
-        s.posts[s.n++] = first;
-    while ((s.n == 0 || *bytes > 0) && wf_db_next(r->db, q)) {
-        Wf__Bulletin *b = wf_row_doc(r->db, &r->arena, &wf__bulletin__descriptor, q);
-        if (!b)
-            break;
-        *bytes -= POST_COST + sqlite3_column_bytes(q, 0);
-        wf_site_own_groups(site, &r->arena, b);
-        s.posts[s.n++] = b;
-    }
-    wf_db_done(q);
-    for (size_t i = s.n; i-- > 0;)
-        wf_components_inherit_states(site, &r->arena, (Wf__Bulletin *)s.posts[i],
-                                     i + 1 < s.n ? s.posts[i + 1] : NULL);
-    return s;
-}
-
 static uint64_t place_of(const struct wf_story *s)
 {
     const Wf__Bulletin *first = s->posts[s->n - 1];
@@ -100,7 +72,8 @@ static void read_stories(struct wf_state_reader *r, struct wf_site_facts *f)
 
     f->stories = wf_arena_calloc(&r->arena, WF_SITE_STORIES, sizeof *f->stories);
     while (wf_db_next(r->db, q) && (bytes > 0 || sqlite3_column_int(q, 1) != 0)) {
-        f->stories[f->n_stories] = read_story(r, f->site, sqlite3_column_int64(q, 0), NULL, &bytes);
+        struct wf_story_part part = {f->site, (uint64_t)sqlite3_column_int64(q, 0), .bytes = &bytes};
+        wf_story_read(r->db, &r->arena, part, &f->stories[f->n_stories]);
         f->n_stories += f->stories[f->n_stories].n > 0;
     }
     wf_db_done(q);
@@ -134,21 +107,34 @@ int wf_state_site(struct wf_state_reader *r, struct wf_site_facts *out, struct w
 }
 
 // Replaces a story in f, or adds it. If f is full, the oldest story gives way.
-static void put_story(struct wf_arena *a, struct wf_site_facts *f, struct wf_story s)
+static void put_story(struct wf_site_facts *f, struct wf_story s)
 {
-    const Wf__Bulletin **posts = wf_arena_calloc(a, s.n, sizeof *posts);
+    const Wf__Bulletin **posts = s.posts;
     size_t place = 0;
 
-    for (size_t i = 0; i < s.n; i++)
-        posts[i] = wf_arena_clone(a, &s.posts[i]->base);
     while (place < f->n_stories && place < WF_SITE_STORIES - 1 &&
            f->stories[place].posts[0]->story != posts[0]->story)
         place++;
     f->n_stories += place == f->n_stories;
-    f->stories[place] = (struct wf_story){posts, s.n};
+    f->stories[place] = s;
     qsort(f->stories, f->n_stories, sizeof *f->stories, newest_first);
     if (posts[0]->at_ms > f->as_of && posts[0]->at_ms <= f->now)
         f->as_of = posts[0]->at_ms;
+}
+
+// Gives the part the bulletins that only the copy has, in r's arena.
+static void add_pending(struct wf_state_reader *r, struct wf_db *copy, struct wf_story_part *part)
+{
+    const Wf__Bulletin **pending = NULL, *b;
+    sqlite3_stmt *q = wf_db_query(copy, "SELECT doc FROM bulletins WHERE story = ? ORDER BY id DESC",
+                                  "i", (int64_t)part->story);
+
+    while (wf_db_next(copy, q) && (b = wf_row_doc(copy, &r->arena, &wf__bulletin__descriptor, q)) &&
+           b->no_quorum && b->no_quorum->pending)
+        if (wf_post_is_pending(r->db, b->no_quorum))
+            pending = wf_arena_grow(&r->arena, pending, part->n_newer++, (void *)b);
+    wf_db_done(q);
+    part->newer = pending;
 }
 
 uint64_t wf_state_site_add_pending(struct wf_state_reader *r, struct wf_state_reader *copy,
@@ -157,20 +143,20 @@ uint64_t wf_state_site_add_pending(struct wf_state_reader *r, struct wf_state_re
     bool begun = wf_reader_begin(copy);
     int64_t bytes = WF_SITE_BYTES;
     uint64_t own = 0;
-    sqlite3_stmt *q =
-        wf_db_query(copy->db, "SELECT newest FROM stories ORDER BY newest DESC LIMIT ?", "i",
-                    (int64_t)WF_SITE_STORIES);
+    sqlite3_stmt *q = wf_db_query(copy->db, "SELECT id FROM stories ORDER BY newest DESC LIMIT ?",
+                                  "i", (int64_t)WF_SITE_STORIES);
 
     while (wf_db_next(copy->db, q)) {
-        const Wf__Bulletin *b =
-            wf_bulletin_read(copy->db, &copy->arena, sqlite3_column_int64(q, 0));
-        if (!b || !wf_post_is_pending(r->db, b->no_quorum))
+        struct wf_story_part part = {f->site, (uint64_t)sqlite3_column_int64(q, 0), .bytes = &bytes};
+        struct wf_story s;
+        add_pending(r, copy->db, &part);
+        if (part.n_newer == 0)
             continue;
-        struct wf_story s = read_story(copy, f->site, (int64_t)b->story, NULL, &bytes);
+        wf_story_read(r->db, &r->arena, part, &s);
         if (s.n > 0)
-            put_story(&r->arena, f, s);
-        if (own == 0 && strcmp(b->no_quorum->node, node) == 0)
-            own = b->no_quorum->id;
+            put_story(f, s);
+        if (own == 0 && strcmp(part.newer[0]->no_quorum->node, node) == 0)
+            own = part.newer[0]->no_quorum->id;
     }
     (void)wf_reader_end(copy, begun, WF_OK, NULL);
     return own;
@@ -206,10 +192,11 @@ static void read_draft(struct wf_state_reader *r, const Wf__PreviewStatusPostReq
     Wf__Bulletin *b = wf_story_draft(r->db, &r->arena, inc, &post);
     b->at_ms = f->now;
     b->number = 0;
-    wf_site_own_groups(site, &r->arena, b);
+    const Wf__Bulletin *draft = b;
+    struct wf_story_part part = {site, b->story, .newer = &draft, .n_newer = 1, .bytes = &bytes};
     f->site = site;
     f->stories = wf_arena_alloc(&r->arena, sizeof *f->stories);
-    f->stories[f->n_stories++] = read_story(r, site, (int64_t)b->story, b, &bytes);
+    wf_story_read(r->db, &r->arena, part, &f->stories[f->n_stories++]);
 }
 
 int wf_state_site_draft(struct wf_state_reader *r, const Wf__PreviewStatusPostRequest *q,

@@ -2,16 +2,18 @@
 #include "state/site/spooled_status.h"
 
 #include <inttypes.h>
+#include <sys/param.h>
 
 #include "state/core/db/rows.h"
 #include "state/incident/incident.h"
 #include "state/incident/spooled_post.h"
 #include "state/site/news.h"
 #include "state/site/post_edit.h"
+#include "state/site/returned.h"
+#include "state/site/shown.h"
 #include "state/site/stories.h"
 #include "state/paging/spool/updates.h"
 
-#define RESOLVED_TEXT "This incident has been resolved."
 #define LINK_OWNER    "link" // of a story that only leads to another
 
 static bool is_unused(struct wf_db *db, uint64_t story)
@@ -50,27 +52,17 @@ static void lead_to(struct wf_op *op, uint64_t given, const Wf__Bulletin *curren
     resend_later(op, current->story);
 }
 
-static void add_resolution(struct wf_op *op, const Wf__Incident *inc, Wf__Bulletin *b)
-{
-    struct wf_op now = *op;
-
-    now.no_quorum = NULL;
-    b->kind = WF__BULLETIN_KIND__RESOLVED;
-    b->level = WF__STORY_LEVEL__UNSPECIFIED;
-    b->body = RESOLVED_TEXT;
-    wf_story_add(&now, inc->id, b);
-}
-
 void wf_story_resolve_superseded(struct wf_op *op, const Wf__Incident *inc)
 {
     if (!wf_has_schema(op, WF_SCHEMA_6) || !inc->resolved_at || *inc->duplicate_of)
         return;
     const Wf__Bulletin *last = wf_story_newest(&op->s->db, op->arena, inc->id);
-    if (last && last->level != 0 && wf_is_superseded(last->no_quorum))
-        add_resolution(op, inc, wf_bulletin_after(op->arena, last));
+    if (last && last->level != 0 && !last->view && wf_is_superseded(last->no_quorum))
+        wf_story_resolve(op, inc->id, wf_bulletin_after(op->arena, last));
 }
 
-// The cluster has told customers nothing about this incident. Subscribers get the result as a repeat.
+// For a post whose components do not count, if the cluster has told customers nothing about the incident.
+// Subscribers get the result as a repeat.
 static const Wf__Bulletin *show_superseded(struct wf_op *op, const Wf__Incident *inc,
                                            const Wf__StatusPost *post, uint64_t story)
 {
@@ -83,7 +75,58 @@ static const Wf__Bulletin *show_superseded(struct wf_op *op, const Wf__Incident 
     b->same = true;
     wf_story_add(op, inc->id, b);
     if (inc->resolved_at && b->kind != WF__BULLETIN_KIND__RESOLVED)
-        add_resolution(op, inc, b);
+        wf_story_resolve(op, inc->id, b);
+    return b;
+}
+
+// Returns what the author of the draft b saw. A post that was accepted before schema 7 has seen nothing.
+static Wf__AuthorView *view_of(struct wf_op *op, const Wf__Bulletin *b)
+{
+    const Wf__SpooledPost *accepted = wf_accepted_post(op);
+
+    if (accepted && accepted->view)
+        return accepted->view;
+    Wf__AuthorView *view = WF_NEW(op->arena, Wf__AuthorView, wf__author_view__init);
+    const Wf__Bulletin *before = accepted ? NULL : wf_story_state(&op->s->db, op->arena, b->story);
+    view->level = b->level;
+    view->at_ms = MAX(wf_when(op), before ? before->at_ms : 0);
+    if (before && before->level != 0) {
+        view->level_before = before->level;
+        view->groups = before->groups;
+        view->n_groups = before->n_groups;
+        view->states = before->states;
+    }
+    return view;
+}
+
+// Adds the post to the incident's story, with what its author saw. A superseded post brings only its components,
+// unless the story has no current text. Returns the story's newest bulletin.
+static const Wf__Bulletin *add_post(struct wf_op *op, const Wf__Incident *inc,
+                                    const Wf__StatusPost *post, uint64_t given)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Bulletin *last = wf_story_newest(db, op->arena, inc->id);
+    Wf__Bulletin *b = wf_story_draft(db, op->arena, inc, post);
+
+    if (wf_has_schema(op, WF_SCHEMA_7)) {
+        b->view = view_of(op, b);
+        if (b->level != 0 && b->view->level != 0)
+            b->level = b->view->level;
+    }
+    if (op->no_quorum->superseded) {
+        if (last && last->level == 0 && last->kind != WF__BULLETIN_KIND__MERGED &&
+            last->at_ms >= wf_when(op))
+            return last; // customers have been told of its end
+        b->same = true;  // subscribers get the result as a repeat
+        b->next_ms = 0;
+        if (last && last->level != 0)
+            wf_bulletin_drop_text(b, last);
+    }
+    if (b->story == 0 && is_unused(db, given))
+        begin_story(op, b, given);
+    wf_story_add(op, inc->id, b);
+    if (b->view && !op->s->alone)
+        wf_returned_look(op, inc);
     return b;
 }
 
@@ -91,7 +134,10 @@ static void merge_superseded(struct wf_op *op, const Wf__Incident *inc, Wf__Stat
                              uint64_t given)
 {
     struct wf_db *db = &op->s->db;
-    const Wf__Bulletin *current = wf_story_newest(db, op->arena, inc->id);
+    bool counts =
+        wf_has_schema(op, WF_SCHEMA_7) && !inc->resolved_at && !op->spooled->post->resolved;
+    const Wf__Bulletin *current =
+        counts ? add_post(op, inc, post, given) : wf_story_newest(db, op->arena, inc->id);
 
     if (!current && is_unused(db, given))
         current = show_superseded(op, inc, post, given);
@@ -119,15 +165,16 @@ void wf_story_post_spooled(struct wf_op *op, const Wf__Incident *inc, Wf__Status
         merge_superseded(op, wf_incident_survivor(db, op->arena, inc), post, given);
         return;
     }
-    Wf__Bulletin *b = wf_story_draft(db, op->arena, inc, post);
-    if (b->story == 0 && is_unused(db, given))
-        begin_story(op, b, given);
-    wf_story_add(op, inc->id, b);
+    const Wf__Bulletin *b = add_post(op, inc, post, given);
     post->url = wf_story_url(op, b);
-    if (!accepted)
+    if (!accepted) {
         op->result.post->story = (uint32_t)b->story;
-    else if (b->story != given || wf_mark(db, WF_MARK_RESEND, inc->id, "") == WF_RESEND_ALWAYS)
+        op->result.post->view = b->view;
+        op->result.post->component_groups = b->groups;
+        op->result.post->n_component_groups = b->view ? b->n_groups : 0;
+    } else if (b->story != given || wf_mark(db, WF_MARK_RESEND, inc->id, "") == WF_RESEND_ALWAYS) {
         lead_to(op, given, b);
+    }
 }
 
 // The new row has no text of its own, so an edit or a withdrawal before its turn still counts.

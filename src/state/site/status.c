@@ -84,6 +84,7 @@ static bool draft_fits(struct wf_op *op, Wf__DraftFinding **findings, size_t n, 
 static void fill(struct wf_op *op, const Wf__Incident *inc, const Wf__PostStatusRequest *r,
                  Wf__StatusPost *post)
 {
+    const Wf__SpooledPost *accepted = wf_accepted_post(op);
     bool own = r->n_component_groups > 0;
 
     post->number = 1 + (uint32_t)wf_db_int(
@@ -95,9 +96,14 @@ static void fill(struct wf_op *op, const Wf__Incident *inc, const Wf__PostStatus
     post->next_update_at = r->next_update_at;
     post->component_groups = own ? r->component_groups : inc->component_groups;
     post->n_component_groups = own ? r->n_component_groups : inc->n_component_groups;
-    if (!own && (wf_is_private(inc) || wf_components_are_kept(op->s->schema, wf_client_schema(op))))
+    if (accepted && accepted->view) {
+        post->component_groups = accepted->component_groups;
+        post->n_component_groups = accepted->n_component_groups;
+    } else if (!own && (wf_is_private(inc) ||
+                        wf_components_are_kept(op->s->schema, wf_client_schema(op)))) {
         post->component_groups =
             wf_components_kept(&op->s->db, op->arena, inc, &post->n_component_groups);
+    }
     post->states = r->states;
     post->posted_at = wf_arena_time(op->arena, wf_when(op));
     post->posted_by = (Wf__Actor *)op->actor;
@@ -160,19 +166,31 @@ static bool is_allowed(struct wf_op *op, const Wf__Incident *inc, const Wf__Post
     return may_post(op, inc, r->command_epoch) && kind_fits(op, inc, (int)r->kind);
 }
 
+// From schema 7, customers keep an update although its author has lost command or their role meanwhile.
+static void check_superseded(struct wf_op *op, Wf__Incident inc, const Wf__PostStatusRequest *r)
+{
+    struct wf_op trial = *op; // takes the refusal
+    bool ignores_roles = wf_has_schema(op, WF_SCHEMA_7);
+    bool allowed =
+        ignores_roles ? kind_fits(&trial, &inc, (int)r->kind) : is_allowed(&trial, &inc, r);
+
+    if (ignores_roles) {
+        inc.commander = op->spooled->post->commander;
+        inc.command_epoch = op->spooled->post->epoch;
+    }
+    (void)wf_post_check_superseded(
+        op, &inc, allowed, wf_status_current(&op->s->db, op->arena, wf_incident_number(inc.id)));
+}
+
 static void publish_spooled(struct wf_op *op, const Wf__Incident *inc,
                             const Wf__PostStatusRequest *r, Wf__StatusPost *post)
 {
-    struct wf_op trial = *op; // takes the refusal
-
     wf_post_begin(op, inc);
     post->no_quorum = op->no_quorum;
     if (op->s->alone) // the cluster may give this number to another post
         post->number = 0;
     if (wf_accepted_post(op))
-        (void)wf_post_check_superseded(
-            op, inc, is_allowed(&trial, inc, r),
-            wf_status_current(&op->s->db, op->arena, wf_incident_number(inc->id)));
+        check_superseded(op, *inc, r);
     wf_story_post_spooled(op, inc, post);
 }
 

@@ -3,12 +3,16 @@
 
 #include <inttypes.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/limits/state.h"
 #include "domain/pager/postmortem.h"
 #include "proto/time.h"
 #include "state/core/db/rows.h"
+#include "state/incident/incident.h"
 #include "state/site/news.h"
+#include "state/site/returned.h"
+#include "state/site/shown.h"
 #include "state/site/site.h"
 
 Wf__Bulletin *wf_bulletin_read(struct wf_db *db, struct wf_arena *a, int64_t number)
@@ -48,6 +52,9 @@ Wf__Bulletin *wf_bulletin_after(struct wf_arena *a, const Wf__Bulletin *before)
         b->same = false;
         b->states = NULL;
         b->headline = "";
+        b->view = NULL;
+        b->components_only = false;
+        b->merged_story = 0;
     }
     return b;
 }
@@ -83,6 +90,8 @@ void wf_story_add(struct wf_op *op, const char *owner, Wf__Bulletin *b)
         b->story = 1 + wf_story_last_number(db);
     b->number = 1 + (uint64_t)wf_db_int(db, 0, "SELECT max(id) FROM bulletins", "");
     b->at_ms = op->no_quorum ? wf_when(op) : op->time;
+    if (b->view && before) // updates stay in the order of their times
+        b->at_ms = MAX(b->at_ms, before->at_ms);
     b->no_quorum = op->no_quorum;
     b->same = b->same || (before && is_same(before, b));
     struct wf_bytes doc = wf_row_pack(op->arena, &b->base);
@@ -183,21 +192,78 @@ void wf_story_post(struct wf_op *op, const Wf__Incident *inc, Wf__StatusPost *po
     Wf__Bulletin *b = wf_story_draft(&op->s->db, op->arena, inc, post);
     wf_story_add(op, inc->id, b);
     post->url = wf_story_url(op, b);
+    wf_returned_settle(op, inc);
+}
+
+void wf_bulletin_drop_text(Wf__Bulletin *b, const Wf__Bulletin *last)
+{
+    b->components_only = b->same = true;
+    b->kind = WF__BULLETIN_KIND__UPDATE;
+    b->level = last->level;
+    b->title = last->title;
+    b->body = "";
+    b->next_ms = last->next_ms;
+}
+
+Wf__Bulletin *wf_bulletin_of_merge(struct wf_arena *a, const Wf__Bulletin *last, uint64_t merged)
+{
+    Wf__Bulletin *b = wf_bulletin_after(a, last);
+
+    wf_bulletin_drop_text(b, last);
+    b->number = 0;
+    b->merged_story = merged;
+    return b;
+}
+
+// The components keep their states, although the incident's next post may have other defaults.
+static void move_story(struct wf_op *op, const Wf__Bulletin *last, const Wf__Incident *into)
+{
+    Wf__Bulletin *b = wf_bulletin_of_merge(op->arena, last, 0);
+
+    wf_db_run(&op->s->db, "UPDATE stories SET owner = ? WHERE id = ?", "si", into->id,
+              (int64_t)last->story);
+    b->level = level_of(into, WF__STATUS_KIND__UPDATE, last);
+    if (wf_has_schema(op, WF_SCHEMA_7) && b->level != last->level)
+        wf_story_add(op, into->id, b);
 }
 
 void wf_story_merge(struct wf_op *op, const char *duplicate, const char *into)
 {
-    const Wf__Bulletin *last = wf_story_newest(&op->s->db, op->arena, duplicate);
-    const Wf__Bulletin *other = wf_story_newest(&op->s->db, op->arena, into);
+    struct wf_db *db = &op->s->db;
+    const Wf__Incident *kept = wf_incident_read(db, op->arena, wf_incident_number(into), false);
+    const Wf__Bulletin *last =
+        wf_bulletin_with_components(db, op->arena, wf_story_newest(db, op->arena, duplicate));
+    const Wf__Bulletin *other = wf_story_newest(db, op->arena, into);
 
-    if (!last || last->level == 0)
+    if (!kept || !last || last->level == 0)
         return;
     if (!other || other->level == 0) {
-        wf_db_run(&op->s->db, "UPDATE stories SET owner = ? WHERE id = ?", "si", into,
-                  (int64_t)last->story);
+        if (kept->resolved_at)
+            wf_story_resolve(op, duplicate, wf_bulletin_after(op->arena, last));
+        else
+            move_story(op, last, kept);
         return;
     }
+    if (wf_has_schema(op, WF_SCHEMA_7)) {
+        Wf__Bulletin *b = wf_bulletin_of_merge(op->arena, other, last->story);
+        wf_story_add(op, into, b);
+        wf_db_run(db,
+                  "INSERT OR IGNORE INTO story_groups SELECT ?, name, ? FROM story_groups"
+                  " WHERE story = ?",
+                  "iii", (int64_t)b->story, (int64_t)b->number, (int64_t)last->story);
+    }
     wf_story_end_as_part(op, duplicate, wf_bulletin_after(op->arena, last), other);
+}
+
+void wf_story_resolve(struct wf_op *op, const char *owner, Wf__Bulletin *b)
+{
+    struct wf_op now = *op;
+
+    now.no_quorum = NULL;
+    b->kind = WF__BULLETIN_KIND__RESOLVED;
+    b->level = WF__STORY_LEVEL__UNSPECIFIED;
+    b->body = "This incident has been resolved.";
+    wf_story_add(&now, owner, b);
 }
 
 void wf_story_end_as_part(struct wf_op *op, const char *owner, Wf__Bulletin *b,

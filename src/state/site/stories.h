@@ -6,12 +6,14 @@
 //   own, and stays when the owner changes.
 // - A story is over when customers are told so, not when its incident is resolved.
 // - An incident's first post takes the automatic post's story over, if their groups meet.
-// - A duplicate's story goes to the other incident. If that has one, it ends and points there.
+// - A duplicate's story goes to the other incident. If that has an open one, the duplicate's ends and points there, and
+//   from schema 7 passes on its components and subscribers. Otherwise, if that incident is resolved, so is the story.
+// - Bulletins are stored as they were posted. What customers see is derived from them (domain/pager/story.h).
 // - Bulletins are written while the site is off, too. A drill writes none.
 #ifndef WF_STATE_STORIES_H
 #define WF_STATE_STORIES_H
 
-#include "domain/pager/bulletin.h"
+#include "domain/pager/story.h"
 #include "state/core/machine.h"
 
 #define WF_STORY_AUTOMATIC "automatic"
@@ -37,6 +39,12 @@ void wf_story_add(struct wf_op *op, const char *owner, Wf__Bulletin *b);
 // Likewise, as the last bulletin of a story that continues in the story of other.
 void wf_story_end_as_part(struct wf_op *op, const char *owner, Wf__Bulletin *b,
                           const Wf__Bulletin *other);
+// Likewise, as Watchfire's own announcement of the resolution.
+void wf_story_resolve(struct wf_op *op, const char *owner, Wf__Bulletin *b);
+// Returns the bulletin that brings a duplicate's story into the story that ends with `last`.
+Wf__Bulletin *wf_bulletin_of_merge(struct wf_arena *a, const Wf__Bulletin *last, uint64_t merged);
+// Makes b a bulletin without text that follows `last`, and that subscribers are not sent.
+void wf_bulletin_drop_text(Wf__Bulletin *b, const Wf__Bulletin *last);
 // Has the subscribers of these groups get the story from that bulletin on.
 void wf_story_add_groups(struct wf_db *db, const Wf__Bulletin *b, const char *const *groups,
                          size_t n);

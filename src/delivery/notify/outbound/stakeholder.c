@@ -53,7 +53,8 @@ static const char *headline(struct wf_arena *a, const Wf__Event *e)
         return e->what_case == WF__EVENT__WHAT_DECLARED ? "Declared" : "Updated";
     const Wf__StateChanged *change = e->state_changed;
     if (*change->duplicate_of)
-        return wf_arena_printf(a, "Merged into %s", change->duplicate_of);
+        return wf_arena_printf(a, "Merged into %s%s", change->duplicate_of,
+                               change->into_resolved ? ", which is resolved" : "");
     return change->from == WF__INCIDENT_STATE__RESOLVED ? "Reopened" : state_name(change->to);
 }
 

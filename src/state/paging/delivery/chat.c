@@ -21,7 +21,7 @@ enum row { LINE = 1, CARD = 2, REPLY = 3, EDIT = 4, MORE = 5, GROUP = 6 };
 // A row of the kind ACTION + Wf__ChatAction has the incident in place of an alert, and an event as its n.
 // From schema 6, a LINE that announces an event has that event as its n, which is otherwise 1.
 enum { ACTION = 100 };
-enum { NAMES_SHOWN = 10, INVITED_AT_ONCE = 100 };
+enum { NAMES_SHOWN = 10, INVITED_AT_ONCE = 100, DUPLICATES_TOLD = 100 };
 
 // --- the queue ----------------------------------------------------------------------------------
 
@@ -416,6 +416,36 @@ void wf_chat_follow(struct wf_op *op, const struct wf_alert *a)
     }
 }
 
+// The channel of a duplicate hears how the incident that it was merged into has ended.
+static void tell_duplicates(struct wf_op *op, const Wf__Event *e)
+{
+    static const Wf__Channel chats[] = {WF__CHANNEL__SLACK, WF__CHANNEL__MATTERMOST};
+    const Wf__StateChanged *change = e->state_changed;
+    struct wf_db *db = &op->s->db;
+    int64_t all[DUPLICATES_TOLD];
+
+    if (change->to != WF__INCIDENT_STATE__RESOLVED || (*change->duplicate_of && !change->into_resolved))
+        return;
+    size_t n = wf_rows_numbers(
+        db,
+        wf_db_query(db, "SELECT n FROM marks WHERE kind = ? AND name = ? ORDER BY part", "is",
+                    (int64_t)WF_MARK_DUPLICATES, e->incident_id),
+        all, DUPLICATES_TOLD);
+    for (size_t i = 0; i < n; i++) {
+        const Wf__Incident *inc = wf_incident_read(db, op->arena, (uint64_t)all[i], false);
+        if (!inc || inc->visibility || !*inc->duplicate_of ||
+            strcmp(wf_incident_survivor(db, op->arena, inc)->id, e->incident_id) != 0)
+            continue;
+        for (size_t k = 0; k < sizeof chats / sizeof *chats; k++) {
+            const char *room = wf_room_own(op, chats[k], (uint64_t)all[i]);
+            if (room)
+                offer(op, room, LINE, 0,
+                      wf_arena_printf(op->arena, "%s was merged into %s, which is now resolved.",
+                                      inc->id, e->incident_id));
+        }
+    }
+}
+
 void wf_chat_announce(struct wf_op *op, uint64_t incident, const Wf__Event *e)
 {
     bool declared = introduces_incident(e);
@@ -425,6 +455,8 @@ void wf_chat_announce(struct wf_op *op, uint64_t incident, const Wf__Event *e)
         return;
     if (wf_has_schema(op, WF_SCHEMA_4))
         follow_incident(op, incident, e);
+    if (e->what_case == WF__EVENT__WHAT_STATE_CHANGED)
+        tell_duplicates(op, e);
     if (!declared && e->announcement[0] == '\0')
         return;
     struct wf_rooms r = wf_rooms_of(op, incident, true);

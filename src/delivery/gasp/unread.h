@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+// After a restart, the spool's status posts reach the status page only through the private copy.
+#ifndef WF_GASP_UNREAD_H
+#define WF_GASP_UNREAD_H
+
+#include "delivery/gasp/gasp.h"
+
+// True if the spool has a status post that neither the node's state nor wf_gasp_posts() shows yet. Owner's thread only.
+bool wf_gasp_has_unread_status(struct wf_gasp *g);
+
+#endif
