@@ -71,7 +71,8 @@ void wf_on_site_file(void *api, struct wf_request *r, const char *const *parts)
     if (e->incomplete) {
         wf_request_set_header(r, "cache-control", "no-store");
         wf_request_set_header(r, "retry-after", "5");
-        wf_request_reply_text(r, 503, "The status page is loading its latest updates. Try again in a few seconds.\n");
+        wf_request_reply_text(
+            r, 503, "The status page is loading its latest updates. Try again in a few seconds.\n");
         wf_edition_unref(e);
         return;
     }

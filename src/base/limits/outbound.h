@@ -31,7 +31,5 @@
 #define WF_UPDATE_LINK_PARTS   4
 #define WF_UPDATE_LINK_MISSES  30 // wrong links from one address at once; then one each second
 #define WF_UPDATE_LINK_BUCKETS 251
-// A post without a quorum, and its recipients, as the operators are told of them: both fit in an alert's summary.
-#define WF_POST_LINE_MAX 300
 
 #endif

@@ -19,16 +19,17 @@ struct wf_press {
     struct wf_stand stand; // the fronts read it
     struct wf_thread thread;
     const struct wf_config *config;
-    struct wf_gasp *gasp;           // set by the owner; its pending status posts are shown too
-    const atomic_bool *unread_status; // set with gasp: the spool has status posts that it cannot show yet
-    bool incomplete; // that was so at the last look
-    uint64_t posts;                 // wf_gasp_posts() at the last look
-    uint64_t own_post;              // the newest pending post of this node in the edition, or 0
-    uint64_t mirror;                // wf_state_mirror_version() at the publisher's last start
-    bool ready;                     // the node was, at the last beat
-    uint64_t applied, version;      // at the last look
-    uint64_t rendered;              // the edition is current as of this index
-    bool outdated;                  // rendering fails, so the mirror must not count as up to date
+    struct wf_gasp *gasp; // set by the owner; its pending status posts are shown too
+    const atomic_bool
+        *unread_status;        // set with gasp: the spool has status posts that it cannot show yet
+    bool incomplete;           // that was so at the last look
+    uint64_t posts;            // wf_gasp_posts() at the last look
+    uint64_t own_post;         // the newest pending post of this node in the edition, or 0
+    uint64_t mirror;           // wf_state_mirror_version() at the publisher's last start
+    bool ready;                // the node was, at the last beat
+    uint64_t applied, version; // at the last look
+    uint64_t rendered;         // the edition is current as of this index
+    bool outdated;             // rendering fails, so the mirror must not count as up to date
     uint64_t render_at, rest_until; // the loop's time
 
     struct wf_markdown_wait markdown;

@@ -20,6 +20,7 @@
 #include "state/site/components.h"
 #include "state/site/site.h"
 #include "state/site/status.h"
+#include "state/site/stories.h"
 
 #define DIGITS "0123456789"
 
@@ -288,8 +289,10 @@ static void remind_of_customers(struct wf_typed *t, const Wf__Incident *inc)
 {
     struct wf_arena *a = t->op->arena;
     const Wf__StatusPost *post = wf_status_newest(&t->op->s->db, a, wf_incident_number(inc->id));
+    const Wf__Bulletin *shown = wf_story_newest(&t->op->s->db, a, inc->id); // may be a duplicate's
+    bool open = shown && shown->level != 0 && wf_has_schema(t->op, WF_SCHEMA_7);
 
-    if (!post || post->kind == WF__STATUS_KIND__RESOLVED)
+    if (!open && (!post || post->kind == WF__STATUS_KIND__RESOLVED))
         return;
     wf_typed_say(
         t, "The status page still shows it as open. Tell customers with: update %s resolved: TEXT",

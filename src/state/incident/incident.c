@@ -550,7 +550,7 @@ static Wf__Incident *merge_into(struct wf_op *op, const Wf__Incident *inc, const
         return wf_need_open(op, other, "merge another into it") ? other : NULL;
     if (*other->duplicate_of) {
         wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_INCIDENT_RESOLVED,
-                  "%s is itself a duplicate of %s: choose the incident that was kept", other->id,
+                  "%s is resolved as a duplicate of %s: choose the incident that was kept", other->id,
                   other->duplicate_of);
         return NULL;
     }
@@ -581,9 +581,8 @@ void wf_incident_merge(struct wf_op *op, const Wf__MergeIncidentRequest *r)
 {
     Wf__Incident *inc = wf_incident_load(op, r->incident_id), *other;
 
-    if (!inc || !wf_need_text(op, "reason", r->reason, 0, WF_BODY_MAX) ||
-        !may_merge(op, inc, r) || !wf_need_open(op, inc, "merge it") ||
-        !(other = merge_into(op, inc, r->into)))
+    if (!inc || !wf_need_text(op, "reason", r->reason, 0, WF_BODY_MAX) || !may_merge(op, inc, r) ||
+        !wf_need_open(op, inc, "merge it") || !(other = merge_into(op, inc, r->into)))
         return;
     inc->duplicate_of = other->id;
     go(op, inc, WF__INCIDENT_STATE__RESOLVED,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/outbound/audience.h"
 
-#include "base/limits/outbound.h"
+#include "base/limits/posts.h"
 #include "base/limits/state.h"
 #include "base/text/words.h"
 #include "domain/pager/bulletin.h"
@@ -166,6 +166,21 @@ const char **wf_audience_of_post(struct wf_db *db, struct wf_arena *a,
     return to.lines;
 }
 
+static Wf__PostKind kind_of(const Wf__Event *e)
+{
+    switch (e->what_case) {
+    case WF__EVENT__WHAT_DECLARED:
+        return WF__POST_KIND__DECLARATION;
+    case WF__EVENT__WHAT_STATUS:
+        return WF__POST_KIND__STATUS;
+    case WF__EVENT__WHAT_NOTE:
+    case WF__EVENT__WHAT_ROLE: // nobody outside the response is told
+        return WF__POST_KIND__NOTE;
+    default: // a change of the state or the severity goes to the same stakeholders
+        return WF__POST_KIND__SITREP;
+    }
+}
+
 void wf_audience_record(struct wf_op *op, uint64_t seq, Wf__SpooledPost *post)
 {
     struct wf_db *db = &op->s->db;
@@ -182,13 +197,10 @@ void wf_audience_record(struct wf_op *op, uint64_t seq, Wf__SpooledPost *post)
         op->arena, declares ? text : wf_arena_printf(op->arena, "%s: %s", e->incident_id, text),
         WF_POST_LINE_MAX);
     req.incident_id = declares ? "" : e->incident_id;
-    req.severity = (Wf__Severity)post->severity;
+    req.severity = inc ? inc->severity : WF__SEVERITY__UNSPECIFIED;
     req.services = post->services;
     req.n_services = post->n_services;
-    req.post_kind = declares                                  ? WF__POST_KIND__DECLARATION
-                    : e->what_case == WF__EVENT__WHAT_STATUS ? WF__POST_KIND__STATUS
-                    : e->what_case == WF__EVENT__WHAT_NOTE   ? WF__POST_KIND__NOTE
-                                                             : WF__POST_KIND__SITREP;
+    req.post_kind = kind_of(e);
     const char **lines = wf_audience_of_post(db, op->arena, &req, &n), *all = "";
     for (size_t i = 0; i + 1 < n; i++) // the last line is about the console
         all = wf_arena_printf(op->arena, "%s%s%s", all, i > 0 ? "; " : "", lines[i]);

@@ -238,7 +238,8 @@ static bool is_told(struct wf_op *op, const struct scope *scope)
         open, WF_LIST_MAX);
 
     for (size_t i = 0; i < n; i++) {
-        const Wf__Bulletin *b = wf_bulletin_with_components(db, op->arena, wf_bulletin_read(db, op->arena, open[i]));
+        const Wf__Bulletin *b =
+            wf_bulletin_with_components(db, op->arena, wf_bulletin_read(db, op->arena, open[i]));
         if (b && wf_bulletin_meets(scope->site, b, scope->groups, scope->n))
             return true;
     }

@@ -14,7 +14,8 @@
 static const Wf__Bulletin *open_state(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc)
 {
     const Wf__Bulletin *last = wf_story_newest(db, a, inc->id);
-    const Wf__Bulletin *now = last && last->level != 0 ? wf_story_state(db, a, last->story) : NULL;
+    const Wf__Bulletin *now =
+        last && last->level != 0 ? wf_story_present(db, a, last->story) : NULL;
 
     return now && now->level != 0 ? now : NULL;
 }
@@ -77,7 +78,8 @@ static void preview_page(struct wf_db *db, struct wf_arena *a, const Wf__Inciden
     } else if (!kept) {
         kept = own;
         say(a, answer,
-            wf_arena_printf(a, "Customers will still see \"%s\": %s. Its next update comes from %s.",
+            wf_arena_printf(a,
+                            "Customers will still see \"%s\": %s. Its next update comes from %s.",
                             own->title, states_in_words(a, own), into->id));
     } else {
         const Wf__Bulletin *merge = wf_bulletin_of_merge(a, kept, own->story);
@@ -93,7 +95,9 @@ static void preview_page(struct wf_db *db, struct wf_arena *a, const Wf__Inciden
                 "operational.");
     }
     if (kept && into->resolved_at)
-        say(a, answer, wf_arena_printf(a, "The entry stays open until you post that %s is resolved.", into->id));
+        say(a, answer,
+            wf_arena_printf(a, "The entry stays open until you post that %s is resolved.",
+                            into->id));
     answer->status_entry = entry_of(a, kept);
 }
 

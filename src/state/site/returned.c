@@ -6,19 +6,23 @@
 
 #include "base/limits/spool.h"
 #include "proto/time.h"
+#include "state/auth/access.h"
 #include "state/core/db/rows.h"
 #include "state/core/due.h"
 #include "state/incident/incident.h"
-#include "state/incident/roles.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/alerts/owners.h"
+#include "state/paging/delivery/contacts.h"
 #include "state/site/shown.h"
 #include "state/site/site.h"
 #include "state/site/stories.h"
 
 #define USER_PART "user "
-enum { COMPARED = 20, HISTORY_BYTES = 128 * 1024 }; // resolved and open incidents; of each one's story
+enum {
+    COMPARED = 20,
+    HISTORY_BYTES = 128 * 1024
+}; // resolved and open incidents; of each one's story
 
 // The components whose present state comes from a server that was cut off.
 struct outage {
@@ -92,8 +96,9 @@ static bool find_outage(struct outage *o)
         o->names[o->n++] = name;
         o->node = b->no_quorum->node;
         // An edit or a withdrawal leaves no update behind, but the author still saw the old state.
-        returned |= has_improved(o, &s, name) ||
-                    wf_bulletin_impact(wf_author_saw(o->site, o->op->arena, b->view), name) >= impact;
+        returned |=
+            has_improved(o, &s, name) ||
+            wf_bulletin_impact(wf_author_saw(o->site, o->op->arena, b->view), name) >= impact;
     }
     return returned;
 }
@@ -188,7 +193,8 @@ static void page(const struct outage *o, const Wf__Incident *twin, bool returned
         .whose = id,
         .summary = wf_arena_printf(
             op->arena, "The status page shows an outage from a server that was cut off. %s %s %s",
-            mergeable ? "If it is over: watchfire incident merge" : "If it is over: watchfire status post",
+            mergeable ? "If it is over: watchfire incident merge"
+                      : "If it is over: watchfire status post",
             id, mergeable ? twin->id : "update TEXT --operational COMPONENT"),
         .kind = WF__ALERT_KIND__OUTAGE_RETURNED,
         .facts = WF_FACTS(.id = id, .other_id = mergeable ? twin->id : "", .number = returned,
@@ -222,13 +228,17 @@ void wf_returned_fall_due(struct wf_op *op, const char *incident)
     const Wf__Incident *twin = returned ? NULL : find_twin(&o);
     size_t cut_off = people.n;
     choose(op, &people, o.inc->commander);
-    bool new_commander = people.n > cut_off;
+    if (!returned && !twin) {
+        const char *commander = o.inc->commander;
+        if (people.n > cut_off && wf_contacts_reach(db, op->arena, commander, WF__URGENCY__LOW))
+            page(&o, NULL, false, &WF_ONE_CHOSEN(commander, WF_PAGE_REASON(op->arena, COMMANDER)));
+        return;
+    }
     if (twin)
         choose(op, &people, twin->commander);
     if (people.n == 0) // they have all lost their access
         wf_owners_admins(db, op->arena, &people);
-    if (returned || twin || new_commander)
-        page(&o, twin, returned || twin, &people);
+    page(&o, twin, true, &people);
 }
 
 void wf_returned_settle(struct wf_op *op, const Wf__Incident *inc)

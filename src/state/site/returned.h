@@ -5,7 +5,7 @@
 // - An outage has returned if the cluster has improved the component, or resolved an incident about it, since the server
 //   was cut off. The commanders on both sides are then paged.
 // - If the other incident is resolved, either commander may merge the returned incident into it, which ends the outage.
-// - If the outage is only new to somebody who has taken command meanwhile, the page has low urgency.
+// - If the outage is only new to somebody who has taken command meanwhile, that person gets a low-urgency alert.
 #ifndef WF_STATE_SITE_RETURNED_H
 #define WF_STATE_SITE_RETURNED_H
 

@@ -53,7 +53,7 @@ const Wf__Bulletin *wf_story_read(struct wf_db *db, struct wf_arena *a, struct w
     return read_part(db, a, part, shown ? shown : &unused, 0);
 }
 
-const Wf__Bulletin *wf_story_state(struct wf_db *db, struct wf_arena *a, uint64_t story)
+const Wf__Bulletin *wf_story_present(struct wf_db *db, struct wf_arena *a, uint64_t story)
 {
     return wf_story_read(db, a, (struct wf_story_part){wf_site_read(db, a), .story = story}, NULL);
 }

@@ -21,7 +21,7 @@ struct wf_story_part {
 const Wf__Bulletin *wf_story_read(struct wf_db *db, struct wf_arena *a, struct wf_story_part part,
                                   struct wf_story *shown);
 // Returns a story's present state, or NULL if it has no bulletin.
-const Wf__Bulletin *wf_story_state(struct wf_db *db, struct wf_arena *a, uint64_t story);
+const Wf__Bulletin *wf_story_present(struct wf_db *db, struct wf_arena *a, uint64_t story);
 // Returns a stored bulletin with all the components that its story had then. Its states may be incomplete.
 // b may be NULL.
 const Wf__Bulletin *wf_bulletin_with_components(struct wf_db *db, struct wf_arena *a,

@@ -72,7 +72,8 @@ static void read_stories(struct wf_state_reader *r, struct wf_site_facts *f)
 
     f->stories = wf_arena_calloc(&r->arena, WF_SITE_STORIES, sizeof *f->stories);
     while (wf_db_next(r->db, q) && (bytes > 0 || sqlite3_column_int(q, 1) != 0)) {
-        struct wf_story_part part = {f->site, (uint64_t)sqlite3_column_int64(q, 0), .bytes = &bytes};
+        struct wf_story_part part = {f->site, (uint64_t)sqlite3_column_int64(q, 0),
+                                     .bytes = &bytes};
         wf_story_read(r->db, &r->arena, part, &f->stories[f->n_stories]);
         f->n_stories += f->stories[f->n_stories].n > 0;
     }
@@ -126,8 +127,9 @@ static void put_story(struct wf_site_facts *f, struct wf_story s)
 static void add_pending(struct wf_state_reader *r, struct wf_db *copy, struct wf_story_part *part)
 {
     const Wf__Bulletin **pending = NULL, *b;
-    sqlite3_stmt *q = wf_db_query(copy, "SELECT doc FROM bulletins WHERE story = ? ORDER BY id DESC",
-                                  "i", (int64_t)part->story);
+    sqlite3_stmt *q =
+        wf_db_query(copy, "SELECT doc FROM bulletins WHERE story = ? ORDER BY id DESC", "i",
+                    (int64_t)part->story);
 
     while (wf_db_next(copy, q) && (b = wf_row_doc(copy, &r->arena, &wf__bulletin__descriptor, q)) &&
            b->no_quorum && b->no_quorum->pending)
@@ -147,7 +149,8 @@ uint64_t wf_state_site_add_pending(struct wf_state_reader *r, struct wf_state_re
                                   "i", (int64_t)WF_SITE_STORIES);
 
     while (wf_db_next(copy->db, q)) {
-        struct wf_story_part part = {f->site, (uint64_t)sqlite3_column_int64(q, 0), .bytes = &bytes};
+        struct wf_story_part part = {f->site, (uint64_t)sqlite3_column_int64(q, 0),
+                                     .bytes = &bytes};
         struct wf_story s;
         add_pending(r, copy->db, &part);
         if (part.n_newer == 0)

@@ -14,7 +14,7 @@
 #include "state/site/stories.h"
 #include "state/paging/spool/updates.h"
 
-#define LINK_OWNER    "link" // of a story that only leads to another
+#define LINK_OWNER "link" // of a story that only leads to another
 
 static bool is_unused(struct wf_db *db, uint64_t story)
 {
@@ -87,7 +87,8 @@ static Wf__AuthorView *view_of(struct wf_op *op, const Wf__Bulletin *b)
     if (accepted && accepted->view)
         return accepted->view;
     Wf__AuthorView *view = WF_NEW(op->arena, Wf__AuthorView, wf__author_view__init);
-    const Wf__Bulletin *before = accepted ? NULL : wf_story_state(&op->s->db, op->arena, b->story);
+    const Wf__Bulletin *before =
+        accepted ? NULL : wf_story_present(&op->s->db, op->arena, b->story);
     view->level = b->level;
     view->at_ms = MAX(wf_when(op), before ? before->at_ms : 0);
     if (before && before->level != 0) {

@@ -190,8 +190,9 @@ static void a_repeat_does_not_carry_a_later_update(void **state)
     heal();
     for (int second = 16; wf_due_at(DB, WF_DUE_RESEND_STORY, "1") == 0 && second < 28; second++)
         run(second);
-    assert_int_equal(count("SELECT count(*) FROM bulletins"), 2);
-    while (count("SELECT count(*) FROM bulletins") == 2) { // until the repeat is queued
+    assert_int_equal(count("SELECT count(*) FROM bulletins"),
+                     3);                                   // the third has only its components
+    while (count("SELECT count(*) FROM bulletins") == 3) { // until the repeat is queued
         assert_true(rig.w.now < rig.began + 60000);
         rig.w.now += 100;
         assert_int_equal(world_tick(&rig.w), WF_OK);
@@ -231,7 +232,7 @@ static void a_handoff_supersedes_and_the_commander_is_told(void **state)
     assert_string_equal(stored_sitrep(1, 0)->what_is_broken, "new");
     assert_int_equal(stored_sitrep(1, 0)->number, 1);
     assert_true(stored_sitrep(1, 2)->no_quorum->superseded);
-    assert_int_equal(wf_bulletin_impact(site().stories[0].posts[0], "API"), WF_IMPACT_NONE);
+    assert_int_equal(wf_bulletin_impact(site().stories[0].posts[0], "API"), WF_IMPACT_MAJOR);
     expect_sent("chris NTFY INC-1 has changed", true);
     expect_sent("incident.sitrep (repeat)", true);
 }
@@ -469,6 +470,14 @@ static int set_up_schema_5(void **state)
     return rc;
 }
 
+static int set_up_schema_6(void **state)
+{
+    world_schema = WF_SCHEMA_6;
+    int rc = set_up(state);
+    world_schema = WF_SCHEMA_VERSION;
+    return rc;
+}
+
 static void nothing_is_accepted_or_sent_before_the_migration(void **state)
 {
     (void)state;
@@ -499,7 +508,8 @@ int main(void)
         CASE(posts_do_not_take_the_room_of_alerts_or_other_authors),
         CASE(chat_posts_only_after_a_confirmation),
         CASE(a_form_that_also_reached_the_log_keeps_its_provisional_number),
-        CASE(a_superseded_outage_ends_with_a_later_resolution),
+        cmocka_unit_test_setup_teardown(a_superseded_outage_ends_with_a_later_resolution,
+                                        set_up_schema_6, tear_down),
         CASE(a_drill_reaches_no_customer),
         CASE(posts_are_merged_after_a_redaction_and_the_deletion_of_the_page),
         cmocka_unit_test_setup_teardown(nothing_is_accepted_or_sent_before_the_migration,

@@ -424,7 +424,8 @@ static void tell_duplicates(struct wf_op *op, const Wf__Event *e)
     struct wf_db *db = &op->s->db;
     int64_t all[DUPLICATES_TOLD];
 
-    if (change->to != WF__INCIDENT_STATE__RESOLVED || (*change->duplicate_of && !change->into_resolved))
+    if (change->to != WF__INCIDENT_STATE__RESOLVED ||
+        (*change->duplicate_of && !change->into_resolved))
         return;
     size_t n = wf_rows_numbers(
         db,

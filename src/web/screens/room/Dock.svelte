@@ -33,6 +33,7 @@
     {:else}<Post
         incident={isPrivate(incident) ? { ...incident, componentGroups: [] } : incident}
         last={brief.status}
+        entry={brief.status?.noQuorum?.pending ? undefined : brief.statusEntry}
         {close}
       />{/if}
   </section>

@@ -37,8 +37,7 @@ export const edges: [IncidentState, string, string][][] = [
   [[INVESTIGATING, 'Reopen', 'reopen']],
 ];
 
-// The incidents into which this one can be merged.
+// The incidents into which this one can be merged: the open ones, and those that were resolved last.
 export const others = (one: Incident) =>
-  (overview.value.data?.open ?? [])
-    .map(({ incident }) => incident!)
-    .filter((other) => other.id !== one.id && !isPrivate(one) && !isPrivate(other));
+  [...(overview.value.data?.open ?? []).map(({ incident }) => incident!), ...(overview.value.data?.resolved ?? [])]
+    .filter((other) => other.id !== one.id && !other.duplicateOf && !isPrivate(one) && !isPrivate(other));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The states of components in status posts.
 import { IncidentState, Severity, type Incident } from '$proto/incident_pb';
-import { StatusKind, type StatusPost } from '$proto/status_pb';
+import { StatusKind, type StatusEntry, type StatusPost } from '$proto/status_pb';
 
 export const LABELS = {
   degraded: 'Degraded performance',
@@ -32,9 +32,13 @@ export function postedState(posts: StatusPost[], component: string): State | und
 }
 
 // What the form preselects. It sends every state, so customers see exactly what it shows.
-export function proposedState(incident: Incident, posts: StatusPost[], component: string): State {
+export function proposedState(incident: Incident, posts: StatusPost[], component: string, entry?: StatusEntry): State {
   const posted = postedState(posts, component),
     last = posts.at(0);
+  // The entry also has the states that came from duplicates and from superseded posts.
+  const shown = (Object.keys(LABELS) as State[]).find((one) => hasComponent(entry?.states?.[one], component));
+  const followsIncident = !posted && last && affects(last, component) && incident.state === IncidentState.MAJOR;
+  if (shown && !followsIncident) return shown;
   if (posted) return posted;
   if (incident.state === IncidentState.MAJOR) return 'majorOutage';
   // A post from the CLI or from chat may have set no state, and then has the default of its kind.
