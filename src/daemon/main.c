@@ -20,6 +20,7 @@
 #include "base/text/utf8.h"
 #include "base/version.h"
 #include "daemon/admin/offline.h"
+#include "daemon/admin/recovery.h"
 #include "daemon/admin/restore.h"
 #include "daemon/run.h"
 #include "daemon/runtime/config.h"
@@ -52,11 +53,15 @@ static const char usage[] =
     "      validate the configuration\n"
     "  watchfired --sample-config\n"
     "      print a sample configuration with every key\n"
-    "  watchfired recover --config FILE --inspect\n"
-    "      show this server's data after a lost quorum\n"
-    "  watchfired recover --config FILE --force\n"
-    "      make this server the only voter; read docs/runbooks/lost-quorum.md first.\n"
-    "      Refused while other servers run, unless --leave-behind skips that check\n"
+    "  watchfired recover [--dir DIR | --config FILE]\n"
+    "      after most voters are lost for good: check the other servers and the backups,\n"
+    "      ask, and make this server the only voter. Leave the server running.\n"
+    "      See docs/runbooks/lost-quorum.md\n"
+    "      --yes                 do not ask\n"
+    "      --leave-behind        continue although other servers may be running\n"
+    "      --inspect             only show the log and spool of a stopped server\n"
+    "      --force               recover a stopped server without a question, and\n"
+    "                            without the other servers' spools\n"
     "  watchfired restore --config FILE [--from BACKUP]\n"
     "      restore a backup into an empty data directory; run it on each voter.\n"
     "      BACKUP is a file, folder or s3:// URL (default: the backup folder)\n"
@@ -74,8 +79,9 @@ static const char usage[] =
 
 struct args {
     const char *command; // "run" and the others
-    const char *config, *check, *from, *without, *to;
-    int bootstrap, expired, inspect, force, leave_behind, help, version, sample;
+    const char *config, *check, *from, *without, *to, *dir;
+    int bootstrap, expired, inspect, force, leave_behind, yes, help, version, sample;
+    const char *const *overrides; // of the configuration, or NULL
 };
 
 // After a permission error, say how to fix it. Files that root has copied to a machine belong to
@@ -124,12 +130,15 @@ static void print_usage(FILE *out)
 static int parse(int argc, char **argv, struct args *a)
 {
     // getopt_long() sets the flags. For an option with a value it returns its place in values.
-    const char **const values[] = {NULL, &a->config, &a->check, &a->from, &a->without, &a->to};
+    const char **const values[] = {NULL,        &a->config, &a->check, &a->from,
+                                   &a->without, &a->to,     &a->dir};
     const struct option options[] = {{"config", required_argument, NULL, 1},
                                      {"check-config", required_argument, NULL, 2},
                                      {"from", required_argument, NULL, 3},
                                      {"without", required_argument, NULL, 4},
                                      {"to", required_argument, NULL, 5},
+                                     {"dir", required_argument, NULL, 6},
+                                     {"yes", no_argument, &a->yes, 1},
                                      {"bootstrap", no_argument, &a->bootstrap, 1},
                                      {"expired", no_argument, &a->expired, 1},
                                      {"inspect", no_argument, &a->inspect, 1},
@@ -161,7 +170,10 @@ static bool fits(const struct args *a)
 {
     if (a->help || a->version || a->sample)
         return true;
-    if (a->leave_behind && !(is(a, "recover") && a->force))
+    if (is(a, "recover"))
+        return !(a->check || a->from || a->without || a->to || a->bootstrap || a->expired) &&
+               !(a->config && a->dir) && !(a->inspect && (a->force || a->leave_behind || a->yes));
+    if (a->leave_behind || a->yes || a->dir)
         return false;
     if (a->without && (!is(a, "restore") || a->bootstrap))
         return false;
@@ -175,8 +187,6 @@ static bool fits(const struct args *a)
         return (a->config || a->check) && !a->from && !a->inspect && !a->force;
     if (!a->config || a->check || (a->bootstrap && !is(a, "restore")))
         return false;
-    if (is(a, "recover"))
-        return a->inspect != a->force && !a->from;
     if (is(a, "restore"))
         return !a->force && !(a->inspect && (a->without || a->bootstrap));
     return is(a, "verify") && !a->from && !a->inspect && !a->force;
@@ -201,16 +211,29 @@ static int restore_node(const struct args *a, const struct wf_config *c, struct 
     return rc;
 }
 
-static int dispatch(const struct args *a, const struct wf_config *c, struct wf_err *err)
+static int recover(const struct args *a, const struct wf_config *c, struct wf_err *err)
 {
-    if (a->check)
-        return WF_OK;
-    if (is(a, "recover"))
+    if (a->inspect || a->force)
         return wf_offline_recover(c,
                                   !a->force         ? WF_INSPECT
                                   : a->leave_behind ? WF_LEAVE_BEHIND
                                                     : WF_ALONE,
                                   err);
+    g_autofree char *dir = g_path_get_dirname(a->config);
+    g_autofree char *admin = g_build_filename(dir, "admin/config.yaml", NULL);
+    bool named = (a->dir || !a->overrides) && access(admin, F_OK) == 0;
+    g_autofree char *quoted = g_shell_quote(admin);
+    g_autofree char *cli_args = named ? g_strconcat(" --config ", quoted, NULL) : g_strdup("");
+    return wf_recovery_run(c, &(struct wf_recovery_options){a->yes, a->leave_behind, cli_args},
+                           err);
+}
+
+static int dispatch(const struct args *a, const struct wf_config *c, struct wf_err *err)
+{
+    if (a->check)
+        return WF_OK;
+    if (is(a, "recover"))
+        return recover(a, c, err);
     if (is(a, "restore"))
         return restore_node(a, c, err);
     if (is(a, "verify"))
@@ -250,7 +273,7 @@ static void run_configured(const struct args *a)
     const char *path = a->check ? a->check : a->config;
     struct wf_config *c = NULL;
     struct wf_err err;
-    int rc = wf_config_load(&c, path, &err);
+    int rc = wf_config_load_with(&c, path, a->overrides, &err);
     if (rc == WF_OK) {
         wf_log_setup(c->log.level, c->log.format, c->node.name);
         if (!a->check && !is(a, "run")) // a node binds its port first
@@ -268,6 +291,25 @@ static void run_configured(const struct args *a)
         fail(&err, is(a, "run") && !a->check);
     }
     wf_config_free(c);
+}
+
+// Without --config, the server is found and configured as by `serve`, with its environment variables.
+static int recover_served(struct args a)
+{
+    const char *argv[] = {"serve", a.dir ? "--dir" : NULL, a.dir, NULL};
+    struct wf_serve_options o;
+    struct wf_err err;
+    if (wf_serve_options_parse(&o, (char **)argv, &err) != WF_OK)
+        fail(&err, false);
+    g_autofree char *path = wf_serve_find_config(&o, a.dir || getenv("WATCHFIRED_DIR"));
+    g_autofree char *dir = g_path_get_dirname(path);
+    if (wf_privileges_become_owner(dir, &err) != WF_OK)
+        fail(&err, false);
+    a.config = path;
+    a.overrides = (const char *const *)o.overrides;
+    run_configured(&a);
+    wf_serve_options_free(&o);
+    return WF_EXIT_OK;
 }
 
 static void check_served(const struct wf_serve_options *o)
@@ -381,7 +423,8 @@ int main(int argc, char **argv)
               "  watchfired restore --from BACKUP [--dir DIR | --check]\n"
               "  watchfired --config FILE [--bootstrap]\n"
               "  watchfired --check-config FILE | --sample-config\n"
-              "  watchfired recover --config FILE --inspect | --force [--leave-behind]\n"
+              "  watchfired recover [--dir DIR | --config FILE] [--yes] [--leave-behind]\n"
+              "                     [--inspect | --force]\n"
               "  watchfired restore --config FILE [--from BACKUP] [--expired]\n"
               "                     [--without NAME,... | --bootstrap | --inspect]\n"
               "  watchfired verify --config FILE\n"
@@ -404,6 +447,8 @@ int main(int argc, char **argv)
             fail(&err, false);
         return WF_EXIT_OK;
     }
+    if (is(&a, "recover") && !a.config)
+        return recover_served(a);
     run_configured(&a);
     return WF_EXIT_OK;
 }

@@ -30,6 +30,7 @@
 #include "daemon/runtime/crew.h"
 #include "daemon/runtime/disk_space.h"
 #include "daemon/runtime/node_dir.h"
+#include "daemon/runtime/pause.h"
 #include "daemon/runtime/privileges.h"
 #include "daemon/runtime/settings.h"
 #include "daemon/runtime/shortage.h"
@@ -92,6 +93,7 @@ struct run {
     uv_signal_t term, intr, hup;
     uv_timer_t status;
     bool ending, again; // again: it starts anew afterwards
+    uint64_t pause_by;  // the loop's time by which it must have paused; 0: no pause is requested
     char last_status[300];
     bool had_log; // before this start
     unsigned looks_without_state;
@@ -302,6 +304,22 @@ static void show_catch_up(struct run *r, const struct wf_view *v)
                v->reason, NULL);
 }
 
+// Nobody is paged during the pause, so slow requests get less time than in a shutdown.
+static void look_for_pause(struct run *r)
+{
+    enum { DRAIN_MS = 2000 };
+    if (r->pause_by && uv_now(&r->loop) >= r->pause_by) {
+        wf_crash_guard_stop();
+        wf_parking_leave(r->options.path, r->options.argv, r->bound[0] || r->bound_public[0]);
+    }
+    if (r->ending || !wf_pause_is_requested(r->dir.path))
+        return;
+    wf_log(WF_LOG_WARN, "pausing for `watchfired recover`", NULL);
+    r->pause_by = uv_now(&r->loop) + DRAIN_MS;
+    r->ending = r->again = true;
+    on_word(&r->word);
+}
+
 static void on_status(uv_timer_t *t)
 {
     struct run *r = t->data;
@@ -313,6 +331,7 @@ static void on_status(uv_timer_t *t)
     struct wf_view v;
     char text[sizeof r->last_status];
     wf_board_view(&wf_consensus_hub(r->consensus)->board, &v);
+    look_for_pause(r);
     if (r->ending)
         return;
     wf_settings_keeper_look(&r->settings, wf_consensus_hub(r->consensus)->board.applied);
@@ -593,6 +612,7 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
 {
     struct wf_schema_source source = wf_schema_embedded();
     wf_enrollment_open(&r->enrollment, r->config, r->revoked);
+    wf_pause_await_end(r->config->data_dir);
     int rc = wf_interim_prepare(r->config, err);
     if (rc == WF_OK)
         rc = wf_credentials_load_all(r->config, r->revoked, &r->tls, err);

@@ -13,6 +13,7 @@
 #include "delivery/notify/beacon.h"
 #include "cluster/port/settings.h"
 #include "state/members/acme.h"
+#include "state/members/members.h"
 
 enum { EXPIRY_WARNING_MS = 14 * 24 * 3600 * 1000 };
 
@@ -149,6 +150,28 @@ static void check_parser(struct wf_diagnosis *d, const char *node)
         wf_doctor_report(d, WF_PROBLEM_PARSER_UNCONFINED, node, NULL, NULL);
 }
 
+// Only a person knows what the lost majority had revoked, so this is a reminder for a week.
+static void check_recovery(struct wf_diagnosis *d)
+{
+    const wf_unix_ms week_ms = 7 * INT64_C(86400000);
+    char when[WF_RFC3339_SIZE];
+    const char *lost;
+    wf_unix_ms at = wf_state_last_recovery(d->reader, &d->arena, &lost);
+    if (at == 0 || d->now >= at + week_ms)
+        return;
+    wf_doctor_add(
+        d, WF_PROBLEM_RECOVERY_UNCHECKED, "",
+        WF_DOCTOR_TEXT(d,
+                       "the quorum was recovered at %s without %s, so access that was revoked "
+                       "shortly before may work again",
+                       wf_rfc3339(at, when), lost),
+        "repeat missing revocations and deletions: check `watchfire cluster revoked`, `watchfire "
+        "user list`, `watchfire token list`, `watchfire session list --all`, `watchfire key list`, "
+        "`watchfire calendar list` and `watchfire contact list`. For each lost machine outside "
+        "your control, run `watchfire cluster revoke --node NAME`. Then accept this problem for 7 "
+        "days; see docs/runbooks/lost-quorum.md");
+}
+
 void wf_doctor_check_self(struct wf_diagnosis *d, const struct wf_node_ask *answer)
 {
     const char *node = WF_DOCTOR_TEXT(d, "node %s", d->api->o.node);
@@ -157,6 +180,7 @@ void wf_doctor_check_self(struct wf_diagnosis *d, const struct wf_node_ask *answ
     wf_doctor_check_backups(d, node);
     check_certificates(d, node);
     wf_doctor_check_ca(d);
+    check_recovery(d);
     check_public_url(d, node);
     wf_doctor_check_addresses(d);
     check_heartbeat(d, node);

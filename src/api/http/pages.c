@@ -29,6 +29,7 @@
 #include "api/services/enrollment.h"
 #include "api/services/keyring.h"
 #include "api/services/reports.h"
+#include "api/services/survivor.h"
 #include "base/limits/intake.h"
 #include "base/limits/customers.h"
 #include "inbound/intake/intake.h"
@@ -191,6 +192,7 @@ static const struct wf_http_route rows[] = {
     {"POST", WF_RENEWAL_INTERIM_PATH, 0, WF_RENEWAL_REQUEST_MAX, wf_on_interim, NULL, NODES},
     {"POST", WF_REPORT_PATH, 0, WF_REPORT_MAX, wf_on_report, NULL, NODES},
     {"POST", WF_KEYRING_PATH, 0, 0, wf_on_keyring, NULL, NODES},
+    {"POST", WF_SURVIVOR_PATH, 0, WF_MESSAGE_MAX, wf_on_survivor, NULL, NODES},
     {"POST", WF_SPOOL_PATH, 0, WF_COMMAND_MAX, wf_on_spool, NULL, NODES},
     {"GET", "/readyz", 0, 0, readyz, NULL, EVERYWHERE},
     {"GET", "/docs", 0, 0, wf_console_manual, NULL, EVERYWHERE},

@@ -168,6 +168,8 @@ static void fill_status(const struct wf_api *api, const struct wf_node_ask *answ
     out->version = WF_VERSION;
     out->image_index = s->image_index;
     out->first_index = s->first_index;
+    out->last_log_index = s->last_index;
+    out->last_log_term = s->last_term;
 }
 
 // The messages to which the status points.

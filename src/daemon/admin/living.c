@@ -8,27 +8,52 @@
 #include "daemon/admin/ask_peer.h"
 #include "daemon/consensus/access_watch.h"
 #include "daemon/runtime/credentials.h"
+#include "state/members/members.h"
 
 enum { ASK_MS = 2000, PLACES_MAX = 4 * WF_MEMBERS_MAX };
 
+struct place {
+    char address[WF_ADDRESS_MAX + 1];
+    char label[WF_NODE_NAME_MAX + WF_ADDRESS_MAX + 8]; // "NAME at ADDRESS", or the address
+    bool unlisted; // only the configuration has the address, and the state does not
+    bool removed;  // also, it belonged to a member that was removed
+};
+
 struct places {
     const char *own;
-    char at[PLACES_MAX][WF_ADDRESS_MAX + 1];
+    struct place at[PLACES_MAX];
     unsigned n;
 };
 
-static void add(struct places *p, const char *address)
+// Returns NULL if the address is known already. name may be NULL.
+static struct place *add(struct places *p, const char *name, const char *address)
 {
     bool known = strcmp(address, p->own) == 0 || p->n == PLACES_MAX;
     for (unsigned i = 0; i < p->n; i++)
-        known |= strcmp(p->at[i], address) == 0;
-    if (!known)
-        snprintf(p->at[p->n++], sizeof p->at[0], "%s", address);
+        known |= strcmp(p->at[i].address, address) == 0;
+    if (known)
+        return NULL;
+    struct place *place = &p->at[p->n++];
+    snprintf(place->address, sizeof place->address, "%s", address);
+    snprintf(place->label, sizeof place->label, "%s%s%s", name ? name : "", name ? " at " : "",
+             address);
+    return place;
 }
 
 static void add_member(void *ctx, const Wf__Member *m)
 {
-    add(ctx, m->address);
+    add(ctx, m->name, m->address);
+}
+
+// The configuration is written once, so it keeps the addresses of servers that have left or moved.
+static void add_configured(struct places *p, struct wf_state *state, const char *name,
+                           const char *address)
+{
+    struct place *place = add(p, name, address);
+    if (!place || !state)
+        return;
+    place->unlisted = true;
+    place->removed = wf_state_was_removed(state, name ? name : "", address);
 }
 
 static void find_places(struct places *p, const struct wf_config *config,
@@ -38,13 +63,14 @@ static void find_places(struct places *p, const struct wf_config *config,
     p->own = config->advertise;
     for (unsigned i = 0; i < self->n; i++)
         if (self->members[i].id != self->identity.node_id)
-            add(p, self->members[i].address);
+            add(p, self->members[i].name, self->members[i].address);
     if (state)
         (void)wf_state_each_member(state, add_member, p, &err);
     for (unsigned i = 0; config->join && i < config->join->endpoints_count; i++)
-        add(p, config->join->endpoints[i]);
+        add_configured(p, state, NULL, config->join->endpoints[i]);
     for (unsigned i = 0; config->bootstrap && i < config->bootstrap->members_count; i++)
-        add(p, config->bootstrap->members[i].address);
+        add_configured(p, state, config->bootstrap->members[i].name,
+                       config->bootstrap->members[i].address);
 }
 
 // What is known about the other nodes.
@@ -53,16 +79,30 @@ struct sight {
     char first[160]; // the first running node, and what it says
     bool unclear;    // a node did not identify itself, or could not be asked
     struct wf_err why;
+    struct wf_survivors *survivors; // may be NULL
 };
+
+// A successor may have taken over the address, so a server that refuses our certificate still counts.
+static bool is_abandoned(const struct place *place, const struct wf_err *err)
+{
+    if (place->removed)
+        return !wf_reason_is(err->reason, WF_WHY_CERTIFICATE_REFUSED);
+    return place->unlisted && wf_reason_is(err->reason, WF_WHY_RESOLVE_FAILED);
+}
 
 // Only CONNECT_FAILED means that no node is there. A node that refuses us or is silent may be a
 // healthy member: our certificate may be revoked, or its machine may stand still for a moment.
-static void note_failure(struct sight *seen, const char *address, const struct wf_err *err)
+static void note_failure(struct sight *seen, const struct place *place, const struct wf_err *err)
 {
+    const char *address = place->label;
     bool nobody = wf_reason_is(err->reason, WF_WHY_CONNECT_FAILED);
     if (wf_reason_is(err->reason, WF_WHY_CERTIFICATE_REVOKED)) {
         printf("%s: a server that was removed, revoked or refused is there (%s)\n", address,
                err->msg);
+        return;
+    }
+    if (is_abandoned(place, err)) {
+        printf("%s: no member has this address any more\n", address);
         return;
     }
     if (nobody)
@@ -75,21 +115,44 @@ static void note_failure(struct sight *seen, const char *address, const struct w
     seen->why = *err;
 }
 
-static void ask(struct wf_tls *tls, const char *address, const struct wf_recover_report *self,
+// Takes ownership of the status. A member may answer at two addresses.
+static void add_survivor(struct wf_survivors *list, const char *address,
+                         Wf__GetClusterStatusResponse *status)
+{
+    bool known = list->n == WF_MEMBERS_MAX;
+    for (unsigned i = 0; i < list->n; i++)
+        known |= strcmp(list->all[i].status->node, status->node) == 0;
+    if (known) {
+        wf__get_cluster_status_response__free_unpacked(status, NULL);
+        return;
+    }
+    struct wf_survivor *survivor = &list->all[list->n++];
+    snprintf(survivor->address, sizeof survivor->address, "%s", address);
+    survivor->status = status;
+}
+
+static void ask(struct wf_tls *tls, const struct place *place, const struct wf_recover_report *self,
                 struct sight *seen)
 {
+    const char *address = place->address;
     Wf__GetClusterStatusResponse *s = NULL;
     struct wf_err err;
     char id[2 * WF_UUID_SIZE + 1], said[sizeof seen->first];
     if (wf_ask_status(tls, address, ASK_MS, &s, &err) != WF_OK) {
-        note_failure(seen, address, &err);
+        note_failure(seen, place, &err);
         return;
     }
     bool ours = strcmp(s->cluster_id, wf_hex(self->identity.cluster_id, WF_UUID_SIZE, id)) == 0 &&
                 strcmp(s->node, self->identity.name) != 0;
     snprintf(said, sizeof said, "%.40s at %.60s, %s%.40s", s->node, address,
              *s->leader ? "whose leader is " : "which knows no leader", s->leader);
-    printf("%s: %s%s\n", address, said, ours ? "" : ", which is none of the others");
+    printf("%s at %s: running, %s%s%s\n", s->node, address,
+           *s->leader ? "with the leader " : "without a leader", s->leader,
+           ours ? "" : "; not another member of this cluster");
+    if (ours && seen->survivors) {
+        add_survivor(seen->survivors, address, s);
+        return;
+    }
     wf__get_cluster_status_response__free_unpacked(s, NULL);
     if (ours && seen->running++ == 0)
         strcpy(seen->first, said);
@@ -122,10 +185,10 @@ static int judge(const struct sight *seen, struct wf_err *err)
 }
 
 int wf_living_check(const struct wf_config *config, const struct wf_recover_report *self,
-                    struct wf_state *state, struct wf_err *err)
+                    struct wf_state *state, struct wf_survivors *survivors, struct wf_err *err)
 {
     struct places p = {.n = 0};
-    struct sight seen = {.running = 0};
+    struct sight seen = {.survivors = survivors};
     struct wf_tls *tls = NULL;
     struct wf_revoked *revoked;
     int rc = wf_credentials_load_offline(config, &revoked, &tls, err);
@@ -133,7 +196,7 @@ int wf_living_check(const struct wf_config *config, const struct wf_recover_repo
         (void)wf_access_shut_out(state, revoked, &(struct wf_err){0});
     find_places(&p, config, self, state);
     for (unsigned i = 0; rc == WF_OK && i < p.n; i++)
-        ask(tls, p.at[i], self, &seen);
+        ask(tls, &p.at[i], self, &seen);
     wf_tls_unref(tls);
     wf_revoked_free(revoked);
     return rc == WF_OK ? judge(&seen, err) : rc;

@@ -8,12 +8,24 @@
 #include "cluster/replication/node/recover.h"
 #include "state/state.h"
 
+// A member that answers.
+struct wf_survivor {
+    char address[WF_ADDRESS_MAX + 1];
+    Wf__GetClusterStatusResponse *status; // the caller frees it
+    bool trusted;                         // for the caller
+};
+struct wf_survivors {
+    unsigned n;
+    struct wf_survivor all[WF_MEMBERS_MAX];
+};
+
 // Call before this node continues alone. Asks at every address where a member may be, and prints
 // each answer. The addresses come from the last membership in the log, from the state for members
 // that have moved, and from the configuration. state may be NULL. Returns CLUSTER_RUNNING if a
 // member answers, or if it is not certain that no member runs. A node that the state has removed or
-// revoked, or that refuse_nodes names, is no member.
+// revoked, or that refuse_nodes names, is no member. If survivors is not NULL, members that answer
+// are added to it, and the caller judges them.
 int wf_living_check(const struct wf_config *config, const struct wf_recover_report *self,
-                    struct wf_state *state, struct wf_err *err);
+                    struct wf_state *state, struct wf_survivors *survivors, struct wf_err *err);
 
 #endif

@@ -10,14 +10,13 @@
 
 #include "base/assert.h"
 #include "base/clock.h"
-#include "base/file.h"
 #include "base/hash.h"
 #include "daemon/convert/convert.h"
 #include "daemon/admin/living.h"
+#include "daemon/admin/spool_takeover.h"
 #include "daemon/backup/backup_shelf.h"
 #include "daemon/runtime/node_dir.h"
 #include "daemon/runtime/thread.h"
-#include "daemon/threads/spool_file.h"
 #include "cluster/replication/log/log_store_sqlite.h"
 #include "cluster/replication/log/manifest.h"
 #include "cluster/replication/node/bootstrap.h"
@@ -326,26 +325,15 @@ static void tell_of_backups(const struct offline *o, const struct wf_recover_rep
     wf_backup_shelf_free(&shelf);
 }
 
-static void count_spooled(void *n, struct wf_bytes record)
-{
-    (void)record;
-    ++*(unsigned *)n;
-}
-
 static void tell_of_spool(const struct offline *o)
 {
-    char path[WF_DIR_PATH_MAX + 16];
-    unsigned n = 0;
-    WF_SCOPED_BUF(file, SIZE_MAX / 2);
-    snprintf(path, sizeof path, "%s/spool", o->dir.path);
-    if (wf_file_load(path, &file, NULL) == WF_OK)
-        wf_spool_file_read((struct wf_bytes){file.data, file.len}, count_spooled, &n);
-    if (n > 0)
-        printf(
-            "Warning: its spool has alerts or alert actions that the cluster may lack. They are\n"
-            "lost if you recover another server. To see them:\n"
-            "  strings %s\n",
-            path);
+    struct wf_spool_takeover spool;
+    wf_spool_takeover_init(&spool, o->dir.path);
+    if (spool.n_own > 0)
+        printf("Warning: its spool has %s that the cluster may lack.\n"
+               "`watchfired recover` on another server takes them over only while this one runs.\n",
+               wf_spool_takeover_describe(&spool));
+    wf_spool_takeover_free(&spool);
 }
 
 // Remove the state if it was fenced. No other node will be left to replace a wrong state, so this
@@ -373,20 +361,28 @@ static int drop_fenced_state(struct offline *o, struct wf_err *err)
     return rc == WF_OK ? o->store->set_fence(o->store->ctx, &(struct wf_fence){0}, err) : rc;
 }
 
-static int recover(struct offline *o, const struct wf_recover_report *report, struct wf_err *err)
+// prepare may be NULL.
+static int force(struct offline *o, const struct wf_recover_report *report,
+                 wf_recovery_prepare_fn *prepare, void *ctx, struct wf_err *err)
 {
-    unsigned random;
+    unsigned random = 0;
     close_state(o);
     close_store(o); // the store was loaded, but a recovery must come before that
     int rc = open_store(o, err);
     if (rc == WF_OK && getrandom(&random, sizeof random, 0) != sizeof random)
         rc = wf_fail(err, WF_INTERNAL, "the kernel gives no random numbers");
+    uint64_t incarnation =
+        wf_recover_incarnation(report->identity.incarnation, wf_clock_unix_ms(), random);
+    if (rc == WF_OK && prepare)
+        rc = prepare(ctx, incarnation, err);
     if (rc == WF_OK)
-        rc = wf_recover_force(
-            o->store, report, o->config->advertise,
-            wf_recover_incarnation(report->identity.incarnation, wf_clock_unix_ms(), random), err);
-    if (rc == WF_OK)
-        rc = drop_fenced_state(o, err);
+        rc = wf_recover_force(o->store, report, o->config->advertise, incarnation, err);
+    return rc == WF_OK ? drop_fenced_state(o, err) : rc;
+}
+
+static int recover(struct offline *o, const struct wf_recover_report *report, struct wf_err *err)
+{
+    int rc = force(o, report, NULL, NULL, err);
     if (rc == WF_OK)
         printf("%s is now the only voter. Start it; then replace each of the others:\n"
                "  watchfire cluster invite NEW@REGION=HOST:PORT\n"
@@ -401,7 +397,7 @@ static int recover(struct offline *o, const struct wf_recover_report *report, st
 }
 
 // Of two recoveries the later one counts, by the clocks of their machines.
-static int check_clock(const struct wf_state *state, struct wf_err *err)
+int wf_offline_check_clock(const struct wf_state *state, struct wf_err *err)
 {
     char now[WF_RFC3339_SIZE], last[WF_RFC3339_SIZE];
     struct wf_state_reader *r = NULL;
@@ -421,8 +417,8 @@ static int check_clock(const struct wf_state *state, struct wf_err *err)
 static int check_alone(struct offline *o, const struct wf_recover_report *report,
                        struct wf_err *err)
 {
-    int rc = wf_living_check(o->config, report, o->state, err);
-    return rc == WF_OK ? check_clock(o->state, err) : rc;
+    int rc = wf_living_check(o->config, report, o->state, NULL, err);
+    return rc == WF_OK ? wf_offline_check_clock(o->state, err) : rc;
 }
 
 // A state that is fenced, damaged, missing or older than the image is made anew from that.
@@ -444,17 +440,61 @@ static int check_rebuild(struct offline *o, uint64_t image_index, struct wf_err 
     return rc;
 }
 
+static int look(struct offline *o, const struct wf_config *config, struct wf_recover_report *report,
+                struct wf_err *err)
+{
+    int rc = open_dir(o, config, err);
+    if (rc == WF_OK)
+        rc = open_store(o, err);
+    o->loaded = rc == WF_OK;
+    return rc == WF_OK ? wf_recover_look(o->store, report, err) : rc;
+}
+
+int wf_offline_look(const struct wf_config *config, struct wf_recover_report *report,
+                    struct wf_buf *sources, struct wf_err *err)
+{
+    struct offline o;
+    int rc = look(&o, config, report, err);
+    if (rc == WF_OK)
+        rc = wf_check_not_ended(o.store, err);
+    if (rc == WF_OK && (tell_fence(&o) || open_state(&o, err) != WF_OK))
+        rc = wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_STATE_DAMAGED,
+                            "this server's state is fenced, damaged or missing. Recover another "
+                            "survivor, or stop them all and add --force, which rebuilds the state");
+    if (rc == WF_OK) {
+        struct wf_bytes list = o.store->sources(o.store->ctx);
+        wf_buf_append(sources, list.data, list.len);
+    }
+    close_all(&o);
+    return rc;
+}
+
+int wf_offline_take_over(const struct wf_config *config, const struct wf_recover_report *seen,
+                         wf_recovery_prepare_fn *prepare, void *ctx, struct wf_err *err)
+{
+    struct offline o;
+    struct wf_recover_report report;
+    int rc = look(&o, config, &report, err);
+    if (rc == WF_OK)
+        rc = wf_check_not_ended(o.store, err);
+    if (rc == WF_OK &&
+        (report.last_index != seen->last_index || report.last_term != seen->last_term))
+        rc = wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_CLUSTER_RUNNING,
+                            "nothing was changed: this server's log has just grown, so the quorum "
+                            "may be back. See `watchfire cluster status`");
+    if (rc == WF_OK)
+        rc = check_rebuild(&o, report.image_index, err);
+    if (rc == WF_OK)
+        rc = force(&o, &report, prepare, ctx, err);
+    close_all(&o);
+    return rc;
+}
+
 int wf_offline_recover(const struct wf_config *config, enum wf_recovery how, struct wf_err *err)
 {
     struct offline o;
     struct wf_recover_report report;
-    int rc = open_dir(&o, config, err);
-    if (rc == WF_OK)
-        rc = open_store(&o, err);
-    if (rc == WF_OK) {
-        o.loaded = true;
-        rc = wf_recover_look(o.store, &report, err);
-    }
+    int rc = look(&o, config, &report, err);
     if (rc == WF_OK)
         rc = print_report(&report, err);
     if (rc == WF_OK)

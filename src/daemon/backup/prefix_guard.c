@@ -8,8 +8,9 @@
 #include "base/file_write.h"
 
 // Notes in the data directory.
-#define TAKEN  "prefix.taken"  // the address to which another cluster wrote during the watch
-#define RECENT "prefix.recent" // the S3 URL that had a write just before the restore
+#define TAKEN      "prefix.taken"  // the address to which another cluster wrote during the watch
+#define RECENT     "prefix.recent" // the S3 URL that had a write just before the restore
+#define SUCCESSION "prefix.succession" // a struct wf_prefix_succession
 
 #define OWN_PREFIX "give this cluster its own prefix with `watchfire settings set --s3-url`"
 
@@ -69,7 +70,28 @@ static int64_t silence_ms(const char *name)
     return (int64_t)MIN(marker.to, WF_MARKER_MAX_MS / 1000) * 1000 + LATE_MS;
 }
 
+int wf_prefix_guard_succeed(const char *data_dir, const struct wf_prefix_succession *s,
+                            struct wf_err *err)
+{
+    g_autofree char *path = g_build_filename(data_dir, SUCCESSION, NULL);
+    return wf_file_write(path, s, sizeof *s, 0600, true, err);
+}
+
+// Returns zeros if there is no such note.
+static struct wf_prefix_succession read_succession(const char *data_dir)
+{
+    g_autofree char *path = g_build_filename(data_dir, SUCCESSION, NULL);
+    g_autofree char *bytes = NULL;
+    struct wf_prefix_succession s = {0};
+    gsize len;
+    if (g_file_get_contents(path, &bytes, &len, NULL) && len == sizeof s)
+        memcpy(&s, bytes, sizeof s);
+    return s;
+}
+
 struct listing {
+    struct wf_prefix_succession succession;
+    bool has_newer; // than the log from which this cluster was recovered
     int64_t silence_ms;
     GHashTable *seen;
     uint64_t incarnation;
@@ -87,6 +109,8 @@ static void note_name(void *ctx, const char *name)
         l->has_own = true;
         return;
     }
+    l->has_newer |= wf_backup_name_read(name, &(struct wf_backup_name){0}) == WF_OK &&
+                    wf_backup_reaches(&file, l->succession.before, l->succession.last_index + 1);
     // Hashes keep a large bucket small. A collision only hides one of several new names.
     if (g_hash_table_add(l->seen,
                          GUINT_TO_POINTER(g_str_hash(name)))) // NOLINT(performance-no-int-to-ptr)
@@ -147,7 +171,8 @@ int wf_prefix_guard_ask(struct wf_prefix_guard *g, const struct wf_prefix_reques
         return WF_OK;
     if (first)
         g->seen = g_hash_table_new(NULL, NULL);
-    struct listing l = {.seen = g->seen, .incarnation = r->incarnation};
+    struct listing l = {
+        .succession = read_succession(r->data_dir), .seen = g->seen, .incarnation = r->incarnation};
     int rc = r->may_list ? wf_s3_list(r->s3, "", note_name, &l, err) : WF_PERMISSION_DENIED;
     if (rc != WF_OK) { // an outage of the bucket also silences the other cluster
         wf_prefix_guard_reset(g);
@@ -161,7 +186,8 @@ int wf_prefix_guard_ask(struct wf_prefix_guard *g, const struct wf_prefix_reques
         rc = taken ? WF_OK : write_note(r->data_dir, TAKEN, address, err);
         return rc == WF_OK ? fail_taken(r->url, &l.latest, err) : rc;
     }
-    *is_free = l.has_own || g_hash_table_size(g->seen) == 0 || asked >= g->until;
+    bool succeeds = l.succession.incarnation == r->incarnation && !l.has_newer;
+    *is_free = l.has_own || succeeds || g_hash_table_size(g->seen) == 0 || asked >= g->until;
     if (*is_free && has_note(r->data_dir, RECENT, r->url))
         remove_note(r->data_dir, RECENT);
     return WF_OK;

@@ -5,6 +5,8 @@
 // - A node with a quorum adds a backup or a marker within the interval that its last marker states.
 // - A restored cluster watches the prefix for that long. If nothing is added, the prefix is free.
 // - A node that has seen another cluster write remembers that, and keeps out during that cluster's outages.
+// - A server that `watchfired recover` has made the cluster's successor does not wait, unless the prefix has a
+//   backup beyond its log. Then the other members may have kept their quorum.
 // - A node that may not list the bucket relies on what the restore saw.
 //
 // Calls block; one thread.
@@ -47,6 +49,16 @@ int wf_prefix_guard_ask(struct wf_prefix_guard *g, const struct wf_prefix_reques
 // For a restore: if the source is a bucket with a recent write, prints a warning on stdout and notes the fact
 // in data_dir. source may be NULL.
 int wf_prefix_guard_prepare(const struct wf_backup_source *source, const char *data_dir,
+                            struct wf_err *err);
+
+struct wf_prefix_succession {
+    uint64_t incarnation; // that the recovery begins
+    uint64_t before,
+        last_index; // the incarnation in the names of the server's backups, and the end of its log
+};
+
+// For a quorum recovery that an operator has confirmed: notes it in data_dir.
+int wf_prefix_guard_succeed(const char *data_dir, const struct wf_prefix_succession *s,
                             struct wf_err *err);
 
 #endif

@@ -2,6 +2,7 @@
 #include "daemon/runtime/privileges.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <grp.h>
 #include <pwd.h>
 #include <string.h>
@@ -45,4 +46,13 @@ int wf_privileges_drop(const char *user, struct wf_err *err)
     // This must come after setuid(), which resets it.
     (void)prctl(PR_SET_DUMPABLE, 0, 0, 0, 0);
     return rc;
+}
+
+int wf_privileges_become_owner(const char *dir, struct wf_err *err)
+{
+    struct stat st;
+    const struct passwd *owner =
+        geteuid() == 0 && stat(dir, &st) == 0 && st.st_uid != 0 ? getpwuid(st.st_uid) : NULL;
+    g_autofree char *name = owner ? g_strdup(owner->pw_name) : NULL;
+    return name ? wf_privileges_drop(name, err) : WF_OK;
 }

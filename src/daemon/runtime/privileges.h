@@ -9,5 +9,8 @@
 // must already run as that user. Afterwards the process writes no core dumps, which could contain
 // keys, cannot gain privileges, and creates only files that others cannot read.
 int wf_privileges_drop(const char *user, struct wf_err *err);
+// If the process runs as root, switches to the owner of dir. The server could not read files that root has
+// written into its directory.
+int wf_privileges_become_owner(const char *dir, struct wf_err *err);
 
 #endif

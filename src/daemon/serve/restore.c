@@ -5,7 +5,6 @@
 #include <fcntl.h>
 #include <inttypes.h>
 #include <openssl/crypto.h>
-#include <pwd.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
@@ -426,19 +425,9 @@ static int claim_directory(const struct restore *r, int fd, struct wf_err *err)
     return write_file(r, MARKER, "", 0, 0600, err);
 }
 
-// The server could not read files that root has written into its directory.
-static int become_owner(const char *dir, struct wf_err *err)
-{
-    struct stat st;
-    const struct passwd *owner =
-        geteuid() == 0 && stat(dir, &st) == 0 && st.st_uid != 0 ? getpwuid(st.st_uid) : NULL;
-    g_autofree char *name = owner ? g_strdup(owner->pw_name) : NULL;
-    return name ? wf_privileges_drop(name, err) : WF_OK;
-}
-
 static int restore_into_directory(struct restore *r, struct wf_err *err)
 {
-    int rc = become_owner(r->dir, err);
+    int rc = wf_privileges_become_owner(r->dir, err);
     if (rc == WF_OK)
         rc = wf_file_mkdirs(r->dir, 0700, err);
     if (rc != WF_OK)

@@ -10,6 +10,10 @@
 // new cluster would take the place of a member.
 bool wf_serve_prefers_config(const struct wf_serve_options *o);
 
+// For a command without --config: finds the server that o->dir, the packaged unit or a plain `watchfired serve`
+// would run. chosen is true if the user has named o->dir. Returns the path of its configuration, to be freed.
+char *wf_serve_find_config(const struct wf_serve_options *o, bool chosen);
+
 // True if o->revision is set, and the node has not been ready with it.
 bool wf_serve_is_new_revision(const struct wf_serve_options *o);
 // Call when the node is ready. A failure is logged.

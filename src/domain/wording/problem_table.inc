@@ -439,6 +439,9 @@ PROBLEM(WRONG_ADDRESS, QUORUM, WARNING, LOW, "operate/membership",
     "The server's advertised address is not its address in the membership",
     "run `watchfire cluster set-address NAME HOST:PORT`",
     .listed_from_status = true)
+PROBLEM(RECOVERY_UNCHECKED, QUORUM, WARNING, LOW, "runbooks/lost-quorum",
+    "The quorum was recovered in the last 7 days, so revocations and deletions that the surviving server missed are undone",
+    "check the lists that the runbook names, revoke lost machines that are outside your control, and then accept this problem for 7 days")
 PROBLEM(LAST_VOTER, QUORUM, WARNING, ADVICE, "runbooks/node-down",
     "Losing one more voter would lose the quorum",
     "bring the missing voters back before you restart any server",

@@ -320,6 +320,28 @@ bool wf_state_was_left_behind(struct wf_state *s, const char *name)
     return wf_db_int(&s->db, 0, "SELECT 1 FROM left_behind WHERE name = ?", "s", name) != 0;
 }
 
+bool wf_state_was_removed(struct wf_state *s, const char *name, const char *address)
+{
+    return wf_db_int(&s->db, 0,
+                     "SELECT 1 FROM members WHERE role = 0 AND (name = ? OR address = ?)", "ss",
+                     name, address) != 0;
+}
+
+wf_unix_ms wf_state_last_recovery(struct wf_state_reader *r, struct wf_arena *a, const char **lost)
+{
+    wf_unix_ms at = 0;
+    sqlite3_stmt *q = wf_db_query(r->db,
+                                  "SELECT n, group_concat(name, ', ') FROM marks WHERE kind = ?"
+                                  " AND name IN left_behind GROUP BY n ORDER BY n DESC LIMIT 1",
+                                  "i", (int64_t)WF_MARK_REMOVED);
+
+    while (wf_db_next(r->db, q)) {
+        at = sqlite3_column_int64(q, 0);
+        *lost = wf_arena_text(a, wf_db_text(q, 1));
+    }
+    return wf_reader_finish(r, WF_OK, NULL) == WF_OK ? at : 0;
+}
+
 int wf_state_each_removed(struct wf_state *s, void (*each)(void *ctx, const char *name), void *ctx,
                           struct wf_err *err)
 {

@@ -28,4 +28,10 @@ bool wf_need_member(struct wf_op *op, const char *name, const char *region, cons
 int wf_state_read_members(struct wf_state_reader *r, void (*each)(void *ctx, const Wf__Member *m),
                           void *ctx, struct wf_err *err);
 
+// True if a former member had that name, or that address when it left.
+bool wf_state_was_removed(struct wf_state *s, const char *name, const char *address);
+// Returns when the quorum was last recovered, and in *lost the members that it left behind, with commas.
+// Returns 0 if there was no recovery. *lost is in the arena.
+wf_unix_ms wf_state_last_recovery(struct wf_state_reader *r, struct wf_arena *a, const char **lost);
+
 #endif

@@ -121,6 +121,7 @@ void wf_node_status(const struct wf_node *n, struct wf_node_status *out)
     out->commit = wf_raft_commit(r);
     out->applied = apply_index(n);
     out->last_index = wf_raft_last(r);
+    out->last_term = wf_raft_term_of(r, out->last_index);
     out->first_index = wf_raft_first(r);
     out->image_index = wf_guard_manifest(n->guard)->index;
     out->leader_id = node_leader(n);

@@ -116,6 +116,20 @@ static void rotation_undone(bool broken)
         rotate_ca();
 }
 
+static void recovery_unchecked(bool broken)
+{
+    const struct wf_member *self = &cluster.node.status.members[FRA].member;
+    if (!broken) {
+        pass_time(7 * DAY_MS);
+        return;
+    }
+    cluster.node.status.n = cluster.node.gossip.n = 1;
+    command("fra-1", "members",
+            "{'incarnation':2,'configuration':99,'members':[{'name':'%s','region':'%s',"
+            "'address':'%s','role':'MEMBER_ROLE_VOTER'}]}",
+            self->name, self->region, self->address);
+}
+
 static void add_admin(void)
 {
     call("AccessService/GrantRole", "{'name':'eve','kind':'ACTOR_KIND_USER','role':'ROLE_ADMIN'}");
@@ -140,6 +154,7 @@ const struct problem_case key_cases[] = {
     CASE(WRONG_ENCRYPTION_KEY, LOW, wrong_encryption_key, "node syd-1"),
     CASE(REMOVED_SERVER_HAS_KEYS, LOW, removed_server_has_keys, "iad-2", share_ca),
     CASE(ROTATION_UNDONE, LOW, rotation_undone, "CA rotation", share_ca),
+    CASE(RECOVERY_UNCHECKED, LOW, recovery_unchecked, "without iad-1, iad-2, syd-1"),
     CASE(BACKUP_KEY_SUSPENDED, LOW, backup_key_suspended, "revoked credential", add_admin),
     {0},
 };

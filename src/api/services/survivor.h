@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// A member's side of a quorum recovery on another survivor (daemon/admin/recovery.h): it hands out its
+// spool file, and records which items were taken over. Front thread.
+#ifndef WF_API_SURVIVOR_H
+#define WF_API_SURVIVOR_H
+
+#include "net/http/routes.h"
+
+#define WF_SURVIVOR_PATH "/cluster/survivor"
+// In the data directory: the IDs from the last request, as uint64_t in this machine's byte order.
+#define WF_TAKEN_FILE "spool.taken"
+
+enum { WF_TAKEN_MAX = 100000 }; // IDs in a request; more than a full spool has
+
+// Answers a SurvivorRequest from a member.
+void wf_on_survivor(void *ctx, struct wf_request *r, const char *const *parts);
+
+#endif

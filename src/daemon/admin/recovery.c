@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/admin/recovery.h"
+
+#include <inttypes.h>
+#include <signal.h>
+#include <unistd.h>
+
+#include "daemon/admin/offline.h"
+#include "daemon/admin/survey.h"
+#include "daemon/backup/prefix_guard.h"
+#include "daemon/runtime/pause.h"
+
+enum {
+    POLL_MS = 50,
+    RELEASE_MS = 15000, // for the server to release its data directory
+    START_MS = 30000,   // and to lead afterwards
+    CONFIRM_MS = 1000,  // nobody is paged meanwhile
+    PAUSE_MAX_S = 60,
+};
+
+static bool has_passed(wf_mono_ns since, unsigned ms)
+{
+    return wf_clock_mono_ns() - since > ms * UINT64_C(1000000);
+}
+
+static void tell_consequences(struct wf_survey *s)
+{
+    char when[WF_RFC3339_SIZE];
+    printf(
+        "\nA recovery makes %s the only voter. All other servers leave the cluster for good.\n"
+        "Kept: its log, and from the survivors' spools %s.\n"
+        "Lost: whatever only the missing servers have, which is their spools and any write after "
+        "%s.\n",
+        s->config->node.name, wf_spool_takeover_describe(&s->spools),
+        wf_rfc3339(s->last_write, when));
+    if (!*s->backup.node)
+        return;
+    printf("\nWarning: %s backed up a newer log at %s, so a recovery does lose writes.\n",
+           s->backup.node, wf_rfc3339(s->backup.time, when));
+    if (s->backup.incarnation == s->life)
+        printf("That log has %" PRIu64 " more entries. ", s->backup.to - s->self.last_index);
+    printf("A restore keeps its writes, but loses the spools: see docs/runbooks/restore.md.\n"
+           "If that time is after the outage began, the other servers may still have a quorum.\n");
+}
+
+static int ask_to_continue(const struct wf_survey *s, struct wf_err *err)
+{
+    char answer[16] = "";
+    printf("\nContinue only if the missing servers are off, and stay off. Recover %s? [y/N] ",
+           s->config->node.name);
+    (void)fflush(stdout);
+    if (!fgets(answer, sizeof answer, stdin))
+        return WF_REFUSE_RECOVERY(err, "there was no answer. Without a terminal, add --yes");
+    g_strstrip(answer);
+    return g_ascii_strcasecmp(answer, "y") == 0 || g_ascii_strcasecmp(answer, "yes") == 0
+               ? WF_OK
+               : WF_REFUSE_RECOVERY(err, "the answer was not yes");
+}
+
+// The question may have waited for an hour, in which members return and spools grow.
+static int survey_again(struct wf_survey *s, struct wf_err *err)
+{
+    const uint64_t backed_up = s->backup.to;
+    wf_survey_free(s);
+    printf("\nChecking again.\n");
+    int rc = wf_survey_take(s, s->config, s->leave_behind, err);
+    if (rc == WF_OK && *s->backup.node && s->backup.to != backed_up)
+        return WF_REFUSE_RECOVERY(err, "a newer backup has appeared, so other servers may run");
+    return rc;
+}
+
+// Both changes are harmless if the recovery itself does not follow.
+static int prepare(void *survey, uint64_t incarnation, struct wf_err *err)
+{
+    struct wf_survey *s = survey;
+    const struct wf_prefix_succession succession = {incarnation, s->life, s->self.last_index};
+    int rc = wf_spool_takeover_store(&s->spools, s->config->data_dir, err);
+    return rc == WF_OK ? wf_prefix_guard_succeed(s->config->data_dir, &succession, err) : rc;
+}
+
+// This precedes the server's start, because a survivor exits as soon as it meets the recovered server.
+static void confirm_spools(struct wf_survey *s)
+{
+    for (const struct wf_survivor *o = s->others.all; o < s->others.all + s->others.n; o++) {
+        struct wf_peer_call call = {o->address, .node = o->status->node, .timeout_ms = CONFIRM_MS};
+        struct wf_err err;
+        if (o->trusted && wf_spool_takeover_confirm(&s->spools, s->tls, &call, &err) != WF_OK)
+            printf("Warning: %s may page again for its spooled alerts (%s).\n", call.node, err.msg);
+    }
+}
+
+static int recover_in_pause(struct wf_survey *s, struct wf_err *err)
+{
+    const wf_mono_ns began = wf_clock_mono_ns();
+    int pause;
+    int rc = wf_pause_request(s->config->data_dir, &pause, err);
+    if (rc != WF_OK)
+        return rc;
+    // The server pages nobody until this process lets go, so Ctrl-Z or a hung terminal must not hold it.
+    (void)signal(SIGTSTP, SIG_IGN);
+    alarm(*s->local ? PAUSE_MAX_S : 0);
+    do {
+        g_usleep(POLL_MS * 1000UL);
+        rc = wf_offline_take_over(s->config, &s->self, prepare, s, err);
+    } while (rc != WF_OK && wf_reason_is(err->reason, WF_WHY_IN_USE) &&
+             !has_passed(began, RELEASE_MS));
+    if (rc == WF_OK)
+        confirm_spools(s);
+    close(pause);
+    alarm(0);
+    return rc;
+}
+
+static bool await_leadership(const struct wf_survey *s)
+{
+    bool leads = false;
+    for (wf_mono_ns began = wf_clock_mono_ns(); !leads && !has_passed(began, START_MS);) {
+        Wf__GetClusterStatusResponse *status;
+        g_usleep(2UL * POLL_MS * 1000);
+        if (wf_survey_ask_self(s, &status, &(struct wf_err){0}) != WF_OK)
+            continue;
+        leads = status->state == WF__NODE_STATE__LEADER &&
+                status->applied_index > s->self.last_index + 1;
+        wf__get_cluster_status_response__free_unpacked(status, NULL);
+    }
+    return leads;
+}
+
+static void tell_next_steps(const struct wf_survey *s, const struct wf_recovery_options *o)
+{
+    const char *sudo = getenv("SUDO_USER") ? "sudo " : "";
+    printf("\nRecovered: %s is the only voter.\n", s->config->node.name);
+    (void)fflush(stdout);
+    if (*s->local && await_leadership(s))
+        printf("It is running, and accepts writes again.\n");
+    else
+        printf("It is NOT running, and pages nobody. Start it now. With the package:\n"
+               "  sudo systemctl start watchfired\n");
+    printf(
+        "\nNext, replace the other servers. Change an address if the new machine has another:\n");
+    for (unsigned i = 0; i < s->successors->len; i++)
+        printf("  %swatchfire cluster invite %s%s\n", sudo, (const char *)s->successors->pdata[i],
+               o->cli_args);
+    printf("On each new machine, with an empty directory (package: set WATCHFIRED_JOIN):\n"
+           "  watchfired serve --join TOKEN\n"
+           "If the CA key is not replicated, see docs/operate/offline-ca.md instead.\n"
+           "Then update DNS, and see what is left to do:\n"
+           "  %swatchfire doctor%s\n",
+           sudo, o->cli_args);
+}
+
+int wf_recovery_run(const struct wf_config *config, const struct wf_recovery_options *o,
+                    struct wf_err *err)
+{
+    g_autofree struct wf_survey *s = g_new0(struct wf_survey, 1);
+    (void)setvbuf(stdout, NULL, _IOLBF, 0); // `kubectl exec` gives it a pipe
+    int rc = wf_survey_take(s, config, o->leave_behind, err);
+    if (rc == WF_OK)
+        tell_consequences(s);
+    if (rc == WF_OK && !o->yes && (rc = ask_to_continue(s, err)) == WF_OK)
+        rc = survey_again(s, err);
+    if (rc == WF_OK)
+        rc = recover_in_pause(s, err);
+    if (rc == WF_OK)
+        tell_next_steps(s, o);
+    wf_survey_free(s);
+    return rc;
+}

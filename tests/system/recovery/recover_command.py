@@ -1,0 +1,114 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""`watchfired recover` with two survivors: its refusals, an interruption, and the takeover of a spool."""
+import fcntl
+import http.server
+import json
+import struct
+import subprocess
+import threading
+
+from harness.lib import check, procs, step, wait_for
+from harness.local_server import BUILD
+from harness.regions import join, roles, status
+from harness.restoring import run
+from harness.runbook import Company, Machine, wait_for_degraded_mode
+
+REFUSED, LEFT_BEHIND = 67, 79
+
+
+def recover(server, code, *texts, flags=(), answer=""):
+    done = run(server, "watchfired", "recover", *flags, stdin=answer)
+    said = done.stdout + done.stderr
+    print(said)
+    check(done.returncode == code and all(text in said for text in texts), "exit %d, expected %s" % (done.returncode, texts))
+    return said
+
+
+def start_without_quorum(server):
+    server.log.write_text("")
+    server.process = procs.Process([BUILD / "watchfired", "serve"], server.log, server.env)
+    wait_for_degraded_mode(server)
+
+
+def incarnation(server):
+    return int(json.loads(run(server, "watchfire", "cluster", "status", "--json").stdout)["incarnation"])
+
+
+company = Company()
+fra, iad, syd = company.fra, company.iad, company.syd
+
+step("a former member's address has another use")
+old = join(fra, "old-1", Machine())
+gru = join(fra, "gru-1", Machine())  # its configuration lists old-1
+old.stop()
+fra.cli("cluster", "remove", "old-1", "-y")
+wait_for("the standby", lambda: roles(fra).get("gru-1") == "STANDBY" and list(roles(fra).values()).count("VOTER") == 3, 90)
+web_server = http.server.HTTPServer(("127.0.0.1", old.port), http.server.BaseHTTPRequestHandler)
+threading.Thread(target=web_server.serve_forever, daemon=True).start()
+
+step("a cluster with a quorum is not recovered, whether this server runs or not")
+recover(fra, REFUSED, "the quorum is not lost", flags=["--yes", "--leave-behind"])
+fra.stop()
+recover(fra, REFUSED, "the quorum is not lost", flags=["--yes", "--leave-behind"])
+
+step("fra-1 misses a write, and the other voters hang")
+iad.cli("service", "create", "late", "--timeout", "60s")
+index = status(iad)["appliedIndex"]
+wait_for("the standby and the bucket to have it",
+         lambda: "late" in gru.cli("service", "list", "--stale") and company.bucket.reaches(r"\d+", index), 120, 1)
+for server in iad, syd:
+    server.process.freeze()
+wait_for_degraded_mode(gru)
+recover(gru, REFUSED, "others may still run", flags=["--yes"])
+for server in iad, syd:
+    server.process.kill()
+
+step("the newer log is found on the other survivor, and in the bucket")
+start_without_quorum(fra)
+recover(fra, REFUSED, "gru-1 has a newer log", flags=["--yes"])
+gru.stop()
+recover(fra, REFUSED, "has a newer log", "a recovery does lose writes", "the answer was not yes", answer="\n")
+recover(fra, REFUSED, "add --yes")
+
+step("a server that was paused by a command that died continues as it was")
+with open(fra.dir / "data/pause", "w") as pause:
+    fra.log.write_text("")
+    fcntl.fcntl(pause, fcntl.F_OFD_SETLK, struct.pack("hhqqi4x", fcntl.F_WRLCK, 0, 0, 0, 0))
+    wait_for("the data directory", lambda: run(fra, "watchfired", "recover", "--inspect").returncode == 0, 60)
+    recover(fra, 71, "another `watchfired recover`", flags=["--yes"])
+wait_for_degraded_mode(fra)
+check(fra.process.alive() and incarnation(fra) == 1, "the server has changed")
+
+step("a server that returns while the question waits is noticed")
+with subprocess.Popen([BUILD / "watchfired", "recover"], env=fra.env, text=True, stdin=subprocess.PIPE,
+                      stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as asking:
+    check(any(line.startswith("Lost:") for line in iter(asking.stdout.readline, "")), "it does not ask")
+    start_without_quorum(gru)
+    said = asking.communicate("y\n", 60)[0]
+    check(asking.returncode == REFUSED and "gru-1 has a newer log" in said, said)
+gru.stop()
+
+step("fra-1 accepts an alert and a post that the stopped server cannot get from it")
+fra.cli("alert", "trigger", "shop", "Only fra has this")
+fra.cli("incident", "declare", "Declared in fra", "--without-quorum")
+company.shows("Only fra has this")
+fra.stop()
+recover(fra, 0, "1 alert, 1 post", flags=["--inspect"])
+start_without_quorum(fra)
+
+step("the standby is recovered, and takes over that spool")
+recover(gru, 0, "no member has this address any more", "1 alert, 1 post", "It is NOT running", "invite fra-2@fra=",
+        answer="yes\n")
+recover(gru, REFUSED, "a recovery or restore has separated", flags=["--yes"])
+gru.start()
+wait_for("the merge", lambda: "Only fra has this" in gru.cli("alert", "list") and
+         "Declared in fra" in gru.cli("incident", "list"), 60)
+check("late" in gru.cli("service", "list"), "the newer write is lost")
+
+step("fra-1 exits, and does not page again for what was taken over")
+wait_for("its exit", lambda: not fra.process.alive(), 90)
+check(fra.process.child.returncode == LEFT_BEHIND, fra.process.tail())
+check(not fra.printed("the cluster may lack") and "no longer a member" not in company.messages(), fra.process.tail())
+recover(fra, LEFT_BEHIND, "without this node", flags=["--yes", "--leave-behind"])
+recover(gru, REFUSED, "the quorum is not lost", flags=["--yes"])
