@@ -23,7 +23,7 @@ static bool has_passed(wf_mono_ns since, unsigned ms)
     return wf_clock_mono_ns() - since > ms * UINT64_C(1000000);
 }
 
-static void tell_consequences(struct wf_survey *s)
+static void tell_consequences(struct wf_recovery_survey *s)
 {
     char when[WF_RFC3339_SIZE];
     printf(
@@ -43,7 +43,7 @@ static void tell_consequences(struct wf_survey *s)
            "If that time is after the outage began, the other servers may still have a quorum.\n");
 }
 
-static int ask_to_continue(const struct wf_survey *s, struct wf_err *err)
+static int ask_to_continue(const struct wf_recovery_survey *s, struct wf_err *err)
 {
     char answer[16] = "";
     printf("\nContinue only if the missing servers are off, and stay off. Recover %s? [y/N] ",
@@ -58,12 +58,12 @@ static int ask_to_continue(const struct wf_survey *s, struct wf_err *err)
 }
 
 // The question may have waited for an hour, in which members return and spools grow.
-static int survey_again(struct wf_survey *s, struct wf_err *err)
+static int survey_again(struct wf_recovery_survey *s, struct wf_err *err)
 {
     const uint64_t backed_up = s->backup.to;
-    wf_survey_free(s);
+    wf_recovery_survey_free(s);
     printf("\nChecking again.\n");
-    int rc = wf_survey_take(s, s->config, s->leave_behind, err);
+    int rc = wf_recovery_survey_take(s, s->config, s->leave_behind, err);
     if (rc == WF_OK && *s->backup.node && s->backup.to != backed_up)
         return WF_REFUSE_RECOVERY(err, "a newer backup has appeared, so other servers may run");
     return rc;
@@ -72,14 +72,14 @@ static int survey_again(struct wf_survey *s, struct wf_err *err)
 // Both changes are harmless if the recovery itself does not follow.
 static int prepare(void *survey, uint64_t incarnation, struct wf_err *err)
 {
-    struct wf_survey *s = survey;
+    struct wf_recovery_survey *s = survey;
     const struct wf_prefix_succession succession = {incarnation, s->life, s->self.last_index};
     int rc = wf_spool_takeover_store(&s->spools, s->config->data_dir, err);
     return rc == WF_OK ? wf_prefix_guard_succeed(s->config->data_dir, &succession, err) : rc;
 }
 
 // This precedes the server's start, because a survivor exits as soon as it meets the recovered server.
-static void confirm_spools(struct wf_survey *s)
+static void confirm_spools(struct wf_recovery_survey *s)
 {
     for (const struct wf_survivor *o = s->others.all; o < s->others.all + s->others.n; o++) {
         struct wf_peer_call call = {o->address, .node = o->status->node, .timeout_ms = CONFIRM_MS};
@@ -89,7 +89,7 @@ static void confirm_spools(struct wf_survey *s)
     }
 }
 
-static int recover_in_pause(struct wf_survey *s, struct wf_err *err)
+static int recover_in_pause(struct wf_recovery_survey *s, struct wf_err *err)
 {
     const wf_mono_ns began = wf_clock_mono_ns();
     int pause;
@@ -111,13 +111,13 @@ static int recover_in_pause(struct wf_survey *s, struct wf_err *err)
     return rc;
 }
 
-static bool await_leadership(const struct wf_survey *s)
+static bool await_leadership(const struct wf_recovery_survey *s)
 {
     bool leads = false;
     for (wf_mono_ns began = wf_clock_mono_ns(); !leads && !has_passed(began, START_MS);) {
         Wf__GetClusterStatusResponse *status;
         g_usleep(2UL * POLL_MS * 1000);
-        if (wf_survey_ask_self(s, &status, &(struct wf_err){0}) != WF_OK)
+        if (wf_recovery_survey_ask_self(s, &status, &(struct wf_err){0}) != WF_OK)
             continue;
         leads = status->state == WF__NODE_STATE__LEADER &&
                 status->applied_index > s->self.last_index + 1;
@@ -126,7 +126,7 @@ static bool await_leadership(const struct wf_survey *s)
     return leads;
 }
 
-static void tell_next_steps(const struct wf_survey *s, const struct wf_recovery_options *o)
+static void tell_next_steps(const struct wf_recovery_survey *s, const struct wf_recovery_options *o)
 {
     const char *sudo = getenv("SUDO_USER") ? "sudo " : "";
     printf("\nRecovered: %s is the only voter.\n", s->config->node.name);
@@ -152,9 +152,9 @@ static void tell_next_steps(const struct wf_survey *s, const struct wf_recovery_
 int wf_recovery_run(const struct wf_config *config, const struct wf_recovery_options *o,
                     struct wf_err *err)
 {
-    g_autofree struct wf_survey *s = g_new0(struct wf_survey, 1);
+    g_autofree struct wf_recovery_survey *s = g_new0(struct wf_recovery_survey, 1);
     (void)setvbuf(stdout, NULL, _IOLBF, 0); // `kubectl exec` gives it a pipe
-    int rc = wf_survey_take(s, config, o->leave_behind, err);
+    int rc = wf_recovery_survey_take(s, config, o->leave_behind, err);
     if (rc == WF_OK)
         tell_consequences(s);
     if (rc == WF_OK && !o->yes && (rc = ask_to_continue(s, err)) == WF_OK)
@@ -163,6 +163,6 @@ int wf_recovery_run(const struct wf_config *config, const struct wf_recovery_opt
         rc = recover_in_pause(s, err);
     if (rc == WF_OK)
         tell_next_steps(s, o);
-    wf_survey_free(s);
+    wf_recovery_survey_free(s);
     return rc;
 }

@@ -22,8 +22,8 @@ enum {
 
 // --- this server ---
 
-int wf_survey_ask_self(const struct wf_survey *s, Wf__GetClusterStatusResponse **out,
-                       struct wf_err *err)
+int wf_recovery_survey_ask_self(const struct wf_recovery_survey *s,
+                                Wf__GetClusterStatusResponse **out, struct wf_err *err)
 {
     int rc = wf_ask_status(s->tls, s->local, ASK_MS, out, err);
     if (rc != WF_OK || strcmp((*out)->node, s->config->node.name) == 0)
@@ -41,7 +41,7 @@ static int refuse_quorum(const Wf__GetClusterStatusResponse *status, struct wf_e
         status->node);
 }
 
-static int read_status(struct wf_survey *s, const Wf__GetClusterStatusResponse *status,
+static int read_status(struct wf_recovery_survey *s, const Wf__GetClusterStatusResponse *status,
                        struct wf_err *err)
 {
     struct wf_recover_report *self = &s->self;
@@ -65,17 +65,17 @@ static int read_status(struct wf_survey *s, const Wf__GetClusterStatusResponse *
 }
 
 // A running server has locked its log, and so has to be asked.
-static int ask_self(struct wf_survey *s, struct wf_err *err)
+static int ask_self(struct wf_recovery_survey *s, struct wf_err *err)
 {
     const char *listen = s->config->listen;
     bool wildcard = g_str_has_prefix(listen, "[::]:") || g_str_has_prefix(listen, "0.0.0.0:");
     Wf__GetClusterStatusResponse *status;
     g_snprintf(s->local, sizeof s->local, "%s%s", wildcard ? "127.0.0.1" : "",
                wildcard ? strrchr(listen, ':') : listen);
-    int rc = wf_survey_ask_self(s, &status, err);
+    int rc = wf_recovery_survey_ask_self(s, &status, err);
     if (rc != WF_OK) {
         g_strlcpy(s->local, s->config->advertise, sizeof s->local);
-        rc = wf_survey_ask_self(s, &status, &(struct wf_err){0});
+        rc = wf_recovery_survey_ask_self(s, &status, &(struct wf_err){0});
     }
     if (rc != WF_OK) {
         struct wf_err why = *err;
@@ -103,7 +103,7 @@ static bool was_member(void *state, const char *name)
 }
 
 // As before any handover of a spool (api/core/trust.h).
-static bool accepted_revoked_data(const struct wf_survey *s, const struct wf_buf *sources)
+static bool accepted_revoked_data(const struct wf_recovery_survey *s, const struct wf_buf *sources)
 {
     struct wf_source_list ours, theirs;
     const struct wf_source_judge judge = {&ours, s->config->raft.election_timeout_ms, s->state,
@@ -113,7 +113,7 @@ static bool accepted_revoked_data(const struct wf_survey *s, const struct wf_buf
            wf_source_list_has_excess(&judge, &theirs);
 }
 
-static int take_spool(struct wf_survey *s, struct wf_survivor *other, struct wf_err *err)
+static int take_spool(struct wf_recovery_survey *s, struct wf_survivor *other, struct wf_err *err)
 {
     const Wf__GetClusterStatusResponse *status = other->status;
     struct wf_peer_call call = {other->address, .node = status->node, .timeout_ms = ASK_MS};
@@ -149,7 +149,7 @@ static bool is_newer(const Wf__GetClusterStatusResponse *status, uint64_t term, 
                                          : status->last_log_index > index;
 }
 
-static int compare_logs(const struct wf_survey *s, struct wf_err *err)
+static int compare_logs(const struct wf_recovery_survey *s, struct wf_err *err)
 {
     uint64_t term = s->self.last_term, index = s->self.last_index;
     const char *newest = NULL;
@@ -171,7 +171,7 @@ static int compare_logs(const struct wf_survey *s, struct wf_err *err)
                   : WF_OK;
 }
 
-static int count_voters(const struct wf_survey *s, struct wf_err *err)
+static int count_voters(const struct wf_recovery_survey *s, struct wf_err *err)
 {
     unsigned voters = 0, alive = 0;
     for (const struct wf_member *m = s->self.members; m < s->self.members + s->self.n; m++) {
@@ -188,7 +188,7 @@ static int count_voters(const struct wf_survey *s, struct wf_err *err)
         alive, voters, *s->local ? "See `watchfire cluster status`" : "Start this server");
 }
 
-static int check_others(struct wf_survey *s, struct wf_err *err)
+static int check_others(struct wf_recovery_survey *s, struct wf_err *err)
 {
     char origin[2 * WF_UUID_SIZE + 1];
     int rc = wf_living_check(s->config, &s->self, s->state, &s->others, err);
@@ -215,7 +215,7 @@ static int check_others(struct wf_survey *s, struct wf_err *err)
 
 // --- backups ---
 
-static void note_backup(struct wf_survey *s, const struct wf_backup_name *file)
+static void note_backup(struct wf_recovery_survey *s, const struct wf_backup_name *file)
 {
     if (wf_backup_reaches(file, s->life, s->self.last_index + 1) &&
         wf_backup_reaches(file, s->backup.incarnation, s->backup.to))
@@ -234,7 +234,7 @@ static bool is_late(void *deadline)
     return wf_clock_mono_ns() > *(const wf_mono_ns *)deadline;
 }
 
-static struct wf_settings read_settings(struct wf_survey *s, struct wf_arena *a)
+static struct wf_settings read_settings(struct wf_recovery_survey *s, struct wf_arena *a)
 {
     static const Wf__ClusterSettings none = WF__CLUSTER_SETTINGS__INIT;
     const char *key_file = s->config->pager.key_file;
@@ -256,7 +256,7 @@ static struct wf_settings read_settings(struct wf_survey *s, struct wf_arena *a)
     return wf_overlay(a, s->config, cluster, secret).settings;
 }
 
-static void check_backups(struct wf_survey *s)
+static void check_backups(struct wf_recovery_survey *s)
 {
     struct wf_backup_shelf folder = {.n = 0};
     struct wf_settings settings = read_settings(s, &s->spools.arena);
@@ -283,7 +283,7 @@ static void check_backups(struct wf_survey *s)
 // --- the result ---
 
 // iad-1 is succeeded by iad-2, unless that name was used.
-static void name_successors(struct wf_survey *s)
+static void name_successors(struct wf_recovery_survey *s)
 {
     g_autoptr(GHashTable) chosen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (const struct wf_member *m = s->self.members; m < s->self.members + s->self.n; m++) {
@@ -301,13 +301,13 @@ static void name_successors(struct wf_survey *s)
     }
 }
 
-int wf_survey_take(struct wf_survey *s, const struct wf_config *config, bool leave_behind,
-                   struct wf_err *err)
+int wf_recovery_survey_take(struct wf_recovery_survey *s, const struct wf_config *config,
+                            bool leave_behind, struct wf_err *err)
 {
     g_autofree char *state_dir = g_build_filename(config->data_dir, "state", NULL);
-    *s = (struct wf_survey){.config = config,
-                            .leave_behind = leave_behind,
-                            .successors = g_ptr_array_new_with_free_func(g_free)};
+    *s = (struct wf_recovery_survey){.config = config,
+                                     .leave_behind = leave_behind,
+                                     .successors = g_ptr_array_new_with_free_func(g_free)};
     wf_buf_init(&s->sources, WF_SOURCE_LIST_BYTES);
     wf_spool_takeover_init(&s->spools, config->data_dir);
     int rc = wf_offline_look(config, &s->self, &s->sources, err);
@@ -337,7 +337,7 @@ int wf_survey_take(struct wf_survey *s, const struct wf_config *config, bool lea
     return rc;
 }
 
-void wf_survey_free(struct wf_survey *s)
+void wf_recovery_survey_free(struct wf_recovery_survey *s)
 {
     for (unsigned i = 0; i < s->others.n; i++)
         wf__get_cluster_status_response__free_unpacked(s->others.all[i].status, NULL);

@@ -9,7 +9,7 @@
 #include "daemon/backup/backup_format.h"
 
 // The owner embeds it.
-struct wf_survey {
+struct wf_recovery_survey {
     const struct wf_config *config;
     bool leave_behind;
     struct wf_revoked *revoked;
@@ -29,13 +29,13 @@ struct wf_survey {
 };
 
 // Returns CLUSTER_RUNNING if this server must not be recovered. The caller frees s, also after a failure.
-int wf_survey_take(struct wf_survey *s, const struct wf_config *config, bool leave_behind,
-                   struct wf_err *err);
-void wf_survey_free(struct wf_survey *s);
+int wf_recovery_survey_take(struct wf_recovery_survey *s, const struct wf_config *config,
+                            bool leave_behind, struct wf_err *err);
+void wf_recovery_survey_free(struct wf_recovery_survey *s);
 
 // Asks this server for its status, at s->local.
-int wf_survey_ask_self(const struct wf_survey *s, Wf__GetClusterStatusResponse **out,
-                       struct wf_err *err);
+int wf_recovery_survey_ask_self(const struct wf_recovery_survey *s,
+                                Wf__GetClusterStatusResponse **out, struct wf_err *err);
 
 #define WF_REFUSE_RECOVERY(err, ...)                                                               \
     wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_CLUSTER_RUNNING,                            \
