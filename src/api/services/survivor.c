@@ -14,7 +14,7 @@
 #include "state/paging/spool/alone.h"
 #include "watchfire/internal/v1/survivor.pb-c.h"
 
-enum { PIECE_BYTES = WF_MESSAGE_MAX / 2 };
+enum { PIECE_BYTES = 256 * 1024 };
 
 static bool is_member(const struct wf_api *api, const struct wf_identity *peer)
 {

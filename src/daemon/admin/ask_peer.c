@@ -24,6 +24,7 @@ struct question {
     uint8_t *request;
     size_t request_len;
     struct wf_http_client *client;
+    struct wf_http_request *sent;
     struct wf_identity peer;
     struct wf_buf body;
     int status;
@@ -44,6 +45,7 @@ static void on_data(void *ctx, const uint8_t *data, size_t len)
 {
     struct question *q = ctx;
     wf_buf_append(&q->body, data, len);
+    wf_http_request_consume(q->sent, len);
 }
 
 static void on_response(void *ctx, const struct wf_err *err, bool processed)
@@ -52,7 +54,7 @@ static void on_response(void *ctx, const struct wf_err *err, bool processed)
     (void)processed;
     if (!err || err->code == WF_OK)
         q->answered = true;
-    else
+    else if (q->err.code == WF_OK) // keep a time-out
         q->err = *err;
     wf_http_client_close(q->client);
 }
@@ -69,8 +71,11 @@ static void on_open(void *ctx)
     if (q->call->node && strcmp(q->call->node, q->peer.name) != 0) {
         wf_fail(&q->err, WF_FAILED_PRECONDITION, "server %s answers at its address", q->peer.name);
         wf_http_client_close(q->client);
-    } else if (!wf_http_client_request(q->client, "POST", q->call->path, headers, 1, q->request,
-                                       q->request_len, &response_events, q)) {
+        return;
+    }
+    q->sent = wf_http_client_request(q->client, "POST", q->call->path, headers, 1, q->request,
+                                     q->request_len, &response_events, q);
+    if (!q->sent) {
         wf_fail(&q->err, WF_UNAVAILABLE, "the connection took no request");
         wf_http_client_close(q->client);
     }

@@ -147,7 +147,7 @@ static void ask(struct wf_tls *tls, const struct place *place, const struct wf_r
     snprintf(said, sizeof said, "%.40s at %.60s, %s%.40s", s->node, address,
              *s->leader ? "whose leader is " : "which knows no leader", s->leader);
     printf("%s at %s: running, %s%s%s\n", s->node, address,
-           *s->leader ? "with the leader " : "without a leader", s->leader,
+           *s->leader ? "last led by " : "without a leader", s->leader,
            ours ? "" : "; not another member of this cluster");
     if (ours && seen->survivors) {
         add_survivor(seen->survivors, address, s);

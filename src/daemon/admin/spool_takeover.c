@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "daemon/admin/spool_takeover.h"
 
+#include <string.h>
+
 #include "api/core/trust.h"
 #include "api/services/survivor.h"
 #include "base/file.h"
@@ -52,6 +54,13 @@ static int ask(struct wf_tls *tls, struct wf_peer_call *call, const Wf__Survivor
     return rc;
 }
 
+// Zeros follow a spool's last record, and a piece is longer than any record.
+static bool is_blank(ProtobufCBinaryData piece)
+{
+    return piece.len == 0 ||
+           (piece.data[0] == 0 && memcmp(piece.data, piece.data + 1, piece.len - 1) == 0);
+}
+
 int wf_survivor_download(struct wf_tls *tls, struct wf_peer_call *call, struct wf_buf *file,
                          struct wf_buf *sources, struct wf_err *err)
 {
@@ -63,12 +72,12 @@ int wf_survivor_download(struct wf_tls *tls, struct wf_peer_call *call, struct w
         Wf__SurvivorResponse *response = (Wf__SurvivorResponse *)call->response;
         wf_buf_reset(sources);
         wf_buf_append(sources, response->sources.data, response->sources.len);
-        more = file && response->spool.len > 0;
-        if (more)
+        more = file && !is_blank(response->spool);
+        if (file)
             wf_buf_append(file, response->spool.data, response->spool.len);
         request.offset += response->spool.len;
         wf__survivor_response__free_unpacked(response, NULL);
-        if (more && file->failed)
+        if (file && file->failed)
             return wf_fail(err, WF_RESOURCE_EXHAUSTED, "its spool does not fit into memory");
     }
     return WF_OK;

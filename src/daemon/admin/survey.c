@@ -32,6 +32,22 @@ int wf_recovery_survey_ask_self(const struct wf_recovery_survey *s,
     return wf_fail(err, WF_UNAVAILABLE, "another server answers at %s", s->local);
 }
 
+// A standby keeps its leader's name, and links outlast a frozen peer, so only recent messages count.
+static bool has_quorum(const Wf__GetClusterStatusResponse *status)
+{
+    enum { SILENT_S = 3 }; // a member sends its status twice a second
+    unsigned voters = 0, heard = 0;
+    for (size_t i = 0; i < status->n_members; i++) {
+        const Wf__Member *m = status->members[i];
+        bool recent = m->heard_ago && m->heard_ago->seconds < SILENT_S;
+        if (m->leader && recent)
+            return true;
+        voters += m->role == WF__MEMBER_ROLE__VOTER;
+        heard += m->role == WF__MEMBER_ROLE__VOTER && recent;
+    }
+    return heard > voters / 2;
+}
+
 static int refuse_quorum(const Wf__GetClusterStatusResponse *status, struct wf_err *err)
 {
     return WF_REFUSE_RECOVERY(
@@ -45,7 +61,7 @@ static int read_status(struct wf_recovery_survey *s, const Wf__GetClusterStatusR
                        struct wf_err *err)
 {
     struct wf_recover_report *self = &s->self;
-    if (*status->leader || status->quorum)
+    if (has_quorum(status))
         return refuse_quorum(status, err);
     if (status->last_log_index == 0 || status->state == WF__NODE_STATE__FENCED)
         return WF_REFUSE_RECOVERY(err, "this server is fenced, has no log, or runs an older "
@@ -120,6 +136,13 @@ static int take_spool(struct wf_recovery_survey *s, struct wf_survivor *other, s
     WF_SCOPED_BUF(file, SIZE_MAX / 2);
     WF_SCOPED_BUF(sources, WF_SOURCE_LIST_BYTES);
     struct wf_err why = {.msg = "it runs an older version"};
+    char origin[2 * WF_UUID_SIZE + 1];
+    if (status->incarnation != s->self.identity.incarnation ||
+        strcmp(status->origin, wf_hex(s->self.identity.origin, WF_UUID_SIZE, origin)) != 0)
+        return WF_REFUSE_RECOVERY(err,
+                                  "a recovery or restore has separated %s from this server. Stop "
+                                  "one of the two: see docs/runbooks/split-brain.md",
+                                  status->node);
     if (status->last_log_index == 0 && status->applied_index == 0) // it has only just joined
         return WF_OK;
     if (status->last_log_index == 0 ||
@@ -190,22 +213,12 @@ static int count_voters(const struct wf_recovery_survey *s, struct wf_err *err)
 
 static int check_others(struct wf_recovery_survey *s, struct wf_err *err)
 {
-    char origin[2 * WF_UUID_SIZE + 1];
     int rc = wf_living_check(s->config, &s->self, s->state, &s->others, err);
     if (rc != WF_OK && s->leave_behind && wf_reason_is(err->reason, WF_WHY_CLUSTER_RUNNING))
         rc = WF_OK;
-    wf_hex(s->self.identity.origin, WF_UUID_SIZE, origin);
-    for (unsigned i = 0; i < s->others.n; i++) {
-        const Wf__GetClusterStatusResponse *status = s->others.all[i].status;
-        if (*status->leader || status->quorum)
-            return refuse_quorum(status, err);
-        if (status->incarnation != s->self.identity.incarnation ||
-            strcmp(status->origin, origin) != 0)
-            return WF_REFUSE_RECOVERY(err,
-                                      "a recovery or restore has separated %s from this server. "
-                                      "Stop one of the two: see docs/runbooks/split-brain.md",
-                                      status->node);
-    }
+    for (unsigned i = 0; i < s->others.n; i++)
+        if (has_quorum(s->others.all[i].status))
+            return refuse_quorum(s->others.all[i].status, err);
     if (rc == WF_OK)
         rc = count_voters(s, err);
     for (unsigned i = 0; rc == WF_OK && i < s->others.n; i++)

@@ -7,7 +7,9 @@ import json
 import struct
 import subprocess
 import threading
+import time
 
+from harness.http_mock import Handler
 from harness.lib import check, procs, step, wait_for
 from harness.local_server import BUILD
 from harness.regions import join, roles, status
@@ -40,11 +42,14 @@ fra, iad, syd = company.fra, company.iad, company.syd
 
 step("a former member's address has another use")
 old = join(fra, "old-1", Machine())
-gru = join(fra, "gru-1", Machine())  # its configuration lists old-1
 old.stop()
+gru = join(fra, "gru-1", Machine())
+config = gru.dir / "watchfired.yaml"
+check(fra.address in config.read_text(), "the configuration does not list the server that invited")
+config.write_text(config.read_text().replace(fra.address, old.address))  # as if old-1 had invited it
 fra.cli("cluster", "remove", "old-1", "-y")
 wait_for("the standby", lambda: roles(fra).get("gru-1") == "STANDBY" and list(roles(fra).values()).count("VOTER") == 3, 90)
-web_server = http.server.HTTPServer(("127.0.0.1", old.port), http.server.BaseHTTPRequestHandler)
+web_server = http.server.HTTPServer(("127.0.0.1", old.port), Handler)
 threading.Thread(target=web_server.serve_forever, daemon=True).start()
 
 step("a cluster with a quorum is not recovered, whether this server runs or not")
@@ -100,11 +105,16 @@ start_without_quorum(fra)
 step("the standby is recovered, and takes over that spool")
 recover(gru, 0, "no member has this address any more", "1 alert, 1 post", "It is NOT running", "invite fra-2@fra=",
         answer="yes\n")
-recover(gru, REFUSED, "a recovery or restore has separated", flags=["--yes"])
+recover(gru, REFUSED, "1 of 1 voters", "Start this server", flags=["--yes"])
+company.bucket.objects["watchfire/%s.iad-1.1.9000-9001.log.age" % time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())] = b"x"
 gru.start()
 wait_for("the merge", lambda: "Only fra has this" in gru.cli("alert", "list") and
          "Declared in fra" in gru.cli("incident", "list"), 60)
 check("late" in gru.cli("service", "list"), "the newer write is lost")
+
+step("a lost voter has uploaded a newer log after all, so uploads wait")
+wait_for("the watch", lambda: "no other cluster uses the prefix" in run(gru, "watchfire", "doctor", "--json").stdout, 90, 1)
+check(not company.bucket.reaches(incarnation(gru), 0), "the recovered server has uploaded")
 
 step("fra-1 exits, and does not page again for what was taken over")
 wait_for("its exit", lambda: not fra.process.alive(), 90)

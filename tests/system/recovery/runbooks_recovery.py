@@ -14,10 +14,16 @@ from harness.runbook import Company, Machine, Runbook, wait_for_degraded_mode
 MAIN_PATH = "If a majority is permanently lost"
 company = Company()
 fra = company.fra
-key = fra.cli("key", "create", "shop", "monitor", "-q")
+# Another person, because a rate limit delays the second page to a phone.
+fra.cli("user", "set", "bob", "responder")
+bob = fra.cli("contact", "add", "ntfy", "bobs-topic", "--user", "bob", "-q")
+fra.cli("contact", "verify", bob, company.shows(r"(?s)code is .*code is (\d{6})")[1])
+fra.cli("policy", "create", "bob", "--step", "bob 1h")
+fra.cli("service", "create", "mail", "--policy", "bob")
+shop_key, mail_key = (fra.cli("key", "create", service, "monitor", "-q") for service in ("shop", "mail"))
 
 
-def accepts(summary):
+def accepts(key, summary):
     event = dict(routing_key=key, event_action="trigger", dedup_key=summary,
                  payload=dict(summary=summary, severity="critical", source="test"))
     try:
@@ -30,7 +36,7 @@ def measure_pause():
     """A monitor sends an alert when the server begins to pause, and retries."""
     wait_for("the pause", lambda: fra.printed("pausing for"), 90, 0.02)
     began = time.monotonic()
-    wait_for("the server to accept an alert", lambda: accepts("During the pause"), 60, 0.05)
+    wait_for("the server to accept an alert", lambda: accepts(mail_key, "During the pause"), 60, 0.05)
     accepted = time.monotonic()
     company.shows("During the pause")
     return "accepted after %.1f s, and paged after %.1f s" % (accepted - began, time.monotonic() - began)
@@ -40,10 +46,10 @@ def lose_two_regions(page):
     for server in company.iad, company.syd:
         server.process.kill()
     wait_for_degraded_mode(fra)
-    check(accepts("Checkout is down"), "the survivor refuses an alert")
+    check(accepts(shop_key, "Checkout is down"), "the survivor refuses an alert")
     company.shows("Checkout is down")
     show, alerts, ack = page.section("If the voters can come back")
-    check("NO QUORUM" in page.run(fra, show, codes=(1,)), "the status does not show the symptom")
+    check("NO QUORUM" in page.run(fra, show), "the status does not show the symptom")
     page.values["ALT-48211937465"] = re.search(r"(ALT-\d{11}).*Checkout", page.run(fra, alerts))[1]
     page.run(fra, ack)
 
