@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Types a page's commands on simulated machines that have the package. Only hosts, paths and placeholders are replaced."""
+"""Types a page's commands on simulated machines that have the package, replacing only hosts and placeholders."""
 import os
 import pty
 import re

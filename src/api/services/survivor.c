@@ -61,7 +61,7 @@ void wf_on_survivor(void *ctx, struct wf_request *r, const char *const *parts)
                  ? wf_proto_unpack(&wf__survivor_request__descriptor, r->body.data, r->body.len,
                                    WF_MESSAGE_MAX, &request, &err)
                  : wf_fail(&err, WF_PERMISSION_DENIED, "this path is for members of the cluster");
-    if (rc == WF_OK) {
+    if (rc == WF_OK && request) {
         wf_arena_init_sure(&arena);
         rc = answer(api, &arena, (const Wf__SurvivorRequest *)request, &err);
         wf_arena_free(&arena);

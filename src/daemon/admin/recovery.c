@@ -152,7 +152,7 @@ static void tell_next_steps(const struct wf_recovery_survey *s, const struct wf_
 int wf_recovery_run(const struct wf_config *config, const struct wf_recovery_options *o,
                     struct wf_err *err)
 {
-    g_autofree struct wf_recovery_survey *s = g_new0(struct wf_recovery_survey, 1);
+    struct wf_recovery_survey survey, *s = &survey;
     (void)setvbuf(stdout, NULL, _IOLBF, 0); // `kubectl exec` gives it a pipe
     int rc = wf_recovery_survey_take(s, config, o->leave_behind, err);
     if (rc == WF_OK)

@@ -252,7 +252,7 @@ static struct wf_settings read_settings(struct wf_recovery_survey *s, struct wf_
     static const Wf__ClusterSettings none = WF__CLUSTER_SETTINGS__INIT;
     const char *key_file = s->config->pager.key_file;
     char *secret = wf_arena_calloc(a, WF_SECRET_MAX + 1, 1);
-    g_autofree struct wf_pager_key *key = g_new0(struct wf_pager_key, 1);
+    struct wf_pager_key *key = wf_arena_calloc(a, 1, sizeof *key);
     const Wf__ClusterSettings *cluster = NULL;
     struct wf_state_reader *reader = NULL;
     struct wf_bytes sealed;

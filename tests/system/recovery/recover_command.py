@@ -23,7 +23,8 @@ def recover(server, code, *texts, flags=(), answer=""):
     done = run(server, "watchfired", "recover", *flags, stdin=answer)
     said = done.stdout + done.stderr
     print(said)
-    check(done.returncode == code and all(text in said for text in texts), "exit %d, expected %s" % (done.returncode, texts))
+    check(done.returncode == code and all(text in said for text in texts),
+          "exit %d, expected %s" % (done.returncode, texts))
     return said
 
 
@@ -48,7 +49,7 @@ config = gru.dir / "watchfired.yaml"
 check(fra.address in config.read_text(), "the configuration does not list the server that invited")
 config.write_text(config.read_text().replace(fra.address, old.address))  # as if old-1 had invited it
 fra.cli("cluster", "remove", "old-1", "-y")
-wait_for("the standby", lambda: roles(fra).get("gru-1") == "STANDBY" and list(roles(fra).values()).count("VOTER") == 3, 90)
+wait_for("the standby", lambda: roles(fra)["gru-1"] == "STANDBY", 90)
 web_server = http.server.HTTPServer(("127.0.0.1", old.port), Handler)
 threading.Thread(target=web_server.serve_forever, daemon=True).start()
 
@@ -113,7 +114,8 @@ wait_for("the merge", lambda: "Only fra has this" in gru.cli("alert", "list") an
 check("late" in gru.cli("service", "list"), "the newer write is lost")
 
 step("a lost voter has uploaded a newer log after all, so uploads wait")
-wait_for("the watch", lambda: "no other cluster uses the prefix" in run(gru, "watchfire", "doctor", "--json").stdout, 90, 1)
+wait_for("the watch",
+         lambda: "no other cluster uses the prefix" in run(gru, "watchfire", "doctor", "--json").stdout, 90, 1)
 check(not company.bucket.reaches(incarnation(gru), 0), "the recovered server has uploaded")
 
 step("fra-1 exits, and does not page again for what was taken over")

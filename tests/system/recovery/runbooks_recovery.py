@@ -67,7 +67,8 @@ def recover(page):
     for text in ("iad-1 at %s: not running" % company.iad.address, "has no newer log", "1 alert, 0 posts",
                  "It is running", "watchfire cluster invite syd-2@syd=" + company.syd.address):
         check(text in said, "the recovery does not say: " + text)
-    check(said.count("[y/N]") == 1 and fra.process.alive() and fra.process.pid == pid, "it must ask once, and keep the process")
+    check(said.count("[y/N]") == 1 and fra.process.alive() and fra.process.pid == pid,
+          "it must ask once, and keep the process")
     for invite, machine in zip(invites, new.values(), strict=True):
         page.values["TOKEN"] = re.search(r"--join (\S+)", page.run(fra, invite))[1]
         page.run(machine, join)
@@ -87,7 +88,8 @@ def finish_recovery(page):
         late_or_unwell = (0, 8) if "page prove" in command or "doctor" in command else (0,)
         page.run(fra, command, codes=late_or_unwell)
     page.run(fra, "watchfire cluster status")
-    check("ACKNOWLEDGED" in fra.cli("alert", "show", page.values["ALT-48211937465"], "--json"), "the acknowledgement is lost")
+    check("ACKNOWLEDGED" in fra.cli("alert", "show", page.values["ALT-48211937465"], "--json"),
+          "the acknowledgement is lost")
 
 
 def restore(page):
