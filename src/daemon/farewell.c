@@ -5,6 +5,7 @@
 #include <systemd/sd-daemon.h>
 
 #include "base/limits/alerts.h"
+#include "daemon/admin/spool_takeover.h"
 #include "daemon/runtime/node_dir.h"
 #include "daemon/threads/spool_file.h"
 #include "delivery/gasp/backlog.h"
@@ -28,6 +29,7 @@ struct farewell {
     struct wf_arena arena;
     unsigned alerts, posts;
     char said[SAID_MAX + 1]; // the posts that had recipients, newest first
+    GHashTable *taken;       // the IDs of the items that a recovered server has taken over
 };
 
 static void store(void *ctx, struct wf_bytes record)
@@ -76,6 +78,8 @@ static void load(void *ctx, struct wf_bytes record)
     wf_arena_reset(&f->arena);
     const Wf__SpoolItem *item =
         wf_backlog_unpack(&f->arena, &wf__spool_item__descriptor, record.data, record.len);
+    if (item && g_hash_table_contains(f->taken, &item->id))
+        return;
     const Wf__Command *c = item && !item->page
                                ? wf_backlog_unpack(&f->arena, &wf__command__descriptor,
                                                    item->command.data, item->command.len)
@@ -146,6 +150,7 @@ void wf_farewell(const struct wf_lifeboat_options *o)
     wf_unix_ms now = wf_clock_unix_ms();
     snprintf(path, sizeof path, "%s/spool", o->config->data_dir);
     wf_arena_init_sure(&f.arena);
+    f.taken = wf_spool_taken_ids(o->config->data_dir);
     if (wf_loop_open(&f.loop, &err) == WF_OK &&
         wf_state_reader_open(&f.reader, o->state, &err) == WF_OK &&
         wf_state_reader_view(f.reader, &state, &err) == WF_OK) {
