@@ -64,6 +64,25 @@ bool wf_find_lost_pages(struct wf_survey_diff *c, const char *from, const char *
     return wf_report_losses(c, &alerts);
 }
 
+// Reports that the silence suppresses a service's alerts, under its own policy or that of one of its routes.
+static Wf__Consequence *report_silenced(struct wf_survey_diff *c, const struct wf_surveyed *service)
+{
+    struct wf_destination d = {service->name, ""};
+    Wf__Consequence *m = wf_report_lasting_loss(
+        c, &(struct wf_compared_alerts){.was.to = d, .is.to = d}, KIND(LONG_SUPPRESSION));
+
+    for (struct wf_survey_iter it = wf_survey_items(c->after, "route", "");
+         !m && service->has_routes && wf_survey_next(&it);) {
+        const Wf__Route *r = (Wf__Route *)it.item->thing;
+        d.policy = r->policy;
+        if (*r->policy && strcmp(wf_text_or(r->to_service, r->service), service->name) == 0)
+            m = wf_report_lasting_loss(
+                c, &(struct wf_compared_alerts){.was.to = d, .is.to = d, .during = r},
+                KIND(LONG_SUPPRESSION));
+    }
+    return m;
+}
+
 bool wf_find_silenced_pages(struct wf_survey_diff *c)
 {
     enum { SERVICES_SHOWN = 5 };
@@ -74,12 +93,10 @@ bool wf_find_silenced_pages(struct wf_survey_diff *c)
         return false;
     for (struct wf_survey_iter it = wf_survey_items(c->after, "service", silence->service);
          wf_survey_next(&it);) {
-        struct wf_compared_alerts alerts = {.was.to = {it.item->name, ""},
-                                            .is.to = {it.item->name, ""}};
         if (!wf_silence_covers(c, silence, (Wf__Service *)it.item->thing, it.item->name))
             continue;
         unsigned found = c->found->len;
-        Wf__Consequence *own = wf_report_lasting_loss(c, &alerts, KIND(LONG_SUPPRESSION));
+        Wf__Consequence *own = report_silenced(c, it.item);
         if (m) // the first service's entry stands for all
             g_ptr_array_set_size(c->found, (int)found);
         m = m ? m : own;
@@ -320,32 +337,38 @@ static void name_label(struct wf_survey_diff *c, unsigned first, const Wf__Route
             wf_arena_printf(c->op->arena, "%s=%s", r->to_label, value);
 }
 
-// Reports the first live service that wakes nobody, and to which the route by label can now send alerts that went
-// to `from`. They are those that match the route `like`.
+// Reports it if the target is live and wakes nobody, and the route by label can now send it alerts that went to
+// `from`. They are those that match the route `like`.
+static void report_target(struct wf_survey_diff *c, const Wf__Route *by_label,
+                          const Wf__Route *like, struct wf_destination from,
+                          const struct wf_surveyed *target)
+{
+    const char *name = target->name;
+    struct wf_compared_alerts alerts = alerts_of(c, like, from, (struct wf_destination){name, ""});
+    unsigned found = c->found->len;
+
+    if (!wf_service_in(c->before, from.service) ||
+        !wf_service_is_live((Wf__Service *)target->thing) ||
+        !may_take(c->op->arena, by_label, by_label->to_label, name) || !wf_has_losses(c, &alerts))
+        return;
+    route_sample(c, &alerts, name);
+    if (like != by_label && !alerts.is.sample)
+        return;
+    if (like != by_label)
+        add_label(c->op->arena, (Wf__Signal *)alerts.is.sample, by_label->to_label, name);
+    wf_report_losses(c, &alerts);
+    name_label(c, found, by_label, name);
+}
+
+// Reports the first such target.
 static void report_lost_target(struct wf_survey_diff *c, const Wf__Route *by_label,
                                const Wf__Route *like, struct wf_destination from)
 {
     unsigned found = c->found->len;
 
-    if (!wf_service_in(c->before, from.service))
-        return;
     for (struct wf_survey_iter it = wf_survey_items(c->after, "service", "");
-         c->found->len == found && wf_survey_next(&it);) {
-        const char *name = it.item->name;
-        struct wf_compared_alerts alerts =
-            alerts_of(c, like, from, (struct wf_destination){name, ""});
-        if (!wf_service_is_live((Wf__Service *)it.item->thing) ||
-            !may_take(c->op->arena, by_label, by_label->to_label, name) ||
-            !wf_has_losses(c, &alerts))
-            continue;
-        route_sample(c, &alerts, name);
-        if (like != by_label && !alerts.is.sample)
-            return;
-        if (like != by_label)
-            add_label(c->op->arena, (Wf__Signal *)alerts.is.sample, by_label->to_label, name);
-        wf_report_losses(c, &alerts);
-        name_label(c, found, by_label, name);
-    }
+         c->found->len == found && wf_survey_next(&it);)
+        report_target(c, by_label, like, from, it.item);
 }
 
 // A route's alerts can go to a route by label once it is changed or deleted.
@@ -455,10 +478,25 @@ static void report_lost_name(struct wf_survey_diff *c, const char *name, bool by
     }
 }
 
+// A new service takes the alerts with its name, which stayed with the service of a route by label before.
+static void report_taken_name(struct wf_survey_diff *c)
+{
+    unsigned found = c->found->len;
+
+    for (struct wf_survey_iter it = wf_survey_items(c->before, "route", "");
+         c->found->len == found && wf_survey_next(&it);) {
+        const Wf__Route *r = (Wf__Route *)it.item->thing;
+        if (*r->to_label && wf_unchanged_thing(c, "route", r->name))
+            report_target(c, r, r, (struct wf_destination){r->service, ""}, c->is);
+    }
+}
+
 void wf_find_lost_names(struct wf_survey_diff *c)
 {
     const Wf__Service *was = c->was ? (Wf__Service *)c->was->thing : NULL;
 
+    if (!was && c->before->routes_by_label)
+        report_taken_name(c);
     if (!was || !c->before->routes_by_label || !wf_service_is_live(was))
         return;
     // The service's own entry leaves out the times at which a route takes every alert.

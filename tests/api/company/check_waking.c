@@ -96,6 +96,8 @@ static void check_failover(struct track *t, const Wf__PagedPerson *p)
             (!working || limit_ends(c, false) > limit_ends(working, false)))
             working = c;
     }
+    if (is_held_without_provider(p))
+        failed = MAX(failed, time_of(p->not_notified->until));
     if (waking_failed && working)
         require_limit(t, working, failed, "A/no-failover");
 }

@@ -312,6 +312,28 @@ static void a_route_by_label_skips_its_targets_routes(void **state)
            "SERVICE_UNPAGEABLE db!*, RULES_CHANGED db");
 }
 
+static void a_new_service_takes_alerts_by_its_name(void **state)
+{
+    (void)state;
+    must("Route/CreateRoute", route("apps", "shop", "'toLabel':'app'"));
+    const Wf__PreviewChangesResponse *r = preview_call(
+        "Service/CreateService", "'service':{'name':'new','policy':'ops','neverUrgent':true}");
+    expect(r, "URGENCY_LOST new!, RULES_CHANGED new");
+    assert_has(r->consequences[0]->description, "app=new, even critical ones, will wake nobody: a "
+                                                "route by label sends them to the new service");
+}
+
+static void a_silence_of_a_service_that_pages_only_through_a_route(void **state)
+{
+    (void)state;
+    add_service("inbox", "'displayName':'Inbox'");
+    must("Route/CreateRoute", route("prod", "inbox", "'matchers':['env=prod'],'policy':'ops'"));
+    expect(preview_call("Silence/CreateSilence",
+                        TEXT("'silence':{'name':'q','service':'inbox','endsAt':'%s'}",
+                             timestamp(9 * DAY_MS))),
+           "LONG_SUPPRESSION q!*");
+}
+
 static void a_simulation_explains_delays(void **state)
 {
     (void)state;
@@ -342,6 +364,8 @@ int main(void)
         TEST(a_route_that_overtakes_another),
         TEST(alerts_that_other_routes_take_lose_nothing),
         TEST(a_route_by_label_loses_its_target),
+        TEST(a_new_service_takes_alerts_by_its_name),
+        TEST(a_silence_of_a_service_that_pages_only_through_a_route),
         TEST(a_route_by_label_skips_its_targets_routes),
         TEST(a_new_route_by_label_leads_to_a_quiet_service),
         TEST(a_simulation_explains_delays),

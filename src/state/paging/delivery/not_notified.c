@@ -123,7 +123,8 @@ static void read_waiting(struct wf_db *db, const Wf__Alert *m, struct progress *
 
     while (wf_db_next(db, q)) {
         struct progress *p = progress_of(m, all, wf_db_text(q, 0));
-        if (p)
+        // Nothing is sent to somebody who has lost their contact methods meanwhile.
+        if (p && (!m->people[p - all]->unreachable || m->people[p - all]->failing))
             offer(p, sqlite3_column_int(q, 3) ? REASON(RATE_LIMIT) : REASON(SENDING),
                   (Wf__Channel)sqlite3_column_int(q, 1), sqlite3_column_int64(q, 2),
                   MIN(sqlite3_column_int64(q, 4), exceeds));
