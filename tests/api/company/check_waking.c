@@ -91,7 +91,7 @@ static void check_failover(struct track *t, const Wf__PagedPerson *p)
         bool impossible = !has_provider(c->channel, false) && due <= seen.now;
         waking_failed |=
             wakes(c->channel) && (impossible || failures_of(t, p, c).gives_up_at != NEVER);
-        failed = MAX(failed, impossible ? due : 0);
+        failed = MAX(failed, impossible ? MAX(due, limit_ends(c, false)) : 0);
         if (wakes(c->channel) && has_provider(c->channel, true) &&
             (!working || limit_ends(c, false) > limit_ends(working, false)))
             working = c;
@@ -179,7 +179,9 @@ static int64_t person_fails_at(const struct track *t, const Wf__PagedPerson *p, 
             paged) // that may have been the step before, and this step's message is held
             gives_up = MAX(gives_up, limit_ends(c, false));
         if (!has_provider(c->channel, false) && gives_up == NEVER)
-            fails = MAX(fails, first_delay(c) == NEVER ? 0 : paged + first_delay(c));
+            fails = MAX(fails, first_delay(c) == NEVER
+                                   ? 0
+                                   : MAX(paged + first_delay(c), limit_ends(c, false)));
         else if (first_delay(c) != NEVER || fails_over)
             fails = MAX(fails, gives_up);
     }
