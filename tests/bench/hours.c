@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// A year's on-call hours for many people, and what the report costs a page: see README.md.
+// A year's on-call hours or review for many people, and what the report costs a page: see README.md.
 //
-//   bench_hours [PEOPLE]
+//   bench_hours [--review] [PEOPLE]
 #include <glib.h>
 #include <stdarg.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include "api/core/zones.h"
 #include "domain/pager/time/dates.h"
@@ -19,6 +20,7 @@
 #include "state/reports/report.h"
 
 enum { TEAM = 6, DAYS = 365, ALERTS = 200, ROUNDS = 5, TARGET_MS = 2000, PAGE_TARGET_MS = 100 };
+enum { SERVICES = 3, DAILY_ALERTS = 3, SUMMARIES = 10, REVIEW_TARGET_MS = 3000 }; // for each team
 static const char *const zones[] = {"Europe/Berlin", "America/New_York", "Asia/Kolkata",
                                     "Australia/Sydney"};
 static const wf_unix_ms BEGIN = 1798761600000; // 2027-01-01
@@ -29,6 +31,7 @@ static struct wf_schema *schema;
 static struct wf_arena arena;
 static wf_unix_ms now;
 static atomic_bool stop;
+static bool reviews; // instead of on-call hours
 
 static void must(bool ok, const char *why)
 {
@@ -106,6 +109,10 @@ static void add_team(int team)
         g_string_append_printf(users, "%s'p%d'", users->len ? "," : "", i);
     }
     apply(command("'create_team':{'team':{'name':'t%d','members':[%s]}}", team, users->str));
+    for (int i = team * SERVICES; reviews && i < (team + 1) * SERVICES; i++)
+        apply(command("'create_service':{'service':{'name':'s%d','team':'t%d'}}", i, team));
+    if (reviews) // a review reads no shifts
+        return;
     apply(command(
         "'create_holiday_calendar':{'holiday_calendar':{'name':'t%d','teams':['t%d'],'holidays':"
         "[{'date':'01-01'},{'date':'2027-03-26','last_date':'2027-03-29'},{'date':'12-24','last_"
@@ -131,6 +138,51 @@ static void add_pages(int people)
         " INSERT INTO urgent_pages SELECT ?2 + i * ?3 / ?1, 'p' || (i * 7919 % ?4), i, 1, 1 FROM n",
         "iiii", (int64_t)people * DAYS, BEGIN, (int64_t)(DAYS * WF_DAY_MS), (int64_t)people);
     must(!state->db.broken, state->db.fault.msg);
+}
+
+// Two years of alerts that each paged one person and resolved within minutes, so that the year before
+// is as full. Like add_pages(), it writes the tables itself.
+static void add_alerts(int people)
+{
+    int64_t teams = people / TEAM, n = teams * DAILY_ALERTS * 2 * DAYS;
+    g_autoptr(GRand) random = g_rand_new_with_seed(1);
+    const Wf__Command *c = command(
+        "'trigger_alert':{'signal':{'key':'f3a9c2d17be04a55','severity':2,'source':'prometheus',"
+        "'details':'The volume fills up within four hours at the current rate.','labels':["
+        "{'name':'alertname','value':'DiskFull'},{'name':'env','value':'production'},"
+        "{'name':'instance','value':'db-7.example.org:9100'},{'name':'job','value':'node'}]}}");
+    Wf__Alert *m = wf_arena_message(&arena, &wf__alert__descriptor);
+    Wf__PagedPerson *person = wf_arena_message(&arena, &wf__paged_person__descriptor);
+    struct wf_db *db = &state->db;
+
+    m->signal = c->trigger_alert->signal;
+    m->state = WF__ALERT_STATE__RESOLVED;
+    m->people = wf_arena_grow(&arena, NULL, m->n_people++, person);
+    wf_db_exec(db, "BEGIN");
+    for (int64_t i = 1; i <= n; i++) {
+        struct wf_arena_mark mark = wf_arena_here(&arena);
+        wf_unix_ms at = BEGIN - DAYS * WF_DAY_MS + (i - 1) * 2 * DAYS * WF_DAY_MS / n;
+        int team = g_rand_int_range(random, 0, (int)teams);
+        m->id = wf_arena_printf(&arena, "ALT-%d", (int)i);
+        m->service = wf_arena_printf(&arena, "s%d", team * SERVICES + (int)(i % SERVICES));
+        m->signal->summary = wf_arena_printf(&arena, "Disk %c is %d%% full on db-7",
+                                             'A' + g_rand_int_range(random, 0, SUMMARIES), team);
+        m->triggered_at = person->paged_at = wf_arena_time(&arena, at);
+        m->resolved_at = wf_arena_time(&arena, at + g_rand_int_range(random, 10000, 280000));
+        person->user = wf_arena_printf(&arena, "p%d", team * TEAM + (int)(at / WF_DAY_MS % TEAM));
+        struct wf_bytes doc = wf_arena_pack(&arena, &m->base);
+        wf_db_run(db, "INSERT INTO alerts VALUES(?, ?, 0, ?)", "isb", i, m->service, doc.data,
+                  doc.len);
+        wf_db_run(db, "INSERT INTO urgent_pages VALUES(?, ?, ?, 1, ?)", "isii", at, person->user, i,
+                  (int64_t)WF__CHANNEL__SMS);
+        wf_arena_back(&arena, mark);
+    }
+    wf_db_run(db,
+              "INSERT INTO told SELECT alert, -alert, 0, at, 0, '', 2, at, NULL, at"
+              " FROM urgent_pages WHERE at >= ?",
+              "i", BEGIN);
+    wf_db_exec(db, "COMMIT");
+    must(!db->broken, db->fault.msg);
 }
 
 static void add_responders(void)
@@ -160,26 +212,41 @@ static bool never(void *ctx)
     return false;
 }
 
+static bool is_complete(const ProtobufCMessage *response, int people)
+{
+    const Wf__GetOnCallHoursResponse *hours = (const void *)response;
+    const Wf__GetPagerReviewResponse *review = (const void *)response;
+    uint32_t nearly_all = (uint32_t)people / TEAM * DAILY_ALERTS * (DAYS - 5);
+
+    if (reviews)
+        return (int)review->n_people == people && review->total->interruptions > nearly_all &&
+               review->total->previous_interruptions > nearly_all && review->alerts[0]->proposal;
+    return (int)hours->n_people == people &&
+           wf_duration_ms(hours->total->total) > (int64_t)people / TEAM * DAYS * WF_DAY_MS &&
+           hours->total->interruptions > (uint32_t)people * (DAYS - 2);
+}
+
 // Returns the milliseconds for the report of 2027 and its encoding.
 static double report(struct wf_state_reader *reader, int people)
 {
     const struct wf_report_ask ask = {
         "ada", BEGIN + (DAYS + 2) * WF_DAY_MS, {never, NULL}, wf_zone_read};
     Wf__GetOnCallHoursRequest q = WF__GET_ON_CALL_HOURS_REQUEST__INIT;
+    Wf__GetPagerReviewRequest review = WF__GET_PAGER_REVIEW_REQUEST__INIT;
+    Google__Protobuf__Timestamp starts, ends;
     wf_mono_ns began = wf_clock_mono_ns();
     ProtobufCMessage *response;
     struct wf_err err;
 
     q.start_date = "2027-01-01";
     q.end_date = "2027-12-31";
-    must(wf_state_report(reader, &ask, &q.base, &response, &err) == WF_OK, err.msg);
+    wf_timestamp_init(review.starts_at = &starts, BEGIN);
+    wf_timestamp_init(review.ends_at = &ends, BEGIN + DAYS * WF_DAY_MS);
+    must(wf_state_report(reader, &ask, reviews ? &review.base : &q.base, &response, &err) == WF_OK,
+         err.msg);
     g_autofree uint8_t *packed = g_malloc(protobuf_c_message_get_packed_size(response));
     protobuf_c_message_pack(response, packed);
-    const Wf__GetOnCallHoursResponse *r = (void *)response;
-    must((int)r->n_people == people &&
-             wf_duration_ms(r->total->total) > (int64_t)people / TEAM * DAYS * WF_DAY_MS &&
-             r->total->interruptions > (uint32_t)people * (DAYS - 2),
-         "the report is incomplete");
+    must(is_complete(response, people), "the report is incomplete");
     return (double)(wf_clock_mono_ns() - began) / 1e6;
 }
 
@@ -236,13 +303,15 @@ static void fill(int people)
     for (int team = 0; team < people / TEAM; team++)
         add_team(team);
     add_responders();
-    add_pages(people);
+    (reviews ? add_alerts : add_pages)(people);
     must(wf_state_checkpoint(dir, &err) == WF_OK, err.msg);
 }
 
 int main(int argc, char **argv)
 {
-    struct load load = {.people = argc > 1 ? (int)g_ascii_strtoll(argv[1], NULL, 10) : 3000};
+    reviews = argc > 1 && strcmp(argv[1], "--review") == 0;
+    const char *people = argv[1 + reviews];
+    struct load load = {.people = people ? (int)g_ascii_strtoll(people, NULL, 10) : 3000};
     double slowest = 0;
     struct wf_err err;
 
@@ -251,10 +320,12 @@ int main(int argc, char **argv)
     (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0); // as in a node
     fill(load.people);
     must(wf_state_reader_open(&load.reader, state, &err) == WF_OK, err.msg);
+    clock_t cpu = clock();
     for (int i = 0; i < ROUNDS; i++) {
         double ms = report(load.reader, load.people);
         slowest = MAX(slowest, ms);
     }
+    double cpu_ms = (double)(clock() - cpu) * 1000 / CLOCKS_PER_SEC / ROUNDS;
     double alone = page(0);
     GThread *thread = g_thread_new("report", repeat_report, &load);
     double beside = page(ALERTS);
@@ -263,11 +334,11 @@ int main(int argc, char **argv)
     must(wf_db_int(&state->db, 0, "SELECT count(*) FROM pages WHERE kind = ?", "i",
                    (int64_t)WF__PAGE_KIND__ALERT) == 2LL * ALERTS,
          "an alert has paged nobody");
-    printf("people=%d report_ms=%.0f page_p99_ms=%.1f page_alone_p99_ms=%.1f\n", load.people,
-           slowest, beside, alone);
+    printf("people=%d report_ms=%.0f report_cpu_ms=%.0f page_p99_ms=%.1f page_alone_p99_ms=%.1f\n",
+           load.people, slowest, cpu_ms, beside, alone);
     wf_state_reader_close(load.reader);
     wf_state_close(state);
     g_spawn_sync(NULL, (char *[]){(char[]){"rm"}, (char[]){"-r"}, dir, NULL}, NULL,
                  G_SPAWN_SEARCH_PATH, NULL, NULL, NULL, NULL, NULL, NULL);
-    return slowest > TARGET_MS || beside > PAGE_TARGET_MS;
+    return slowest > (reviews ? REVIEW_TARGET_MS : TARGET_MS) || beside > PAGE_TARGET_MS;
 }

@@ -6,6 +6,7 @@
 #include "cli/core/cli.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/core/input/team_flags.h"
+#include "cli/paging/review.h"
 #include "cli/paging/runs.h"
 #include "proto/report_text.h"
 
@@ -62,11 +63,22 @@ static int send_report(struct wf_cli *cli, ProtobufCMessage *request)
     return code;
 }
 
-static int run_alerts(struct wf_cli *cli)
+static int run_patiently(struct wf_cli *cli,
+                         int (*print)(struct wf_cli *, const ProtobufCMessage *))
 {
     if (!cli->config.timeout)
         cli->config.timeout_ms = 2 * WF_REPORT_MS;
-    return wf_cli_run_shown(cli, wf_cli_show);
+    return wf_cli_run_shown(cli, print);
+}
+
+static int run_alerts(struct wf_cli *cli)
+{
+    return run_patiently(cli, wf_cli_show);
+}
+
+static int run_review(struct wf_cli *cli)
+{
+    return run_patiently(cli, wf_cli_show_review);
 }
 
 static void print_archive_period(struct wf_cli *cli, uint32_t days)
@@ -114,6 +126,22 @@ static int show_retention(struct wf_cli *cli, const ProtobufCMessage *response)
 }
 
 static const struct wf_cli_command commands[] = {
+    {.noun = "report",
+     .verb = "review",
+     .summary = "Show who lost sleep, which alerts caused it, and what would have helped",
+     REPORT_CALL("GetPagerReview"),
+     .params = PARAMS(
+         FLAG("start", 0, "starts_at", WHEN, "start of the period (Monday of last week)"),
+         FLAG("until", 0, "ends_at", WHEN,
+              "end of the period (now with --start, else this Monday)"),
+         FLAG("team", 't', "team", LIST, "only its services; may be repeated"), MY_TEAMS_FLAG,
+         FLAG("owner", 0, "manager", STRING,
+              "only the services of this user, or of teams that they own"),
+         FLAG("alerts", 0, "alerts", NUMBER, "number of alerts to list: 1 to 100 (10)"),
+         FLAG("timezone", 0, "time_zone", STRING, "time zone in which weeks begin (your own)"),
+         STALE_FLAG),
+     .id = "alerts.alert_id",
+     .run = run_review},
     {.noun = "report",
      .verb = "pager",
      .summary = "Show pages and response times by week, team, service and person",
@@ -206,6 +234,14 @@ const struct wf_cli_part wf_cli_report = {
     .commands = commands,
     .tables = TABLES(
         {&wf__pager_figures__descriptor, COLUMNS(TEXT("NAME", "name"), NUMBER("PAGES", "pages"))},
+        {&wf__review_figures__descriptor,
+         COLUMNS(TEXT("NAME", "display_name"), NUMBER("NIGHTS", "disturbed_nights"),
+                 NUMBER("BEFORE", "previous_disturbed_nights"),
+                 NUMBER("INTERRUPTIONS", "interruptions"),
+                 NUMBER("BEFORE", "previous_interruptions"))},
+        {&wf__reviewed_alert__descriptor,
+         COLUMNS(TEXT("ALERT", "alert_id"), TEXT("SERVICE", "service"),
+                 TEXT("SUMMARY", "summary"))},
         {&wf__noisy_alert__descriptor,
          COLUMNS(TEXT("SERVICE", "service"), NUMBER("PAGES", "pages"), TEXT("SUMMARY", "summary"))},
         {&wf__report_alert__descriptor,

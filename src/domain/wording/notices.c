@@ -267,7 +267,7 @@ static const struct plain_form {
       .why = "You are paged about problems of Watchfire itself."}},
     {WF__PAGE_KIND__ON_CALL, "*", {.label = "On-call", LINK("Open on-call", "/oncall")}},
     {WF__PAGE_KIND__REPORT,
-     "Week of $: * page$ *",
+     "Week of $: *",
      {.label = "Report",
       .subject = "On-call report for the week of {1}",
       LINK("Open reports", "/reports")}},
@@ -349,9 +349,12 @@ const char *wf_describe_notice(struct wf_audience *to, const Wf__Page *page, Wf_
         size_t first_line = strcspn(text, "\n");
         n->heading = wf_arena_copy(to->arena, text, first_line);
         n->table = text + first_line + strspn(text + first_line, "\n");
+        if (page->report)
+            *n = *page->report;
         n->why = "You get this report as an owner of a team or service. To unsubscribe, turn off "
                  "reports in your profile.";
     }
-    n->subject = f->subject ? marked(to, page, part(&s, f->subject)) : n->heading;
+    if (!page->report)
+        n->subject = f->subject ? marked(to, page, part(&s, f->subject)) : n->heading;
     return text;
 }

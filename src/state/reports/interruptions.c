@@ -12,14 +12,6 @@
 
 enum { JOINED_MS = 15 * 60000, TEXT_BYTES = 200, MINUTE_LENGTH = 16 };
 
-struct urgent_page {
-    wf_unix_ms at;
-    const char *user;
-    int64_t alert;
-    uint32_t alerts;
-    Wf__Channel channel;
-};
-
 struct joining {
     struct wf_duty *d;
     struct wf_tally *t;
@@ -46,7 +38,7 @@ static Google__Protobuf__Duration *time_until(struct wf_arena *a, wf_unix_ms fro
     return d;
 }
 
-static void describe_alert(struct wf_state_reader *r, const struct urgent_page *p,
+static void describe_alert(struct wf_state_reader *r, const struct wf_urgent_page *p,
                            Wf__Interruption *row)
 {
     struct wf_arena *a = &r->arena, scratch;
@@ -73,7 +65,7 @@ static void describe_alert(struct wf_state_reader *r, const struct urgent_page *
     wf_arena_free(&scratch);
 }
 
-static void list_interruption(struct joining *j, const struct urgent_page *p,
+static void list_interruption(struct joining *j, const struct wf_urgent_page *p,
                               const struct wf_duty_zone *zone, bool wake_up)
 {
     struct wf_arena *a = &j->d->r->arena;
@@ -95,10 +87,11 @@ static void list_interruption(struct joining *j, const struct urgent_page *p,
 }
 
 // Pages come in the order of their times. An interruption counts where its first page does.
-static void add_page(struct joining *j, const struct urgent_page *p)
+static void add_page(void *ctx, const struct wf_urgent_page *p)
 {
+    struct joining *j = ctx;
     struct wf_duty *d = j->d;
-    struct wf_duty_person *person = wf_duty_person(d, p->user);
+    struct wf_duty_person *person = p->alerts > 0 ? wf_duty_person(d, p->user) : NULL;
 
     if (!person)
         return;
@@ -124,32 +117,34 @@ static void add_page(struct joining *j, const struct urgent_page *p)
         list_interruption(j, p, zone, wake_up);
 }
 
-static void add_step(struct wf_tally *t, const struct wf_tally_part *part)
+static void visit_step(struct wf_tally *t, const struct wf_tally_part *part)
 {
+    const struct wf_urgent_page_visitor *v = t->ctx;
+
     if (part->figures->pages > 0 && *part->user)
-        add_page(t->ctx,
-                 &(struct urgent_page){.at = wf_timestamp_ms(part->event->at),
-                                       .user = part->user,
-                                       .alert = wf_alert_number(part->event->pager->alert_id),
-                                       .alerts = part->figures->pages});
+        v->visit(v->ctx,
+                 &(struct wf_urgent_page){.at = wf_timestamp_ms(part->event->at),
+                                          .user = part->user,
+                                          .alert = wf_alert_number(part->event->pager->alert_id),
+                                          .alerts = part->figures->pages});
 }
 
-static int add_pages(struct joining *j, struct wf_err *err)
+int wf_urgent_pages_each(const struct wf_tally *t, wf_unix_ms from, wf_unix_ms until,
+                         struct wf_urgent_page_visitor v, struct wf_err *err)
 {
-    struct wf_db *db = j->d->r->db;
-    struct wf_tally *t = j->t;
-    wf_unix_ms from = wf_duty_from(j->d) - WF_DAY_MS, until = wf_duty_until(j->d) + 1;
+    struct wf_db *db = t->r->db;
     wf_unix_ms since = wf_interruptions_kept_since(db, until);
     int rc = WF_OK;
 
     if (from < since) {
-        t->from = from;
-        t->until = MIN(since, until);
-        t->all = true;
-        t->counted = add_step;
-        t->ctx = j;
-        rc = wf_tally_count(t, err);
-        t->ctx = NULL;
+        struct wf_tally *steps = wf_tally_new(t->r, t->ask);
+        steps->from = from;
+        steps->until = MIN(since, until);
+        steps->all = true;
+        steps->counted = visit_step;
+        steps->ctx = &v;
+        rc = wf_tally_count(steps, err);
+        steps->ctx = NULL;
     }
     if (rc != WF_OK || since >= until)
         return rc;
@@ -157,11 +152,22 @@ static int add_pages(struct joining *j, struct wf_err *err)
                                   "SELECT at, user, alert, alerts, channel FROM urgent_pages"
                                   " WHERE at >= ? AND at < ? ORDER BY at",
                                   "ii", from, until);
-    while (wf_db_next(db, q))
-        add_page(j, &(struct urgent_page){
-                        sqlite3_column_int64(q, 0), wf_db_text(q, 1), sqlite3_column_int64(q, 2),
-                        (uint32_t)sqlite3_column_int(q, 3), (Wf__Channel)sqlite3_column_int(q, 4)});
-    return WF_OK;
+    for (size_t n = 0; rc == WF_OK && wf_db_next(db, q); n++) {
+        v.visit(v.ctx, &(struct wf_urgent_page){sqlite3_column_int64(q, 0), wf_db_text(q, 1),
+                                                sqlite3_column_int64(q, 2),
+                                                (uint32_t)sqlite3_column_int(q, 3),
+                                                (Wf__Channel)sqlite3_column_int(q, 4)});
+        if (n % WF_REPORT_STEP == 0)
+            rc = wf_tally_check_time(t, err);
+    }
+    wf_db_done(q);
+    return rc;
+}
+
+static int add_pages(struct joining *j, struct wf_err *err)
+{
+    return wf_urgent_pages_each(j->t, wf_duty_from(j->d) - WF_DAY_MS, wf_duty_until(j->d) + 1,
+                                (struct wf_urgent_page_visitor){add_page, j}, err);
 }
 
 int wf_interruptions_count(struct wf_duty *d, struct wf_tally *t, struct wf_err *err)

@@ -27,10 +27,15 @@ struct noise_table {
 
 void wf_noise_key(const Wf__Alert *alert, uint8_t key[WF_HASH_SIZE])
 {
+    wf_noise_key_of(alert->service, alert->signal->summary, key);
+}
+
+void wf_noise_key_of(const char *service, const char *summary, uint8_t key[WF_HASH_SIZE])
+{
     struct wf_hash hash;
     wf_hash_init(&hash);
-    wf_hash_update(&hash, alert->service, strlen(alert->service) + 1);
-    for (const char *s = alert->signal->summary; *s; s += strspn(s, "0123456789.,")) {
+    wf_hash_update(&hash, service, strlen(service) + 1);
+    for (const char *s = summary; *s; s += strspn(s, "0123456789.,")) {
         size_t len = strcspn(s, "0123456789");
         wf_hash_update(&hash, s, len);
         s += len;

@@ -16,6 +16,7 @@
 #include "state/reports/noise.h"
 #include "state/reports/payroll.h"
 #include "state/reports/report_alerts.h"
+#include "state/reports/review.h"
 #include "state/reports/tally.h"
 
 enum { WEEKS = 8, SUMMARY_SHOWN = 120, DATE = 10, MINUTE = 16, PAGES = 1000 };
@@ -286,6 +287,8 @@ int wf_report_make(struct wf_tally *t, const char *user, const ProtobufCMessage 
         t->until = wf_timestamp_ms(ends_at) > 0 ? wf_timestamp_ms(ends_at) : 0;
     if (lists_alerts(request))
         return wf_report_alerts(t, q, response, err);
+    if (request->descriptor == &wf__get_pager_review_request__descriptor)
+        return wf_review_report(t, user, q, response, err);
     return request->descriptor == &wf__get_pager_report_request__descriptor
                ? pager_report(t, user, q, response, err)
                : shadow_report(t, user, q, response, err);

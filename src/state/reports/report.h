@@ -16,8 +16,8 @@ struct wf_report_ask {
                 struct wf_err *err);
 };
 
-// Answers GetPagerReport, ListReportAlerts, GetShadowReport, GetOnCallHours or ListInterruptions.
-// DEADLINE_EXCEEDED if the limit is over.
+// Answers GetPagerReport, GetPagerReview, ListReportAlerts, GetShadowReport, GetOnCallHours or
+// ListInterruptions. DEADLINE_EXCEEDED if the limit is over.
 int wf_state_report(struct wf_state_reader *r, const struct wf_report_ask *ask,
                     const ProtobufCMessage *request, ProtobufCMessage **response,
                     struct wf_err *err);

@@ -13,6 +13,7 @@
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/lanes.h"
 #include "state/paging/delivery/waiting.h"
+#include "state/reports/disturbances.h"
 #include "state/reports/noise.h"
 #include "domain/wording/alerts.h"
 
@@ -66,13 +67,18 @@ static bool is_alike(struct wf_tally *t, struct listing *l, int64_t number)
     return m && memcmp(key, l->like, sizeof key) == 0;
 }
 
+static void append(struct listing *l, struct entry entry)
+{
+    if (++l->total < l->page.below)
+        l->ring[l->total % (l->page.size + 1)] = entry;
+}
+
 static void keep(struct wf_tally *t, struct listing *l, struct entry entry, int64_t alert)
 {
     if (*l->q->like && !is_alike(t, l, alert))
         return;
     entry.alert = alert;
-    if (++l->total < l->page.below)
-        l->ring[l->total % (l->page.size + 1)] = entry;
+    append(l, entry);
 }
 
 // A message with very many services has several events in a row, and only the last has its page.
@@ -126,6 +132,31 @@ static void consider(struct wf_tally *t, const struct wf_tally_part *part)
         keep_paged(t, l, entry, page_of(t, l, part->event), n);
     else
         keep(t, l, entry, wf_alert_number(r->alert_id));
+}
+
+static void consider_disturbance(struct wf_disturbances *all, const struct wf_disturbance *d)
+{
+    struct listing *l = all->ctx;
+    const Wf__ListReportAlertsRequest *q = l->q;
+    const char *service = d->service ? d->service->m.name : "", *user = d->person->m.user;
+    bool nights = q->figure == WF__REPORT_FIGURE__DISTURBED_NIGHTS;
+
+    if ((*q->user && strcmp(q->user, user) != 0) ||
+        (*q->service && strcmp(wf_tally_current_name(all->t, q->service), service) != 0) ||
+        (*q->like && memcmp(d->key, l->like, sizeof l->like) != 0))
+        return;
+    if (wf_disturbance_count(all, l, d) >= (nights ? WF_NEW_NIGHT : WF_NEW_INTERRUPTION))
+        append(l, (struct entry){d->at, d->alert, -1, service, user});
+}
+
+static int list_disturbances(struct wf_tally *t, struct listing *l, struct wf_err *err)
+{
+    struct wf_disturbances all;
+
+    wf_disturbances_init(&all, t, t->from, consider_disturbance, l);
+    int rc = wf_disturbances_scan(&all, t->from, t->until, err);
+    wf_disturbances_clear(&all);
+    return rc;
 }
 
 static Wf__ReportAlert *row_of(struct wf_tally *t, struct listing *l, const struct entry *entry)
@@ -212,7 +243,9 @@ int wf_report_alerts(struct wf_tally *t, const Wf__ListReportAlertsRequest *q,
     wf_arena_init_sure(&l.scratch);
     t->ctx = &l;
     t->counted = consider;
-    rc = wf_tally_count(t, err);
+    bool of_review = q->figure == WF__REPORT_FIGURE__INTERRUPTIONS ||
+                     q->figure == WF__REPORT_FIGURE__DISTURBED_NIGHTS;
+    rc = of_review ? list_disturbances(t, &l, err) : wf_tally_count(t, err);
     t->ctx = NULL;
     if (rc == WF_OK && l.total == 0)
         rc = check_names(t, q, err);

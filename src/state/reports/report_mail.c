@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/reports/report_mail.h"
 
-#include <string.h>
-
-#include "proto/report_text.h"
 #include "state/auth/access.h"
-#include "state/core/queries/audience.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/outbox.h"
-#include "state/reports/tally.h"
-#include "domain/wording/rules.h"
+#include "state/reports/report_email.h"
 
-enum { MORNING_MS = 8 * 3600 * 1000, DATE = 10, FOOT = 8, ROWS = 30 };
+enum { MORNING_MS = 8 * 3600 * 1000, DATE = 10 };
 
 // Returns where the user's reports go, or NULL.
 static const Wf__Contact *mailbox(struct wf_db *db, struct wf_arena *a, const char *user)
@@ -47,6 +42,7 @@ void wf_report_mail(struct wf_op *op, const Wf__MailReportCommand *c)
         return;
     Wf__Page *p = wf_outbox_new(op, to, WF__PAGE_KIND__REPORT);
     p->text = c->text;
+    p->report = wf_has_schema(op, WF_SCHEMA_7) ? c->notice : NULL;
     wf_outbox_send(op, p, subject, op->time);
 }
 
@@ -66,81 +62,6 @@ bool wf_state_has_mail(struct wf_state_reader *r)
 
     wf_arena_reset(&r->arena);
     return wf_reader_finish(r, next_with_mail(r, "") ? WF_OK : WF_NOT_FOUND, &err) == WF_OK;
-}
-
-static void name_rows(struct wf_tally *t, const char *kind, Wf__PagerFigures **rows, size_t n)
-{
-    for (size_t i = 0; i < n && i < ROWS; i++)
-        rows[i]->name = wf_display_name_of(t->r->db, &t->r->arena, kind, rows[i]->name);
-}
-
-static void name_weeks(struct wf_tally *t, Wf__GetPagerReportResponse *r)
-{
-    struct wf_state_audience audience;
-    struct wf_audience *to = wf_state_audience_init(&audience, t->r->db, &t->r->arena);
-
-    name_rows(t, "team", r->teams, r->n_teams);
-    name_rows(t, "service", r->services, r->n_services);
-    name_rows(t, "user", r->people, r->n_people);
-    for (size_t i = 0; i < r->n_noisiest; i++) {
-        Wf__NoisyAlert *n = r->noisiest[i];
-        const char *summary = wf_phrase_apply(to, "*", "{1:summary}", n->summary);
-        n->service = wf_display_name_of(t->r->db, to->arena, "service", n->service);
-        n->summary = summary ? summary : n->summary;
-    }
-}
-
-static void name_shadow(struct wf_tally *t, Wf__GetShadowReportResponse *r)
-{
-    struct wf_arena *a = &t->r->arena;
-
-    name_rows(t, "service", r->services, r->n_services);
-    name_rows(t, "user", r->people, r->n_people);
-    for (size_t i = 0; i < r->n_steps; i++) {
-        Wf__ShadowStep *s = r->steps[i];
-        s->service = wf_display_name_of(t->r->db, a, "service", s->service);
-        for (size_t k = 0; k < s->n_users; k++)
-            s->users[k] = wf_display_name_of(t->r->db, a, "user", s->users[k]);
-    }
-}
-
-// Uses display names, and leaves out the CLI's hint at the next page.
-static void put_report(struct wf_tally *t, struct wf_buf *b, ProtobufCMessage *report, bool shadow)
-{
-    Wf__GetShadowReportResponse *day = shadow ? (void *)report : NULL;
-    bool more = day && *day->next_page_token;
-
-    if (day) {
-        name_shadow(t, day);
-        day->next_page_token = "";
-    } else {
-        name_weeks(t, (void *)report);
-    }
-    wf_report_text(b, report, ROWS);
-    wf_buf_puts(b, more ? "\nThere are more steps than this email shows.\n" : "");
-}
-
-// A report that cannot be made becomes a mail that says so: it would hold up all others.
-static const char *write_text(struct wf_tally *t, const char *user, bool shadow, wf_unix_ms until)
-{
-    Wf__GetShadowReportRequest day = WF__GET_SHADOW_REPORT_REQUEST__INIT;
-    Wf__GetPagerReportRequest weeks = WF__GET_PAGER_REPORT_REQUEST__INIT;
-    struct wf_arena *a = &t->r->arena;
-    ProtobufCMessage *report;
-    struct wf_buf b;
-    struct wf_err err;
-
-    day.manager = weeks.manager = user;
-    day.ends_at = weeks.ends_at = wf_arena_time(a, until);
-    wf_buf_init(&b, WF_REPORT_MAIL_MAX - FOOT);
-    if (wf_report_make(t, user, shadow ? &day.base : &weeks.base, &report, &err) == WF_OK)
-        put_report(t, &b, report, shadow);
-    else
-        wf_buf_printf(&b, "Your report could not be made\n\n%s\n", err.msg);
-    const char *text = wf_arena_printf(a, "%.*s%s", (int)b.len, b.len ? (char *)b.data : "",
-                                       b.failed ? "...\n" : "");
-    wf_buf_free(&b);
-    return text;
 }
 
 // Only the newest report is made up for, and none that ended before its address was added.
@@ -164,7 +85,7 @@ static Wf__MailReportCommand *due_for(struct wf_tally *t, const char *user, bool
     if (!unsent(t->r->db, a, c) || wf_db_int(t->r->db, 0, "SELECT at FROM events WHERE seq = ?",
                                              "i", wf_contact_number(to->id)) > until)
         return NULL;
-    c->text = write_text(t, user, shadow, until);
+    wf_report_email(t, shadow, until, c);
     return c;
 }
 

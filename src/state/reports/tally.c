@@ -20,7 +20,7 @@
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/triage/alert_scan.h"
 
-enum { WORK_DAYS = 5, WORK_FROM = 9, WORK_UNTIL = 18, SLEEP_FROM = 22, SLEEP_UNTIL = 7 };
+enum { WORK_DAYS = 5, WORK_FROM = 9, WORK_UNTIL = 18 };
 enum { TOTAL, WEEK, TEAM, SERVICE, PERSON, PLACES }; // the rows in which an event counts
 
 // --- rows ---------------------------------------------------------------------------------------
@@ -201,7 +201,7 @@ static void add_pages(Wf__PagerFigures *m, const Wf__NotificationCount *c, unsig
         m->weekly_pages[week] += c->alerts;
     if (holiday || hours / 24 >= WORK_DAYS || hour < WORK_FROM || hour >= WORK_UNTIL)
         m->after_hours += c->alerts;
-    if (hour >= SLEEP_FROM || hour < SLEEP_UNTIL)
+    if (hour >= WF_SLEEP_FROM || hour < WF_SLEEP_UNTIL)
         m->sleeping_hours += c->alerts;
     m->escalated += c->escalated;
 }
@@ -238,6 +238,11 @@ const char *wf_tally_current_name(const struct wf_tally *t, const char *service)
                       : NULL;
 
     return row ? (*row)->renamed->m.name : service;
+}
+
+struct wf_tally_row *wf_tally_service(struct wf_tally *t, const char *name)
+{
+    return row_of(t, &t->services, wf_tally_current_name(t, name));
 }
 
 bool wf_tally_includes(struct wf_tally *t, const char *service)
@@ -452,6 +457,18 @@ int wf_tally_check_period(const struct wf_tally *t, struct wf_err *err)
     return WF_OK;
 }
 
+static int too_slow(struct wf_err *err)
+{
+    return wf_fail(err, WF_DEADLINE_EXCEEDED,
+                   "the report was not done within %d s: ask for a shorter time",
+                   WF_REPORT_MS / 1000);
+}
+
+int wf_tally_check_time(const struct wf_tally *t, struct wf_err *err)
+{
+    return t->ask->limit.over(t->ask->limit.ctx) ? too_slow(err) : WF_OK;
+}
+
 int wf_tally_count(struct wf_tally *t, struct wf_err *err)
 {
     struct wf_db *db = t->r->db;
@@ -466,10 +483,7 @@ int wf_tally_count(struct wf_tally *t, struct wf_err *err)
         wf_events_scan(db, (uint64_t)seq - 1, WF_REPORT_STEP, count_stored,
                        &(struct counting){t, &one});
     wf_arena_free(&one);
-    return seq > last ? WF_OK
-                      : wf_fail(err, WF_DEADLINE_EXCEEDED,
-                                "the report was not done within %d s: ask for a shorter time",
-                                WF_REPORT_MS / 1000);
+    return seq > last ? WF_OK : too_slow(err);
 }
 
 // --- results ------------------------------------------------------------------------------------

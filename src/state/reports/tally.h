@@ -9,6 +9,8 @@
 #include "state/core/queries/reader.h"
 #include "state/reports/report.h"
 
+enum { WF_SLEEP_FROM = 22, WF_SLEEP_UNTIL = 7 }; // hours of the day
+
 struct wf_tally_row {
     Wf__PagerFigures m;
     int64_t acknowledge_s, resolve_s; // sums
@@ -61,6 +63,8 @@ struct wf_tally *wf_tally_new(struct wf_state_reader *r, const struct wf_report_
 struct wf_tally_row *wf_tally_person(struct wf_tally *t, const char *user);
 // Returns the name of the service that has this former name, or else the name itself.
 const char *wf_tally_current_name(const struct wf_tally *t, const char *service);
+// Returns the row of a service, which may be deleted, by its current or former name. NULL for "".
+struct wf_tally_row *wf_tally_service(struct wf_tally *t, const char *name);
 // True if the events of the service count. "" stands for responder requests.
 bool wf_tally_includes(struct wf_tally *t, const char *service);
 // True if the user manages the service or its team.
@@ -79,6 +83,8 @@ const char *wf_tally_date(struct wf_tally *t, wf_local_ms at, size_t len);
 
 // Fails with INVALID_ARGUMENT unless from is before until, by at most WF_REPORT_WEEKS_MAX weeks.
 int wf_tally_check_period(const struct wf_tally *t, struct wf_err *err);
+// Fails with DEADLINE_EXCEEDED once the report has taken too long.
+int wf_tally_check_time(const struct wf_tally *t, struct wf_err *err);
 int wf_tally_count(struct wf_tally *t, struct wf_err *err);
 
 // Complete one row, or those that are chosen, the most paged first.

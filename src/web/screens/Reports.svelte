@@ -1,7 +1,7 @@
-<!-- Paging load and response times over a period. Each figure leads to the alerts behind it. -->
+<!-- The review, paging load and response times over a period. Each figure leads to the alerts behind it. -->
 <script lang="ts">
   import { query } from '../api/live';
-  import { clock, duration, MINUTE, span } from '../api/time';
+  import { clock, duration, MINUTE, moment, span } from '../api/time';
   import { chosenPeriod, datesOf, periodLabel } from '../charts/period';
   import PeriodPicker from '../charts/PeriodPicker.svelte';
   import Table from '../forms/Table.svelte';
@@ -15,21 +15,29 @@
   import { myTeams } from '../shell/teams.svelte';
   import Figures from './reports/Figures.svelte';
   import Noisiest from './reports/Noisiest.svelte';
-  import { exportCsv, isDaily, linksOf, neighbour, PRESETS, readReport, withAllRows } from './reports/report';
+  import { exportCsv, isDaily, linksOf, neighbour, PRESETS, readReport, readReview, withAllRows } from './reports/report';
+  import Review from './reports/Review.svelte';
   import Trends from './reports/Trends.svelte';
   import { incidentColumns } from './review/columns';
 
   const INCIDENTS = 10;
   const team = param('team');
-  const period = $derived(chosenPeriod(PRESETS, `${param('weeks', '8').value}w`)); // links from 0.2.0 have `weeks`
+  const weeks = param('weeks'); // in links from 0.2.0
+  let createdThisWeek = $state<boolean>(); // such a cluster has no last week to open with
+  const fallback = $derived(weeks.value ? `${weeks.value}w` : createdThisWeek ? '8w' : 'last-week');
+  const period = $derived(chosenPeriod(PRESETS, fallback));
   const past = $derived(period.until <= clock()), daily = $derived(isDaily(period));
 
   const scope = $derived(team.value ? { team: team.value } : { teams: myTeams.filter });
   const linkTo = $derived(linksOf(period, scope));
 
   // A report scans the event log, so events do not refresh it.
+  const review = $derived(query(readReview.bind(null, period, scope), () => false, 5 * MINUTE));
   const answer = $derived(query(readReport.bind(null, period, scope), () => false, 5 * MINUTE));
   const data = $derived($answer.data);
+  $effect.pre(() => {
+    if ($review.data) createdThisWeek ??= moment($review.data.historyStartsAt) >= PRESETS[0].period().from;
+  });
 
   const move = (direction: number) => (direction < 0 || past) && setParams({ range: '', ...datesOf(neighbour(period, direction)) });
   const exporting = new Sending();
@@ -51,7 +59,8 @@
     <button aria-label="Earlier" onclick={() => move(-1)}><Icon name="left" /></button>
     <button aria-label="Later" aria-disabled={!past} onclick={() => move(1)}><Icon name="right" /></button>
   </PeriodPicker>
-  <Problem text={$answer.error || exporting.error} />
+  <Problem text={$answer.error || $review.error || exporting.error} />
+  {#if $review.data}<Review review={$review.data} {linkTo} />{/if}
   {#if data}
     {const { report, incidents } = $derived(data)}
     {const total = $derived(report.total!)}

@@ -217,7 +217,7 @@ static void mail_at(int64_t s)
     if (!c)
         return;
     snprintf(body, sizeof body, "'user':'%s','name':'%s','text':'%.*s'", c->user, c->name,
-             (int)strcspn(c->text, ",;"), c->text);
+             (int)strcspn(c->text, "\n"), c->text);
     ok(NULL, "mail_report", "%s", body);
     ok(NULL, "mail_report", "%s", body);
 }
@@ -233,11 +233,11 @@ static void managers_get_each_mail_once_by_their_own_clock(void **state)
     mail_at(0);
     mail_at(MONDAY - HOUR - 1);
     mail_at(MONDAY - HOUR);
-    got("157320 ada EMAIL Week of 2012-06-25: 0 pages");
+    got("157320 ada EMAIL Week of 2012-06-25: A quiet week: nobody was interrupted.");
     mail_at(MONDAY + DAY);
     shadow(true);
     mail_at(MONDAY + 2 * DAY - HOUR);
-    got("330120 ada EMAIL Shadow mode: 0 alerts would have made 0 pages");
+    got("330120 ada EMAIL Shadow mode: A quiet day: no alerts arrived in shadow mode.");
     mail_at(MONDAY + 3 * DAY - HOUR - 1);
     ok("ada", "update_user", "'user':{'name':'ada','no_reports':true}");
     mail_at(MONDAY + 30 * DAY);

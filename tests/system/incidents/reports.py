@@ -174,8 +174,8 @@ with Reported() as c:
     step("on Monday morning the manager gets both reports")
     c.set_clock(SUNDAY + DAY)
     shadow, week = mail("^Daily shadow mode report$"), mail("^On-call report for the week of ")
-    check("3 alerts would have made 3 pages; 0 faults" in shadow and "ALT-3 ups: DOWN: Kühlung" in shadow, shadow)
-    check("1 page, 1 after hours" in week and "100%" in week and "as an owner" in week and "watchfire " not in week, week)
+    check("3 alerts would have caused 3 pages, with no faults" in shadow and '"DOWN: Kühlung" (ups)' in shadow, shadow)
+    check("A quiet week" in week and "as an owner" in week and "watchfire " not in week, week)
 
     step("other messages of SNS open alerts, and a node that has fetched stops cleanly")
     sns(200, signed(Subject="Failover of db1"))

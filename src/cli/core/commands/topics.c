@@ -135,7 +135,7 @@ const struct wf_cli_group wf_cli_groups[] = {
         {"postmortem", "show 42\n"
                        "export 42", "post-mortem"},
         {"action", "add 42 'Add a disk alert' --owner ada --by 14d", NULL},
-        {"report", "pager --weeks 4\n"
+        {"report", "review --team platform\npager --weeks 4\n"
                    "hours --month 2026-12 --team platform --csv\n"
                    "interruptions ada --month 2026-12 --wake-ups", NULL},
         {"drill", "start outage-2012 --speed 10", NULL},

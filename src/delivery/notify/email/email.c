@@ -115,6 +115,17 @@ static void put_sections(struct text *t, const struct wf_email *e)
     }
 }
 
+static void put_items(struct text *t, const struct wf_email *e)
+{
+    for (const struct wf_email_item *i = e->items; i < e->items + WF_EMAIL_ITEMS && i->title; i++) {
+        t->new_paragraph = wf_email_has(i->heading);
+        put_line(t, i->heading);
+        put_line(t, wf_arena_printf(t->a, "- %s %s", i->title, i->text));
+        if (wf_email_has(i->advice))
+            put(t, wf_arena_printf(t->a, "  %s", one_line(t->a, i->advice)));
+    }
+}
+
 static void put_facts(struct text *t, const struct wf_email *e)
 {
     t->new_paragraph = true;
@@ -137,6 +148,7 @@ const char *wf_email_text(struct wf_arena *a, const struct wf_email *e)
     if (!strstr(wf_email_subject(a, e), one_line(a, e->heading)))
         put_line(&t, e->heading);
     put_line(&t, e->lead);
+    put_items(&t, e);
     if (e->button_first) {
         put_actions(&t, e);
         put_facts(&t, e);

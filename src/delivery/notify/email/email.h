@@ -6,7 +6,7 @@
 
 #include "base/arena.h"
 
-enum { WF_SUBJECT_CHARACTERS = 59, WF_EMAIL_FACTS = 16, WF_EMAIL_SECTIONS = 4 };
+enum { WF_SUBJECT_CHARACTERS = 59, WF_EMAIL_FACTS = 16, WF_EMAIL_SECTIONS = 4, WF_EMAIL_ITEMS = 9 };
 
 enum wf_email_tone { WF_TONE_INFO, WF_TONE_URGENT, WF_TONE_WARNING, WF_TONE_GOOD };
 
@@ -29,6 +29,11 @@ struct wf_email {
         const char *label, *text;
         enum wf_email_format format;
     } sections[WF_EMAIL_SECTIONS];
+    struct wf_email_item {
+        const char *heading;      // of the list that begins here
+        const char *title, *text; // one sentence, whose title is bold
+        const char *advice;       // a line below it
+    } items[WF_EMAIL_ITEMS];      // they follow the lead
     struct wf_email_fact {
         const char *name, *value; // a value that is a web address becomes a link
     } facts[WF_EMAIL_FACTS];

@@ -160,6 +160,25 @@ static void put_facts(const struct html *h)
     put(h, "</table></td></tr>\n");
 }
 
+static void put_items(const struct html *h)
+{
+    for (size_t i = 0; i < WF_EMAIL_ITEMS && h->e->items[i].title; i++) {
+        const struct wf_email_item *item = &h->e->items[i];
+        wrap(h,
+             "<tr>" DIM "padding:20px 24px 0\"><h2 style=\"margin:0;font-size:13px;"
+             "font-weight:600\">",
+             item->heading, "</h2></td></tr>\n");
+        put(h, "<tr>" INK "padding:8px 24px 0;font-size:15px;line-height:21px\">");
+        wrap(h, "<b dir=\"auto\" style=\"font-weight:600\">", item->title, "</b> ");
+        wrap(h, "", item->text, "");
+        wrap(h,
+             "<div class=\"well\" style=\"margin:6px 0 4px;padding:8px 10px;border-radius:6px;"
+             "background:{wash};font-size:14px;line-height:20px\">",
+             item->advice, "</div>");
+        put(h, "</td></tr>\n");
+    }
+}
+
 // A table scrolls sideways on a phone; a paragraph wraps.
 static void put_aligned(const struct html *h, const char *text)
 {
@@ -222,6 +241,7 @@ static void put_card(const struct html *h)
     put(h, "</h1></td></tr>\n");
     wrap(h, "<tr>" DIM "padding:6px 24px 0;font-size:14px;line-height:20px\">", e->lead,
          "</td></tr>\n");
+    put_items(h);
     if (e->button_first) {
         put_button(h);
         put_note(h);

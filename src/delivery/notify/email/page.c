@@ -203,6 +203,9 @@ struct wf_email wf_page_email(const struct wf_letter *l)
     for (size_t i = 0; i < n->n_sections && i < WF_EMAIL_SECTIONS; i++)
         e.sections[i] =
             (struct wf_email_section){n->sections[i]->name, n->sections[i]->value, WF_EMAIL_QUOTED};
+    for (size_t i = 0; i < n->n_items && i < WF_EMAIL_ITEMS; i++)
+        e.items[i] = (struct wf_email_item){n->items[i]->heading, n->items[i]->title,
+                                            n->items[i]->text, n->items[i]->advice};
     (about_alert ? add_alert : add_notice)(l, &e);
     if (*region) {
         e.badges[2] = "No quorum";

@@ -3,6 +3,7 @@
 
 #include <sys/param.h>
 
+#include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/contact.h"
 #include "proto/time.h"
 #include "state/core/due.h"
@@ -104,6 +105,18 @@ static void keep_urgent(struct wf_op *op, const Wf__Page *p, const Wf__PagerReco
                   "isiii", wf_when(op), p->user, (int64_t)p->alert, urgent, (int64_t)p->channel);
 }
 
+// The row has the page's own time, so that a delivery receipt adds no second row.
+static void keep_further(struct wf_op *op, const Wf__Page *p)
+{
+    if (wf_has_schema(op, WF_SCHEMA_7) && !p->low_priority && !wf_channel_of(p->channel)->quiet)
+        wf_db_run(&op->s->db,
+                  "INSERT INTO urgent_pages SELECT made_at, ?2, ?3, 0, ?4 FROM pages WHERE id = ?1"
+                  " AND NOT EXISTS(SELECT 1 FROM told WHERE page = ?1 AND due_at NOT NULL)"
+                  " ON CONFLICT DO UPDATE SET channel = ?4 WHERE ?5 >> channel & 1",
+                  "isiii", (int64_t)p->number, p->user, (int64_t)p->alert, (int64_t)p->channel,
+                  wf_channels_quiet());
+}
+
 void wf_notified_sent(struct wf_op *op, const Wf__Page *p, Wf__PagerRecord *r)
 {
     struct wf_db *db = &op->s->db;
@@ -116,8 +129,10 @@ void wf_notified_sent(struct wf_op *op, const Wf__Page *p, Wf__PagerRecord *r)
               " AND user = ? AND due_at > 0), ?) WHERE page = ? AND step NOT NULL",
               "sii", p->user, wf_when(op), page);
     size_t alerts = (size_t)sqlite3_changes(db->conn);
-    if (alerts == 0)
+    if (alerts == 0) {
+        keep_further(op, p);
         return;
+    }
     r->page = p->number;
     r->notifications = wf_arena_calloc(op->arena, alerts, sizeof(void *));
     r->n_notifications = count_notifications(op, page, alerts, r->notifications);

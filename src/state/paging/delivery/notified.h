@@ -8,6 +8,8 @@
 // - The first page that is accepted counts. Its rows in `told` get `due_at`, and its event gets
 //   PagerRecord.notifications.
 // - If it has urgent alerts, it also gets a row in `urgent_pages`, which retention does not delete.
+// - From schema 7, so does each further urgent page that can wake its person, such as a call after an
+//   email. Its column `alerts` is 0.
 #ifndef WF_STATE_NOTIFIED_H
 #define WF_STATE_NOTIFIED_H
 

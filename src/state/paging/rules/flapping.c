@@ -27,6 +27,19 @@ static const char *timer_of(struct wf_op *op, const Wf__Alert *m)
     return wf_hex(hash, BYTES, wf_arena_alloc(op->arena, 2 * BYTES + 1));
 }
 
+int64_t wf_flapping_balance(wf_unix_ms zero_at, wf_unix_ms opened, int64_t wait)
+{
+    return MAX(0, MIN(zero_at - opened, wait));
+}
+
+wf_unix_ms wf_flapping_zero_at(const Wf__Alert *resolved, int64_t waited, int64_t wait)
+{
+    wf_unix_ms at = wf_timestamp_ms(resolved->resolved_at);
+    int64_t fired = MAX(0, at - wf_timestamp_ms(resolved->triggered_at));
+
+    return at + MIN(wait, fired + waited);
+}
+
 void wf_flapping_opened(struct wf_op *op, struct wf_alert *a)
 {
     int64_t wait = wait_ms(op, a);
@@ -34,10 +47,9 @@ void wf_flapping_opened(struct wf_op *op, struct wf_alert *a)
 
     if (wait == 0)
         return;
-    int64_t left =
-        wf_due_at(&op->s->db, WF_DUE_FLAPPING, timer_of(op, m)) - wf_timestamp_ms(m->triggered_at);
-    int64_t balance = MIN(left, wait);
-    if (balance <= 0)
+    int64_t balance = wf_flapping_balance(wf_due_at(&op->s->db, WF_DUE_FLAPPING, timer_of(op, m)),
+                                          wf_timestamp_ms(m->triggered_at), wait);
+    if (balance == 0)
         return;
     m->waited_before = wf_arena_alloc(op->arena, sizeof *m->waited_before);
     wf_duration_init(m->waited_before, balance);
@@ -55,11 +67,9 @@ void wf_flapping_resolved(struct wf_op *op, const struct wf_alert *a)
 
     if (wait == 0)
         return;
-    wf_unix_ms resolved = wf_timestamp_ms(m->resolved_at);
-    int64_t fired = MAX(0, resolved - wf_timestamp_ms(m->triggered_at));
-    int64_t balance = MIN(wait, fired + (m->waited_before ? wf_duration_ms(m->waited_before) : 0));
+    int64_t waited = m->waited_before ? wf_duration_ms(m->waited_before) : 0;
     // The timer may be in the past: the next item of a spool can still use it.
-    wf_due_set(op, WF_DUE_FLAPPING, timer_of(op, m), resolved + balance);
+    wf_due_set(op, WF_DUE_FLAPPING, timer_of(op, m), wf_flapping_zero_at(m, waited, wait));
 }
 
 void wf_flapping_fall_due(struct wf_op *op, const char *id)

@@ -9,6 +9,11 @@
 
 #include "state/paging/alerts/alerts.h"
 
+// Returns the balance with which an alert opens, if its key's balance runs out at zero_at.
+int64_t wf_flapping_balance(wf_unix_ms zero_at, wf_unix_ms opened, int64_t wait);
+// Returns when the balance runs out after an alert that opened with the balance `waited`.
+wf_unix_ms wf_flapping_zero_at(const Wf__Alert *resolved, int64_t waited, int64_t wait);
+
 // Sets waited_before of a service's new alert.
 void wf_flapping_opened(struct wf_op *op, struct wf_alert *a);
 // Keeps the balance of an alert that has just been resolved.

@@ -197,17 +197,29 @@ static bool has_group(const Wf__Service *s, const Wf__Signal *signal)
     return false;
 }
 
+bool wf_group_key(const struct wf_case *c, uint8_t key[WF_HASH_SIZE])
+{
+    if (!has_group(c->service, c->signal) || wf_is_hotline_alert(c->db, c->signal))
+        return false;
+    likeness(c->db, c->service, c->signal, c->policy, key);
+    return true;
+}
+
+int64_t wf_group_window_ms(const Wf__Service *s)
+{
+    return s->group_window ? wf_duration_ms(s->group_window) : WINDOW_S * 1000;
+}
+
 Wf__Hold *wf_leaders_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf__Urgency urgency)
 {
     const Wf__Service *s = c->service;
-    int64_t window = s->group_window ? wf_duration_ms(s->group_window) : WINDOW_S * 1000;
+    int64_t window = wf_group_window_ms(s);
     uint8_t like[WF_HASH_SIZE];
     int64_t leader = 0;
 
     if (wf_is_hotline_alert(c->db, c->signal)) // each caller needs a reply
         return NULL;
-    if (has_group(s, c->signal)) {
-        likeness(c->db, s, c->signal, c->policy, like);
+    if (wf_group_key(c, like)) {
         leader = first_leader(
             c, wf_db_query(
                    c->db,

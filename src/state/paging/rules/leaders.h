@@ -14,6 +14,11 @@ void wf_leaders_check(struct wf_op *op, const Wf__Service *s);
 // True if s has a dependency that old lacks. old may be NULL.
 bool wf_depends_on_more(const Wf__Service *s, const Wf__Service *old);
 
+// Writes the key that the alerts of one group share. False if the alert joins no group.
+bool wf_group_key(const struct wf_case *c, uint8_t key[WF_HASH_SIZE]);
+// Returns the longest time between the opening of a group's first alert and that of another.
+int64_t wf_group_window_ms(const Wf__Service *s);
+
 // Returns the hold of a dependency or a group for an alert that was opened at since, or NULL.
 Wf__Hold *wf_leaders_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf__Urgency urgency);
 

@@ -219,18 +219,26 @@ Wf__Urgency wf_service_urgency(struct wf_db *db, struct wf_arena *a, const Wf__S
                                const Wf__Signal *signal, wf_unix_ms at, wf_unix_ms *rises)
 {
     struct wf_zone zone;
+    bool known = s->n_support_hours > 0 && wf_clock_find(db, a, s->time_zone, &zone);
+
+    return wf_service_urgency_in(db, known ? &zone : NULL, s, signal, at, rises);
+}
+
+Wf__Urgency wf_service_urgency_in(struct wf_db *db, const struct wf_zone *zone,
+                                  const Wf__Service *s, const Wf__Signal *signal, wf_unix_ms at,
+                                  wf_unix_ms *rises)
+{
     wf_unix_ms until;
 
     *rises = INT64_MAX;
     if (signal->ticket || s->never_urgent || (s->urgent_from && signal->severity > s->urgent_from))
         return WF__URGENCY__LOW;
-    if (s->n_support_hours == 0 || signal->severity <= s->always_urgent_from ||
-        !wf_clock_find(db, a, s->time_zone, &zone))
+    if (s->n_support_hours == 0 || signal->severity <= s->always_urgent_from || !zone)
         return WF__URGENCY__HIGH;
     struct wf_holidays holidays = {.dates = s->holidays, .n = s->n_holidays};
     if (s->team_holidays)
         wf_team_holidays_add(db, s->team, at, &holidays);
-    if (wf_hours_within_except(s->support_hours, s->n_support_hours, holidays, &zone, at, &until))
+    if (wf_hours_within_except(s->support_hours, s->n_support_hours, holidays, zone, at, &until))
         return WF__URGENCY__HIGH;
     *rises = until;
     return WF__URGENCY__LOW;

@@ -14,6 +14,11 @@ wf_unix_ms wf_service_pages_from(const Wf__Service *s, wf_unix_ms at);
 // INT64_MAX. wf_service_why_low() has the words: "has low urgency ...".
 Wf__Urgency wf_service_urgency(struct wf_db *db, struct wf_arena *a, const Wf__Service *s,
                                const Wf__Signal *signal, wf_unix_ms at, wf_unix_ms *rises);
+// The same with a given clock for the support hours, which need not be stored. NULL: they do not apply.
+struct wf_zone;
+Wf__Urgency wf_service_urgency_in(struct wf_db *db, const struct wf_zone *zone,
+                                  const Wf__Service *s, const Wf__Signal *signal, wf_unix_ms at,
+                                  wf_unix_ms *rises);
 const char *wf_service_why_low(struct wf_arena *a, wf_unix_ms rises);
 
 // Returns how long an acknowledgement holds.

@@ -4,7 +4,7 @@
   import { client } from '../../api/client';
   import { numberOf } from '../../api/incident';
   import { query } from '../../api/live';
-  import { duration, span, wire } from '../../api/time';
+  import { DAY, duration, span, wire } from '../../api/time';
   import { count, list } from '../../api/words';
   import { chosenPeriod, datesOf, periodLabel } from '../../charts/period';
   import PeriodPicker from '../../charts/PeriodPicker.svelte';
@@ -24,6 +24,8 @@
     { id: 'pages', title: 'Pages', noun: 'page', who: 'Paged' },
     { id: 'after_hours', title: 'Off-hours pages', noun: 'page', who: 'Paged' },
     { id: 'sleeping_hours', title: 'Pages at night', noun: 'page', who: 'Paged' },
+    { id: 'interruptions', title: 'Interruptions', noun: 'interruption', who: 'Interrupted' },
+    { id: 'disturbed_nights', title: 'Disturbed nights', noun: 'night', who: 'Woken' },
     { id: 'alerts', title: 'Triggered alerts' },
     { id: 'acknowledged', title: 'Acknowledged alerts', who: 'Acknowledged by', took: 'Time to acknowledge' },
     { id: 'resolved', title: 'Resolved alerts', who: 'Resolved by', took: 'Time to resolve' },
@@ -34,6 +36,9 @@
   );
   const figure = $derived(FIGURES.find(({ id }) => id === chosen.value) ?? FIGURES[0]);
   const period = $derived(chosenPeriod(PRESETS, '1w'));
+  // The review compares an unfinished period with a part of the period before, which ends during its last day.
+  const cut = $derived(Number(param('until').value));
+  const until = $derived(cut > period.until - DAY && cut < period.until ? cut : period.until);
   const filters = $derived([
     { filter: team, text: `Team: ${resourceName('team', team.value)}` },
     {
@@ -49,7 +54,7 @@
   const request = $derived({
     figure: ReportFigure[figure.id.toUpperCase() as keyof typeof ReportFigure],
     startsAt: wire(period.from),
-    endsAt: wire(period.until),
+    endsAt: wire(until),
     team: team.value,
     teams: list(teams.value),
     service: service.value,

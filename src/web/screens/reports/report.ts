@@ -2,7 +2,7 @@
 // Reads and exports the report of a period.
 import type { Duration } from '@bufbuild/protobuf/wkt';
 import type { Incident } from '$proto/incident_pb';
-import { PagerFiguresSchema, ReportService, type GetPagerReportResponse } from '$proto/report_pb';
+import { PagerFiguresSchema, ReportService, type GetPagerReportResponse, type GetPagerReviewResponse } from '$proto/report_pb';
 import { client, reasonOf } from '../../api/client';
 import { incidents } from '../../api/cluster';
 import { clock, DAY, isoDate, MINUTE, moment, wire, zone } from '../../api/time';
@@ -28,6 +28,7 @@ export function month(date: string, offset: number) {
 
 export const PRESETS: Preset[] = [
   { id: '1w', label: 'This week', period: () => weeks(1) },
+  { id: 'last-week', label: 'Last week', period: () => neighbour(weeks(1), -1) },
   { id: 'month', label: 'This month', period: () => month(isoDate(clock()), 0) },
   { id: 'last-month', label: 'Last month', period: () => month(isoDate(clock()), -1) },
   ...[8, 13, 26, 52].map((n) => ({ id: `${n}w`, label: `Last ${n} weeks`, period: () => weeks(n) })),
@@ -54,11 +55,21 @@ export const linksOf =
     `/reports/alerts?${new URLSearchParams({ figure, ...datesOf(period), ...(team && { team }), ...(teams?.length ? { teams: teams.join() } : {}), ...only })}`;
 
 // The server may not know the browser's name for its zone. The response then names the zone that was used.
+const inMyZone = <T>(ask: (timeZone: string) => Promise<T>): Promise<T> =>
+  ask(zone.value).catch((error) => (reasonOf(error) === 'UNKNOWN_TIME_ZONE' ? ask('') : Promise.reject(error)));
+
 async function getReport(period: Period, more: Scope & { noisiest?: number; pageToken?: string }) {
   const request = { startsAt: wire(period.from), endsAt: wire(period.until), daily: isDaily(period), ...more };
-  const ask = (timeZone: string) =>
-    client(ReportService).getPagerReport({ ...request, timeZone }, { timeoutMs: REPORT_MS });
-  return ask(zone.value).catch((error) => (reasonOf(error) === 'UNKNOWN_TIME_ZONE' ? ask('') : Promise.reject(error)));
+  return inMyZone((timeZone) =>
+    client(ReportService).getPagerReport({ ...request, timeZone }, { timeoutMs: REPORT_MS }),
+  );
+}
+
+export function readReview(period: Period, scope: Scope): Promise<GetPagerReviewResponse> {
+  const request = { startsAt: wire(period.from), endsAt: wire(period.until), ...scope };
+  return inMyZone((timeZone) =>
+    client(ReportService).getPagerReview({ ...request, timeZone }, { timeoutMs: REPORT_MS }),
+  );
 }
 
 async function incidentsIn({ from, until }: Period) {

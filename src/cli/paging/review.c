@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/paging/review.h"
+
+#include <glib.h>
+
+#include "base/text/span.h"
+#include "cli/core/output/wrap.h"
+#include "proto/time.h"
+#include "watchfire/v1/report.pb-c.h"
+
+// Returns the flags of `watchfire service update` that apply the proposal. Free the result with g_free().
+static char *flags_of(const Wf__Proposal *x)
+{
+    static const char *const severities[] = {"none", "critical", "error", "warning"};
+    const Wf__Service *s = x->service;
+
+    if (s->wait_before_paging)
+        return g_strconcat("--wait-before-paging ", WF_SPAN(wf_duration_ms(s->wait_before_paging)),
+                           NULL);
+    if (s->n_group_by > 0) {
+        g_autofree char *label = g_shell_quote(s->group_by[0]);
+        return g_strconcat("--group-by ", label, NULL);
+    }
+    if (s->n_support_hours == 0 || (size_t)s->always_urgent_from >= G_N_ELEMENTS(severities))
+        return NULL; // a newer server's proposal
+    return g_strdup_printf("--support-hours %s-%s --timezone %s --always-urgent %s",
+                           s->support_hours[0]->starts, s->support_hours[0]->ends, s->time_zone,
+                           severities[s->always_urgent_from]);
+}
+
+static void print_alert(struct wf_cli *cli, const Wf__ReviewedAlert *alert)
+{
+    const Wf__ReviewFigures *f = alert->figures;
+    g_autofree char *what = g_strdup_printf("%s \"%s\" (%s) %s", alert->alert_id, alert->summary,
+                                            alert->service, alert->description);
+    g_autofree char *flags = alert->proposal ? flags_of(alert->proposal) : NULL;
+
+    fputc('\n', cli->out);
+    wf_cli_put_clean(cli->out, "", what, cli->printer.width);
+    fprintf(cli->out, "  Nights: %u (before: %u). Interruptions: %u (before: %u).\n",
+            f->disturbed_nights, f->previous_disturbed_nights, f->interruptions,
+            f->previous_interruptions);
+    if (*alert->advice)
+        wf_cli_put_clean(cli->out, "  ", alert->advice, cli->printer.width);
+    if (!flags)
+        return;
+    g_autofree char *command =
+        g_strdup_printf("watchfire service update %s %s --dry-run", alert->service, flags);
+    wf_cli_put_clean(cli->out, "  ", command, 0);
+}
+
+int wf_cli_show_review(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__GetPagerReviewResponse *r = (const void *)response;
+
+    if (!wf_cli_for_people(cli))
+        return wf_cli_show(cli, response);
+    wf_cli_line(cli, "Review of {starts_at} to {ends_at}", response);
+    wf_cli_put_clean(cli->out, "", r->description, cli->printer.width);
+    if (r->n_alerts > 0)
+        wf_print_heading(&cli->printer, "What to fix first");
+    for (size_t i = 0; i < r->n_alerts; i++)
+        print_alert(cli, r->alerts[i]);
+    if (r->alerts_incomplete)
+        fputs("\nThere were too many distinct alerts to rank all. Choose a shorter period.\n",
+              cli->out);
+    if (r->n_people > 0) {
+        wf_print_heading(&cli->printer, "People");
+        wf_print_named_list(&cli->printer, response, "people", 0);
+    }
+    if (r->n_teams > 0) {
+        wf_print_heading(&cli->printer, "Teams");
+        wf_print_named_list(&cli->printer, response, "teams", 0);
+    }
+    wf_print_staleness(&cli->printer, response);
+    return WF_CLI_EXIT_OK;
+}

@@ -1,0 +1,452 @@
+// SPDX-License-Identifier: Apache-2.0
+// The weekly review. Each proposal is applied, and the real pager must then send the predicted pages.
+#include "paging_rig.h"
+
+#include <glib.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "state/core/machine.h"
+#include "state/reports/report.h"
+
+// The rig begins on Saturday 30 June 2012 at 03:18 UTC.
+enum { MINUTE = 60, HOUR = 3600, DAY = 24 * HOUR, WEEK = 7 * DAY };
+enum { MONDAY = 2 * DAY - 3 * HOUR - 18 * MINUTE };
+
+static bool never(void *ctx)
+{
+    (void)ctx;
+    return false;
+}
+
+static int zone(const char *name, wf_unix_ms from, wf_unix_ms to, struct wf_zone *out,
+                struct wf_err *err)
+{
+    (void)from, (void)to;
+    *out = (struct wf_zone){.n = 1};
+    out->parts[0].offset = strcmp(name, "Asia/Tokyo") == 0 ? 9 * HOUR * 1000 : 0;
+    return strcmp(name, "Atlantis") == 0 ? wf_fail(err, WF_INVALID_ARGUMENT, "no zone") : WF_OK;
+}
+
+#define ASK (&(struct wf_report_ask){"ada", rig.w.now, {never, NULL}, zone})
+
+// Returns NULL after an error.
+static const void *report(const ProtobufCMessage *request)
+{
+    ProtobufCMessage *response;
+
+    while (next_message())
+        continue;
+    return wf_state_report(rig.w.r, ASK, request, &response, &rig.w.err) == WF_OK ? response : NULL;
+}
+
+#define REVIEW(...)                                                                                \
+    ({                                                                                             \
+        Wf__GetPagerReviewRequest q = WF__GET_PAGER_REVIEW_REQUEST__INIT;                          \
+        __VA_ARGS__;                                                                               \
+        (const Wf__GetPagerReviewResponse *)report(&q.base);                                       \
+    })
+#define LISTED(which, ...)                                                                         \
+    ({                                                                                             \
+        Wf__ListReportAlertsRequest q = WF__LIST_REPORT_ALERTS_REQUEST__INIT;                      \
+        q.figure = WF__REPORT_FIGURE__##which;                                                     \
+        __VA_ARGS__;                                                                               \
+        ((const Wf__ListReportAlertsResponse *)report(&q.base))->total;                            \
+    })
+
+// "NIGHTS/INTERRUPTIONS after NIGHTS/INTERRUPTIONS".
+static const char *shown(const Wf__ReviewFigures *f)
+{
+    static char text[64];
+
+    snprintf(text, sizeof text, "%u/%u after %u/%u", f->disturbed_nights, f->interruptions,
+             f->previous_disturbed_nights, f->previous_interruptions);
+    return text;
+}
+
+static void signal_at(int64_t s, const char *action, const char *key, const char *summary,
+                      const char *more)
+{
+    until(s);
+    ok(NULL, "intake",
+       "'key_hash':" KEY ",'items':[{'action':'INTAKE_ACTION_%s','signal':{'key':'%s',"
+       "'summary':'%s'%s}}]",
+       action, key, summary, more);
+}
+
+static void fires(int64_t s, int64_t lasts, const char *summary)
+{
+    signal_at(s, "TRIGGER", summary, summary, "");
+    signal_at(s + lasts, "RESOLVE", summary, "", "");
+}
+
+static int newest_alert(void)
+{
+    return (int)wf_db_int(&rig.w.s->db, 0, "SELECT max(id) FROM alerts", "");
+}
+
+// Twelve replicas fall behind within seconds, and recover one by one after 40 minutes.
+static void storm(int64_t s)
+{
+    char name[32];
+
+    for (int i = 0; i < 24; i++) {
+        snprintf(name, sizeof name, "Replica lag on db-%d", i % 12);
+        signal_at(s + i / 12 * 40 * MINUTE + i % 12, i < 12 ? "TRIGGER" : "RESOLVE", name, name,
+                  ",'labels':[{'name':'alertname','value':'ReplicaLag'}]");
+    }
+}
+
+static void play_week(int64_t monday)
+{
+    for (int day = 0; day < 4; day++)
+        fires(monday + day * DAY + 3 * HOUR, 130 + day * 15, "Backup job late");
+    storm(monday + 4 * DAY + 2 * HOUR);
+    for (int i = 0; i < 6; i++) // the later ones inherit part of a wait from the earlier ones
+        fires(monday + 4 * DAY + 14 * HOUR + i * 250, 200, "Checkout is slow");
+    until(monday + WEEK);
+}
+
+static void set_up(void)
+{
+    contact("sam", "NTFY", AFTER(0));
+    contact("tia", "NTFY", AFTER(0));
+    steps(STEP("sam", 3600) "," STEP("tia", 3600));
+    ok("ada", "create_team", "'team':{'name':'ops'}");
+    ok("ada", "update_service", "'service':{'name':'web','team':'ops'}");
+}
+
+// Last week's pages, as the released report counts them.
+static uint32_t pages_of(const char *summary)
+{
+    Wf__GetPagerReportRequest q = WF__GET_PAGER_REPORT_REQUEST__INIT;
+    Google__Protobuf__Timestamp start;
+
+    wf_timestamp_init(&start, rig.w.now - WEEK * 1000LL);
+    q.starts_at = &start;
+    q.noisiest = 10;
+    const Wf__GetPagerReportResponse *r = report(&q.base);
+    for (size_t i = 0; summary && i < r->n_noisiest; i++)
+        if (g_str_has_prefix(r->noisiest[i]->summary, summary))
+            return r->noisiest[i]->pages;
+    return summary ? 0 : r->total->pages;
+}
+
+// Applies the proposal of last week's alert at that rank, plays the week again, and compares.
+static void assert_prediction_holds(size_t rank, const char *summary, void (*play)(int64_t monday))
+{
+    const Wf__ReviewedAlert *a = REVIEW()->alerts[rank];
+    Wf__UpdateServiceRequest change = WF__UPDATE_SERVICE_REQUEST__INIT;
+
+    assert_true(g_str_has_prefix(a->summary, summary));
+    assert_non_null(a->proposal);
+    const Wf__ProposalOutcome before = *a->proposal->before, after = *a->proposal->after;
+    change.service = a->proposal->service;
+    change.update_mask = a->proposal->update_mask;
+    Wf__Command c = WF__COMMAND__INIT;
+    Wf__Caller caller = WF__CALLER__INIT;
+    Wf__ZoneClock clock = WF__ZONE_CLOCK__INIT;
+    caller.name = "ada";
+    caller.kind = WF__ACTOR_KIND__USER;
+    clock.name = clock.time_zones = "UTC";
+    clock.starts = (uint32_t[]){0};
+    clock.offsets = (int32_t[]){0};
+    clock.n_starts = clock.n_offsets = 1;
+    c.caller = &caller;
+    c.clock = &clock;
+    c.request_case = WF__COMMAND__REQUEST_UPDATE_SERVICE;
+    c.update_service = &change;
+    uint8_t packed[1000];
+    assert_int_equal(world_apply(&rig.w, packed, wf__command__pack(&c, packed)), WF_OK);
+    assert_int_equal(pages_of(summary), before.pages);
+    assert_int_equal(pages_of(NULL), before.service_pages);
+
+    play((rig.w.now - rig.began) / 1000);
+    assert_int_equal(pages_of(summary), after.pages);
+    assert_int_equal(pages_of(NULL), after.service_pages);
+    const Wf__GetPagerReviewResponse *r = REVIEW();
+    uint32_t nights = 0;
+    for (size_t i = 0; i < r->n_alerts; i++)
+        if (g_str_has_prefix(r->alerts[i]->summary, summary))
+            nights = r->alerts[i]->figures->disturbed_nights;
+    assert_int_equal(nights, after.disturbed_nights);
+}
+
+static void the_nightly_job_ranks_first_and_its_wait_works_as_predicted(void **state)
+{
+    (void)state;
+    set_up();
+    play_week(MONDAY);
+    play_week(MONDAY + WEEK);
+    assert_int_equal(pages_of("Replica"), 12);
+
+    const Wf__GetPagerReviewResponse *r = REVIEW();
+    assert_string_equal(r->description, "On-call had 5 disturbed nights (unchanged) and 11 "
+                                        "interruptions (unchanged).");
+    assert_int_equal(r->n_people, 1);
+    assert_string_equal(shown(r->people[0]), "5/11 after 5/11");
+    assert_string_equal(shown(r->teams[0]), "5/11 after 5/11");
+    assert_int_equal(r->n_alerts, 3);
+    assert_string_equal(shown(r->alerts[0]->figures), "4/4 after 4/4");
+    assert_string_equal(shown(r->alerts[1]->figures), "1/1 after 1/1");
+    assert_string_equal(shown(r->alerts[2]->figures), "0/6 after 0/6");
+    assert_string_equal(r->alerts[0]->description,
+                        "woke sam on 4 nights, and resolved itself within 3 minutes each time.");
+    assert_string_equal(r->alerts[0]->advice,
+                        "Waiting 5 minutes before paging would have avoided all 4 nights, and "
+                        "delayed 17 other alerts. 1 other alert would have paged nobody.");
+    assert_prediction_holds(0, "Backup job late", play_week);
+    assert_int_equal(pages_of("Backup"), 0);
+    assert_int_equal(pages_of(NULL), 17);
+}
+
+static void a_storm_is_grouped_as_predicted(void **state)
+{
+    (void)state;
+    set_up();
+    play_week(MONDAY);
+    assert_string_equal(REVIEW()->alerts[1]->advice,
+                        "Grouping alerts by \"alertname\" would have avoided 10 of its 12 pages, "
+                        "and affected no other alert.");
+    assert_prediction_holds(1, "Replica lag", play_week);
+}
+
+static void a_flapper_needs_a_wait_that_outlasts_its_balance(void **state)
+{
+    (void)state;
+    set_up();
+    play_week(MONDAY);
+    assert_int_equal(wf_duration_ms(REVIEW()->alerts[2]->proposal->service->wait_before_paging),
+                     15 * MINUTE * 1000);
+    assert_prediction_holds(2, "Checkout is slow", play_week);
+}
+
+// The alert lasts for two hours, so that it also escalates. An outage on Friday night is critical.
+static void play_long_nights(int64_t monday)
+{
+    for (int day = 0; day < 3; day++)
+        fires(monday + day * DAY + 2 * HOUR, 2 * HOUR, "Report queue is long");
+    fires(monday + 3 * DAY + 6 * HOUR + 30 * MINUTE, HOUR - 1, "Report queue is long");
+    signal_at(monday + 4 * DAY + HOUR, "TRIGGER", "down", "Down", ",'severity':1");
+    act("sam", "resolve", newest_alert());
+    until(monday + WEEK);
+}
+
+static void low_urgency_at_night_works_as_predicted(void **state)
+{
+    (void)state;
+    set_up();
+    play_long_nights(MONDAY);
+    const Wf__ReviewedAlert *a = REVIEW()->alerts[0];
+    assert_string_equal(a->description, "cost sam and tia a total of 7 nights.");
+    assert_string_equal(a->advice,
+                        "Low urgency from 22:00 to 07:00 (UTC) for all but critical alerts of web "
+                        "would have avoided all 7 nights, and affected no other alert.");
+    assert_int_equal(a->proposal->delayed, 1);
+    assert_prediction_holds(0, "Report queue", play_long_nights);
+    assert_int_equal(pages_of("Down"), 1);
+}
+
+static void nothing_is_proposed_without_evidence(void **state)
+{
+    (void)state;
+    set_up();
+    for (int day = 0; day < 3; day++) { // a person fixes it each time
+        signal_at(MONDAY + day * DAY + 3 * HOUR, "TRIGGER", "disk", "Disk is full", "");
+        until(MONDAY + day * DAY + 3 * HOUR + 30);
+        act("sam", "resolve", newest_alert());
+    }
+    fires(MONDAY + 4 * DAY + 3 * HOUR, 30, "A single blip");
+    for (int day = 5; day < 7; day++) // low urgency would also hide the full disks
+        fires(MONDAY + day * DAY + 3 * HOUR, 30 * MINUTE, "Report queue is long");
+    until(MONDAY + WEEK);
+    const Wf__GetPagerReviewResponse *r = REVIEW();
+    assert_int_equal(r->n_alerts, 3);
+    for (size_t i = 0; i < r->n_alerts; i++) {
+        assert_null(r->alerts[i]->proposal);
+        assert_string_equal(r->alerts[i]->advice, "");
+    }
+}
+
+static void no_wait_is_proposed_that_would_have_delayed_an_incident(void **state)
+{
+    (void)state;
+    set_up();
+    for (int day = 0; day < 3; day++)
+        fires(MONDAY + day * DAY + 12 * HOUR, 30, "Blip");
+    signal_at(MONDAY + 4 * DAY + 12 * HOUR, "TRIGGER", "down", "Down", "");
+    act("sam", "acknowledge", 4);
+    ok("ricardo", "declare_incident", "'title':'Down','alert_id':'ALT-4'");
+    act("sam", "resolve", 4);
+    Google__Protobuf__Timestamp start, wednesday;
+    wf_timestamp_init(&start, rig.began + MONDAY * 1000LL);
+    wf_timestamp_init(&wednesday, rig.began + (MONDAY + 3 * DAY) * 1000LL);
+    assert_non_null(REVIEW(q.starts_at = &start, q.ends_at = &wednesday)->alerts[0]->proposal);
+    assert_null(REVIEW(q.starts_at = &start)->alerts[0]->proposal);
+}
+
+static void an_applied_change_is_not_proposed_again(void **state)
+{
+    (void)state;
+    set_up();
+    play_week(MONDAY);
+    ok("ada", "update_service", "'service':{'name':'web','wait_before_paging':'300s'}");
+    const Wf__ReviewedAlert *a = REVIEW()->alerts[0];
+    assert_null(a->proposal);
+    assert_string_equal(a->advice, "The current settings of web would have avoided all 4 pages.");
+}
+
+static const char *delivered(const char *node, const char *provider)
+{
+    (void)node;
+    return strcmp(provider, "mail") == 0 ? "SENT" : "DELIVERED";
+}
+
+static void emails_wake_nobody_and_later_calls_do(void **state)
+{
+    Wf__GetOnCallHoursRequest hours = WF__GET_ON_CALL_HOURS_REQUEST__INIT;
+
+    (void)state;
+    ok("ada", "create_provider",
+       "'provider':{'name':'mail','channel':'CHANNEL_EMAIL','url':'smtp://m','sender':'a@b'}");
+    contact("sam", "EMAIL", AFTER(0));
+    contact("sam", "NTFY", AFTER(120) "," AFTER(1500));
+    steps(STEP("sam", 3600));
+    rig.outcome = delivered;
+    fires(MONDAY + 3 * HOUR, 100, "Only an email");
+    fires(MONDAY + DAY + 3 * HOUR, 1600, "Two pushes");
+    signal_at(MONDAY + 2 * DAY + 3 * HOUR, "TRIGGER", "", "Low urgency", ",'ticket':true");
+    ok("sam", "trigger_alert", "'service':'web','signal':{'summary':'Test','test':true}");
+    until(MONDAY + WEEK);
+    const Wf__GetPagerReviewResponse *r = REVIEW();
+    assert_string_equal(shown(r->total), "1/2 after 0/0");
+    assert_int_equal(r->n_alerts, 1);
+    hours.start_date = "2012-07-02";
+    hours.end_date = "2012-07-03";
+    assert_int_equal(
+        ((const Wf__GetOnCallHoursResponse *)report(&hours.base))->total->interruptions, 2);
+}
+
+static void a_night_is_the_persons_own_and_each_figure_lists_its_alerts(void **state)
+{
+    (void)state;
+    set_up();
+    ok("tia", "update_user", "'user':{'name':'tia','time_zone':'Asia/Tokyo'}");
+    ok("ada", "create_service", "'service':{'name':'db','policy':'p'}");
+    fires(MONDAY + 23 * HOUR, 10, "Before midnight");
+    fires(MONDAY + DAY + 2 * HOUR, 10, "After midnight");
+    fires(MONDAY + DAY + 14 * HOUR, HOUR + 10, "Escalates to Tokyo");
+    until(MONDAY + 3 * DAY + 12 * HOUR);
+    for (int i = 0; i < 3; i++) // the last two share a message
+        ok("ada", "trigger_alert", "'service':'db','signal':{'summary':'%c'}", 'a' + i);
+    until(MONDAY + 3 * DAY + 12 * HOUR + 100);
+    for (int i = 4; i < 7; i++)
+        act("sam", "resolve", i);
+    until(MONDAY + WEEK);
+
+    const Wf__GetPagerReviewResponse *r = REVIEW();
+    assert_string_equal(shown(r->people[0]), "1/4 after 0/0");
+    assert_string_equal(shown(r->people[1]), "1/1 after 0/0");
+    assert_string_equal(shown(r->teams[0]), "2/4 after 0/0");
+    assert_int_equal(r->n_alerts, 6);
+    assert_string_equal(shown(REVIEW(q.team = "ops")->total), "2/4 after 0/0");
+    assert_int_equal(LISTED(INTERRUPTIONS), 5);
+    assert_int_equal(LISTED(DISTURBED_NIGHTS), 2);
+    assert_int_equal(LISTED(INTERRUPTIONS, q.user = "sam"), 4);
+    assert_int_equal(LISTED(INTERRUPTIONS, q.team = "ops"), 4);
+    assert_int_equal(LISTED(INTERRUPTIONS, q.like = "ALT-6"), 1);
+    assert_int_equal(LISTED(DISTURBED_NIGHTS, q.like = "ALT-2"), 1);
+    assert_int_equal(LISTED(DISTURBED_NIGHTS, q.service = "db"), 0);
+
+    ok("ada", "rename_service", "'name':'web','new_name':'shop'");
+    assert_string_equal(REVIEW(q.team = "ops")->alerts[0]->service, "shop");
+    assert_null(REVIEW(q.team = "opps"));
+    assert_null(REVIEW(q.time_zone = "Atlantis"));
+    assert_null(REVIEW(q.alerts = 101));
+}
+
+static void an_unfinished_week_is_compared_with_as_much_of_the_week_before(void **state)
+{
+    Google__Protobuf__Timestamp start, end;
+
+    (void)state;
+    set_up();
+    play_week(MONDAY);
+    fires(MONDAY + WEEK + 3 * HOUR, 10, "Backup job late");
+    until(MONDAY + WEEK + DAY + 12 * HOUR);
+    wf_timestamp_init(&start, rig.began + (MONDAY + WEEK) * 1000LL);
+    wf_timestamp_init(&end, rig.began + (MONDAY + 2 * WEEK) * 1000LL);
+    assert_string_equal(shown(REVIEW(q.starts_at = &start, q.ends_at = &end)->total),
+                        "1/1 after 2/2");
+}
+
+static Wf__MailReportCommand *email_at(int64_t s)
+{
+    Wf__MailReportCommand *c;
+
+    until(s);
+    while (next_message())
+        continue;
+    assert_int_equal(wf_state_report_due(rig.w.r, ASK, &c, NULL), WF_OK);
+    assert_non_null(c);
+    return c;
+}
+
+static void mondays_email_has_three_alerts_or_one_line(void **state)
+{
+    (void)state;
+    ok("ada", "create_provider",
+       "'provider':{'name':'mail','channel':'CHANNEL_EMAIL','url':'smtp://m','sender':'a@b'}");
+    contact("ada", "EMAIL", "");
+    set_up();
+    fires(MONDAY + HOUR, 10, "A fourth alert");
+    play_week(MONDAY);
+    const Wf__MailReportCommand *c = email_at(MONDAY + WEEK + 8 * HOUR);
+    assert_int_equal(c->notice->n_items, 1 + 3);
+    assert_string_equal(c->notice->items[1]->title, "\"Backup job late\"");
+    assert_string_equal(c->notice->path, "/reports?from=2012-07-02&to=2012-07-08");
+    assert_non_null(strstr(c->text, "Waiting 5 minutes"));
+    assert_string_equal(email_at(MONDAY + 2 * WEEK + 8 * HOUR)->text,
+                        "Week of 2012-07-09: A quiet week: nobody was interrupted.\n");
+}
+
+static int open_at_schema_6(void **state)
+{
+    int newest = world_schema;
+
+    world_schema = 6;
+    int rc = rig_open(state);
+    world_schema = newest;
+    return rc;
+}
+
+static void schema_6_stores_no_further_messages(void **state)
+{
+    (void)state;
+    contact("sam", "NTFY", AFTER(0) "," AFTER(300));
+    steps(STEP("sam", 3600));
+    fires(MONDAY + 3 * HOUR, 400, "Two pushes");
+    until(MONDAY + WEEK);
+    assert_int_equal(wf_db_int(&rig.w.s->db, 0, "SELECT count(*) FROM urgent_pages", ""), 1);
+    assert_string_equal(shown(REVIEW()->total), "1/1 after 0/0");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        PAGING_TEST(the_nightly_job_ranks_first_and_its_wait_works_as_predicted),
+        PAGING_TEST(a_storm_is_grouped_as_predicted),
+        PAGING_TEST(a_flapper_needs_a_wait_that_outlasts_its_balance),
+        PAGING_TEST(low_urgency_at_night_works_as_predicted),
+        PAGING_TEST(nothing_is_proposed_without_evidence),
+        PAGING_TEST(no_wait_is_proposed_that_would_have_delayed_an_incident),
+        PAGING_TEST(an_applied_change_is_not_proposed_again),
+        PAGING_TEST(emails_wake_nobody_and_later_calls_do),
+        PAGING_TEST(a_night_is_the_persons_own_and_each_figure_lists_its_alerts),
+        PAGING_TEST(an_unfinished_week_is_compared_with_as_much_of_the_week_before),
+        PAGING_TEST(mondays_email_has_three_alerts_or_one_line),
+        cmocka_unit_test_setup_teardown(schema_6_stores_no_further_messages, open_at_schema_6,
+                                        rig_close),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
