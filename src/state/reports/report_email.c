@@ -92,8 +92,8 @@ static int write_shadow_day(struct email *e, const Wf__GetShadowReportResponse *
 
     e->prefix = e->n->label = "Shadow mode";
     e->n->subject = "Daily shadow mode report";
-    e->n->button = "Open Go live";
-    e->n->path = "/settings/go-live";
+    e->n->button = "Open services";
+    e->n->path = "/services";
     if (r->total->alerts + r->total->pages + r->faults == 0) {
         e->n->heading = "A quiet day: no alerts arrived in shadow mode.";
         return WF_OK;
@@ -104,6 +104,9 @@ static int write_shadow_day(struct email *e, const Wf__GetShadowReportResponse *
                                     r->faults ? wf_counted(a, r->faults, "fault") : "no faults");
     e->n->lead = "Nobody was paged in these 24 hours. Later steps count until an alert was "
                  "acknowledged or resolved.";
+    if (r->suppressed > 0)
+        e->n->lead = wf_arena_printf(a, "%s Rules suppressed %s on purpose.", e->n->lead,
+                                     wf_counted(a, r->suppressed, "alert"));
     add_faults(e, r);
     e->heading = "Who would have been paged";
     for (size_t i = 0; i < MIN(r->n_people, ITEMS) && r->people[i]->pages; i++) {

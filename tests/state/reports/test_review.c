@@ -221,11 +221,11 @@ static void a_flapper_needs_a_wait_that_outlasts_its_balance(void **state)
     assert_prediction_holds(2, "Checkout is slow", play_week);
 }
 
-// The alert lasts for two hours, so that it also escalates. An outage on Friday night is critical.
+// The alert lasts for 90 minutes, so that it also escalates. An outage on Friday night is critical.
 static void play_long_nights(int64_t monday)
 {
     for (int day = 0; day < 3; day++)
-        fires(monday + day * DAY + 2 * HOUR, 2 * HOUR, "Report queue is long");
+        fires(monday + day * DAY + 2 * HOUR, 90 * MINUTE, "Report queue is long");
     fires(monday + 3 * DAY + 6 * HOUR + 30 * MINUTE, HOUR - 1, "Report queue is long");
     signal_at(monday + 4 * DAY + HOUR, "TRIGGER", "down", "Down", ",'severity':1");
     act("sam", "resolve", newest_alert());

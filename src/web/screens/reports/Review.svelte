@@ -5,7 +5,7 @@
   import { numberOf } from '../../api/incident';
   import { moment } from '../../api/time';
   import { datesOf } from '../../charts/period';
-  import { proposalParameter } from '../../forms/proposal';
+  import { proposalParameters } from '../../forms/proposal';
   import Name from '../../parts/Name.svelte';
   import { address } from '../../shell/router.svelte';
   import { me } from '../../shell/who.svelte';
@@ -25,8 +25,8 @@
   });
 
   function formOf({ service, updateMask }: Proposal): string {
-    const propose = proposalParameter(ServiceSchema, service!, updateMask!.paths);
-    return `/services/${service!.name}/edit?${new URLSearchParams({ propose, next: address.path + address.search })}`;
+    const change = proposalParameters(ServiceSchema, service!, updateMask!.paths);
+    return `/services/${service!.name}/edit?${new URLSearchParams({ ...change, next: address.path + address.search })}`;
   }
 </script>
 
@@ -54,7 +54,8 @@
         <header><h2>What to fix first</h2></header>
         <ol class="list top">
           {#each showsAll ? review.alerts : review.alerts.slice(0, ALERTS) as alert, i (alert.alertId)}
-            {const figures = $derived(alert.figures!), only = $derived({ like: alert.alertId })}
+            {const figures = $derived(alert.figures!),
+              only = $derived({ like: alert.alertId })}
             <li>
               <span class="number" aria-hidden="true">{i + 1}</span>
               <div class="grow">

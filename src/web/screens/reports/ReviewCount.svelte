@@ -25,9 +25,9 @@
   {#if now}<a class="link" href={linkTo(of, only)} aria-label={count(now, noun)}>{text}</a>{:else}{text}{/if}
   {#if linkToPrevious}
     <span class="dim before">
-      (was {#if before}<a class="link" href={linkToPrevious(of, only)} aria-label="{count(before, noun)} before"
-          >{before}</a
-        >{:else}0{/if})
+      (was {#if before}<a class="link" href={linkToPrevious(of, only)} aria-label="{count(before, noun)} before">
+          {before}
+        </a>{:else}0{/if})
     </span>
   {/if}
 </span>

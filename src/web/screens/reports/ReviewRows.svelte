@@ -24,7 +24,9 @@
     <header><h2>{title}</h2></header>
     <table>
       <thead>
-        <tr><th>{of === 'user' ? 'Person' : 'Team'}</th><th class="num">Nights</th><th class="num">Interruptions</th></tr>
+        <tr>
+          <th>{of === 'user' ? 'Person' : 'Team'}</th><th class="num">Nights</th><th class="num">Interruptions</th>
+        </tr>
       </thead>
       <tbody>
         {#each rows.slice(0, limit) as figures (figures.name)}
@@ -35,7 +37,9 @@
               {:else}<a href="/teams/{figures.name}"><Name kind="team" id={figures.name} /></a>{/if}
             </th>
             <td class="num" data-label="Nights"><ReviewCount {figures} of="disturbed_nights" {only} {...links} /></td>
-            <td class="num" data-label="Interruptions"><ReviewCount {figures} of="interruptions" {only} {...links} /></td>
+            <td class="num" data-label="Interruptions">
+              <ReviewCount {figures} of="interruptions" {only} {...links} />
+            </td>
           </tr>
         {/each}
       </tbody>

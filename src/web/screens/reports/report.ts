@@ -2,7 +2,12 @@
 // Reads and exports the report of a period.
 import type { Duration } from '@bufbuild/protobuf/wkt';
 import type { Incident } from '$proto/incident_pb';
-import { PagerFiguresSchema, ReportService, type GetPagerReportResponse, type GetPagerReviewResponse } from '$proto/report_pb';
+import {
+  PagerFiguresSchema,
+  ReportService,
+  type GetPagerReportResponse,
+  type GetPagerReviewResponse,
+} from '$proto/report_pb';
 import { client, reasonOf } from '../../api/client';
 import { incidents } from '../../api/cluster';
 import { clock, DAY, isoDate, MINUTE, moment, wire, zone } from '../../api/time';
