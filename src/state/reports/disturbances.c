@@ -2,6 +2,7 @@
 #include "state/reports/disturbances.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/throttle.h"
@@ -42,6 +43,7 @@ void wf_disturbances_init(struct wf_disturbances *all, struct wf_tally *t, wf_un
     *all = (struct wf_disturbances){.t = t, .visit = visit, .ctx = ctx};
     wf_arena_init_sure(&all->arena);
     all->latest = g_hash_table_new(hash_latest, is_same_latest);
+    all->services = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     wf_duty_init(&all->duty, t->r, t->ask);
     all->duty.now = t->until;
     all->duty.first_day = earliest / WF_DAY_MS;
@@ -55,6 +57,7 @@ void wf_disturbances_clear(struct wf_disturbances *all)
 {
     wf_duty_clear(&all->duty);
     g_hash_table_unref(all->latest);
+    g_hash_table_unref(all->services);
     wf_arena_free(&all->arena);
 }
 
@@ -85,35 +88,45 @@ enum wf_novelty wf_disturbance_count(struct wf_disturbances *all, const void *fi
     return WF_NEW_NIGHT;
 }
 
-static const char *text_of(struct wf_arena *a, struct wf_wire_field f)
+static const struct wf_tally_row *service_of(struct wf_disturbances *all, struct wf_wire_field f)
 {
-    return f.data ? wf_arena_copy(a, f.data, f.len) : "";
+    char name[WF_NAME_MAX + 1];
+
+    if (f.len == 0 || f.len >= sizeof name)
+        return NULL;
+    memcpy(name, f.data, f.len);
+    name[f.len] = '\0';
+    struct wf_tally_row *row = g_hash_table_lookup(all->services, name);
+    if (!row && (row = wf_tally_service(all->t, name)))
+        g_hash_table_insert(all->services, g_strdup(name), row);
+    return row;
 }
 
-// Reads only two fields of the alert, because a large company's year has a million.
-static void visit_alert(struct wf_disturbances *all, struct wf_disturbance d)
+// Does not unpack the alert, because a large company's year has a million. doc is empty if it is deleted.
+static void visit_alert(struct wf_disturbances *all, struct wf_disturbance d, struct wf_bytes doc)
 {
     enum { ALERT_SERVICE = 2, ALERT_SIGNAL = 3, SIGNAL_SUMMARY = 2 };
-    struct wf_db *db = all->t->r->db;
-    struct wf_arena_mark mark = wf_arena_here(&all->arena);
-    sqlite3_stmt *q = wf_db_query(db, "SELECT doc FROM alerts WHERE id = ?", "i", d.alert);
-    bool counts = all->t->all;
+    struct wf_wire_field signal = wf_packed_field(doc.data, doc.len, ALERT_SIGNAL);
+    struct wf_wire_field summary = wf_packed_field(signal.data, signal.len, SIGNAL_SUMMARY);
 
-    if (wf_db_next(db, q)) {
-        struct wf_bytes doc = {.data = sqlite3_column_blob(q, 0)};
+    d.service = service_of(all, wf_packed_field(doc.data, doc.len, ALERT_SERVICE));
+    if (!(all->t->all || (d.service && d.service->chosen)) || wf_packed_alert_is_test(doc))
+        return;
+    if (d.service)
+        d.key = wf_noise_key_of(d.service->m.name, (const char *)summary.data, summary.len);
+    all->visit(all, &d);
+}
+
+static void read_and_visit(struct wf_disturbances *all, struct wf_disturbance d)
+{
+    struct wf_db *db = all->t->r->db;
+    sqlite3_stmt *q = wf_db_query(db, "SELECT doc FROM alerts WHERE id = ?", "i", d.alert);
+    struct wf_bytes doc = {0};
+
+    if (wf_db_next(db, q) && (doc.data = sqlite3_column_blob(q, 0)))
         doc.len = (size_t)sqlite3_column_bytes(q, 0);
-        struct wf_wire_field signal = wf_packed_field(doc.data, doc.len, ALERT_SIGNAL);
-        struct wf_wire_field summary = wf_packed_field(signal.data, signal.len, SIGNAL_SUMMARY);
-        d.service = wf_tally_service(
-            all->t, text_of(&all->arena, wf_packed_field(doc.data, doc.len, ALERT_SERVICE)));
-        counts = (counts || (d.service && d.service->chosen)) && !wf_packed_alert_is_test(doc);
-        if (counts && d.service)
-            wf_noise_key_of(d.service->m.name, text_of(&all->arena, summary), d.key);
-    }
+    visit_alert(all, d, doc);
     wf_db_done(q);
-    wf_arena_back(&all->arena, mark);
-    if (counts)
-        all->visit(all, &d);
 }
 
 static void visit_page(void *ctx, const struct wf_urgent_page *p)
@@ -125,7 +138,10 @@ static void visit_page(void *ctx, const struct wf_urgent_page *p)
         return;
     struct wf_disturbance d = {p->at, wf_duty_person(&all->duty, p->user), .alert = p->alert};
     d.night = wf_disturbance_night(all, d.person, d.at);
-    visit_alert(all, d);
+    if (p->doc.data)
+        visit_alert(all, d, p->doc);
+    else
+        read_and_visit(all, d);
     if (p->alerts == 1)
         return;
     sqlite3_stmt *others = wf_db_query(
@@ -136,7 +152,7 @@ static void visit_page(void *ctx, const struct wf_urgent_page *p)
         "isiii", p->alert, p->user, (int64_t)p->channel, p->at, (int64_t)WF_RANK_LOW);
     while (wf_db_next(db, others)) {
         d.alert = sqlite3_column_int64(others, 0);
-        visit_alert(all, d);
+        read_and_visit(all, d);
     }
 }
 
@@ -145,5 +161,5 @@ int wf_disturbances_scan(struct wf_disturbances *all, wf_unix_ms from, wf_unix_m
 {
     g_hash_table_remove_all(all->latest);
     return wf_urgent_pages_each(all->t, from, until,
-                                (struct wf_urgent_page_visitor){visit_page, all}, err);
+                                (struct wf_urgent_page_visitor){visit_page, all, true}, err);
 }

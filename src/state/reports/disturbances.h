@@ -14,7 +14,7 @@ struct wf_disturbance {
     int64_t night; // the day on which the person's night began; 0: it was not night
     int64_t alert;
     const struct wf_tally_row *service; // NULL for a request, or if retention has deleted the alert
-    uint8_t key[WF_HASH_SIZE];          // wf_noise_key(), or zeros without a service
+    uint64_t key;                       // wf_noise_key(), or 0 without a service
 };
 
 // Must not be moved.
@@ -24,6 +24,7 @@ struct wf_disturbances {
     void (*visit)(struct wf_disturbances *all, const struct wf_disturbance *d);
     void *ctx;
     struct wf_arena arena; // lasts until wf_disturbances_clear()
+    GHashTable *services;  // struct wf_tally_row, by the name in an alert
     GHashTable *latest;    // what wf_disturbance_count() has counted last
 };
 

@@ -216,7 +216,7 @@ const struct wf_duty_zone *wf_duty_zone_at(struct wf_duty *d, struct wf_duty_per
                                            wf_unix_ms at)
 {
     const struct wf_duty_zone *own = own_zone_at(p, at)->zone;
-    const struct shift *s = shift_near(p, at);
+    const struct shift *s = own ? NULL : shift_near(p, at);
 
     if (own || s)
         return own ? own : s->zone;

@@ -129,6 +129,9 @@ static void visit_step(struct wf_tally *t, const struct wf_tally_part *part)
                                           .alerts = part->figures->pages});
 }
 
+#define PAGES     "SELECT at, user, alert, alerts, channel"
+#define IN_PERIOD " WHERE at >= ? AND at < ? ORDER BY at"
+
 int wf_urgent_pages_each(const struct wf_tally *t, wf_unix_ms from, wf_unix_ms until,
                          struct wf_urgent_page_visitor v, struct wf_err *err)
 {
@@ -149,14 +152,20 @@ int wf_urgent_pages_each(const struct wf_tally *t, wf_unix_ms from, wf_unix_ms u
     if (rc != WF_OK || since >= until)
         return rc;
     sqlite3_stmt *q = wf_db_query(db,
-                                  "SELECT at, user, alert, alerts, channel FROM urgent_pages"
-                                  " WHERE at >= ? AND at < ? ORDER BY at",
+                                  v.wants_docs ? PAGES ", doc FROM urgent_pages"
+                                                       " LEFT JOIN alerts ON id = alert" IN_PERIOD
+                                               : PAGES ", NULL FROM urgent_pages" IN_PERIOD,
                                   "ii", from, until);
     for (size_t n = 0; rc == WF_OK && wf_db_next(db, q); n++) {
-        v.visit(v.ctx, &(struct wf_urgent_page){sqlite3_column_int64(q, 0), wf_db_text(q, 1),
-                                                sqlite3_column_int64(q, 2),
-                                                (uint32_t)sqlite3_column_int(q, 3),
-                                                (Wf__Channel)sqlite3_column_int(q, 4)});
+        struct wf_urgent_page p = {sqlite3_column_int64(q, 0),
+                                   wf_db_text(q, 1),
+                                   sqlite3_column_int64(q, 2),
+                                   (uint32_t)sqlite3_column_int(q, 3),
+                                   (Wf__Channel)sqlite3_column_int(q, 4),
+                                   {0}};
+        if (v.wants_docs && (p.doc.data = sqlite3_column_blob(q, 5)))
+            p.doc.len = (size_t)sqlite3_column_bytes(q, 5);
+        v.visit(v.ctx, &p);
         if (n % WF_REPORT_STEP == 0)
             rc = wf_tally_check_time(t, err);
     }
@@ -167,7 +176,7 @@ int wf_urgent_pages_each(const struct wf_tally *t, wf_unix_ms from, wf_unix_ms u
 static int add_pages(struct joining *j, struct wf_err *err)
 {
     return wf_urgent_pages_each(j->t, wf_duty_from(j->d) - WF_DAY_MS, wf_duty_until(j->d) + 1,
-                                (struct wf_urgent_page_visitor){add_page, j}, err);
+                                (struct wf_urgent_page_visitor){add_page, j, false}, err);
 }
 
 int wf_interruptions_count(struct wf_duty *d, struct wf_tally *t, struct wf_err *err)

@@ -17,10 +17,12 @@ struct wf_urgent_page {
     int64_t alert;   // the most urgent in the message
     uint32_t alerts; // for which it is the person's first message; 0: it is a further message
     Wf__Channel channel;
+    struct wf_bytes doc; // the packed alert, if the visitor wants it and it came with the page
 };
 struct wf_urgent_page_visitor {
     void (*visit)(void *ctx, const struct wf_urgent_page *page);
     void *ctx;
+    bool wants_docs;
 };
 // Visits everybody's urgent pages in that time, oldest first.
 int wf_urgent_pages_each(const struct wf_tally *t, wf_unix_ms from, wf_unix_ms until,

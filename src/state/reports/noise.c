@@ -5,7 +5,6 @@
 #include <string.h>
 #include <sys/queue.h>
 
-#include "base/hash.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/waiting.h"
 
@@ -13,7 +12,7 @@ enum { BUCKETS = 1 << 14, SUMMARY_BYTES = 200 };
 
 struct noise_group {
     SLIST_ENTRY(noise_group) link;
-    uint8_t key[WF_HASH_SIZE];
+    uint64_t key;
     int64_t latest; // alert number
     uint32_t alerts, pages, no_action;
 };
@@ -25,34 +24,42 @@ struct noise_table {
     bool incomplete;
 };
 
-void wf_noise_key(const Wf__Alert *alert, uint8_t key[WF_HASH_SIZE])
+// FNV-1a. A year's review computes a million keys, and a collision would only join two of its rows.
+static uint64_t mix(uint64_t hash, char c)
 {
-    wf_noise_key_of(alert->service, alert->signal->summary, key);
+    return (hash ^ (uint8_t)c) * UINT64_C(0x100000001b3);
 }
 
-void wf_noise_key_of(const char *service, const char *summary, uint8_t key[WF_HASH_SIZE])
+uint64_t wf_noise_key_of(const char *service, const char *summary, size_t len)
 {
-    struct wf_hash hash;
-    wf_hash_init(&hash);
-    wf_hash_update(&hash, service, strlen(service) + 1);
-    for (const char *s = summary; *s; s += strspn(s, "0123456789.,")) {
-        size_t len = strcspn(s, "0123456789");
-        wf_hash_update(&hash, s, len);
-        s += len;
+    uint64_t hash = UINT64_C(0xcbf29ce484222325);
+    bool in_number = false;
+
+    for (const char *s = service; *s; s++)
+        hash = mix(hash, *s);
+    hash = mix(hash, '\0');
+    for (size_t i = 0; i < len; i++) {
+        char c = summary[i];
+        in_number = (c >= '0' && c <= '9') || (in_number && (c == '.' || c == ','));
+        hash = in_number ? hash : mix(hash, c);
     }
-    wf_hash_final(&hash, key);
+    return hash;
+}
+
+uint64_t wf_noise_key(const Wf__Alert *alert)
+{
+    return wf_noise_key_of(alert->service, alert->signal->summary, strlen(alert->signal->summary));
 }
 
 // Finds or adds the alert's group. Returns NULL if the table is full.
 static struct noise_group *group_of(struct noise_table *table, const Wf__Alert *alert)
 {
-    uint8_t key[WF_HASH_SIZE];
+    uint64_t key = wf_noise_key(alert);
     struct noise_group *group;
-    wf_noise_key(alert, key);
-    struct noise_bucket *bucket = &table->buckets[(key[0] << 8 | key[1]) % BUCKETS];
+    struct noise_bucket *bucket = &table->buckets[key % BUCKETS];
     SLIST_FOREACH(group, bucket, link)
     {
-        if (memcmp(group->key, key, sizeof key) == 0)
+        if (group->key == key)
             return group;
     }
     if (table->n == WF_NOISE_GROUPS_MAX) {
@@ -60,7 +67,7 @@ static struct noise_group *group_of(struct noise_table *table, const Wf__Alert *
         return NULL;
     }
     group = wf_arena_calloc(&table->arena, 1, sizeof *group);
-    memcpy(group->key, key, sizeof key);
+    group->key = key;
     SLIST_INSERT_HEAD(bucket, group, link);
     table->n++;
     return group;

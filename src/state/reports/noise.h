@@ -13,7 +13,7 @@ int wf_tally_count_noise(struct wf_tally *t, size_t limit, Wf__GetPagerReportRes
 
 // Computes the key by which alerts count together. It ignores numbers, so "Disk 91% full on db-4" and
 // "Disk 94.5% full on db-7" have the same key.
-void wf_noise_key(const Wf__Alert *alert, uint8_t key[WF_HASH_SIZE]);
-void wf_noise_key_of(const char *service, const char *summary, uint8_t key[WF_HASH_SIZE]);
+uint64_t wf_noise_key(const Wf__Alert *alert);
+uint64_t wf_noise_key_of(const char *service, const char *summary, size_t len);
 
 #endif

@@ -23,7 +23,7 @@ struct search {
 
 static bool is_noisy(const struct search *s, const struct wf_past_alert *p)
 {
-    return memcmp(p->noise_key, s->noisy->key, sizeof p->noise_key) == 0;
+    return p->noise_key == s->noisy->key;
 }
 
 static uint32_t pages_of(const struct wf_past_alert *p)

@@ -17,7 +17,7 @@ struct wf_noisy_message {
 // The alerts that share a wf_noise_key().
 struct wf_noisy_alert {
     Wf__ReviewFigures figures;
-    uint8_t key[WF_HASH_SIZE];
+    uint64_t key;
     const char *service;
     int64_t latest;                        // alert number
     struct wf_noisy_message *first, *last; // of the period

@@ -31,7 +31,7 @@ struct listing {
     const Wf__ListReportAlertsRequest *q;
     struct wf_arena scratch;
     struct wf_page page;
-    uint8_t like[WF_HASH_SIZE];
+    uint64_t like;
     struct entry *ring; // the newest page.size + 1 entries before page.below
     int64_t total;
 };
@@ -58,13 +58,9 @@ static uint32_t figure_of(const Wf__PagerFigures *m, Wf__ReportFigure figure)
 
 static bool is_alike(struct wf_tally *t, struct listing *l, int64_t number)
 {
-    uint8_t key[WF_HASH_SIZE] = {0};
-
     wf_arena_reset(&l->scratch);
     const Wf__Alert *m = wf_alert_read(t->r->db, &l->scratch, number);
-    if (m)
-        wf_noise_key(m, key);
-    return m && memcmp(key, l->like, sizeof key) == 0;
+    return m && wf_noise_key(m) == l->like;
 }
 
 static void append(struct listing *l, struct entry entry)
@@ -143,7 +139,7 @@ static void consider_disturbance(struct wf_disturbances *all, const struct wf_di
 
     if ((*q->user && strcmp(q->user, user) != 0) ||
         (*q->service && strcmp(wf_tally_current_name(all->t, q->service), service) != 0) ||
-        (*q->like && memcmp(d->key, l->like, sizeof l->like) != 0))
+        (*q->like && d->key != l->like))
         return;
     if (wf_disturbance_count(all, l, d) >= (nights ? WF_NEW_NIGHT : WF_NEW_INTERRUPTION))
         append(l, (struct entry){d->at, d->alert, -1, service, user});
@@ -196,7 +192,7 @@ static int prepare(struct wf_tally *t, struct listing *l, struct wf_err *err)
     if (rc != WF_OK)
         return rc;
     if (like)
-        wf_noise_key(like, l->like);
+        l->like = wf_noise_key(like);
     l->ring = wf_arena_calloc(&t->r->arena, l->page.size + 1, sizeof *l->ring);
     return WF_OK;
 }

@@ -27,19 +27,6 @@ struct review {
 
 // --- counting -----------------------------------------------------------------------------------
 
-static unsigned hash_key(const void *key)
-{
-    unsigned start;
-
-    memcpy(&start, key, sizeof start);
-    return start;
-}
-
-static int is_same_key(const void *a, const void *b)
-{
-    return memcmp(a, b, WF_HASH_SIZE) == 0;
-}
-
 static Wf__ReviewFigures *row_of(struct review *v, GHashTable *rows, const char *name)
 {
     Wf__ReviewFigures *row = g_hash_table_lookup(rows, name);
@@ -61,14 +48,14 @@ static void add(const struct review *v, Wf__ReviewFigures *f, enum wf_novelty no
 
 static void count_alert(struct review *v, const struct wf_disturbance *d)
 {
-    struct wf_noisy_alert *noisy = g_hash_table_lookup(v->alerts, d->key);
+    struct wf_noisy_alert *noisy = g_hash_table_lookup(v->alerts, &d->key);
 
     if (!noisy && !v->previous && g_hash_table_size(v->alerts) < WF_NOISE_GROUPS_MAX) {
-        noisy = wf_arena_calloc(&v->all.arena, 1, sizeof *noisy);
+        noisy = wf_arena_calloc(&v->all.t->r->arena, 1, sizeof *noisy);
         wf__review_figures__init(&noisy->figures);
-        memcpy(noisy->key, d->key, sizeof d->key);
+        noisy->key = d->key;
         noisy->service = d->service->m.name;
-        g_hash_table_insert(v->alerts, noisy->key, noisy);
+        g_hash_table_insert(v->alerts, &noisy->key, noisy);
     }
     if (noisy)
         add(v, &noisy->figures, wf_disturbance_count(&v->all, noisy, d));
@@ -143,7 +130,7 @@ static size_t rank(struct wf_state_reader *r, GHashTable *rows, const char *kind
     return g_hash_table_size(rows);
 }
 
-static Wf__ReviewedAlert *reviewed(struct review *v, const struct wf_noisy_alert *noisy,
+static Wf__ReviewedAlert *reviewed(struct review *v, struct wf_noisy_alert *noisy,
                                    const struct wf_evidence *evidence)
 {
     struct wf_state_reader *r = v->all.t->r;
@@ -157,7 +144,7 @@ static Wf__ReviewedAlert *reviewed(struct review *v, const struct wf_noisy_alert
     }
     row->service = noisy->service;
     row->alert_id = wf_alert_id(&r->arena, noisy->latest);
-    row->figures = wf_arena_clone(&r->arena, &noisy->figures.base);
+    row->figures = &noisy->figures;
     row->proposal = evidence->proposal;
     row->description = wf_describe_noisy_alert(&v->all, noisy, evidence);
     row->advice = wf_describe_advice(r, noisy->service, evidence);
@@ -174,7 +161,9 @@ static int rank_alerts(struct review *v, size_t limit, struct wf_err *err)
     int rc = WF_OK;
 
     v->r->alerts = (Wf__ReviewedAlert **)wf_arena_calloc(&t->r->arena, n + 1, sizeof(void *));
+    g_hash_table_remove_all(v->alerts); // the period before is counted only for the ranked alerts
     for (size_t i = 0; i < n && rc == WF_OK; i++) {
+        g_hash_table_insert(v->alerts, &noisy[i]->key, noisy[i]);
         if (v->r->alerts[i])
             continue;
         struct wf_what_if history;
@@ -238,18 +227,18 @@ int wf_review_report(struct wf_tally *t, const char *user, const Wf__GetPagerRev
         return rc;
     g_autoptr(GHashTable) people = g_hash_table_new(NULL, NULL);
     g_autoptr(GHashTable) teams = g_hash_table_new(NULL, NULL);
-    g_autoptr(GHashTable) alerts = g_hash_table_new(hash_key, is_same_key);
+    g_autoptr(GHashTable) alerts = g_hash_table_new(g_int64_hash, g_int64_equal);
     struct review v = {.r = r, .people = people, .teams = teams, .alerts = alerts};
     wf_unix_ms earliest = wf_timestamp_ms(r->previous_starts_at);
 
     r->total = WF_NEW(a, Wf__ReviewFigures, wf__review_figures__init);
     wf_disturbances_init(&v.all, t, earliest, count, &v);
     rc = wf_disturbances_scan(&v.all, t->from, t->until, err);
+    if (rc == WF_OK)
+        rc = rank_alerts(&v, q->alerts ? q->alerts : DEFAULT_ALERTS, err);
     v.previous = true;
     if (rc == WF_OK)
         rc = wf_disturbances_scan(&v.all, earliest, wf_timestamp_ms(r->previous_ends_at), err);
-    if (rc == WF_OK)
-        rc = rank_alerts(&v, q->alerts ? q->alerts : DEFAULT_ALERTS, err);
     r->n_people = rank(t->r, people, "user", &r->people);
     r->n_teams = rank(t->r, teams, "team", &r->teams);
     r->description = wf_describe_review(a, r);

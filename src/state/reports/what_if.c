@@ -78,7 +78,8 @@ static void add_alert(struct wf_what_if *w, const Wf__Alert *m, int64_t number)
     p->escalation_ms = last && strcmp(last->m->policy, m->policy) == 0
                            ? last->escalation_ms
                            : escalation_ms(w, m->policy);
-    wf_noise_key_of(w->service->name, m->signal->summary, p->noise_key);
+    p->noise_key =
+        wf_noise_key_of(w->service->name, m->signal->summary, strlen(m->signal->summary));
     read_pages(w, p);
     g_ptr_array_add(w->alerts, p);
     g_hash_table_insert(w->by_number, &p->number, p);

@@ -17,7 +17,7 @@
 struct wf_past_alert {
     const Wf__Alert *m;
     int64_t number;
-    uint8_t noise_key[WF_HASH_SIZE];
+    uint64_t noise_key;
     wf_unix_ms opened, began; // began to page; may be WF_NEVER
     wf_unix_ms answered;      // first acknowledged or resolved by a person, or WF_NEVER
     wf_unix_ms recovered;     // resolved, but not by a person; or WF_NEVER
