@@ -13,6 +13,7 @@
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/lanes.h"
 #include "state/paging/delivery/waiting.h"
+#include "state/reports/disturbances.h"
 #include "state/reports/noise.h"
 #include "domain/wording/alerts.h"
 
@@ -30,7 +31,7 @@ struct listing {
     const Wf__ListReportAlertsRequest *q;
     struct wf_arena scratch;
     struct wf_page page;
-    uint8_t like[WF_HASH_SIZE];
+    uint64_t like;
     struct entry *ring; // the newest page.size + 1 entries before page.below
     int64_t total;
 };
@@ -57,13 +58,15 @@ static uint32_t figure_of(const Wf__PagerFigures *m, Wf__ReportFigure figure)
 
 static bool is_alike(struct wf_tally *t, struct listing *l, int64_t number)
 {
-    uint8_t key[WF_HASH_SIZE] = {0};
-
     wf_arena_reset(&l->scratch);
     const Wf__Alert *m = wf_alert_read(t->r->db, &l->scratch, number);
-    if (m)
-        wf_noise_key(m, key);
-    return m && memcmp(key, l->like, sizeof key) == 0;
+    return m && wf_noise_key(m) == l->like;
+}
+
+static void append(struct listing *l, struct entry entry)
+{
+    if (++l->total < l->page.below)
+        l->ring[l->total % (l->page.size + 1)] = entry;
 }
 
 static void keep(struct wf_tally *t, struct listing *l, struct entry entry, int64_t alert)
@@ -71,8 +74,7 @@ static void keep(struct wf_tally *t, struct listing *l, struct entry entry, int6
     if (*l->q->like && !is_alike(t, l, alert))
         return;
     entry.alert = alert;
-    if (++l->total < l->page.below)
-        l->ring[l->total % (l->page.size + 1)] = entry;
+    append(l, entry);
 }
 
 // A message with very many services has several events in a row, and only the last has its page.
@@ -128,6 +130,31 @@ static void consider(struct wf_tally *t, const struct wf_tally_part *part)
         keep(t, l, entry, wf_alert_number(r->alert_id));
 }
 
+static void consider_disturbance(struct wf_disturbances *all, const struct wf_disturbance *d)
+{
+    struct listing *l = all->ctx;
+    const Wf__ListReportAlertsRequest *q = l->q;
+    const char *service = d->service ? d->service->m.name : "", *user = d->person->m.user;
+    bool nights = q->figure == WF__REPORT_FIGURE__DISTURBED_NIGHTS;
+
+    if ((*q->user && strcmp(q->user, user) != 0) ||
+        (*q->service && strcmp(wf_tally_current_name(all->t, q->service), service) != 0) ||
+        (*q->like && d->key != l->like))
+        return;
+    if (wf_disturbance_count(all, l, d) >= (nights ? WF_NEW_NIGHT : WF_NEW_INTERRUPTION))
+        append(l, (struct entry){d->at, d->alert, -1, service, user});
+}
+
+static int list_disturbances(struct wf_tally *t, struct listing *l, struct wf_err *err)
+{
+    struct wf_disturbances all;
+
+    wf_disturbances_init(&all, t, t->from, consider_disturbance, l);
+    int rc = wf_disturbances_scan(&all, t->from, t->until, err);
+    wf_disturbances_clear(&all);
+    return rc;
+}
+
 static Wf__ReportAlert *row_of(struct wf_tally *t, struct listing *l, const struct entry *entry)
 {
     struct wf_arena *a = &t->r->arena;
@@ -165,7 +192,7 @@ static int prepare(struct wf_tally *t, struct listing *l, struct wf_err *err)
     if (rc != WF_OK)
         return rc;
     if (like)
-        wf_noise_key(like, l->like);
+        l->like = wf_noise_key(like);
     l->ring = wf_arena_calloc(&t->r->arena, l->page.size + 1, sizeof *l->ring);
     return WF_OK;
 }
@@ -212,7 +239,9 @@ int wf_report_alerts(struct wf_tally *t, const Wf__ListReportAlertsRequest *q,
     wf_arena_init_sure(&l.scratch);
     t->ctx = &l;
     t->counted = consider;
-    rc = wf_tally_count(t, err);
+    bool of_review = q->figure == WF__REPORT_FIGURE__INTERRUPTIONS ||
+                     q->figure == WF__REPORT_FIGURE__DISTURBED_NIGHTS;
+    rc = of_review ? list_disturbances(t, &l, err) : wf_tally_count(t, err);
     t->ctx = NULL;
     if (rc == WF_OK && l.total == 0)
         rc = check_names(t, q, err);
