@@ -59,7 +59,7 @@ class Vendor(HttpMock):
         query = {name: ",".join(values) for name, values in request.query.items()}
         if request.method != "GET" or request.headers["Authorization"] != self.authorization:
             return Response(401)
-        if int(query["limit"]) > 100 or int(query["offset"]) + int(query["limit"]) > self.offset_max:
+        if int(query["limit"]) > 100 or int(query.get("offset", 0)) + int(query["limit"]) > self.offset_max:
             return Response(400)
         for pattern in list(self.faults):
             if re.search(pattern, request.path):
