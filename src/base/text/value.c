@@ -255,11 +255,43 @@ bool wf_parse_time_of_day(const char *text, int64_t *ms)
     return wf_value_fold(text, folded) && read_time(&p, ms) && !*p;
 }
 
+// "dec", "sept." or "december"
+static bool read_month_name(const char **p, int64_t *month)
+{
+    static const char *const names[] = {"january",   "february", "march",    "april",
+                                        "may",       "june",     "july",     "august",
+                                        "september", "october",  "november", "december"};
+    size_t n = strspn(*p, "abcdefghijklmnopqrstuvwxyz");
+    for (*month = 1; n >= 3 && *month <= 12; ++*month)
+        if (strncmp(*p, names[*month - 1], n) == 0) {
+            *p += n;
+            skip(p, ".");
+            return true;
+        }
+    return false;
+}
+
+// "7 dec 2026", "7-dec-2026" or "december 7, 2026". Moves *text only if it has such a date.
+static bool read_named_date(const char **text, int64_t *year, int64_t *month, int64_t *day)
+{
+    const char *p = *text;
+    bool found = read_month_name(&p, month)
+                     ? skip(&p, " ") && read_digits(&p, 1, 2, day)
+                     : read_digits(&p, 1, 2, day) && (skip(&p, ". ") || skip_one_of(&p, " -")) &&
+                           read_month_name(&p, month);
+    found = found && (skip(&p, ", ") || skip_one_of(&p, " -")) && read_digits(&p, 4, 4, year);
+    if (found)
+        *text = p + (p[0] == ',' && p[1] == ' ');
+    return found;
+}
+
 static bool read_date(const char **p, int64_t *ms)
 {
     char midnight[64];
     int64_t year, month, day;
-    if (strcspn(*p, ".") <= 2) { // with dots, the day comes before the month: 26.03.2027
+    if (read_named_date(p, &year, &month, &day)) {
+        // The month's name leaves no doubt about the order.
+    } else if (strcspn(*p, ".") <= 2) { // with dots, the day comes before the month: 26.03.2027
         if (!read_digits(p, 1, 2, &day) || !(skip(p, ". ") || skip(p, ".")) ||
             !read_digits(p, 1, 2, &month) || !(skip(p, ". ") || skip(p, ".")) ||
             !read_digits(p, 4, 4, &year))

@@ -42,7 +42,7 @@ struct wf_datetime {
     int64_t offset_ms; // ahead of UTC
     bool has_offset;
 };
-// A date that exists, year first, with an optional time and offset: "2026-12-24 18:00 +01:00".
+// A date that exists, with an optional time and offset: "2026-12-24 18:00 +01:00", "7 Dec 2026 09:00".
 bool wf_parse_datetime(const char *text, struct wf_datetime *out);
 
 // "mon", "Tues", "Sunday": 1 for Monday to 7 for Sunday.
