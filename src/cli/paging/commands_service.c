@@ -65,6 +65,8 @@ static int show_live(struct wf_cli *cli, const ProtobufCMessage *response)
         FLAG("inhibit-for", 0, "service.inhibit_for", MINUTES, "maximum suppression time (30m)"),  \
         CLEARABLE_FLAG("group-by", "service.group_by", LIST, "none",                               \
                        "group alerts with equal values of these labels, and page once (none)"),    \
+        CLEARABLE_FLAG("fixed-responder", "service.fixed_responders", LIST, "none",                \
+                       "add these responders to each alert, before routing (none)"),               \
         FLAG("group-window", 0, "service.group_window", MINUTES,                                   \
              "how long a group accepts new alerts (10m)"),                                         \
         FLAG("ack-timeout", 0, "service.ack_timeout", MINUTES,                                     \

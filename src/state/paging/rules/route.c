@@ -429,6 +429,24 @@ bool wf_route_reaches_restricted(struct wf_op *op, const Wf__Service *service)
     return reaches;
 }
 
+const Wf__Signal *wf_route_add_responders(struct wf_arena *a, const Wf__Service *service,
+                                          const Wf__Signal *s)
+{
+    if (service->n_fixed_responders == 0)
+        return s;
+    Wf__Signal *copy = wf_arena_alloc(a, sizeof *copy);
+    *copy = *s;
+    copy->labels = wf_arena_calloc(a, service->n_fixed_responders + s->n_labels, sizeof(void *));
+    for (copy->n_labels = 0; copy->n_labels < service->n_fixed_responders; copy->n_labels++) {
+        Wf__Label *l = copy->labels[copy->n_labels] = WF_NEW(a, Wf__Label, wf__label__init);
+        l->name = "responder";
+        l->value = service->fixed_responders[copy->n_labels];
+    }
+    for (size_t i = 0; i < s->n_labels; i++)
+        copy->labels[copy->n_labels++] = s->labels[i];
+    return copy;
+}
+
 bool wf_route_spares(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                      const Wf__Signal *s, bool anew, size_t ahead)
 {
@@ -440,7 +458,7 @@ bool wf_route_spares(struct wf_op *op, const Wf__Actor *by, const Wf__Service *s
     if (!anew && wf_route_open(db, service->name, s->key) != 0)
         return true;
     struct wf_arena_mark mark = wf_arena_here(op->arena);
-    const Wf__Signal *fit = wf_alert_fit(op, s);
+    const Wf__Signal *fit = wf_alert_fit(op, wf_route_add_responders(op->arena, service, s));
     int64_t steps = wf_route_steps(fit);
     struct wf_case c = case_of(op, by, service, fit);
     bool leaves = wf_route_find(&c) && strcmp(c.service->name, service->name) != 0 &&
@@ -483,6 +501,7 @@ Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
     struct wf_db *db = &op->s->db;
     struct wf_alert a;
 
+    s = wf_route_add_responders(op->arena, service, s);
     if (!op->s->may_have.routes)
         return wf_alert_signal(op, by, service, s);
     Wf__Signal *fit = wf_alert_fit(op, s);

@@ -28,6 +28,10 @@ bool wf_route_shortens_wait(const struct wf_alert *a, const Wf__Service *to);
 // A route that depends on something that was cut is the last resort of a service that cannot page.
 const Wf__Route *wf_route_find(struct wf_case *c);
 
+// Returns the signal with the service's fixed responders as its first labels, which are the last to be cut.
+const Wf__Signal *wf_route_add_responders(struct wf_arena *a, const Wf__Service *service,
+                                          const Wf__Signal *s);
+
 // Returns a query for the documents of a service's routes, in order.
 sqlite3_stmt *wf_routes_of(struct wf_db *db, const char *service);
 

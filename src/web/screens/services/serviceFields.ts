@@ -113,6 +113,12 @@ export const serviceFields: Field<Service>[] = [
         placeholder: '10 minutes',
         when: ({ groupBy }) => groupBy.length > 0,
       },
+      {
+        kind: 'list',
+        key: 'fixedResponders',
+        label: 'Fixed responders',
+        hint: 'Added to the label "responder" of each alert. Routes send the alert to each responder separately.',
+      },
     ],
   },
   {
