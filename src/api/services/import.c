@@ -73,6 +73,10 @@ static void respond(struct import_call *call, const struct wf_import_merge *m, b
     response.n_notes = s->report->n_notes;
     response.names = s->report->names;
     response.n_names = itemize ? s->report->n_names : 0;
+    response.unimported_rules = s->report->unimported_rules;
+    response.n_unimported_rules = itemize ? s->report->n_unimported_rules : 0;
+    response.leftovers =
+        (Wf__ImportLeftover **)wf_setup_list(s, m->leftovers, &response.n_leftovers);
     response.contacts =
         (Wf__UserContacts **)wf_arena_calloc(&s->arena, people->len + 1, sizeof(void *));
     for (; response.n_contacts < people->len; response.n_contacts++)

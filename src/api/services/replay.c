@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // ReplayAlerts, on the pool. The real integrations read the alerts' bodies.
 #include <glib.h>
+#include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,6 +9,7 @@
 #include "api/core/pool_call.h"
 #include "api/services/rules.h"
 #include "base/limits/replay.h"
+#include "domain/pager/match/matcher.h"
 #include "inbound/intake/intake.h"
 #include "proto/names.h"
 #include "proto/report_text.h"
@@ -29,12 +31,12 @@ static int admit_any_key(void *ctx, const char *key, struct wf_err *err)
 
 // NULL unless the body is intact and triggers one alert.
 static const Wf__Signal *signal_of(struct wf_arena *a, const char *pager,
-                                   const Wf__PastAlert *alert)
+                                   const Wf__PastAlert *alert, const char *body)
 {
     struct wf_intake in = {.arena = a,
                            .parts = (const char *[3]){NULL},
                            .query = "apiKey=replay",
-                           .body = {(const uint8_t *)alert->body, strlen(alert->body)},
+                           .body = {(const uint8_t *)body, strlen(body)},
                            .now = wf_timestamp_ms(alert->triggered_at),
                            .fresh = "replay",
                            .admit = admit_any_key};
@@ -44,6 +46,23 @@ static const Wf__Signal *signal_of(struct wf_arena *a, const char *pager,
         in.items[0]->action != WF__INTAKE_ACTION__TRIGGER)
         return NULL;
     return in.items[0]->signal;
+}
+
+static struct wf_replay_signal signals_of(struct wf_arena *a, const char *pager,
+                                          const Wf__PastAlert *alert)
+{
+    struct wf_replay_signal s = {signal_of(a, pager, alert, alert->body), NULL};
+    json_auto_t *body = s.by_name ? json_loads(alert->body, 0, NULL) : NULL;
+    json_t *responders = json_object_get(body, "responders");
+    bool named = false;
+
+    for (size_t i = 0; i < json_array_size(responders); i++) {
+        json_t *one = json_array_get(responders, i);
+        named |= json_object_get(one, "id") && json_object_del(one, "name") == 0;
+    }
+    g_autofree char *text = named ? json_dumps(body, JSON_COMPACT) : NULL;
+    s.by_id = text ? signal_of(a, pager, alert, wf_arena_text(a, text)) : NULL;
+    return s;
 }
 
 static void put_pages(struct wf_buf *out, const Wf__ReplayedAlert *alert,
@@ -71,6 +90,8 @@ static void put_row(struct wf_buf *out, const Wf__PastAlert *old, const Wf__Repl
     for (size_t i = 0; i < r->n_rules; i++)
         g_string_append_printf(rules, "%s%s %s", i ? ", " : "", r->rules[i]->kind,
                                r->rules[i]->name);
+    if (*r->unimported_rule)
+        g_string_append_printf(rules, ", %s in the old pager", r->unimported_rule);
     wf_csv_cell(out, r->id);
     wf_csv_cell(out, wf_rfc3339(wf_timestamp_ms(old->triggered_at), time));
     wf_csv_cell(out, wf_rfc3339(wf_timestamp_ms(old->stopped_at), time));
@@ -90,12 +111,18 @@ static int run_replay(struct wf_pool_job *job, struct wf_state_reader *reader,
     struct wf_pool_call *c = (struct wf_pool_call *)job;
     const Wf__ReplayAlertsRequest *q = (const void *)wf_call_request(c->call);
     Wf__ReplayAlertsResponse response = WF__REPLAY_ALERTS_RESPONSE__INIT;
-    const Wf__Signal *signals[WF_REPLAY_ALERTS_MAX] = {NULL};
+    struct wf_replay_signal signals[WF_REPLAY_ALERTS_MAX] = {0};
     Wf__ReplayedAlert *results[WF_REPLAY_ALERTS_MAX];
     WF_SCOPED_BUF(csv, WF_RESPONSE_MAX);
 
+    for (size_t i = 0; i < q->n_unimported_rules; i++)
+        for (size_t k = 0; k < q->unimported_rules[i]->n_matchers; k++)
+            if (k == WF_MATCHERS_MAX || wf_matcher_fault(q->unimported_rules[i]->matchers[k]))
+                return wf_fail_reason(&job->err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
+                                      "unimported_rules: a rule has an invalid matcher, or too "
+                                      "many: send the rules from PreviewImport");
     for (size_t i = 0; i < q->n_alerts; i++)
-        signals[i] = signal_of(arena, q->pager, q->alerts[i]);
+        signals[i] = signals_of(arena, q->pager, q->alerts[i]);
     int rc = wf_state_replay(reader, q, signals, arena, results, &job->err);
     if (rc != WF_OK)
         return rc;

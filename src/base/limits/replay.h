@@ -9,5 +9,8 @@
 #define WF_REPLAY_BYTES (256U << 10)
 // A history file: about 100,000 alerts.
 #define WF_HISTORY_FILE_MAX (256U << 20)
+// A service's replay is evidence if so many of its alerts were compared, and so many percent of them.
+#define WF_REPLAY_EVIDENCE_ALERTS  10
+#define WF_REPLAY_EVIDENCE_PERCENT 75
 
 #endif

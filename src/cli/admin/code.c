@@ -174,10 +174,15 @@ int wf_cli_add_keys(struct wf_cli *cli, const char *file, struct wf_buf *dump, s
     int rc = wf_file_read(file, cli->in, &text, err);
     if (rc != WF_OK)
         return rc;
+    wf_lines_to_utf8(&text);
     struct wf_bytes json =
         wf_lines_of((struct wf_bytes){(const uint8_t *)wf_buf_text(&text), text.len}).rest;
+    // A no-break space, or a comma after the last key, becomes a space.
+    g_autoptr(GRegex) stray = g_regex_new("\xC2\xA0|,(?=\\s*}\\s*\\z)", G_REGEX_RAW, 0, NULL);
+    g_autofree char *plain =
+        g_regex_replace_literal(stray, (const char *)json.data, (gssize)json.len, 0, " ", 0, NULL);
     json_error_t why;
-    json_auto_t *keys = json_loadb((const char *)json.data, json.len, JSON_REJECT_DUPLICATES, &why);
+    json_auto_t *keys = json_loads(plain, JSON_REJECT_DUPLICATES, &why);
     if (!keys) {
         const char *quote = strstr(why.text, " near '"); // it may be a key
         return wf_fail(err, WF_INVALID_ARGUMENT,
@@ -201,6 +206,7 @@ int wf_cli_read_dump(struct wf_cli *cli, const char *pager, struct wf_setup *s, 
     WF_SCOPED_BUF(dump, WF_CODE_FILE_MAX);
     struct wf_progress bar;
     int rc = wf_file_read(file, cli->in, &dump, err);
+    wf_lines_to_utf8(&dump);
     if (rc != WF_OK || (keys && (rc = wf_cli_add_keys(cli, keys, &dump, err)) != WF_OK))
         return rc;
     wf_cli_progress(cli, &bar, "Reading the dump");

@@ -128,6 +128,23 @@ static void skip(struct wf_apply_plan *plan, const Wf__ImportedResource *r)
         g_ptr_array_remove(contacts->items, g_hash_table_lookup(contacts->named, r->name));
 }
 
+// The import removes no access by itself.
+static json_t *offer_removal(const Wf__ImportLeftover *l)
+{
+    if (strcmp(l->kind, "user") == 0)
+        return json_sprintf("user %s is no longer in the old pager, but still has access here. To "
+                            "offboard them: watchfire user remove %s --successor USER",
+                            l->name, l->name);
+    if (strcmp(l->kind, "key") == 0)
+        return json_sprintf("integration \"%s\" of %s was disabled, removed or renamed in the old "
+                            "pager, but its key still works here. To revoke it: watchfire key "
+                            "delete %s",
+                            l->name, l->service, l->key_id);
+    return json_sprintf("service %s is no longer in the old pager. To delete it: watchfire service "
+                        "delete %s",
+                        l->name, l->name);
+}
+
 static void add_change(struct wf_diff *d, const Wf__ImportedResource *r, struct wf_item *item)
 {
     bool deleted = r->status == WF__IMPORT_STATUS__REMOVED_THERE;
@@ -180,6 +197,8 @@ static int apply_merge(struct wf_cli *cli, struct wf_import_merge *m, void *unus
         else if (r->change)
             add_change(&plan.diff, r, m->items->pdata[i]);
     }
+    for (unsigned i = 0; i < m->leftovers->len; i++)
+        json_array_append_new(plan.kept, offer_removal(m->leftovers->pdata[i]));
     if (wf_cli_for_people(cli)) {
         wf_cli_put_notes(cli->out, m->dump, cli->printer.width);
         wf_cli_put_schedule_comparison(cli, m);

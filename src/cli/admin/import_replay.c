@@ -4,9 +4,11 @@
 #include "base/limits/replay.h"
 #include "cli/admin/code.h"
 #include "cli/admin/migration.h"
+#include "cli/admin/replay_evidence.h"
 #include "cli/core/output/json_output.h"
 #include "cli/core/output/wrap.h"
 #include "config/code/history.h"
+#include "config/code/lines.h"
 #include "proto/time.h"
 
 #define OUTCOME(name) WF__REPLAY_OUTCOME__##name
@@ -22,6 +24,7 @@ struct tally {
     unsigned total, outcomes[OUTCOME(UNKNOWN) + 1];
     GHashTable *by_cause;
     GPtrArray *groups;
+    json_t *services; // see replay_evidence.h
 };
 
 static void count(struct tally *t, const Wf__ReplayedAlert *r)
@@ -38,6 +41,8 @@ static void count(struct tally *t, const Wf__ReplayedAlert *r)
         if (r->step > 0 && g_str_equal(r->rules[i]->kind, "policy"))
             g_string_append_printf(rules, " (step %u)", r->step);
     }
+    if (*r->unimported_rule)
+        g_string_append_printf(rules, ", %s in the old pager", r->unimported_rule);
     char *key = wf_arena_printf(t->a, "%s %s", r->cause, rules->str);
     struct group *g = g_hash_table_lookup(t->by_cause, key);
     if (!g) {
@@ -108,6 +113,7 @@ static void put_report(struct wf_cli *cli, const struct tally *t, const struct w
     fprintf(cli->out, "; %u cannot be compared\n", n[OUTCOME(UNKNOWN)]);
     if (cli->quiet)
         return;
+    wf_cli_put_evidence(cli, t->services);
     for (unsigned i = 0; i < t->groups->len; i++)
         put_group(cli, t->groups->pdata[i]);
     wf_cli_put_schedule_comparison(cli, m);
@@ -126,10 +132,10 @@ static json_t *report_json(struct wf_cli *cli, const struct tally *t,
     }
     for (unsigned i = 0; i < m->schedules->len; i++)
         json_array_append_new(schedules, wf_cli_json_of(cli, m->schedules->pdata[i]));
-    return json_pack("{si si si si si si so so}", "alerts", t->total, "same", n[OUTCOME(SAME)],
+    return json_pack("{si si si si si si so so sO}", "alerts", t->total, "same", n[OUTCOME(SAME)],
                      "somebodyElse", n[OUTCOME(SOMEBODY_ELSE)], "nobody", n[OUTCOME(NOBODY)],
                      "otherTime", n[OUTCOME(OTHER_TIME)], "unknown", n[OUTCOME(UNKNOWN)],
-                     "differences", groups, "schedules", schedules);
+                     "differences", groups, "schedules", schedules, "services", t->services);
 }
 
 static int replay(struct wf_cli *cli, struct wf_import_merge *m, void *history)
@@ -137,7 +143,9 @@ static int replay(struct wf_cli *cli, struct wf_import_merge *m, void *history)
     struct wf_old_history *h = history;
     g_autoptr(GHashTable) by_cause = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GPtrArray) groups = g_ptr_array_new();
-    struct tally t = {&m->dump->arena, .by_cause = by_cause, .groups = groups};
+    json_auto_t *services = json_object();
+    struct tally t = {&m->dump->arena, .by_cause = by_cause, .groups = groups,
+                      .services = services};
     bool csv = wf_cli_args_get(&cli->args, "csv") != NULL;
     int code = WF_CLI_EXIT_OK;
     struct wf_progress bar;
@@ -148,10 +156,14 @@ static int replay(struct wf_cli *cli, struct wf_import_merge *m, void *history)
         struct wf_arena_mark mark = wf_arena_here(&h->arena);
         Wf__ReplayAlertsRequest q = wf_old_history_batch(h, sent);
         ProtobufCMessage *response = NULL;
+        q.unimported_rules = m->dump->report->unimported_rules;
+        q.n_unimported_rules = m->dump->report->n_unimported_rules;
         code = wf_cli_call(cli, &q.base, &response);
         const Wf__ReplayAlertsResponse *r = (void *)response;
-        for (size_t i = 0; r && i < r->n_alerts; i++)
+        for (size_t i = 0; r && i < MIN(r->n_alerts, q.n_alerts); i++) {
             count(&t, r->alerts[i]);
+            wf_cli_add_evidence(services, m->dump->report, q.alerts[i], r->alerts[i]);
+        }
         if (r && csv)
             fprintf(cli->out, "%s%s", sent == 0 ? r->csv_header : "", r->csv_rows);
         protobuf_c_message_free_unpacked(response, NULL);
@@ -162,6 +174,7 @@ static int replay(struct wf_cli *cli, struct wf_import_merge *m, void *history)
     wf_progress_end(&bar);
     if (code != WF_CLI_EXIT_OK || csv)
         return code;
+    wf_cli_finish_evidence(services, m->dump);
     g_ptr_array_sort(groups, by_importance);
     if (cli->printer.format != WF_PRINT_HUMAN)
         return wf_cli_print_json(cli, report_json(cli, &t, m));
@@ -178,6 +191,7 @@ int wf_cli_run_import_replay(struct wf_cli *cli)
 
     wf_old_history_init(&h);
     int rc = wf_file_read(file, cli->in, &text, &err);
+    wf_lines_to_utf8(&text);
     if (text.failed)
         rc = wf_fail(&err, WF_INVALID_ARGUMENT,
                      "%s is larger than %u MiB: export fewer days with HISTORY_DAYS", file,

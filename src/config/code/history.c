@@ -61,6 +61,7 @@ int wf_old_history_read(struct wf_old_history *h, const struct wf_schema *schema
         if (line->timeline)
             g_ptr_array_add(h->timelines, line->timeline);
         complete = read > 0 && line->lines == read;
+        h->recipients_when_due = line->recipients_when_due;
         read++;
     }
     if (read == 0)
@@ -92,6 +93,7 @@ void wf_old_history_name(struct wf_old_history *h, const Wf__ImportReport *repor
             report->names[i]);
     for (unsigned i = 0; i < h->alerts->len; i++) {
         Wf__PastAlert *alert = h->alerts->pdata[i];
+        alert->integration = alert->service;
         replace_id(names, "integration", &alert->service);
         for (size_t k = 0; k < alert->n_pages; k++)
             replace_id(names, "user", &alert->pages[k]->user);
@@ -111,6 +113,7 @@ Wf__ReplayAlertsRequest wf_old_history_batch(struct wf_old_history *h, size_t fr
     size_t most = MIN(h->alerts->len - from, WF_REPLAY_ALERTS_MAX), bytes = 0;
 
     q.pager = h->pager;
+    q.recipients_when_due = h->recipients_when_due;
     q.alerts = (Wf__PastAlert **)h->alerts->pdata + from;
     wf_unix_ms start = time_of(q.alerts[0]);
     while (q.n_alerts < most && bytes < WF_REPLAY_BYTES &&

@@ -11,6 +11,7 @@ struct wf_old_history {
     const char *pager;
     GPtrArray *alerts;    // Wf__PastAlert, oldest first
     GPtrArray *timelines; // Wf__PastTimeline
+    bool recipients_when_due;
 };
 
 void wf_old_history_init(struct wf_old_history *h);

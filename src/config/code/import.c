@@ -176,6 +176,8 @@ static void make_report(struct wf_importer *im)
     r->notes = wf_setup_list(im->s, notes, &r->n_notes);
     r->names = wf_setup_list(im->s, im->names, &r->n_names);
     r->timelines = wf_setup_list(im->s, im->timelines, &r->n_timelines);
+    r->unimported_rules = wf_setup_list(im->s, im->unimported, &r->n_unimported_rules);
+    r->disabled_integrations = wf_setup_list(im->s, im->disabled, &r->n_disabled_integrations);
     wf_import_notes_finish(im->s);
 }
 
@@ -218,6 +220,8 @@ int wf_import(struct wf_setup *s, const char *pager, struct wf_bytes dump, wf_un
                              .things = g_hash_table_new(g_str_hash, g_str_equal),
                              .names = g_ptr_array_new(),
                              .timelines = g_ptr_array_new(),
+                             .unimported = g_ptr_array_new(),
+                             .disabled = g_ptr_array_new(),
                              .with_gaps = g_hash_table_new(g_str_hash, g_str_equal),
                              .about = ""};
     const struct vendor *vendor = VENDORS;
@@ -250,6 +254,8 @@ int wf_import(struct wf_setup *s, const char *pager, struct wf_bytes dump, wf_un
     json_decref(im.lists);
     g_ptr_array_unref(im.names);
     g_ptr_array_unref(im.timelines);
+    g_ptr_array_unref(im.unimported);
+    g_ptr_array_unref(im.disabled);
     g_hash_table_unref(im.with_gaps);
     g_hash_table_unref(im.things);
     return rc;
@@ -272,13 +278,27 @@ void wf_import_note(struct wf_importer *im, Wf__ImportTopic topic, const char *s
         g_error("out of memory");
 }
 
-void wf_import_old_id(struct wf_importer *im, const char *kind, const char *id, const char *name)
+Wf__ImportedName *wf_import_old_id(struct wf_importer *im, const char *kind, const char *id,
+                                   const char *name)
 {
     Wf__ImportedName *n = wf_arena_message(im->a, &wf__imported_name__descriptor);
     n->kind = kind;
     n->old_id = wf_arena_text(im->a, id);
     n->name = name;
     g_ptr_array_add(im->names, n);
+    return n;
+}
+
+void wf_import_sender(struct wf_importer *im, const char *id, const char *service,
+                      const char *title)
+{
+    wf_import_old_id(im, "integration", id, service)->old_name =
+        wf_import_line(im, title, TITLE_MAX);
+}
+
+void wf_import_disabled(struct wf_importer *im, const char *title)
+{
+    g_ptr_array_add(im->disabled, wf_arena_text(im->a, wf_import_line(im, title, TITLE_MAX)));
 }
 
 const char *wf_import_team(struct wf_importer *im, json_t *v, const char *key)

@@ -118,6 +118,29 @@ static bool intersect(struct wf_importer *im, struct wf_alternative *a,
     return true;
 }
 
+struct wf_import_condition wf_when_widest(struct wf_import_condition when)
+{
+    return when.unsupported || when.narrower ? wf_when_constant(true) : when;
+}
+
+// Hours and tests of the details are dropped, which only widens the rule.
+void wf_import_unimported_rule(struct wf_importer *im, Wf__UnimportedRule rule,
+                               struct wf_import_condition filter,
+                               struct wf_import_condition evidence)
+{
+    struct wf_import_condition when =
+        wf_when_widest(wf_when_combine(im, true, wf_when_widest(filter), wf_when_widest(evidence)));
+    for (const struct wf_alternative *one = when.any; one < when.any + when.n; one++) {
+        const char *matchers[WF_MATCHERS_MAX];
+        rule.matchers = matchers;
+        rule.n_matchers = 0;
+        for (size_t i = 0; i < one->n; i++)
+            if (!one->on_details[i])
+                matchers[rule.n_matchers++] = one->matchers[i];
+        g_ptr_array_add(im->unimported, wf_arena_clone(im->a, &rule.base));
+    }
+}
+
 struct wf_import_condition wf_when_combine(struct wf_importer *im, bool all,
                                            struct wf_import_condition a,
                                            struct wf_import_condition b)

@@ -52,6 +52,13 @@ struct wf_import_condition wf_when_time(struct wf_importer *im, const bool *minu
 struct wf_import_condition wf_when_combine(struct wf_importer *im, bool all,
                                            struct wf_import_condition a,
                                            struct wf_import_condition b);
+// Returns the condition, or one that always matches if routes would miss some of its alerts.
+struct wf_import_condition wf_when_widest(struct wf_import_condition when);
+
+// Reports a rule of the old pager that changes alerts. The changed alerts match both conditions.
+void wf_import_unimported_rule(struct wf_importer *im, Wf__UnimportedRule rule,
+                               struct wf_import_condition filter,
+                               struct wf_import_condition evidence);
 
 // One kind of comparison in an expression language. groups has at least 8 strings.
 struct wf_comparison_syntax {

@@ -112,7 +112,8 @@ void wf_rule_list_finish(struct wf_rule_list *l, struct wf_rule_action rest)
         s->wait_before_paging = wf_import_seconds(im, "wait_before_paging", rest.wait_s, 1, DAY_S);
         rest.wait_s = 0;
     }
-    if (rest.to || rest.policy || rest.wait_s > 0 || (rest.suppress && *s->policy))
+    if (rest.to || rest.policy || rest.wait_s > 0 ||
+        (rest.suppress && (*s->policy || l->notifies_nobody)))
         wf_rule_list_add(l, "default", wf_when_constant(true), rest);
     if (l->incomplete && *s->policy)
         wf_import_remark(im, "alerts that match no route follow the escalation policy %s",

@@ -25,7 +25,8 @@ struct wf_rule_list {
     size_t n;
     const char *first_policy;
     bool incomplete;
-    bool only_routes; // the service needs no policy, unless a rule is left out
+    bool only_routes;     // the service needs no policy, unless a rule is left out
+    bool notifies_nobody; // by default and on purpose, which a route shows even without a policy
 };
 
 void wf_rule_list_add(struct wf_rule_list *l, const char *title, struct wf_import_condition when,

@@ -435,7 +435,6 @@ static void report_timeline(struct moving *m, bool agreeing)
     t->schedule = m->s->m->name;
     t->shifts = wf_setup_list(m->im->s, shifts, &t->n_shifts);
     t->agrees = agreeing;
-    m->im->agreeing += agreeing;
     g_ptr_array_add(m->im->timelines, t);
 }
 
@@ -458,9 +457,40 @@ static bool agrees(struct moving *m, const struct wf_timeline *ours)
     return end > m->im->now;
 }
 
+static struct moving moving_of(struct wf_importer *im, struct wf_old_schedule *s)
+{
+    return (struct moving){.im = im, .s = s, .until = (im->now / DAY + WF_SHIFTS_DAYS - 2) * DAY};
+}
+
+void wf_old_derived(struct wf_importer *im, Wf__Schedule *derived, const Wf__Schedule *original)
+{
+    g_autoptr(GArray) none = g_array_new(false, false, sizeof(struct wf_old_shift));
+    g_autoptr(GArray) shifts = g_array_new(false, false, sizeof(struct wf_old_shift));
+    struct wf_old_schedule s = {derived, .overrides = none, .exceptions = none, .timeline = shifts};
+    struct moving m = moving_of(im, &s);
+    struct wf_timeline rules = {0}, wanted = {0};
+    bool agreeing = false;
+    for (; s.n_layers < derived->n_layers; s.n_layers++)
+        s.layers[s.n_layers].m = derived->layers[s.n_layers];
+    work_out(&m, &rules, &wanted);
+    for (wf_unix_ms at = im->now, until; at < m.until; at = until) {
+        until = m.until;
+        for (wf_people who = who_at(&rules, at, &until); who;)
+            g_array_append_vals(shifts,
+                                &(struct wf_old_shift){at, until, take(m.people, &who), NULL}, 1);
+    }
+    for (unsigned i = 0; i < im->timelines->len; i++) {
+        const Wf__ImportTimeline *t = im->timelines->pdata[i];
+        agreeing |= t->agrees && strcmp(t->schedule, original->name) == 0;
+    }
+    report_timeline(&m, agreeing);
+    wf_timeline_free(&rules);
+    wf_timeline_free(&wanted);
+}
+
 void wf_old_finish(struct wf_importer *im, struct wf_old_schedule *s)
 {
-    struct moving m = {.im = im, .s = s, .until = (im->now / DAY + WF_SHIFTS_DAYS - 2) * DAY};
+    struct moving m = moving_of(im, s);
     struct wf_timeline rules = {0}, wanted = {0};
     put_layers(&m);
     work_out(&m, &rules, &wanted);
@@ -472,7 +502,9 @@ void wf_old_finish(struct wf_importer *im, struct wf_old_schedule *s)
             im, "it has more than %d users, which is the limit for a schedule's layers: split it",
             WF_LIST_MAX);
     bool whole = put_overrides(&m, &rules, &wanted);
-    report_timeline(&m, agrees(&m, &wanted) && whole);
+    bool agreeing = agrees(&m, &wanted) && whole;
+    report_timeline(&m, agreeing);
+    im->agreeing += agreeing;
     wf_timeline_free(&rules);
     wf_timeline_free(&wanted);
     g_array_unref(s->overrides);

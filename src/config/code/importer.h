@@ -20,6 +20,7 @@ struct wf_importer {
     const char *about;                          // begins each remark: "schedule ops"
     json_t *notes[WF__IMPORT_TOPIC__OTHER + 1]; // by topic and text, the subjects as keys
     GPtrArray *names, *timelines;               // for the report
+    GPtrArray *unimported, *disabled;           // the same: rules, and names of integrations
     GHashTable *with_gaps; // names of the schedules in which at times nobody is on call
     unsigned agreeing;
     size_t done, total; // resources, for the progress bar
@@ -93,7 +94,13 @@ void wf_import_note(struct wf_importer *im, Wf__ImportTopic topic, const char *s
     wf_import_note(im, WF__IMPORT_TOPIC__OTHER, (im)->about, __VA_ARGS__)
 
 // Records what an ID of the old pager stands for.
-void wf_import_old_id(struct wf_importer *im, const char *kind, const char *id, const char *name);
+Wf__ImportedName *wf_import_old_id(struct wf_importer *im, const char *kind, const char *id,
+                                   const char *name);
+// Records an integration whose senders need a key with that title in the service.
+void wf_import_sender(struct wf_importer *im, const char *id, const char *service,
+                      const char *title);
+// Records an integration that is disabled.
+void wf_import_disabled(struct wf_importer *im, const char *title);
 // Returns the name of the team with the ID at that key, or "".
 const char *wf_import_team(struct wf_importer *im, json_t *v, const char *key);
 // Returns the text as one line, cut to max bytes.
@@ -178,6 +185,8 @@ void wf_old_hours(struct wf_importer *im, struct wf_old_layer *l, int day, int64
                   int64_t minutes);
 // Makes layers and overrides, compares them with the timeline, and frees the arrays.
 void wf_old_finish(struct wf_importer *im, struct wf_old_schedule *s);
+// Reports the shifts of a schedule that is derived from the original, and has no timeline in the dump.
+void wf_old_derived(struct wf_importer *im, Wf__Schedule *derived, const Wf__Schedule *original);
 
 // Converts minutes of the week, which may be NULL, to hours. False if that takes too many entries.
 bool wf_import_hours(struct wf_arena *a, const bool *minutes, Wf__Hours ***hours, size_t *n);
@@ -190,9 +199,9 @@ void wf_opsgenie_restriction(struct wf_importer *im, struct wf_old_layer *l, jso
 void wf_opsgenie_contacts(struct wf_importer *im, const Wf__User *u, json_t *user);
 // Completes the service of the team with that ID.
 void wf_opsgenie_routing(struct wf_importer *im, Wf__Service *s, const char *team);
-// Returns the service for integrations without a team. It passes each alert to the teams that the alert
-// names, or else to fallback, which may be NULL.
-const Wf__Service *wf_opsgenie_inbox(struct wf_importer *im, const Wf__Service *fallback);
+// Returns the service for an integration without a team. It passes each alert to the fixed responders,
+// and unless only is set, to the teams that the alert names.
+const Wf__Service *wf_opsgenie_inbox(struct wf_importer *im, json_t *fixed, bool only);
 
 void wf_pagerduty_service_rules(struct wf_importer *im, Wf__Service *s, const char *id);
 // Call it after all services are read.

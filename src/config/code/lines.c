@@ -23,3 +23,17 @@ bool wf_lines_next(struct wf_lines *l)
     }
     return l->len > 0;
 }
+
+void wf_lines_to_utf8(struct wf_buf *text)
+{
+    gsize len = 0;
+    bool utf16 = text->len >= 2 &&
+                 (memcmp(text->data, "\xFF\xFE", 2) == 0 || memcmp(text->data, "\xFE\xFF", 2) == 0);
+    g_autofree char *converted = utf16 ? g_convert((const char *)text->data, (gssize)text->len,
+                                                   "UTF-8", "UTF-16", NULL, &len, NULL)
+                                       : NULL;
+    if (!converted)
+        return;
+    text->len = 0;
+    (void)wf_buf_append(text, converted, len);
+}

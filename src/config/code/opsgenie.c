@@ -3,9 +3,12 @@
 #include <string.h>
 
 #include "base/limits/alerts.h"
+#include "base/limits/responders.h"
 #include "base/limits.h"
+#include "base/text/value.h"
 #include "base/text/words.h"
 #include "config/code/import_routes.h"
+#include "config/code/opsgenie_changes.h"
 #include "proto/time.h"
 
 enum { DAY_S = 86400, TEAM_DEPTH_MAX = 4 };
@@ -182,8 +185,9 @@ static void move_turns(struct wf_arena *a, Wf__Layer **layers, size_t n, bool ah
 }
 
 // Returns a schedule in which the "next" or "previous" person of each rotation is on call.
-static const char *neighbour_of(struct wf_importer *im, const Wf__Schedule *of, const char *how)
+static const char *neighbour_of(struct wf_importer *im, const char *old_id, const char *how)
 {
+    const Wf__Schedule *of = wf_import_find(im, &wf__schedule__descriptor, old_id);
     const char *id = wf_arena_printf(im->a, "%s-%s", of->name, how), *about = im->about;
     Wf__Schedule *s = wf_import_find(im, &wf__schedule__descriptor, id);
     bool ahead = strcmp(how, "next") == 0;
@@ -197,6 +201,9 @@ static const char *neighbour_of(struct wf_importer *im, const Wf__Schedule *of, 
     if (g_hash_table_contains(im->with_gaps, of->name))
         g_hash_table_add(im->with_gaps, wf_arena_text(im->a, s->name));
     move_turns(im->a, s->layers, s->n_layers, ahead);
+    wf_old_derived(im, s, of);
+    // The ID of its timeline in a history.
+    wf_import_old_id(im, "schedule", wf_arena_printf(im->a, "%s/%s", old_id, how), s->name);
     wf_import_note(im, WF__IMPORT_TOPIC__OTHER,
                    wf_arena_printf(im->a, "%s (the %s person of %s)", im->about, how, of->name),
                    "it copies another schedule, without overrides: change both together");
@@ -215,7 +222,7 @@ static void read_target(struct wf_importer *im, Wf__PolicyStep *s, json_t *rule)
     } else if (wf_dump_is(rule, "recipient.type", "schedule")) {
         const char *name = wf_import_name(im, &wf__schedule__descriptor, id);
         if (*name && (strcmp(how, "next") == 0 || strcmp(how, "previous") == 0))
-            name = neighbour_of(im, wf_import_find(im, &wf__schedule__descriptor, id), how);
+            name = neighbour_of(im, id, how);
         else if (strcmp(how, "default") != 0)
             wf_import_remark(im, "a step pages who is on call in %s, instead of \"%s\"", name, how);
         wf_import_list(im, &s->schedules, &s->n_schedules, name);
@@ -387,7 +394,9 @@ static void read_routing(struct wf_importer *im, json_t *team)
     if (!s->ack_timeout)
         s->ack_timeout = wf_import_seconds(im, "ack_timeout", 7 * DAY_S, 1, 7 * DAY_S);
     if (!*s->policy)
-        wf_import_detail(im, "it has no policy, since its default routing rule pages nobody");
+        wf_import_detail(im,
+                         "it has no policy, since its default routing rule pages nobody. To make "
+                         "it page, give it a policy, and delete the default route if it has one");
 }
 
 // Returns the service of the team that owns something, or NULL with a remark.
@@ -419,15 +428,38 @@ static json_t *given_keys(struct wf_importer *im)
     return json_array_get(json_object_get(im->answers, "/keys"), 0);
 }
 
+// Pasted names and keys bring spaces and invisible characters with them.
+static char *tidied(struct wf_importer *im, const char *text)
+{
+    char *copy = wf_arena_text(im->a, text);
+    wf_value_tidy(copy);
+    return g_strstrip(copy);
+}
+
+static void tidy_keys(struct wf_importer *im)
+{
+    json_t *keys = given_keys(im);
+    json_auto_t *given = json_copy(keys);
+    json_object_clear(keys);
+    for (void *i = json_object_iter(given); i; i = json_object_iter_next(given, i)) {
+        const char *name = tidied(im, json_object_iter_key(i));
+        im->about = "integration keys";
+        if (json_object_get(keys, name))
+            wf_import_to_do(im, "\"%s\" is listed twice, and only its last key is imported",
+                            wf_arena_cut(im->a, name, 20));
+        json_object_set(keys, name, json_object_iter_value(i));
+    }
+}
+
 // Takes an integration's key from those that were given: the API shows it only to who makes it.
 static const char *key_of(struct wf_importer *im, json_t *v, json_t *details)
 {
     const char *id = wf_dump_text(v, "id");
-    const char *by = json_object_get(given_keys(im), id) ? id : wf_dump_text(v, "name");
+    const char *by = json_object_get(given_keys(im), id) ? id : tidied(im, wf_dump_text(v, "name"));
     const char *key = json_string_value(json_object_get(given_keys(im), by));
     if (!key)
         return wf_dump_text(details, "apiKey");
-    key = wf_arena_text(im->a, key);
+    key = tidied(im, key);
     json_object_del(given_keys(im), by);
     return key;
 }
@@ -451,43 +483,53 @@ static const Wf__Service *suppressed_service(struct wf_importer *im, const Wf__S
     return s;
 }
 
-// Returns the service of the team that an integration names as its only responder, or NULL.
-static const Wf__Service *take_responder(struct wf_importer *im, json_t *details)
+// Returns the service for an integration without a team. Takes the fixed responders that the dump has
+// out of details, so that the audit reports only the others.
+static const Wf__Service *take_responders(struct wf_importer *im, json_t *details)
 {
-    json_t *responders = wf_dump_at(details, "responders");
-    const Wf__Service *s = wf_import_find(im, &wf__service__descriptor,
-                                          wf_dump_text(json_array_get(responders, 0), "id"));
-    if (!s || json_array_size(responders) > 1)
-        return NULL;
-    json_object_del(details, "responders"); // the audit reports those that are left
-    return s;
+    json_t *listed = wf_dump_at(details, "responders");
+    json_auto_t *fixed = json_array();
+    bool only = wf_dump_is(details, "ignoreRespondersFromPayload", "true");
+    for (size_t i = 0; i < json_array_size(listed);) {
+        json_t *responder = json_array_get(listed, i);
+        if (!*wf_opsgenie_responder_name(im, responder) ||
+            json_array_size(fixed) == WF_FIXED_RESPONDERS_MAX) {
+            i++;
+            continue;
+        }
+        json_array_append(fixed, responder);
+        json_array_remove(listed, i);
+    }
+    const Wf__Service *first =
+        wf_import_find(im, &wf__service__descriptor, wf_dump_text(json_array_get(fixed, 0), "id"));
+    if (first && only && json_array_size(fixed) == 1)
+        return first;
+    return wf_opsgenie_inbox(im, fixed, only && json_array_size(fixed) > 0);
 }
 
-static void read_integration(struct wf_importer *im, json_t *v)
+static void read_integration(const struct wf_opsgenie_changes *changes, json_t *v)
 {
     static const char *any_heartbeat[] = {"heartbeats:ping"};
+    struct wf_importer *im = changes->im;
     const Wf__Service *team =
         wf_import_find(im, &wf__service__descriptor, wf_dump_text(v, "teamId"));
-    const Wf__Service *owner = team;
-    im->about = wf_arena_printf(im->a, "integration \"%s\"", wf_dump_text(v, "name"));
+    const char *id = wf_dump_text(v, "id"), *name = wf_dump_text(v, "name");
+    const char *about = im->about = wf_arena_printf(im->a, "integration \"%s\"", name);
     if (is_off(v)) {
         wf_import_detail(im, "left out: it is disabled");
+        wf_import_disabled(im, name);
         return;
     }
-    json_t *details =
-        json_array_get(wf_dump_all(im, "data", "/v2/integrations/%s", wf_dump_text(v, "id")), 0);
-    if (!team) {
-        owner = take_responder(im, details);
-        if (!owner || !wf_dump_is(details, "ignoreRespondersFromPayload", "true"))
-            owner = wf_opsgenie_inbox(im, owner);
-    }
+    json_t *details = json_array_get(wf_dump_all(im, "data", "/v2/integrations/%s", id), 0);
+    const Wf__Service *owner = team ? team : take_responders(im, details);
+    wf_opsgenie_integration_changes(changes, v, details, owner);
+    im->about = about;
     if (wf_dump_is(details, "suppressNotifications", "true") ||
         wf_dump_is(v, "suppressNotifications", "true"))
         owner = suppressed_service(im, owner);
-    wf_import_old_id(im, "integration", wf_dump_text(v, "id"), owner->name);
+    wf_import_sender(im, id, owner->name, wf_dump_is(v, "type", "Heartbeat") ? "" : name);
     const char *secret = key_of(im, v, details);
-    Wf__HashedKey *key =
-        *secret ? wf_import_key(im, owner->name, wf_dump_text(v, "name"), secret) : NULL;
+    Wf__HashedKey *key = *secret ? wf_import_key(im, owner->name, name, secret) : NULL;
     if (key && !team) {
         key->scopes = any_heartbeat;
         key->n_scopes = 1;
@@ -495,7 +537,7 @@ static void read_integration(struct wf_importer *im, json_t *v)
     if (!*secret)
         wf_import_to_do(im,
                         "Opsgenie does not show its key: add it to the file of integration keys");
-    if (!wf_dump_is(v, "type", "API") && !wf_dump_is(v, "type", "Prometheus"))
+    if (!wf_opsgenie_takes_alert_api(v))
         wf_import_to_do(im, "it uses a vendor-specific URL or an email address: connect that tool "
                             "again under Integrations");
 }
@@ -545,8 +587,11 @@ void wf_import_opsgenie(struct wf_importer *im)
         read_routing(im, v);
     WF_DUMP_EACH (v, wf_dump_all(im, "data", "/v1/services"))
         read_service(im, v);
+    tidy_keys(im);
+    struct wf_opsgenie_changes changes = wf_opsgenie_alert_policies(im);
     WF_DUMP_EACH (v, wf_dump_all(im, "data", "/v2/integrations"))
-        read_integration(im, v);
+        read_integration(&changes, v);
+    g_array_unref(changes.of_policies);
     remark_on_keys_left(im);
     WF_DUMP_EACH (v, wf_dump_all(im, "data.heartbeats", "/v2/heartbeats"))
         read_heartbeat(im, v);

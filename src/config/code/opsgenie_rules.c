@@ -4,6 +4,7 @@
 
 #include "config/code/import_contacts.h"
 #include "config/code/import_routes.h"
+#include "config/code/opsgenie_changes.h"
 
 // P1 is the greatest priority. P4 and P5 are both the severity info, which pages when in doubt.
 static struct wf_import_condition read_priority(struct wf_importer *im, json_t *v, bool suppresses)
@@ -34,8 +35,7 @@ static struct wf_import_condition read_priority(struct wf_importer *im, json_t *
                                .how = strchr(pattern, '|') ? WF_COMPARE_REGEX : WF_COMPARE_EQUALS});
 }
 
-// Returns the label in which the Opsgenie integration stores the field, or "".
-static const char *label_of(json_t *v)
+const char *wf_opsgenie_label(json_t *v)
 {
     static const char *const labels[][2] = {
         {"message", "summary"},      {"description", "details"}, {"source", "source"},
@@ -49,15 +49,17 @@ static const char *label_of(json_t *v)
     return wf_dump_text(v, wf_dump_is(v, "operation", "contains-key") ? "expectedValue" : "key");
 }
 
-static struct wf_import_condition read_condition(struct wf_importer *im, json_t *v, bool suppresses)
+// With loosely, a value also matches in another case, and as a part of a tag or of a pattern's text.
+static struct wf_import_condition read_condition(struct wf_importer *im, json_t *v, bool suppresses,
+                                                 bool loosely)
 {
     static const char *const operations[] = {[WF_COMPARE_EQUALS] = "equals",
                                              [WF_COMPARE_CONTAINS] = "contains",
                                              [WF_COMPARE_PREFIX] = "starts-with",
                                              [WF_COMPARE_SUFFIX] = "ends-with",
                                              [WF_COMPARE_REGEX] = "matches"};
-    struct wf_label_test t = {label_of(v), wf_dump_text(v, "expectedValue"),
-                              .negated = wf_dump_is(v, "not", "true"),
+    struct wf_label_test t = {wf_opsgenie_label(v), wf_dump_text(v, "expectedValue"),
+                              .any_case = loosely, .negated = wf_dump_is(v, "not", "true"),
                               .on_details = wf_dump_is(v, "field", "description")};
     bool has_key = wf_dump_is(v, "operation", "contains-key"),
          responder = strcmp(t.label, "responder") == 0;
@@ -80,7 +82,9 @@ static struct wf_import_condition read_condition(struct wf_importer *im, json_t 
         t.how++;
     if (t.how == G_N_ELEMENTS(operations))
         return wf_when_unsupported(im, "the operation", wf_dump_text(v, "operation"));
-    if (t.how == WF_COMPARE_CONTAINS && (responder || wf_dump_is(v, "field", "tags")))
+    if (t.how == WF_COMPARE_REGEX && loosely)
+        t.how = WF_COMPARE_SEARCH;
+    if (t.how == WF_COMPARE_CONTAINS && !loosely && (responder || wf_dump_is(v, "field", "tags")))
         t.how = WF_COMPARE_EQUALS; // a list contains whole items
     struct wf_import_condition when = wf_when_label(im, t);
     const Wf__Team *team = responder ? wf_import_find(im, &wf__team__descriptor, t.value) : NULL;
@@ -89,6 +93,11 @@ static struct wf_import_condition read_condition(struct wf_importer *im, json_t 
     t.value =
         *team->display_name ? team->display_name : team->name; // alerts use the ID or the name
     return wf_when_combine(im, t.negated, when, wf_when_label(im, t));
+}
+
+struct wf_import_condition wf_opsgenie_widest_condition(struct wf_importer *im, json_t *v)
+{
+    return wf_when_widest(read_condition(im, v, false, !wf_dump_is(v, "not", "true")));
 }
 
 static struct wf_import_condition read_filter(struct wf_importer *im, json_t *filter,
@@ -100,7 +109,7 @@ static struct wf_import_condition read_filter(struct wf_importer *im, json_t *fi
     struct wf_old_layer hours = {0};
     if (!wf_dump_is(filter, "type", "match-all"))
         WF_DUMP_EACH (v, wf_dump_at(filter, "conditions"))
-            when = wf_when_combine(im, !any, when, read_condition(im, v, suppresses));
+            when = wf_when_combine(im, !any, when, read_condition(im, v, suppresses, false));
     if (!*wf_dump_text(filter, "type") && suppresses)
         return wf_when_unsupported(im, "a rule without", "criteria");
     wf_opsgenie_restriction(im, &hours, restriction);
@@ -160,6 +169,7 @@ static void read_rules(struct wf_importer *im, struct routing *r, const char *te
         }
         r->list.service->policy = policy;
         r->rest = (struct wf_rule_action){.suppress = !*policy, .wait_s = rule.action.wait_s};
+        r->list.notifies_nobody = rule.action.suppress;
         if (*wf_dump_text(v, "timeRestriction.type") ||
             json_array_size(wf_dump_at(v, "criteria.conditions")) > 0)
             wf_import_remark(
@@ -265,30 +275,56 @@ void wf_opsgenie_routing(struct wf_importer *im, Wf__Service *s, const char *tea
     wf_rule_list_finish(&r.list, add_rules(&r, &remaining));
 }
 
-const Wf__Service *wf_opsgenie_inbox(struct wf_importer *im, const Wf__Service *fallback)
+static const Wf__Service *service_of(struct wf_importer *im, json_t *team)
 {
-    const char *title = fallback ? wf_arena_printf(im->a, "Inbox of %s", fallback->name) : "Inbox";
+    return wf_import_find(im, &wf__service__descriptor, wf_dump_text(team, "id"));
+}
+
+// Such as "Inbox of app and db".
+static const char *inbox_title(struct wf_importer *im, json_t *fixed, bool only)
+{
+    const char *title = "Inbox";
+    WF_DUMP_EACH (v, fixed)
+        title = wf_arena_printf(im->a, "%s %s %s", title, v_i == 0 ? "of" : "and",
+                                service_of(im, v) ? service_of(im, v)->name
+                                                  : wf_opsgenie_responder_name(im, v));
+    return only ? wf_arena_printf(im->a, "%s only", title) : title;
+}
+
+const Wf__Service *wf_opsgenie_inbox(struct wf_importer *im, json_t *fixed, bool only)
+{
+    const char *title = inbox_title(im, fixed, only), *about = im->about;
     struct wf_rule_list l = {im, wf_import_find(im, &wf__service__descriptor, title),
                              .only_routes = true};
-    const char *about = im->about;
+    const Wf__Service *fallback =
+        only || json_array_size(fixed) == 1 ? service_of(im, json_array_get(fixed, 0)) : NULL;
     if (l.service)
         return l.service;
-    l.service = wf_import_service(im, title, title);
-    wf_import_remark(im,
-                     "it has the keys without a team, and passes each alert to the teams that the "
-                     "alert names. %s",
-                     fallback ? "The integration's own responder gets only the other alerts"
-                              : "Other alerts page nobody, even if they name a user, schedule or "
-                                "escalation: add routes for those");
-    WF_DUMP_EACH (team, wf_dump_all(im, "data", "/v2/teams")) {
-        const char *id = wf_dump_text(team, "id"), *name = wf_dump_text(team, "name");
-        struct wf_rule_action action = {.to = wf_import_find(im, &wf__service__descriptor, id)};
+    Wf__Service *s = l.service = wf_import_service(im, title, title);
+    wf_import_remark(im, "it has the keys without a team, and passes each alert to %s",
+                     only ? "the integration's own responders"
+                     : json_array_size(fixed) > 0
+                         ? "the integration's own responders, and the teams that the alert names"
+                         : "the teams that the alert names. Other alerts page nobody, even if they "
+                           "name a user, schedule or escalation: add routes for those");
+    WF_DUMP_EACH (v, fixed) {
+        const char *name = wf_opsgenie_responder_name(im, v);
+        bool fits = strcmp(name, wf_import_line(im, name, WF_NAME_MAX)) == 0;
+        wf_import_list(im, &s->fixed_responders, &s->n_fixed_responders,
+                       fits ? name : wf_import_line(im, wf_dump_text(v, "id"), WF_NAME_MAX));
+        if (!service_of(im, v))
+            wf_import_remark(im, "its responder \"%s\" is not a team: add a route for it", name);
+    }
+    WF_DUMP_EACH (team, only ? fixed : wf_dump_all(im, "data", "/v2/teams")) {
+        const char *id = wf_dump_text(team, "id");
+        const char *name = only ? wf_opsgenie_responder_name(im, team) : wf_dump_text(team, "name");
+        struct wf_rule_action action = {.to = service_of(im, team)};
         if (action.to)
             wf_rule_list_add(&l, name, wf_when_either(im, "responder", name, id), action);
     }
     wf_rule_list_finish(&l, (struct wf_rule_action){.to = fallback});
     im->about = about;
-    return l.service;
+    return s;
 }
 
 static Wf__Contact *read_contact(struct wf_imported_person *p, json_t *v, json_t *known)

@@ -252,6 +252,7 @@ static void read_service(struct wf_importer *im, json_t *v)
         wf_import_remark(im, "its grouping of alerts is left out: choose the labels to group by");
     WF_DUMP_EACH (i, wf_dump_at(v, "integrations")) {
         const char *name = wf_dump_text(i, "summary"), *type = wf_dump_text(i, "type");
+        wf_import_sender(im, wf_dump_text(v, "id"), s->name, name);
         if (!*wf_dump_text(i, "integration_email"))
             wf_import_key(im, s->name, name, wf_dump_text(i, "integration_key"));
         if (!g_str_has_prefix(type, "events_api_v2"))

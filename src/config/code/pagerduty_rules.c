@@ -218,6 +218,40 @@ static void read_set(struct wf_rule_list *l, json_t *path, const char *id,
     }
 }
 
+// PagerDuty does not specify whether a history has an event from before or after these changes.
+// service is "" for global rules.
+static void read_changes(struct wf_importer *im, json_t *v, const char *service, bool orchestration)
+{
+    const struct wf_import_condition always = wf_when_constant(true);
+    const char *severity =
+        wf_dump_text(v, orchestration ? "actions.severity" : "actions.severity.value");
+    g_autofree char *tests = json_dumps(wf_dump_at(v, "conditions"), JSON_ENCODE_ANY);
+    bool extracts = json_array_size(wf_dump_at(v, "actions.extractions")) > 0;
+    Wf__UnimportedRule rule = WF__UNIMPORTED_RULE__INIT;
+    if (wf_dump_is(v, "disabled", "true") || !(*severity || extracts))
+        return;
+    rule.title = wf_arena_printf(im->a, "rule \"%s\" of %s",
+                                 *title_of(v) ? title_of(v) : "catch-all", im->about);
+    rule.integration = service;
+    if (extracts) {
+        wf_import_unimported_rule(im, rule, always, always);
+        return;
+    }
+    rule.label = "severity";
+    wf_import_unimported_rule(
+        im, rule,
+        orchestration && tests && !strstr(tests, "severity") ? read_expressions(im, v) : always,
+        wf_when_label(im, (struct wf_label_test){.label = "severity", .value = severity}));
+}
+
+static void read_path_changes(struct wf_importer *im, json_t *path, const char *service)
+{
+    WF_DUMP_EACH (set, wf_dump_at(path, "sets"))
+        WF_DUMP_EACH (rule, wf_dump_at(set, "rules"))
+            read_changes(im, rule, service, true);
+    read_changes(im, wf_dump_at(path, "catch_all"), service, true);
+}
+
 void wf_pagerduty_service_rules(struct wf_importer *im, Wf__Service *s, const char *id)
 {
     struct wf_rule_list l = {.im = im, .service = s};
@@ -230,7 +264,10 @@ void wf_pagerduty_service_rules(struct wf_importer *im, Wf__Service *s, const ch
     int sets_left = SETS_MAX;
     if (active ? json_is_false(active) : json_array_size(rules) > 0) {
         read_event_rules(&l, rules, false);
+        WF_DUMP_EACH (rule, rules)
+            read_changes(im, rule, id, false);
     } else {
+        read_path_changes(im, path, id);
         read_set(&l, path, "start", wf_when_constant(true), none, &sets_left);
         wf_rule_list_finish(&l, add_actions(im, none, wf_dump_at(path, "catch_all")));
     }
@@ -259,15 +296,27 @@ static void read_orchestration(struct wf_importer *im, json_t *v)
     WF_DUMP_EACH (rule, rules_of_set(path, "start")) {
         if (wf_dump_is(rule, "disabled", "true"))
             continue;
-        if (json_object_size(wf_dump_at(rule, "actions.dynamic_route_to")) > 0)
-            wf_rule_list_add(&l, title_of(rule),
-                             wf_when_unsupported(im, "the action", "dynamic_route_to"),
-                             (struct wf_rule_action){0});
-        else
-            wf_rule_list_add(&l, title_of(rule), read_expressions(im, rule),
-                             route_to(im, wf_dump_text(rule, "actions.route_to")));
+        bool dynamic = json_object_size(wf_dump_at(rule, "actions.dynamic_route_to")) > 0;
+        const char *to = dynamic ? "" : wf_dump_text(rule, "actions.route_to");
+        struct wf_import_condition when =
+            dynamic ? wf_when_unsupported(im, "the action", "dynamic_route_to")
+                    : read_expressions(im, rule);
+        size_t before = l.n;
+        wf_rule_list_add(&l, title_of(rule), when,
+                         dynamic ? (struct wf_rule_action){0} : route_to(im, to));
+        if (l.n > before)
+            continue;
+        // A history does not show which incidents came by the router.
+        Wf__UnimportedRule lost = WF__UNIMPORTED_RULE__INIT;
+        lost.title = wf_arena_printf(im->a, "rule \"%s\" of %s", title_of(rule), im->about);
+        lost.integration = to;
+        lost.changes_responders = true;
+        wf_import_unimported_rule(im, lost, when, wf_when_constant(true));
     }
     wf_rule_list_finish(&l, route_to(im, wf_dump_text(path, "catch_all.actions.route_to")));
+    WF_DUMP_EACH (global,
+                  wf_dump_optional(im, "orchestration_path", "/event_orchestrations/%s/global", id))
+        read_path_changes(im, global, "");
 }
 
 void wf_pagerduty_global_rules(struct wf_importer *im)
@@ -278,7 +327,9 @@ void wf_pagerduty_global_rules(struct wf_importer *im)
         struct wf_rule_list l = {.im = im, .service = inbox_of(im, "ruleset", v)};
         WF_DUMP_EACH (key, wf_dump_at(v, "routing_keys"))
             wf_import_key(im, l.service->name, "ruleset", wf_dump_string(key));
-        read_event_rules(&l, wf_dump_all(im, "rules", "/rulesets/%s/rules", wf_dump_text(v, "id")),
-                         true);
+        json_t *rules = wf_dump_all(im, "rules", "/rulesets/%s/rules", wf_dump_text(v, "id"));
+        read_event_rules(&l, rules, true);
+        WF_DUMP_EACH (rule, rules)
+            read_changes(im, rule, wf_dump_text(rule, "actions.route.value"), false);
     }
 }

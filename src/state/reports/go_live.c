@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/reports/go_live.h"
 
+#include <glib.h>
 #include <string.h>
 
 #include "base/limits/schedules.h"
@@ -27,14 +28,35 @@ static bool add_name(struct wf_arena *a, const char ***list, size_t *n, const ch
     return *name != '\0';
 }
 
-// Adds the services that route to this one, and the policies that their routes choose.
-static void read_inbound_routes(struct wf_state_reader *r, Wf__GoLiveCheck *s)
+// Returns a query for the documents of the routes from and to a service.
+static sqlite3_stmt *routes_naming(struct wf_state_reader *r, const char *service)
 {
-    sqlite3_stmt *q = wf_db_query(
+    return wf_db_query(
         r->db,
         "SELECT doc FROM named n CROSS JOIN things t ON t.kind = n.kind AND name = thing"
         " WHERE user = 'service/' || ? AND n.kind = ? LIMIT ?",
-        "sii", s->service, (int64_t)WF__CONFIG_CHANGED__THING_ROUTE, (int64_t)INBOUND_ROUTES_MAX);
+        "sii", service, (int64_t)WF__CONFIG_CHANGED__THING_ROUTE, (int64_t)INBOUND_ROUTES_MAX);
+}
+
+bool wf_service_suppresses(struct wf_state_reader *r, const char *service)
+{
+    struct wf_arena_mark mark = wf_arena_here(&r->arena);
+    const Wf__Service *s = (void *)wf_thing_find(r->db, &r->arena, &wf_kind_service, service);
+    bool intended = g_str_has_suffix(service, "-suppressed"), may_page = !s || *s->policy;
+
+    for (sqlite3_stmt *q = routes_naming(r, service); wf_db_next(r->db, q);) {
+        const Wf__Route *route = wf_row_doc(r->db, &r->arena, &wf__route__descriptor, q);
+        may_page |= !route || strcmp(route->service, service) == 0;
+        intended |= route && !route->use_target_routes && !*route->policy;
+    }
+    wf_arena_back(&r->arena, mark);
+    return intended && !may_page;
+}
+
+// Adds the services that route to this one, and the policies that their routes choose.
+static void read_inbound_routes(struct wf_state_reader *r, Wf__GoLiveCheck *s)
+{
+    sqlite3_stmt *q = routes_naming(r, s->service);
 
     while (wf_db_next(r->db, q)) {
         const Wf__Route *route = wf_row_doc(r->db, &r->arena, &wf__route__descriptor, q);

@@ -12,4 +12,8 @@ int wf_query_go_live_checks(struct wf_state_reader *r, const Wf__ListGoLiveCheck
 // Returns a live service that routes alerts to this service, or NULL. Leaves the reader's last response valid.
 const char *wf_state_live_source(struct wf_state_reader *r, const Wf__Service *service);
 
+// True if the service exists to record alerts without paging: it has no policy and no routes, and either
+// a route ends in it, or an import has named it NAME-suppressed. Leaves the reader's last response valid.
+bool wf_service_suppresses(struct wf_state_reader *r, const char *service);
+
 #endif

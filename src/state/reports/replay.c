@@ -5,11 +5,17 @@
 #include <string.h>
 
 #include "base/limits/state.h"
+#include "domain/pager/match/labels.h"
+#include "domain/pager/match/matcher.h"
+#include "domain/pager/match/signal.h"
 #include "proto/time.h"
+#include "state/core/db/rows.h"
 #include "state/core/queries/reader.h"
 #include "state/core/resources/things.h"
 #include "state/paging/forecast/forecast.h"
+#include "state/paging/rules/route.h"
 
+enum { REACTION_MS = 10000 };                 // nobody adds a responder sooner
 enum { SLACK_MS = 90000 };                    // by which the old pager may have been early or late
 static const wf_unix_ms LAST = INT64_MAX - 1; // for a doubt that any difference outweighs
 
@@ -32,6 +38,12 @@ static const wf_unix_ms LAST = INT64_MAX - 1; // for a doubt that any difference
     X(TOO_SHORT, UNKNOWN, "The alert ended just as its first page was due.") \
     X(ROUND_ROBIN, UNKNOWN, "The person is in this round robin, but whose turn it would have been is unknown.") \
     X(REPEATED, UNKNOWN, "The old pager paged somebody new in a repeat, and only the first round is replayed.") \
+    X(CHANGED_BY_RULE, UNKNOWN, "A rule that was not imported may have changed the alert, so what its sender sent is unknown.") \
+    X(EDITED, UNKNOWN, "Somebody changed the alert's priority, tags or responders, so what its sender sent is unknown.") \
+    X(MAYBE_MANUAL, UNKNOWN, "Somebody may have added a responder or assigned the alert, but the history does not say so.") \
+    X(ROUTED_BY_ID, UNKNOWN, "The routes match a responder's ID but not its name, and the sender may use either.") \
+    X(UNCONFIRMED, UNKNOWN, "Opsgenie lists a recipient whom Watchfire would not page, but shows no notification to them.") \
+    X(RECIPIENT_TIME, UNKNOWN, "Opsgenie lists a recipient from the beginning, and the history does not say when it paged them.") \
     X(WAIT_UNKNOWN, UNKNOWN, "The same person is paged after a wait, but PagerDuty does not record how long it waited.")
 #define NAME(code, outcome, text) code,
 #define ROW(code, outcome, text) {#code, WF__REPLAY_OUTCOME__##outcome, text},
@@ -59,6 +71,10 @@ struct replay {
     wf_unix_ms triggered, stopped;
     GArray *pages;       // struct page: each person's first
     wf_unix_ms found_at; // of the earliest difference so far
+    const struct wf_forecast *branches;
+    bool opsgenie;
+    bool unlogged; // people may have done things that the history lacks
+    bool several_responders;
 };
 
 static void add_rule(const struct replay *r, const char *kind, const char *name)
@@ -189,7 +205,7 @@ static void follow_turn(struct replay *r, struct wf_forecaster *f, struct page *
 static void read_branch(struct replay *r, struct wf_forecaster *f, const struct wf_forecast *b)
 {
     // PagerDuty opens an incident only after the wait.
-    int64_t unseen = strcmp(r->q->pager, "pagerduty") == 0 ? b->starts - r->triggered : 0;
+    int64_t unseen = r->opsgenie ? 0 : b->starts - r->triggered;
     bool low = b->urgency == WF__URGENCY__LOW;
     const struct page here = {.branch = b};
 
@@ -229,6 +245,21 @@ static bool replaces_somebody(const struct replay *r, wf_unix_ms at)
     return false;
 }
 
+// True if Opsgenie may have listed the person at the beginning, and paged them when Watchfire would.
+static bool is_listed_early(const struct replay *r, const Wf__PastPage *old, struct page p)
+{
+    return r->opsgenie && !r->q->recipients_when_due && wf_timestamp_ms(old->at) < p.at &&
+           (is_near(old, r->triggered) || is_near(old, p.branch->starts));
+}
+
+// True if the page is the first for one of several responders, and the old pager did not send it then.
+static bool may_be_added_later(const struct replay *r, const Wf__PastPage *old, struct page p)
+{
+    return r->unlogged && r->branches->next && r->out->n_old_pages > 0 &&
+           p.at == p.branch->round.people[0]->at && p.at <= r->stopped &&
+           (!old || p.at < wf_timestamp_ms(old->at));
+}
+
 // first: when Watchfire would send its first page.
 static void check_new_page(struct replay *r, struct page p, wf_unix_ms first)
 {
@@ -243,8 +274,15 @@ static void check_new_page(struct replay *r, struct page p, wf_unix_ms first)
     }
     if (old && is_near(old, p.at))
         return;
+    if (old && is_listed_early(r, old, p)) {
+        if (!old->unconfirmed || p.at == first || p.at <= r->stopped)
+            differ(r, RECIPIENT_TIME, LAST, p);
+        return;
+    }
     if (replaces_somebody(r, p.at))
         differ(r, OTHER_PERSON, p.at, p);
+    else if (may_be_added_later(r, old, p))
+        differ(r, MAYBE_MANUAL, p.at, p);
     else if (old && p.at < wf_timestamp_ms(old->at))
         differ(r, PAGES_EARLIER, p.at, p);
     else if (old)
@@ -264,13 +302,68 @@ static void check_old_page(struct replay *r, const Wf__PastPage *old, const stru
 
     if (b->policy->repeats > 0 && steps > 0 && b->urgency == WF__URGENCY__HIGH)
         round_ends = b->round.step_at[steps - 1] + wf_step_wait_ms(b->policy->steps[steps - 1]);
-    if (r->pages->len == 0)
+    bool missing = !own || (b->round.n_people == 0 && own->at > r->stopped + SLACK_MS);
+    bool manual =
+        r->unlogged && (r->several_responders || old->owner) && at > r->triggered + REACTION_MS;
+
+    if (missing && old->unconfirmed)
+        differ(r, UNCONFIRMED, LAST, here);
+    else if (missing && manual)
+        differ(r, MAYBE_MANUAL, at + SLACK_MS - 1, here);
+    else if (r->pages->len == 0)
         differ(r, NO_PEOPLE, at, here);
     else if (!*old->user)
         differ(r, UNKNOWN_PERSON, at - SLACK_MS, here);
-    else if (!own || (b->round.n_people == 0 && own->at > r->stopped + SLACK_MS))
+    else if (missing)
         differ(r, at >= round_ends ? REPEATED : MISSING_PERSON, at + SLACK_MS - 1, here);
 }
+
+// --- rules that were not imported ----------------------------------------------------------------
+
+// True if the service's urgency or routes depend on the label, or with "", on any label.
+static bool depends_on(const struct replay *r, struct wf_db *db, const char *service,
+                       const char *label)
+{
+    const Wf__Service *s = (void *)wf_thing_find(db, r->a, &wf_kind_service, service);
+    bool any = !*label, found = s && (s->urgent_from || s->always_urgent_from) &&
+                                (any || strcmp(label, "severity") == 0);
+    struct wf_matcher m;
+
+    for (sqlite3_stmt *q = wf_routes_of(db, service); wf_db_next(db, q);) {
+        const Wf__Route *route = wf_row_doc(db, r->a, &wf__route__descriptor, q);
+        if (!route)
+            continue;
+        found |= *route->to_label && (any || strcmp(label, route->to_label) == 0);
+        found |= route->n_detail_matchers > 0 && (any || strcmp(label, "details") == 0);
+        for (size_t i = 0; i < route->n_matchers && !found; i++)
+            found = any || wf_matcher_read(route->matchers[i], &m) || strcmp(m.name, label) == 0;
+    }
+    return found;
+}
+
+// Returns a rule that may have changed the alert in a way that decides who is paged, or NULL.
+static const Wf__UnimportedRule *changed_by(const struct replay *r, struct wf_db *db,
+                                            const Wf__Signal *signal)
+{
+    int64_t steps = wf_route_steps(signal);
+
+    for (size_t i = 0; i < r->q->n_unimported_rules; i++) {
+        const Wf__UnimportedRule *rule = r->q->unimported_rules[i];
+        if ((*rule->integration && strcmp(rule->integration, r->alert->integration) != 0) ||
+            (wf_matchers_test(rule->matchers, rule->n_matchers, r->alert->service, signal,
+                              WF_ANY_RECIPIENT, &steps) == WF_MATCH_NO &&
+             steps >= 0))
+            continue;
+        bool matters = rule->changes_responders;
+        for (size_t k = 0; k < r->out->n_services && !matters; k++)
+            matters = depends_on(r, db, r->out->services[k], rule->label);
+        if (matters)
+            return rule;
+    }
+    return NULL;
+}
+
+// --- one alert -----------------------------------------------------------------------------------
 
 static void replay_alert(struct replay *r, struct wf_forecaster *f, const Wf__Signal *signal)
 {
@@ -289,7 +382,11 @@ static void replay_alert(struct replay *r, struct wf_forecaster *f, const Wf__Si
         differ(r, service ? INCOMPLETE : NO_SERVICE, 0, (struct page){0});
         return;
     }
-    const struct wf_forecast *branches = wf_forecast(f, r->a, service, signal, r->triggered);
+    signal = wf_signal_fit(r->a, signal);
+    const Wf__Label *responders = wf_label_find(signal, "responder");
+    r->several_responders = responders && responders->n_more_values > 0;
+    const struct wf_forecast *branches = r->branches =
+        wf_forecast(f, r->a, service, signal, r->triggered);
     const struct wf_forecast *suspect = branches; // if somebody is missing
     read_branch(r, f, branches);
     for (const struct wf_forecast *b = branches->next; b; b = b->next) {
@@ -303,11 +400,35 @@ static void replay_alert(struct replay *r, struct wf_forecaster *f, const Wf__Si
         check_new_page(r, g_array_index(r->pages, struct page, i), first);
     for (size_t i = 0; i < r->out->n_old_pages; i++)
         check_old_page(r, r->out->old_pages[i], suspect);
+    const Wf__UnimportedRule *rule = changed_by(r, f->db, signal);
+    if (rule)
+        r->out->unimported_rule = rule->title;
+    if (rule || r->alert->edited)
+        differ(r, rule ? CHANGED_BY_RULE : EDITED, INT64_MIN, (struct page){0});
+}
+
+// by_id is for a second try, with the responders' IDs instead of their names. It returns NULL unless
+// that try agrees with the old pager.
+static const Wf__ReplayedAlert *replay_as(struct replay r, struct wf_forecaster *f,
+                                          const Wf__Signal *signal, bool by_id)
+{
+    g_autoptr(GArray) pages = g_array_new(false, false, sizeof(struct page));
+
+    r.pages = pages;
+    r.out = WF_NEW(r.a, Wf__ReplayedAlert, wf__replayed_alert__init);
+    f->on_call = (struct wf_on_call_source){on_call_then, &r};
+    replay_alert(&r, f, signal);
+    f->on_call = (struct wf_on_call_source){0};
+    if (by_id && r.out->outcome != WF__REPLAY_OUTCOME__SAME)
+        return NULL;
+    if (by_id)
+        differ(&r, ROUTED_BY_ID, INT64_MIN, (struct page){.branch = r.branches});
+    return r.out;
 }
 
 int wf_state_replay(struct wf_state_reader *reader, const Wf__ReplayAlertsRequest *q,
-                    const Wf__Signal *const *signals, struct wf_arena *a, Wf__ReplayedAlert **out,
-                    struct wf_err *err)
+                    const struct wf_replay_signal *signals, struct wf_arena *a,
+                    Wf__ReplayedAlert **out, struct wf_err *err)
 {
     bool begun = wf_reader_begin(reader);
     WF_SCOPED_FORECASTER(f, reader->db);
@@ -315,15 +436,17 @@ int wf_state_replay(struct wf_state_reader *reader, const Wf__ReplayAlertsReques
     f.rules_only = true;
     for (size_t i = 0; i < q->n_alerts; i++) {
         struct wf_arena_mark mark = wf_arena_here(&reader->arena);
-        g_autoptr(GArray) pages = g_array_new(false, false, sizeof(struct page));
-        Wf__ReplayedAlert result = WF__REPLAYED_ALERT__INIT;
-        struct replay r = {q,       &reader->arena, q->alerts[i],
-                           &result, .pages = pages, .found_at = INT64_MAX};
+        struct replay r = {q, &reader->arena, q->alerts[i], .found_at = INT64_MAX};
         r.triggered = wf_timestamp_ms(r.alert->triggered_at);
         r.stopped = wf_timestamp_ms(r.alert->stopped_at);
-        f.on_call = (struct wf_on_call_source){on_call_then, &r};
-        replay_alert(&r, &f, signals[i]);
-        out[i] = wf_arena_clone(a, &result.base);
+        r.opsgenie = strcmp(q->pager, "opsgenie") == 0;
+        r.unlogged = r.opsgenie && !r.alert->activity_known;
+        const Wf__ReplayedAlert *result = replay_as(r, &f, signals[i].by_name, false);
+        bool differs = result->outcome != WF__REPLAY_OUTCOME__SAME &&
+                       result->outcome != WF__REPLAY_OUTCOME__UNKNOWN;
+        const Wf__ReplayedAlert *by_id =
+            differs && signals[i].by_id ? replay_as(r, &f, signals[i].by_id, true) : NULL;
+        out[i] = wf_arena_clone(a, by_id ? &by_id->base : &result->base);
         wf_arena_back(&reader->arena, mark);
     }
     return wf_reader_end(reader, begun, WF_OK, err);

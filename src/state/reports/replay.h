@@ -8,9 +8,15 @@
 #include "state/state.h"
 #include "watchfire/v1/migration.pb-c.h"
 
-// signals has the parsed body of each alert, or NULL. out gets a result for each alert, in the arena.
+// The parsed body of an alert, or NULL. A history does not say whether the sender has named the responders.
+struct wf_replay_signal {
+    const Wf__Signal *by_name, *by_id;
+};
+
+// Takes a signal for each alert, and valid matchers in the rules. out gets a result for each alert, in
+// the arena.
 int wf_state_replay(struct wf_state_reader *reader, const Wf__ReplayAlertsRequest *q,
-                    const Wf__Signal *const *signals, struct wf_arena *a, Wf__ReplayedAlert **out,
-                    struct wf_err *err);
+                    const struct wf_replay_signal *signals, struct wf_arena *a,
+                    Wf__ReplayedAlert **out, struct wf_err *err);
 
 #endif

@@ -28,6 +28,7 @@ static void keep(struct wf_import_merge *m, ProtobufCMessage *row)
         key->name = wf_field_text(row, "name");
         key->service = wf_field_text(row, "service");
         wf_setup_add(m->cluster, &key->base);
+        g_ptr_array_add(m->keys, row);
     } else {
         wf_setup_add(m->cluster, row);
     }

@@ -21,7 +21,7 @@ const char *wf_imported_fields(const ProtobufCMessageDescriptor *type)
         {"Policy", "display_name owner_team steps repeats"},
         {"Service",
          "display_name owner_team policy urgent_from never_urgent support_hours time_zone "
-         "always_urgent_from wait_before_paging ack_timeout idle_timeout"},
+         "always_urgent_from wait_before_paging ack_timeout idle_timeout fixed_responders"},
         {"Route",
          "owner_team service position matchers detail_matchers hours outside_hours time_zone "
          "to_service to_label use_target_routes policy wait_before_paging"},
@@ -87,7 +87,9 @@ const char *wf_imported_text(struct wf_setup *s, const ProtobufCMessage *m, wf_u
 int64_t wf_imported_fingerprint(struct wf_setup *s, const ProtobufCMessage *m, wf_unix_ms now)
 {
     struct wf_arena_mark mark = wf_arena_here(&s->arena);
-    const char *text = wf_imported_text(s, m, now, FINGERPRINT_BASE);
+    const char *text = m->descriptor == &wf__hashed_key__descriptor
+                           ? wf_field_text(m, "name")
+                           : wf_imported_text(s, m, now, FINGERPRINT_BASE);
     uint8_t hash[WF_HASH_SIZE];
 
     wf_hash_pair(text, strlen(text), "", 0, hash);

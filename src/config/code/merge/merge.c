@@ -221,6 +221,8 @@ bool wf_import_merge(struct wf_import_merge *m)
     m->resources = g_ptr_array_new();
     m->items = g_ptr_array_new();
     m->schedules = g_ptr_array_new();
+    m->leftovers = g_ptr_array_new();
+    m->keys = g_ptr_array_new();
     m->accounts = g_hash_table_new(g_str_hash, g_str_equal);
     m->records = g_hash_table_new(g_str_hash, g_str_equal);
     m->old_ids = g_hash_table_new(g_str_hash, g_str_equal);
@@ -238,6 +240,7 @@ bool wf_import_merge(struct wf_import_merge *m)
     find_removed(m, &wf__route__descriptor, &wf__service__descriptor);
     find_removed(m, &wf__heartbeat__descriptor, &wf__service__descriptor);
     find_removed(m, &wf__override__descriptor, &wf__schedule__descriptor);
+    wf_import_merge_leftovers(m);
     g_autoptr(GHashTable) used = used_by_live_services(m);
     for (unsigned i = 0; i < m->resources->len; i++) {
         Wf__ImportedResource *r = m->resources->pdata[i];
@@ -252,6 +255,8 @@ void wf_import_merge_free(struct wf_import_merge *m)
     g_hash_table_unref(m->old_ids);
     g_hash_table_unref(m->records);
     g_hash_table_unref(m->accounts);
+    g_ptr_array_unref(m->keys);
+    g_ptr_array_unref(m->leftovers);
     g_ptr_array_unref(m->schedules);
     g_ptr_array_unref(m->items);
     g_ptr_array_unref(m->resources);

@@ -24,8 +24,10 @@ struct wf_import_merge {
     GPtrArray *resources; // Wf__ImportedResource
     GPtrArray *items;     // the struct wf_item of each
     GPtrArray *schedules; // Wf__ScheduleComparison
+    GPtrArray *leftovers; // Wf__ImportLeftover
 
     // For this folder.
+    GPtrArray *keys;      // Wf__RoutingKey
     GHashTable *accounts; // Wf__Account by name
     GHashTable *records;  // Wf__ImportRecord by source
     GHashTable *old_ids;  // by wf_import_merge_subject()
@@ -51,5 +53,7 @@ bool wf_import_merge_read_cluster(struct wf_import_merge *m);
 bool wf_import_merge_read_schedules(struct wf_import_merge *m);
 // names.c: renames the dump's resources, and drops the contacts of accounts that are in use.
 void wf_import_merge_names(struct wf_import_merge *m);
+// leftovers.c: fills leftovers, and sets key_id in the report's names.
+void wf_import_merge_leftovers(struct wf_import_merge *m);
 
 #endif

@@ -211,7 +211,7 @@ static void index_old_ids(const struct naming *n)
     const Wf__ImportReport *r = n->m->dump->report;
 
     g_hash_table_remove_all(n->m->old_ids);
-    for (size_t i = 0; i < r->n_names; i++)
+    for (size_t i = r->n_names; i-- > 0;) // the first ID of a resource counts
         g_hash_table_insert(n->m->old_ids, key_of(n, r->names[i]->kind, r->names[i]->name),
                             wf_arena_text(n->a, r->names[i]->old_id));
 }

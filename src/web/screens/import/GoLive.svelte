@@ -57,7 +57,7 @@
   );
   const hasHistory = $derived(migration.pager !== 'grafana-oncall');
   const checks = (row: GoLiveCheck): Check[] =>
-    checksOf(row, $answer.data!.keys, migration.compared?.schedules, migration.replay?.alerts).filter(
+    checksOf(row, $answer.data!.keys, migration.compared, migration.replay?.alerts).filter(
       ({ label }) => hasHistory || label !== 'Replay',
     );
 
@@ -77,8 +77,9 @@
       const { pager, dump, keys, history } = migration;
       forget();
       answer.reload();
-      const { names } = (migration.compared = await preview(pager, dump!, pager === 'opsgenie' ? keys : undefined));
-      if (history && hasHistory) migration.replay = await replay(history, pager, names, (share) => (progress = share));
+      const compared = (migration.compared = await preview(pager, dump!, pager === 'opsgenie' ? keys : undefined));
+      if (history && hasHistory)
+        migration.replay = await replay(history, pager, compared, (share) => (progress = share));
     });
   }
 
@@ -170,6 +171,7 @@
               </div>
             {/each}
           </dl>
+          {#each results.filter(({ advice }) => advice) as { label, advice } (label)}<small>{advice}</small>{/each}
           {@render shadowTargets(row)}
         </div>
       </section>
@@ -189,8 +191,8 @@
     onclose={() => (leaving = undefined)}
   >
     <p>Its alerts will page. Alerts that are still open page at once, so resolve stale alerts first.</p>
-    {#each checks(leaving).filter(({ tone }) => tone !== 'ok') as { label, tone, text } (label)}
-      <p class={tone}><b>{label}:</b> <bdi>{text}</bdi></p>
+    {#each checks(leaving).filter(({ tone }) => tone !== 'ok') as { label, tone, text, advice } (label)}
+      <p class={tone}><b>{label}:</b> <bdi>{text}</bdi>{advice ? `. ${advice}` : ''}</p>
     {/each}
     {@render shadowTargets(leaving)}
   </Dialog>

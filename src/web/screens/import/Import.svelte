@@ -1,6 +1,6 @@
 <!-- Imports the configuration of Opsgenie, PagerDuty or Grafana OnCall from a dump. -->
 <script lang="ts">
-  import { ImportStatus, type ImportedResource } from '$proto/config_pb';
+  import { ImportStatus, type ImportedResource, type ImportLeftover } from '$proto/config_pb';
   import { count } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
   import PageHead from '../../parts/PageHead.svelte';
@@ -10,6 +10,7 @@
   import Snippet from '../monitoring/Snippet.svelte';
   import Confirmations from './Confirmations.svelte';
   import { apply, contactsOf, PAGERS, preview, problemOf, type Preview } from './importer';
+  import Leftovers from './Leftovers.svelte';
   import { migration } from './migration.svelte';
   import Summary from './Summary.svelte';
 
@@ -27,6 +28,7 @@
   let chosen = $state.raw<ImportedResource[]>([]),
     problem = $state('');
   let done = $state(0);
+  let leftovers = $state.raw<ImportLeftover[]>([]); // they stay listed after the import
   let wantsBackup = $state(false);
   const backup = $derived(wantsBackup && pager !== 'grafana-oncall');
   const reading = new Sending(),
@@ -36,6 +38,7 @@
 
   function reset() {
     previewed = failures = undefined;
+    leftovers = [];
     reading.error = importing.error = '';
   }
 
@@ -46,6 +49,7 @@
       const response = await preview(pager, dump![0], pager === 'opsgenie' ? keys?.[0] : undefined, backup);
       await choose(response.resources.filter(({ change, recommended }) => change && recommended));
       previewed = response;
+      leftovers = response.leftovers;
       Object.assign(migration, { pager, dump: dump![0], keys: pager === 'opsgenie' ? keys?.[0] : undefined });
     });
   }
@@ -97,7 +101,7 @@
           </p>
           <Snippet
             title="Run this, then paste the API key and press Enter"
-            text={`umask 077; read -rs API_KEY; export API_KEY; bash dump-pager.sh ${pager} > dump.jsonl`}
+            text={`umask 077; read -rs API_KEY; export API_KEY; sh dump-pager.sh ${pager} > dump.jsonl`}
           />
         </div>
       </section>
@@ -146,6 +150,12 @@
           <h2>Review and import</h2>
         </header>
         <div class="body stack">
+          {#if leftovers.length}
+            <p class="notice warn">
+              {count(leftovers.length, 'resource was', 'resources were')} removed in your old pager. The import keeps what
+              is listed below this preview.
+            </p>
+          {/if}
           <Summary preview={previewed} {chosen} onchoose={choose} />
           <Problem text={problem && `This cannot be imported. ${problem}`} />
         </div>
@@ -191,6 +201,7 @@
         </div>
       </section>
     {/if}
+    <Leftovers {leftovers} />
     <Problem
       text={importing.error && `${importing.error}\nWhat was imported so far stays. Preview again to import the rest.`}
     />

@@ -33,6 +33,7 @@
       <li>
         <span class="grow">
           <b>{example.description}</b>
+          {#if example.unimportedRule}<small>In your old pager: <bdi>{example.unimportedRule}</bdi></small>{/if}
           <small class="rules">
             {#each example.rules as rule (rule.kind)}
               {const kind = $derived(rule.kind as keyof typeof paths)}

@@ -1,23 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 // The checks of one service before it goes live. What has not been checked never counts as passed.
-import type { ScheduleComparison } from '$proto/config_pb';
-import { ReplayOutcome, type ReplayedAlert, type GoLiveCheck } from '$proto/migration_pb';
+import type { ImportedName, ScheduleComparison } from '$proto/config_pb';
+import { ReplayOutcome, type GoLiveCheck } from '$proto/migration_pb';
 import type { RoutingKey } from '$proto/service_pb';
 import { local, moment } from '../../api/time';
 import { count } from '../../api/words';
 import { resourceName } from '../../shell/names.svelte';
 import { nameOf } from '../../shell/who.svelte';
-import { countOf } from './history';
+import { countOf, type Replayed } from './history';
+import type { Preview } from './importer';
 
 export interface Check {
   label: string;
   tone: 'ok' | 'warn' | '';
   text: string;
   href?: string;
+  advice?: string;
 }
 type Result = Omit<Check, 'label'>;
 
 const NOT_CHECKED: Result = { tone: '', text: 'Not checked' };
+const EVIDENCE_ALERTS = 10,
+  EVIDENCE_PERCENT = 75; // base/limits/replay.h
+const MORE_EVIDENCE =
+  'For more evidence, run the service in shadow mode with real traffic, and check its alerts against your old pager.';
 
 export const some = (names: string[], shown = 3): string =>
   names.slice(0, shown).join(', ') + (names.length > shown ? ` and ${names.length - shown} more` : '');
@@ -39,18 +45,19 @@ function checkSchedules({ schedules }: GoLiveCheck, compared?: ScheduleCompariso
   return { tone: 'ok', text: count(own.length, 'schedule agrees', 'schedules agree') };
 }
 
-function checkReplay({ service }: GoLiveCheck, replayed?: ReplayedAlert[]): Result {
-  if (!replayed) return NOT_CHECKED;
-  const own = replayed.filter(({ services }) => services.includes(service));
-  const same = countOf(own, ReplayOutcome.SAME),
-    unknown = countOf(own, ReplayOutcome.UNKNOWN);
-  const differing = own.length - same - unknown;
-  if (differing)
-    return { tone: 'warn', text: `${count(differing, 'alert differs', 'alerts differ')}, of ${own.length}` };
-  if (unknown) return { tone: '', text: `${same} agree, ${unknown} cannot be compared` };
-  return same
-    ? { tone: 'ok', text: count(same, 'alert agrees', 'alerts agree') }
-    : { tone: '', text: 'No past alerts' };
+// own: the past alerts that pass through the service.
+function checkReplay(own?: Replayed[]): Result {
+  if (!own) return NOT_CHECKED;
+  if (!own.length) return { tone: '', text: 'No past alerts', advice: MORE_EVIDENCE };
+  const compared = own.length - countOf(own, ReplayOutcome.UNKNOWN),
+    differing = compared - countOf(own, ReplayOutcome.SAME);
+  const evidence = `${compared} of ${count(own.length, 'alert')} compared`;
+  const rules = [...new Set(own.map(({ unimportedRule }) => unimportedRule))].filter(Boolean);
+  if (differing) return { tone: 'warn', text: `${count(differing, 'alert differs', 'alerts differ')}; ${evidence}` };
+  if (rules.length) return { tone: 'warn', text: `${evidence}. Not imported: ${some(rules)}`, advice: MORE_EVIDENCE };
+  return compared >= EVIDENCE_ALERTS && 100 * compared >= EVIDENCE_PERCENT * own.length
+    ? { tone: 'ok', text: `${evidence}, and they agree` }
+    : { tone: '', text: `${evidence}, which is too few`, advice: MORE_EVIDENCE };
 }
 
 function checkPeople({ policies, notWoken, people: total }: GoLiveCheck): Result {
@@ -61,21 +68,44 @@ function checkPeople({ policies, notWoken, people: total }: GoLiveCheck): Result
     : { tone: 'warn', text: 'Nobody to page' };
 }
 
-function checkKeys({ service, routedFrom }: GoLiveCheck, keys: RoutingKey[]): Result {
-  const own = keys.filter((key) => key.service === service || routedFrom.includes(key.service));
-  const unused = own.filter(({ lastUsedAt }) => !lastUsedAt).map(({ name }) => name);
-  if (own.length && !unused.length) return { tone: 'ok', text: `${count(own.length, 'key')} in use` };
-  return { tone: 'warn', text: own.length ? `Never used: ${some(unused)}` : 'No key', href: '/integrations' };
+// The key of a service that routes to this one counts only if its past alerts have come here.
+function checkKeys(
+  { service, routedFrom }: GoLiveCheck,
+  keys: RoutingKey[],
+  names: ImportedName[],
+  own?: Replayed[],
+): Result {
+  const sent = new Set(own?.map(({ integration }) => integration));
+  const senders = names.filter(({ oldId, oldName, name }) => oldName && (own ? sent.has(oldId) : name === service));
+  const missing = senders.filter(({ keyId }) => !keyId).map(({ oldName }) => oldName);
+  const reaching = keys.filter((key) => key.service === service || senders.some(({ keyId }) => keyId === key.id));
+  const unused = reaching.filter(({ lastUsedAt }) => !lastUsedAt).map(({ name }) => name);
+  const href = '/integrations';
+  if (missing.length)
+    return {
+      tone: 'warn',
+      text: `No key for ${some(missing)}`,
+      href,
+      advice:
+        'Alerts without a key are refused. Import again with the key, or create an integration with the same name.',
+    };
+  if (unused.length) return { tone: 'warn', text: `Never used: ${some(unused)}`, href };
+  if (reaching.length)
+    return { tone: 'ok', text: `${count(reaching.length, 'key')} in use: ${some(reaching.map(({ name }) => name))}` };
+  return keys.some((key) => routedFrom.includes(key.service))
+    ? {
+        tone: '',
+        text: `No key of its own. Alerts may come from ${some(routedFrom.map((name) => resourceName('service', name)))}`,
+      }
+    : { tone: 'warn', text: 'No key', href };
 }
 
-export const checksOf = (
-  service: GoLiveCheck,
-  keys: RoutingKey[],
-  compared?: ScheduleComparison[],
-  replayed?: ReplayedAlert[],
-): Check[] => [
-  { label: 'Schedules', ...checkSchedules(service, compared) },
-  { label: 'Replay', ...checkReplay(service, replayed) },
-  { label: 'People', ...checkPeople(service) },
-  { label: 'Integration keys', ...checkKeys(service, keys) },
-];
+export function checksOf(service: GoLiveCheck, keys: RoutingKey[], compared?: Preview, replayed?: Replayed[]): Check[] {
+  const own = replayed?.filter(({ services }) => services.includes(service.service));
+  return [
+    { label: 'Schedules', ...checkSchedules(service, compared?.schedules) },
+    { label: 'Replay', ...checkReplay(own) },
+    { label: 'People', ...checkPeople(service) },
+    { label: 'Integration keys', ...checkKeys(service, keys, compared?.names ?? [], own) },
+  ];
+}

@@ -15,14 +15,17 @@ import {
 import { client } from '../../api/client';
 import { DAY, moment, wire } from '../../api/time';
 import { count } from '../../api/words';
-import { PAGERS, patient, refusal } from './importer';
+import { PAGERS, patient, refusal, textOf, type Preview } from './importer';
 
 const FILE_MIB = 256,
   BATCH_ALERTS = 200,
   BATCH_BYTES = 256 * 1024; // base/limits/replay.h
 
+// With the old pager's ID of the alert's integration.
+export type Replayed = ReplayedAlert & { integration: string };
+
 export interface Replay {
-  alerts: ReplayedAlert[];
+  alerts: Replayed[];
   csv: string;
 }
 
@@ -45,7 +48,7 @@ async function readLines(file: File, pager: string): Promise<HistoryLine[]> {
   if (file.size > FILE_MIB * 2 ** 20)
     throw refusal(`${file.name} is larger than ${FILE_MIB} MiB. Export fewer days with HISTORY_DAYS.`);
   const lines: HistoryLine[] = [];
-  for (const [index, text] of (await file.text()).split('\n').entries()) {
+  for (const [index, text] of (await textOf(file)).split('\n').entries()) {
     if (!text.trim()) continue;
     const line = parseLine(text);
     if (!lines.length && line?.pager !== pager) break;
@@ -62,6 +65,7 @@ function replaceIds(alerts: PastAlert[], timelines: PastTimeline[], names: Impor
   const known = new Map(names.map(({ kind, oldId, name }) => [`${kind} ${oldId}`, name]));
   const nameOf = (kind: string, id: string): string => known.get(`${kind} ${id}`) ?? '';
   for (const alert of alerts) {
+    alert.integration = alert.service;
     alert.service = nameOf('integration', alert.service);
     for (const page of alert.pages) page.user = nameOf('user', page.user);
   }
@@ -91,7 +95,7 @@ function batch(next: PastAlert[], timelines: PastTimeline[]): { alerts: PastAler
 export async function replay(
   file: File,
   pager: string,
-  names: ImportedName[],
+  { names, unimportedRules }: Preview,
   onprogress: (share: number) => void,
 ): Promise<Replay> {
   const lines = await readLines(file, pager);
@@ -99,12 +103,16 @@ export async function replay(
     .flatMap(({ alert }) => alert ?? [])
     .sort((a, b) => moment(a.triggeredAt) - moment(b.triggeredAt));
   const timelines = lines.flatMap(({ timeline }) => timeline ?? []);
+  const { recipientsWhenDue } = lines.at(-1)!;
   const result: Replay = { alerts: [], csv: '' };
   replaceIds(alerts, timelines, names);
   for (let sent = 0; sent < alerts.length;) {
     const request = batch(alerts.slice(sent, sent + BATCH_ALERTS), timelines);
-    const response = await client(MigrationService).replayAlerts({ pager, ...request }, patient);
-    result.alerts.push(...response.alerts);
+    const response = await client(MigrationService).replayAlerts(
+      { pager, unimportedRules, recipientsWhenDue, ...request },
+      patient,
+    );
+    result.alerts.push(...response.alerts.map((one, i) => ({ ...one, integration: request.alerts[i].integration })));
     result.csv = (result.csv || response.csvHeader) + response.csvRows;
     sent += request.alerts.length;
     onprogress(sent / alerts.length);
@@ -132,6 +140,6 @@ export function differencesOf(alerts: ReplayedAlert[]): ReplayedAlert[][] {
   const rank = ([{ outcome }]: ReplayedAlert[]): number => (outcome === ReplayOutcome.NOBODY ? 0 : outcome);
   for (const alert of alerts)
     if (alert.outcome !== ReplayOutcome.SAME)
-      (groups[JSON.stringify([alert.cause, alert.step, alert.rules])] ??= []).push(alert);
+      (groups[JSON.stringify([alert.cause, alert.step, alert.rules, alert.unimportedRule])] ??= []).push(alert);
   return Object.values(groups).sort((a, b) => rank(a) - rank(b) || b.length - a.length);
 }

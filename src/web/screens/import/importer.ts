@@ -41,8 +41,15 @@ const tooLarge = () =>
     'This dump is too large to import in the browser. The migration guide shows how to import it from a terminal.',
   );
 
+// PowerShell and Notepad write UTF-16 with a byte order mark.
+export async function textOf(file: File): Promise<string> {
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const encoding = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[bytes.subarray(0, 2).join()];
+  return new TextDecoder(encoding).decode(bytes);
+}
+
 async function keysLine(file: File) {
-  const keys = parseKeys(await file.text());
+  const keys = parseKeys(await textOf(file));
   if (typeof keys === 'string')
     throw refusal(
       `${file.name}, ${keys}. It must be a JSON object with a key for each integration, such as {"Prometheus": "KEY"}.`,
@@ -51,7 +58,8 @@ async function keysLine(file: File) {
 }
 
 async function compress(dump: File, keys?: File) {
-  const whole = new Blob([dump, keys ? await keysLine(keys) : '']);
+  if (dump.size >= 2 * DUMP_MAX) throw tooLarge(); // even in UTF-16
+  const whole = new Blob([await textOf(dump), keys ? await keysLine(keys) : '']);
   if (whole.size >= DUMP_MAX) throw tooLarge();
   const bytes = await new Response(whole.stream().pipeThrough(new CompressionStream('gzip'))).arrayBuffer();
   if (bytes.byteLength > COMPRESSED_MAX) throw tooLarge();

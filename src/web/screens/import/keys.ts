@@ -19,6 +19,7 @@ export function parseKeys(text: string): Record<string, string> | string {
   if (!take(/\{/y)) return fault('expected {');
   while (!take(/\}/y)) {
     if (keys.size && !take(/,/y)) return fault('expected a comma or }');
+    if (keys.size && take(/\}/y)) break; // a comma after the last key
     const name = take(STRING);
     if (!name) return fault('expected a name in double quotes');
     if (keys.has(JSON.parse(name))) return fault('this integration is listed twice');

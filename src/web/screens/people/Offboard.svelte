@@ -17,7 +17,7 @@
   import Conflicts from '../oncall/Conflicts.svelte';
   import { Preview, withNames } from './preview.svelte';
 
-  const { name, onclose }: { name: string; onclose: () => void } = $props();
+  const { name, onclose, onremoved }: { name: string; onclose: () => void; onremoved?: () => void } = $props();
   const id = $props.id(),
     access = client(AccessService);
   let owner = $state(untrack(() => (name === me.name ? [] : [me.name]))),
@@ -43,6 +43,7 @@
 
   async function submit() {
     for (let more = true; more;) ({ more } = await access.revokeRole({ ...request }));
+    onremoved?.();
   }
 </script>
 
