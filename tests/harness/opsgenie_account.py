@@ -26,11 +26,11 @@ TEAMS = {"App": ["ann", "bob", "cyd"], "DB": ["dee", "eli", "ida"], "Web": ["fay
 # Each rule is (minutes, type, name, notifyType).
 ESCALATIONS = {
     "App": [(0, "schedule", "App", "default"), (10, "schedule", "App", "next"), (20, "user", "hal", "default")],
-    "DB": [(0, "schedule", "DB", "default"), (15, "schedule", "DB", "previous")],
+    "Databases": [(0, "schedule", "DB", "default"), (15, "schedule", "DB", "previous")],
     "Web": [(0, "schedule", "Web", "default"), (10, "user", "hal", "default")],
     "Web slow": [(5, "schedule", "Web", "default")]}
 # Each rule is (condition, escalation). The last one is the default.
-ROUTING = {"App": [(("tags", "contains", "staging"), None), (None, "App")], "DB": [(None, "DB")],
+ROUTING = {"App": [(("tags", "contains", "staging"), None), (None, "App")], "DB": [(None, "Databases")],
            "Web": [(("priority", "less-than", "P2"), "Web slow"), (None, "Web")], "Lab": [(None, None)]}
 
 

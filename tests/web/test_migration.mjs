@@ -21,7 +21,7 @@ const person = (id, fullName) => ({
 const maria = person('maria', 'Maria Keller'),
   bob = person('bob', 'Bob Okafor');
 
-function dump(order) {
+function dump(order, enabled = true) {
   const periods = Array.from({ length: 50 }, (_, i) => ({
     startDate: day(7 * i),
     endDate: day(7 * i + 7),
@@ -29,7 +29,7 @@ function dump(order) {
   }));
   const rotation = { id: 'r', name: 'Weekly', startDate: day(0), type: 'weekly', participants: order };
   const answers = {
-    '/v2/users': [maria, bob],
+    '/v2/users': order,
     '/v2/teams': [{ id: 't', name: 'Payments' }],
     '/v2/teams/t': { members: [{ user: maria }, { user: bob }] },
     '/v2/teams/t/routing-rules': [{ isDefault: true, notify: { type: 'escalation', id: 'e' } }],
@@ -38,7 +38,7 @@ function dump(order) {
     '/v2/escalations': [
       { id: 'e', name: 'Standard', rules: [{ notifyType: 'default', recipient: { type: 'schedule', id: 's' } }] },
     ],
-    '/v2/integrations': [{ id: 'i', name: 'Default API', type: 'API' }],
+    '/v2/integrations': [{ id: 'i', name: 'Default API', type: 'API', enabled }],
   };
   return jsonLines(Object.entries(answers).map(([path, data]) => ({ path, answer: { data } })));
 }
@@ -107,7 +107,7 @@ await withServer(async (server) => {
   await click('link', 'Import from another pager');
   await preview([bob, maria], '{"a": "1",\n"b": "2"\n"c": "3"}');
   await sees(page, 'line 3: expected a comma');
-  await preview([bob, maria]);
+  await preview([bob, maria], Buffer.from(`\ufeff{"Default API ": " ${KEY}",}`, 'utf16le'));
   await sees(region('Preview'), 'Already here, and not changed: Maria Keller');
   await click('button', /^Import \d+ resources/);
   await sees(page, 'The import is complete');
@@ -150,7 +150,13 @@ await withServer(async (server) => {
     202,
   );
   await page.goBack();
-  for (const text of ['1 schedule agrees', '2 alerts agree', 'Bob Okafor cannot be woken', '1 key in use'])
+  for (const text of [
+    '1 schedule agrees',
+    '2 of 2 alerts compared, which is too few',
+    'shadow mode with real traffic',
+    'Bob Okafor cannot be woken',
+    '1 key in use',
+  ])
     await sees(region('Payments'), text);
   await click('button', 'Go live', region('Payments'));
   await look(page, 'migration-go-live');
@@ -162,4 +168,29 @@ await withServer(async (server) => {
   await goTo(page, '/routes/inbox-payments');
   assert.ok(await page.getByLabel("Apply that service's routes too").isChecked());
   await look(page, 'migration-route');
+
+  step('importing again offers to remove a person who left, and a disabled integration');
+  await goTo(page, '/settings/import');
+  await choose('Dump of Opsgenie', dump([maria], false));
+  await click('button', 'Preview import');
+  const removed = region('Removed in your old pager');
+  await sees(removed, 'Bob Okafor');
+  await look(page, 'migration-removed');
+  await click('button', 'Revoke key', removed);
+  await click('button', 'Revoke key', page.getByRole('dialog'));
+  await click('button', 'Offboard', removed);
+  await click('button', 'Transfer and offboard', page.getByRole('dialog'));
+  for (const text of ['Bob Okafor', 'Default API']) await removed.getByText(text).waitFor({ state: 'hidden' });
+  assert.equal((await server.ask('ricardo', server.nodes[0], `/v2/alerts?apiKey=${KEY}`, bodyOf('Lost'))).status, 401);
+
+  step('enough alerts make the replay pass, and a sender without a key fails the service by name');
+  const many = Array.from({ length: 10 }, (_, i) => pastAlert(-10, 'maria', `Failure ${i}`));
+  await goTo(page, '/settings/go-live');
+  await page.locator('button:enabled', { hasText: 'Compare' }).waitFor();
+  await choose('Dump of Opsgenie', dump([maria, bob]));
+  await choose('Alert history', jsonLines([...history.slice(0, 2), ...many, { lines: 12 }]));
+  await click('button', 'Compare');
+  for (const text of ['10 of 10 alerts compared, and they agree', 'No key for Default API'])
+    await sees(region('Payments'), text);
+  await look(page, 'migration-missing-key');
 });

@@ -65,9 +65,8 @@ static void respond(struct import_call *call, const struct wf_import_merge *m, b
     put_resources(call, m, itemize, missing, &response);
     response.schedules =
         (Wf__ScheduleComparison **)wf_setup_list(s, m->schedules, &response.n_schedules);
-    response.schedules_compared = m->schedules->len;
-    for (size_t i = 0; i < response.n_schedules; i++)
-        response.schedules_agreeing += response.schedules[i]->agrees != 0;
+    response.schedules_compared = m->compared;
+    response.schedules_agreeing = m->agreeing;
     response.remarks = (const char **)wf_setup_list(s, s->remarks, &response.n_remarks);
     response.notes = s->report->notes;
     response.n_notes = s->report->n_notes;

@@ -59,13 +59,10 @@ static void append_users(GString *text, const char *const *users, size_t n, cons
 void wf_cli_put_schedule_comparison(struct wf_cli *cli, const struct wf_import_merge *m)
 {
     char time[WF_RFC3339_SIZE];
-    unsigned agreeing = 0;
 
-    for (unsigned i = 0; i < m->schedules->len; i++)
-        agreeing += ((Wf__ScheduleComparison *)m->schedules->pdata[i])->agrees != 0;
     fprintf(cli->out,
             "\n%u of %u schedules have the same people on call as the dump's timelines.\n",
-            agreeing, m->schedules->len);
+            m->agreeing, m->compared);
     for (unsigned i = 0; i < m->schedules->len; i++) {
         const Wf__ScheduleComparison *c = m->schedules->pdata[i];
         if (!c->differs_at)
@@ -117,7 +114,9 @@ static int overwrite(struct wf_cli *cli, const struct wf_import_merge *m)
 static void skip(struct wf_apply_plan *plan, const Wf__ImportedResource *r)
 {
     struct wf_section *contacts = wf_setup_section(plan->files, &wf__user_contacts__descriptor);
-    const char *why = r->status == WF__IMPORT_STATUS__REMOVED_HERE   ? "was removed here"
+    const char *why = strcmp(r->kind, "key") == 0
+                          ? "was removed here, or is still in its former service"
+                      : r->status == WF__IMPORT_STATUS__REMOVED_HERE ? "was removed here"
                       : r->status == WF__IMPORT_STATUS__CHANGED_HERE ? "was changed here"
                       : r->live ? "differs, but its service is live"
                                 : "differs, and may have been changed here";
@@ -140,9 +139,10 @@ static json_t *offer_removal(const Wf__ImportLeftover *l)
                             "pager, but its key still works here. To revoke it: watchfire key "
                             "delete %s",
                             l->name, l->service, l->key_id);
-    return json_sprintf("service %s is no longer in the old pager. To delete it: watchfire service "
-                        "delete %s",
-                        l->name, l->name);
+    return json_sprintf(
+        "service %s is no longer part of the import. To delete it: watchfire service "
+        "delete %s",
+        l->name, l->name);
 }
 
 static void add_change(struct wf_diff *d, const Wf__ImportedResource *r, struct wf_item *item)

@@ -272,8 +272,11 @@ static void check_new_page(struct replay *r, struct page p, wf_unix_ms first)
         shown->user = p.user;
         shown->at = wf_arena_time(r->a, p.at);
     }
-    if (old && is_near(old, p.at))
+    if (old && is_near(old, p.at)) {
+        if (old->unconfirmed && r->out->n_old_pages > 1 && !r->q->recipients_when_due)
+            differ(r, RECIPIENT_TIME, LAST, p); // they may belong to a later step
         return;
+    }
     if (old && is_listed_early(r, old, p)) {
         if (!old->unconfirmed || p.at == first || p.at <= r->stopped)
             differ(r, RECIPIENT_TIME, LAST, p);

@@ -48,6 +48,13 @@ static const char *imported(const char *text)
         g_string_printf(result, "error: %s", err.msg);
     for (unsigned i = 0; i < s->remarks->len; i++)
         g_string_append_printf(result, "%s\n", (const char *)s->remarks->pdata[i]);
+    for (size_t i = 0; s->report && i < s->report->n_unimported_rules; i++) {
+        const Wf__UnimportedRule *rule = s->report->unimported_rules[i];
+        g_string_append_printf(result, "%s changes [%s] if", rule->title, rule->label);
+        for (size_t k = 0; k < rule->n_matchers; k++)
+            g_string_append_printf(result, " %s", rule->matchers[k]);
+        g_string_append(result, ";\n");
+    }
     for (size_t i = 0; i < s->n; i++)
         wf_setup_write(s, &s->sections[i], result);
     wf_setup_free(s);
@@ -215,6 +222,44 @@ static void a_narrowed_rule_is_followed_by_no_suppression(void **state)
                "it could suppress more alerts than before");
 }
 
+static void rules_that_change_alerts_are_recorded(void **state)
+{
+#define ALERT_POLICY(condition, fields)                                                            \
+    OG_TEAM OG("policies/alert", "'enabled':true")                                                 \
+        OG("policies/x",                                                                           \
+           "'filter':{'type':'match-all-conditions','conditions':[{" condition "}]}," fields)
+#define MESSAGE(how) "'field':'message','operation':'" how "','expectedValue':'db'"
+#define ORCHESTRATION(path, actions)                                                               \
+    PD_USER PD("services", "'status':'active'")                                                    \
+        LINE("/event_orchestrations", "orchestrations", "[{'id':'x','name':'x'}]")                 \
+            LINE("/event_orchestrations/" path, "orchestration_path",                              \
+                 "{'sets':[{'id':'start','rules':[{'label':'r','actions':{" actions "}}]}]}")
+    static const char *const cases[][2] = {
+        {ALERT_POLICY(MESSAGE("equals"), "'priority':'P1'"),
+         "alert policy 'x' changes [severity] if summary=~'(?i)db' severity='critical';"},
+        // A condition on what the policy overwrites says nothing about the stored alert.
+        {ALERT_POLICY("'field':'priority','operation':'equals','expectedValue':'P3'",
+                      "'priority':'P1'"),
+         "changes [severity] if severity='critical';"},
+        {ALERT_POLICY(MESSAGE("equals"), "'message':'! {{message}}'"), "changes [summary] if;"},
+        {ALERT_POLICY(MESSAGE("contains"), "'message':'! {{message}}'"), "[summary] if summary=~"},
+        {ALERT_POLICY(MESSAGE("sounds-like"), "'tags':['a']"), "[tags] if tags=~'(?i)a';"},
+        {OG_TEAM OG("policies/alert", "'enabled':true"), "changes [responder] if;"},
+        {OG_TEAM OG("integrations", "'type':'Datadog'"), "integration 'x' changes [] if;"},
+        {ORCHESTRATION("services/x", "'severity':'critical'"),
+         "rule 'r' of service x changes [severity] if severity='critical';"},
+        {ORCHESTRATION("x/global", "'extractions':[{}]"),
+         "rule 'r' of orchestration 'x' changes [] if;"},
+        {ORCHESTRATION("x/router", "'dynamic_route_to':{'source':'a'}"),
+         "orchestration 'x' changes []"},
+    };
+    (void)state;
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++)
+        assert_has(imported(cases[i][0]), cases[i][1]);
+    assert_lacks(imported(OG_TEAM OG("policies/alert", "'enabled':false")), "changes [");
+    assert_lacks(imported(ALERT_POLICY(MESSAGE("equals"), "'message':'{{message}}'")), "changes [");
+}
+
 static void the_phone_replaces_the_app_of_oncall(void **state)
 {
     static const char *const cases[][2] = {
@@ -356,6 +401,7 @@ int main(void)
         cmocka_unit_test(doubtful_rules_suppress_nothing),
         cmocka_unit_test(a_dump_of_error_responses_fails),
         cmocka_unit_test(a_narrowed_rule_is_followed_by_no_suppression),
+        cmocka_unit_test(rules_that_change_alerts_are_recorded),
         cmocka_unit_test(the_phone_replaces_the_app_of_oncall),
         cmocka_unit_test(steps_after_a_repeat_keep_their_time),
         cmocka_unit_test(layers_keep_their_time_zones),

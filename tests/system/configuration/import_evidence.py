@@ -12,7 +12,7 @@ import pathlib
 import time
 
 from harness.lib import Cli, Cluster, check, step
-from harness.opsgenie_account import DAY, NOW, Account, key_of
+from harness.opsgenie_account import DAY, NOW, Account, id_of, key_of
 from harness.pages import Pager
 
 
@@ -26,7 +26,7 @@ REQUESTS = [(integration, {"message": "disk full", **fields}, rule) for integrat
     ("Web checks", {"priority": "P2"}, ""), ("Lab", {}, ""), ("Muted", {}, ""), ("Default API", to("App"), ""),
     ("Default API", to("App", "DB"), ""), ("Shared", {}, ""), ("Shared", to("Web"), ""), ("Billing", to("App"), ""),
     ("Locked", to("DB"), ""), ("Jobs", to("App"), ""), ("DB monitor", {"message": "checkout is slow"}, ""),
-    ("Default API", {"responders": [{"type": "escalation", "name": "DB"}]}, ""),
+    ("Default API", {"responders": [{"type": "escalation", "name": "Databases"}]}, ""),
     ("Jobs", {"message": "backup failed"}, 'action "Backups" of integration "Jobs"'),
     ("Web checks", {"message": "checkout is down"}, 'alert policy "Raise checkout"'),
     ("Prometheus", {"tags": ["sql"]}, 'alert policy "Databases too"')]]
@@ -85,9 +85,9 @@ def judge(account, here):
         i = [request[:2] for request in REQUESTS].index((past.integration, past.sent))
         rule, agrees = REQUESTS[i][2], here[i] == account.would_page(past.integration, past.sent, time.time())
         check(agrees == (not rule), f"{past.integration} {past.sent} pages {here[i]}")
-        check(row["outcome"] == "unknown" or row["outcome"] == "same" and agrees, f"{past}: {row}")
+        check(row["outcome"] == "UNKNOWN" or row["outcome"] == "SAME" and agrees, f"{row} for {past}")
         check(rule in row["rules"], f"{rule} is not named: {row}")
-    compared = sum(row["outcome"] != "unknown" for row in rows)
+    compared = sum(row["outcome"] != "UNKNOWN" for row in rows)
     print(f"{compared} of {len(rows)} alerts compared")
     return compared / len(rows)
 
@@ -100,7 +100,7 @@ def missing_key(account):
     check(failing == {"inbox-of-app-and-db", "app", "db", "web"} and not services["db"]["passed"], str(services))
     check('the integration "Shared" has no key here' in " ".join(replay().split()), replay())
     imports(*account.integrations)
-    cli.ok("route", "create", "by-name", "--service", "inbox", "--match", "responder=DB", "--to", "db")
+    cli.ok("route", "create", "by-name", "--service", "inbox", "--match", "responder=Databases", "--to", "db")
 
 
 def evidence():
@@ -115,15 +115,13 @@ def evidence():
 
 def shadow_report():
     step("suppressed alerts are no faults, but an alert that no route takes is")
-    for name in sum(account.teams.values(), []):
-        pager.person(name)
     before = pager.call("ReportService/GetShadowReport")
     for i in 1, 5, 6:
         pages_here(*REQUESTS[i][:2])
     after = pager.call("ReportService/GetShadowReport")
-    check(after["suppressed"] == before["suppressed"] + 3 and after["faults"] == before["faults"], str(after))
+    check(after["suppressed"] == before["suppressed"] + 3 and after.get("faults") == before.get("faults"), str(after))
     pages_here("Default API", {"message": "lost"})
-    check(pager.call("ReportService/GetShadowReport")["faults"] == before["faults"] + 1, "a lost alert is no fault")
+    check(pager.call("ReportService/GetShadowReport")["faults"] == before.get("faults", 0) + 1, "a lost alert is no fault")
 
 
 def mistakes():
@@ -132,9 +130,12 @@ def mistakes():
     check("schedule app-next differs" in replay(), "wrong people in the schedule of the next user go unnoticed")
     for steps, cause in (([{"schedules": ["db"]}], "MISSING_PERSON"),
                          ([{"schedules": ["db"], "wait": "900s"}, {"schedules": ["app-next"]}], "OTHER_PERSON")):
-        pager.call("PolicyService/UpdatePolicy", policy={"name": "db", "steps": steps}, updateMask="steps")
+        pager.call("PolicyService/UpdatePolicy", policy={"name": "databases", "steps": steps}, updateMask="steps")
         check(cause in replay("--json"), replay())
-    cli.ok("import", "apply", "opsgenie", str(dump), "--overwrite", "policy/db,schedule/app-next", "-y")
+    cli.ok("route", "update", "by-name", "--match", "responder=" + id_of("escalation", "Databases"))
+    cli.ok("import", "apply", "opsgenie", str(dump), "--overwrite", "policy/databases,schedule/app-next", "-y")
+    check("ROUTED_BY_ID" in replay("--json"), "a route that matches only an ID counts as the same, or as wrong")
+    cli.ok("route", "update", "by-name", "--match", "responder=Databases")
 
 
 def leftovers(account):
@@ -162,6 +163,8 @@ with Cluster(1) as c, Account() as account:
     fill(account)
     export(account, "dash")
     missing_key(account)
+    for name in sum(account.teams.values(), []):
+        pager.person(name)
     step("no alert is the same untruly, and none differs falsely")
     here = [pages_here(integration, sent) for integration, sent, _ in REQUESTS]
     check(judge(account, here) >= 0.75, "too few alerts were compared")
@@ -172,6 +175,6 @@ with Cluster(1) as c, Account() as account:
         with Account(**options) as other:
             fill(other)
             export(other, "busybox")
-            check(judge(other, here) >= 0.5, "too few alerts were compared")
+            check(judge(other, here) >= (0.5 if other.early else 0.75), "too few alerts were compared")
     shadow_report()
     leftovers(account)

@@ -141,6 +141,10 @@ bool wf_import_merge_read_schedules(struct wf_import_merge *m)
         if (wf_setup_find(m->cluster, &wf__schedule__descriptor, old->schedule) &&
             !read_schedule(m, old, c))
             return false;
+        if (i + m->dump->derived < m->dump->report->n_timelines) {
+            m->compared++;
+            m->agreeing += c->agrees != 0;
+        }
     }
     return true;
 }

@@ -24,6 +24,8 @@ struct wf_import_merge {
     GPtrArray *resources; // Wf__ImportedResource
     GPtrArray *items;     // the struct wf_item of each
     GPtrArray *schedules; // Wf__ScheduleComparison
+    // Of the schedules, without the derived ones, which come last and have no timeline in the old pager.
+    unsigned compared, agreeing;
     GPtrArray *leftovers; // Wf__ImportLeftover
 
     // For this folder.

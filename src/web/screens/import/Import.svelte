@@ -152,8 +152,8 @@
         <div class="body stack">
           {#if leftovers.length}
             <p class="notice warn">
-              {count(leftovers.length, 'resource was', 'resources were')} removed in your old pager. The import keeps what
-              is listed below this preview.
+              {count(leftovers.length, 'resource is', 'resources are')} no longer in your old pager, and the import removes
+              none. You can do that below this preview.
             </p>
           {/if}
           <Summary preview={previewed} {chosen} onchoose={choose} />

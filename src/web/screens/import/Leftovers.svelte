@@ -40,7 +40,7 @@
           {:else}
             <span class="grow">
               <b>Service <bdi>{resourceName('service', item.name)}</bdi></b>
-              <small>No longer in your old pager. Delete it if you do not need it.</small>
+              <small>The import no longer creates it. Delete it if you do not need it.</small>
             </span>
             <a class="button compact" href="/services/{item.name}">Open</a>
           {/if}

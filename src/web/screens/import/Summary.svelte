@@ -30,6 +30,7 @@
   const { resources, schedulesAgreeing: agreeing, schedulesCompared: compared } = $derived(preview);
   const contacts = $derived(contactsOf(preview, chosen));
   const differing = $derived(preview.schedules.filter(({ differsAt }) => differsAt));
+  const allAgree = $derived(agreeing === compared && !differing.length);
   const kinds = $derived([...new Set([...Object.keys(KINDS), ...resources.map(({ kind }) => kind)])]);
   const titles = $derived(new Map(resources.map(({ kind, name, displayName }) => [`${kind}/${name}`, displayName])));
   const titleOf = (kind: string, name: string) =>
@@ -43,8 +44,8 @@
 </script>
 
 {#if compared}
-  <div class={['notice', agreeing === compared ? 'ok' : 'warn']}>
-    <Icon name={agreeing === compared ? 'check' : 'warning'} />
+  <div class={['notice', allAgree ? 'ok' : 'warn']}>
+    <Icon name={allAgree ? 'check' : 'warning'} />
     <p>
       Schedules with the same people on call as in your old pager: {agreeing} of {compared}.
       {#if agreeing + differing.length < compared}The notes below explain why.{/if}

@@ -40,7 +40,11 @@
               {item.kind === 'override' ? 'an override in' : word(item.kind)} <bdi>{titleOf(item.kind, item.name)}</bdi>
             </b>
           </label>
-          <small class={{ warn: !item.recommended }}>{offer[1]} {item.live ? 'The service is live.' : ''}</small>
+          <small class={{ warn: !item.recommended }}>
+            {offer[1]}
+            {item.kind === 'key' ? 'If another service still has this key, delete it there first.' : ''}
+            {item.live ? 'The service is live.' : ''}
+          </small>
           {#if item.diff}
             <details>
               <summary>Show the difference</summary>
