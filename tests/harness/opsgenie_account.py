@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """An Opsgenie account that processes alerts, remembers what was sent, and serves the result over its API.
 
-It follows opsgenie/opsgenie-oas and the manual's "Alert Notifications Flow": the integration and its first matching action
-make the alert, alert policies change it, and each team's first matching routing rule starts an escalation. The API returns
-only the changed alert. Nothing here comes from Watchfire's importer.
+It follows opsgenie/opsgenie-oas and the manual's "Alert Notifications Flow": the integration and its first matching
+action make the alert, alert policies change it, and each team's first matching routing rule starts an escalation.
+The API returns only the changed alert. Nothing here comes from Watchfire's importer.
 """
 import dataclasses
 import datetime
@@ -192,12 +192,12 @@ class Account(HttpMock):
         if self.early:
             listed |= {user: (0, "delivered" if user in paged else "notactive") for user in plan}
         listed[owner] = (listed.get(owner, [answered])[0], "action")
-        key = id_of("alert", len(self.past))
+        key, email = id_of("alert", len(self.past)), owner + "@example.org"
         self.past[key] = Past(integration, sent, minutes, {
-            **alert, **more, "id": key, "status": "closed", "createdAt": iso(at + 0.25), "owner": owner + "@example.org",
+            **alert, **more, "id": key, "status": "closed", "createdAt": iso(at + 0.25), "owner": email,
             "responders": [ref(*one) for one in alert["responders"]],
             "integration": {"id": id_of("integration", integration), "name": integration, "type": "API"},
-            "report": {"ackTime": answered * 60000, "closeTime": 3 * 3600000, "acknowledgedBy": owner + "@example.org"}},
+            "report": {"ackTime": answered * 60000, "closeTime": 3 * 3600000, "acknowledgedBy": email}},
             [{"user": {"id": id_of("user", user), "username": user + "@example.org"}, "state": state,
               "method": "" if state == "notactive" else "sms", "createdAt": iso(at + after * MINUTE + 0.5)}
              for user, (after, state) in listed.items()],
@@ -271,7 +271,8 @@ class Account(HttpMock):
             past = self.past[found[1]]
             if found[2] == "/logs" and not (self.logs and "_" in query.get("offset", "_")):  # this offset is a cursor
                 return Response(422 if self.logs else 403)
-            return Response(200, {"data": {"": past.alert, "/recipients": past.recipients, "/logs": past.log}[found[2]]})
+            parts = {"": past.alert, "/recipients": past.recipients, "/logs": past.log}
+            return Response(200, {"data": parts[found[2]]})
         if found := re.fullmatch(r"schedules/([^/]+)/timeline", path):
             schedule = next(team for team in self.teams if id_of("schedule", team) == found[1])
             since = datetime.datetime.fromisoformat(query["date"]).timestamp() if "date" in query else NOW
@@ -297,5 +298,5 @@ class Account(HttpMock):
                 (tools / program).symlink_to(shutil.which(program))
             environment["PATH"], shell = str(tools), tools / "sh"
         with open(dump, "w") as out:
-            return subprocess.run([shell, SCRIPT, "opsgenie", *arguments], stdout=out, stderr=subprocess.PIPE, text=True,
-                                  env=environment)
+            return subprocess.run([shell, SCRIPT, "opsgenie", *arguments], stdout=out, stderr=subprocess.PIPE,
+                                  text=True, env=environment)

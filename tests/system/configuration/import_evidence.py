@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The replay of an Opsgenie history claims only what is true of the requests that were really sent.
 
-The mock changes alerts as Opsgenie does. Each request is also sent to the imported services, which shows whom it pages here.
+The mock changes alerts as Opsgenie does. Each request is also sent to the imported services, which shows whom
+it pages here.
 """
 import csv
 import datetime
@@ -121,7 +122,8 @@ def shadow_report():
     after = pager.call("ReportService/GetShadowReport")
     check(after["suppressed"] == before["suppressed"] + 3 and after.get("faults") == before.get("faults"), str(after))
     pages_here("Default API", {"message": "lost"})
-    check(pager.call("ReportService/GetShadowReport")["faults"] == before.get("faults", 0) + 1, "a lost alert is no fault")
+    after = pager.call("ReportService/GetShadowReport")
+    check(after["faults"] == before.get("faults", 0) + 1, "a lost alert is no fault")
 
 
 def mistakes():
@@ -129,12 +131,13 @@ def mistakes():
     cli.ok("schedule", "update", "app-next", "--user", "dee,eli", "-y")
     check("schedule app-next differs" in replay(), "wrong people in the schedule of the next user go unnoticed")
     for steps, cause in (([{"schedules": ["db"]}], "MISSING_PERSON"),
-                         ([{"schedules": ["db"], "wait": "900s"}, {"schedules": ["app-next"]}], "OTHER_PERSON")):
+                         ([{"schedules": ["db"], "wait": "900s"}, {"schedules": ["app-next"]}],
+                          "OTHER_PERSON")):
         pager.call("PolicyService/UpdatePolicy", policy={"name": "databases", "steps": steps}, updateMask="steps")
         check(cause in replay("--json"), replay())
     cli.ok("route", "update", "by-name", "--match", "responder=" + id_of("escalation", "Databases"))
     cli.ok("import", "apply", "opsgenie", str(dump), "--overwrite", "policy/databases,schedule/app-next", "-y")
-    check("ROUTED_BY_ID" in replay("--json"), "a route that matches only an ID counts as the same, or as wrong")
+    check("ROUTED_BY_ID" in replay("--json"), "a route that matches only an ID leaves no doubt")
     cli.ok("route", "update", "by-name", "--match", "responder=Databases")
 
 
