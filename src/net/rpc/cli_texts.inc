@@ -374,6 +374,7 @@ FIELD("Service", "wait_before_paging", "Page only if the alert is still open aft
 FIELD("Service", "depends_on", "Suppress new alerts while these services are paging")
 FIELD("Service", "inhibit_for", "Maximum suppression time")
 FIELD("Service", "group_by", "Group alerts with equal values of these labels, and page once")
+FIELD("Service", "fixed_responders", "Add these responders to each alert, before routing")
 FIELD("Service", "group_window", "How long a group accepts new alerts")
 FIELD("Service", "ack_timeout", "An acknowledged alert pages again after this time")
 FIELD("Service", "idle_timeout", "Resolve an alert that is not repeated for this long")

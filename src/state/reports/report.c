@@ -13,6 +13,7 @@
 #include "state/core/queries/team_filter.h"
 #include "state/core/resources/things.h"
 #include "state/paging/alerts/alerts.h"
+#include "state/reports/go_live.h"
 #include "state/reports/noise.h"
 #include "state/reports/payroll.h"
 #include "state/reports/report_alerts.h"
@@ -209,6 +210,10 @@ static void list_step(struct wf_tally *t, const Wf__Event *e)
     const Wf__PagerRecord *did = e->pager;
     bool fault = did->action == WF__PAGER_ACTION__NOBODY;
 
+    if (fault && did->step == 0 && wf_service_suppresses(t->r, did->service)) {
+        l->r->suppressed++;
+        return;
+    }
     l->r->faults += fault;
     if ((!fault && did->action != WF__PAGER_ACTION__ESCALATED) || l->page.more ||
         (l->page.below != INT64_MAX && (int64_t)e->seq <= l->page.below) ||

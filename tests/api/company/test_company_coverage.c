@@ -78,6 +78,8 @@ static const struct omission methods[] = {
 static const struct omission fields[] = {
     {"It decides only whether the write takes place.",
      "request_id dry_run revision command_epoch ChangeIncidentStateRequest.from"},
+    {"It only adds a label that senders can set too. system.import_evidence sends real alerts.",
+     "Service.fixed_responders"},
     {"It is only shown to people.",
      "display_name call_url runbook_url Signal.url Signal.runbook_text CallPeopleRequest.url "
      "Layer.name Override.reason "

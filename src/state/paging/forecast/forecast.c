@@ -267,7 +267,7 @@ struct wf_forecast *wf_forecast(struct wf_forecaster *f, struct wf_arena *a,
     struct wf_case c = {f->db, a, service, .at = at};
     struct wf_forecast *first = NULL;
 
-    s = signal ? *signal : s;
+    s = *wf_route_add_responders(a, service, signal ? signal : &s);
     s.severity = s.severity ? s.severity : WF__ALERT_SEVERITY__CRITICAL;
     c.signal = (wf_schema_version(c.db) >= WF_SCHEMA_3 ? wf_signal_fit : wf_signal_fit_v2)(a, &s);
     c.steps = wf_route_steps(c.signal);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/responders.h"
 #include "domain/pager/time/hours.h"
 #include "proto/time.h"
 #include "state/auth/grants.h"
@@ -67,6 +68,11 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
         wf_need_team_holidays(op, s->n_support_hours, s->team);
     wf_need_duration(op, "wait_before_paging", s->wait_before_paging, 1, 1, WF_WAIT_MAX_S, &ms);
     wf_leaders_check(op, s);
+    if (s->n_fixed_responders > WF_FIXED_RESPONDERS_MAX)
+        wf_refuse_field(op, WF_WHY_TOO_MANY, "fixed_responders", WF_FIXED_RESPONDERS_MAX,
+                        "a service has at most %d fixed responders", WF_FIXED_RESPONDERS_MAX);
+    for (size_t i = 0; i < s->n_fixed_responders; i++)
+        wf_need_line(op, "fixed_responders", s->fixed_responders[i], 1, WF_NAME_MAX);
     if (s->maintenance_starts_at &&
         wf_timestamp_ms(s->maintenance_ends_at) <= wf_timestamp_ms(s->maintenance_starts_at))
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "maintenance_ends_at", 0,
