@@ -2,9 +2,11 @@
 #include "kinds.h"
 
 #include "generator.h"
+#include "incidents/incidents.h"
 #include "player.h"
 
 const struct story_kind story_kinds[] = {
     {"paging", 25, generate_story, play_story},
+    {"incidents", 60, draw_incident_story, play_incident_story},
     {0},
 };

@@ -31,37 +31,45 @@ static void report_to_copy(struct wf_bytes command)
 }
 
 // NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker's names
-struct wf_sender *__wrap_wf_sender_new(const struct wf_sender_options *options);
-void __wrap_wf_sender_turn(struct wf_sender *sender);
-void __wrap_wf_sender_beat(struct wf_sender *sender);
-void __wrap_wf_sender_close(struct wf_sender *sender);
-bool __wrap_wf_sender_idle(const struct wf_sender *sender);
+__typeof__(wf_sender_new) __wrap_wf_sender_new, __real_wf_sender_new;
+__typeof__(wf_sender_turn) __wrap_wf_sender_turn, __real_wf_sender_turn;
+__typeof__(wf_sender_beat) __wrap_wf_sender_beat, __real_wf_sender_beat;
+__typeof__(wf_sender_close) __wrap_wf_sender_close, __real_wf_sender_close;
+__typeof__(wf_sender_idle) __wrap_wf_sender_idle, __real_wf_sender_idle;
 
 struct wf_sender *__wrap_wf_sender_new(const struct wf_sender_options *options)
 {
-    return g_memdup2(options, sizeof *options);
+    return stage.has_real_senders ? __real_wf_sender_new(options)
+                                  : g_memdup2(options, sizeof *options);
 }
 
 void __wrap_wf_sender_turn(struct wf_sender *sender)
 {
+    if (stage.has_real_senders) {
+        __real_wf_sender_turn(sender);
+        return;
+    }
     server.sender = *(struct wf_sender_options *)sender;
     work_outbox(server.sender.reader, server.sender.node, report_to_copy);
 }
 
 void __wrap_wf_sender_beat(struct wf_sender *sender)
 {
-    (void)sender;
+    if (stage.has_real_senders)
+        __real_wf_sender_beat(sender);
 }
 
 void __wrap_wf_sender_close(struct wf_sender *sender)
 {
-    g_free(sender);
+    if (stage.has_real_senders)
+        __real_wf_sender_close(sender);
+    else
+        g_free(sender);
 }
 
 bool __wrap_wf_sender_idle(const struct wf_sender *sender)
 {
-    (void)sender;
-    return true;
+    return !stage.has_real_senders || __real_wf_sender_idle(sender);
 }
 // NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp)
 

@@ -271,6 +271,14 @@ GHashTable *played_methods(void)
     return methods = methods ? methods : g_hash_table_new(NULL, NULL);
 }
 
+void note_played_method(const char *name, bool accepted)
+{
+    void *method = (void *)g_intern_string(name);
+
+    if (accepted || !g_hash_table_contains(played_methods(), method))
+        g_hash_table_insert(played_methods(), method, accepted ? method : NULL);
+}
+
 static const char *resolve(const char *name)
 {
     if (g_str_equal(name, "code"))
@@ -343,10 +351,8 @@ static const ProtobufCMessage *write_call(const struct story_command *c, const c
                                           const ProtobufCMessage *request)
 {
     const ProtobufCMessage *response = call_api(c->actor, c->method, json);
-    void *method = (void *)g_intern_string(c->method);
 
-    if (response || !g_hash_table_contains(played_methods(), method))
-        g_hash_table_insert(played_methods(), method, response ? method : NULL);
+    note_played_method(c->method, response != NULL);
     if (!response)
         return NULL;
     keep_id(c->label, response);

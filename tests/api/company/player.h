@@ -14,5 +14,6 @@ const struct violation *first_like(const GPtrArray *violations, const char *pref
 
 // The methods that the stories so far have called, each with whether a call was accepted.
 GHashTable *played_methods(void);
+void note_played_method(const char *name, bool accepted);
 
 #endif

@@ -145,12 +145,12 @@ const ProtobufCMessageDescriptor *request_type(const char *method)
 }
 
 // Some requests run on another thread. A request that stays open, as without a quorum, has failed.
-static const char *finish(struct wf_exchange *ex)
+const char *finish_request(struct wf_exchange *ex)
 {
     wf_visits_tick(stage.world->api); // its rate limits count real seconds
     for (int turns = 0; !ex->finished && turns < 8; turns++) {
         world_turn(stage.world);
-        serve_spool();
+        (stage.serve ? stage.serve : serve_spool)();
         for (int kind = 0; kind < WF_POOL_KINDS; kind++)
             while (wf_pool_is_running(stage.world->api->pools[kind]))
                 uv_run(stage.world->loop, UV_RUN_ONCE);
@@ -166,12 +166,12 @@ static const char *finish(struct wf_exchange *ex)
 void *call_api(const char *user, const char *method, const char *json)
 {
     stage.caller = user;
-    const char *text = finish(world_send(stage.world, method, NULL, json));
+    const char *text = finish_request(world_send(stage.world, method, NULL, json));
 
     return text ? message_from(type_of(method, "Response"), text) : NULL;
 }
 
 const char *request_page(const char *http_method, const char *path, const char *body)
 {
-    return finish(outside_send(stage.world, fake_new(http_method, path, 11), body));
+    return finish_request(outside_send(stage.world, fake_new(http_method, path, 11), body));
 }

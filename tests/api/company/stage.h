@@ -13,6 +13,8 @@ extern struct stage {
     const char *caller;
     int servers;
     bool verbose;
+    bool has_real_senders;            // otherwise providers.c takes their place
+    void (*serve)(void);              // in place of serve_spool(), or NULL
     struct wf_arena lasting, scratch; // for the story, and for one of its commands
 } stage;
 extern const char *const server_names[3];
@@ -37,6 +39,8 @@ void *read_state(struct wf_arena *into, const ProtobufCMessage *request);
 void *call_api(const char *user, const char *method, const char *json);
 // Returns a method's request type.
 const ProtobufCMessageDescriptor *request_type(const char *method);
+// Waits for the response to a request, and closes it. Returns as request_page() does.
+const char *finish_request(struct wf_exchange *ex);
 // Makes a plain HTTP request. Returns the body, or NULL after an error status.
 const char *request_page(const char *http_method, const char *path, const char *body);
 

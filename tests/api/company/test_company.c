@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Plays the days of random companies, and checks the guarantees of docs/start/guarantees.md.
 // `test_api_company --help` lists the options.
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <time.h>
+#include <string.h>
+#include <unistd.h>
 
 #include "base/telemetry/log.h"
 #include "kinds.h"
@@ -43,7 +45,7 @@ static const GOptionEntry entries[] = {
      "FILE"},
     {"unshrunk", 0, 0, G_OPTION_ARG_NONE, &options.unshrunk, "Do not shrink a failing story", NULL},
     {"verbose", 0, 0, G_OPTION_ARG_NONE, &options.verbose,
-     "Show the messages and alerts of a failing story", NULL},
+     "Show the messages and alerts of a failing story, or of all in a survey", NULL},
     {0}};
 
 static bool violates(const GPtrArray *story, const void *kind)
@@ -110,6 +112,27 @@ static int compare_kinds(const void *a, const void *b, void *unused)
     return g_strcmp0(a, b);
 }
 
+static char crash_note[128];
+
+static void name_crashing_seed(int number)
+{
+    ssize_t written = write(STDOUT_FILENO, crash_note, strlen(crash_note));
+
+    (void)written;
+    (void)signal(number, SIG_DFL);
+    (void)raise(number);
+}
+
+static void note_seed(int seed)
+{
+    static const int fatal[] = {SIGSEGV, SIGABRT, SIGTRAP};
+
+    g_snprintf(crash_note, sizeof crash_note, "crashed in --stories %s --seed %d\n", playing->name,
+               seed);
+    for (size_t i = 0; SLOWDOWN == 1 && i < G_N_ELEMENTS(fatal); i++) // sanitizers have handlers
+        (void)signal(fatal[i], name_crashing_seed);
+}
+
 static bool play_seeds(const char *program, int first_seed, int64_t microseconds)
 {
     g_autoptr(GTree) survey =
@@ -122,9 +145,10 @@ static bool play_seeds(const char *program, int first_seed, int64_t microseconds
     g_hash_table_remove_all(played_methods());
     for (; microseconds > 0 ? g_get_monotonic_time() < ends : played < count; played++) {
         int seed = first_seed + played;
+        note_seed(seed);
         g_autoptr(GPtrArray) story = playing->generate((unsigned)seed);
-        g_autoptr(GPtrArray) violations =
-            playing->play(story, options.survey ? NULL : options.only, false);
+        g_autoptr(GPtrArray) violations = playing->play(story, options.survey ? NULL : options.only,
+                                                        options.survey && options.verbose);
         const struct violation *v = first_like(violations, options.only);
         if (v && !options.survey) {
             printf("seed %d violates %s: %s\nShrunk from %u commands:\n", seed, v->kind, v->text,

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+// Guarantee E: whoever was told that an incident began is told how it ended. If a post was rejected or its server
+// was removed, the operators are paged instead, with what was said to whom.
+#include <string.h>
+
+#include "history.h"
+
+// What one receiver believes.
+struct beliefs {
+    const struct message *open[INCIDENTS_MAX]; // the last that said so; NULL: unknown, or ended
+    Wf__Severity highest[INCIDENTS_MAX];
+};
+static GHashTable *receivers;
+
+void endings_open(void)
+{
+    receivers = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free);
+}
+
+void endings_close(void)
+{
+    g_hash_table_unref(receivers);
+}
+
+static struct beliefs *beliefs_of(const char *receiver)
+{
+    if (!g_hash_table_contains(receivers, receiver))
+        g_hash_table_insert(receivers, (void *)receiver, g_new0(struct beliefs, 1));
+    return g_hash_table_lookup(receivers, receiver);
+}
+
+static bool says(const struct message *m, const char *words)
+{
+    return g_regex_match_simple(words, m->headline, G_REGEX_CASELESS, 0);
+}
+
+static incident_set subject_of(const struct message *m)
+{
+    const char *id = strstr(m->headline, "INC-");
+
+    if (m->audience == SUBSCRIBER)
+        return incidents_posted_in(m->text);
+    EACH_ACTION (a) // an email's subject has only the title
+        if (a->incident >= 0 && !a->before && strstr(m->headline, a->marker))
+            return BIT(a->incident);
+    g_autofree char *whole = id ? g_strndup(id, strspn(id, "INC-0123456789")) : NULL;
+    return whole && incident_named(whole) >= 0 ? BIT(incident_named(whole)) : 0;
+}
+
+// To a webhook, every merge is the event incident.resolved. That is the end only if the other incident has ended.
+static bool ends_incident(const struct message *m, incident_set subject)
+{
+    if (m->audience == SUBSCRIBER)
+        return !m->open && !says(m, "moved");
+    const Wf__Incident *survivor = survivor_of(g_bit_nth_lsf(subject, -1));
+    return says(m, "resolved") ||
+           (m->audience == WEBHOOK && says(m, "merged") && survivor && survivor->resolved_at);
+}
+
+void note_message(const struct message *m)
+{
+    g_ptr_array_add(history.messages, (void *)m);
+    check_public_text(m->to, m->text);
+    if (m->audience == PERSON || m->audience == NOBODY)
+        return;
+    struct beliefs *b = beliefs_of(m->to);
+    incident_set subject = subject_of(m);
+    const char *severity = strstr(m->headline, "SEV");
+    bool ends = ends_incident(m, subject);
+    bool goes_on = m->audience == SUBSCRIBER
+                       ? m->open
+                       : says(m, "declared|announced|reopened|sitrep|confirmed|major|is open");
+
+    for (int i = 0; i < history.n_incidents; i++) {
+        if (ends && (history.incidents[i].leads_to & subject))
+            b->open[i] = NULL;
+        else if (goes_on && (subject & BIT(i)))
+            b->open[i] = m;
+        if (severity && (history.incidents[i].leads_to & subject))
+            b->highest[i] = MIN(b->highest[i] ? b->highest[i] : 9, (unsigned)severity[3] - '0');
+    }
+}
+
+static bool quotes_spooled_post(const struct message *m)
+{
+    EACH_ACTION (a)
+        if (a->known_at[CLUSTER] == NEVER && !a->lost && *a->marker && strstr(m->text, a->marker))
+            return true;
+    return false;
+}
+
+// A restored cluster cannot know what it has said since its backup. A spool still does.
+void forget_statements(int64_t since)
+{
+    g_autoptr(GList) all = g_hash_table_get_values(receivers);
+
+    for (GList *r = all; r; r = r->next)
+        for (const struct message **m = ((struct beliefs *)r->data)->open,
+                                  **end = m + INCIDENTS_MAX;
+             m < end; m++)
+            *m = *m && (*m)->at > since && !quotes_spooled_post(*m) ? NULL : *m;
+}
+
+static bool is_page_about_posts(const struct message *m)
+{
+    return m->urgent && g_str_equal(m->to, OPERATOR) && strstr(m->text, " post");
+}
+
+static bool quotes_lost_post(const char *text, int incident)
+{
+    EACH_ACTION (a)
+        if (a->incident == incident && a->side != CLUSTER &&
+            (a->lost || history.incidents[incident].lost) &&
+            strstr(text, *a->marker ? a->marker : a->before->id))
+            return true;
+    return false;
+}
+
+// One page cannot hold every post. It leads to the rest: the other alerts, or the log of the removed server.
+static bool operators_were_told(const struct message *last, int incident)
+{
+    const char *whom = last->audience == SUBSCRIBER ? "subscriber"
+                       : last->audience == CHAT     ? "channel"
+                                                    : last->to;
+    bool paged = false, quoted = false;
+
+    EACH_IN (struct message, m, history.messages) {
+        bool is_page = is_page_about_posts(m);
+        if (m->at < last->at ||
+            !(is_page || g_str_equal(m->to, "alerts") || g_str_equal(m->to, "log")))
+            continue;
+        paged |= is_page;
+        quoted |= strstr(m->text, whom) && quotes_lost_post(m->text, incident);
+    }
+    return paged && quoted;
+}
+
+void check_endings(void)
+{
+    static const char *const kinds[] = {[STAKEHOLDER] = "E/stakeholder-left",
+                                        [CHAT] = "E/chat-left",
+                                        [WEBHOOK] = "E/webhook-left",
+                                        [SUBSCRIBER] = "E/subscriber-left"};
+
+    EACH_IN (struct message, m, history.messages)
+        for (int i = 0; i < history.n_incidents && g_hash_table_contains(receivers, m->to); i++)
+            if (beliefs_of(m->to)->open[i] == m && !operators_were_told(m, i))
+                violate(history.incidents[i].now ? kinds[m->audience] : "E/lost-unreported",
+                        "the last that %s heard of %s was at %s: %s", m->to,
+                        history.incidents[i].label, clock_of(m->at), m->headline);
+}
+
+bool was_told_severity(const char *to, int incident, Wf__Severity severity)
+{
+    return beliefs_of(to)->highest[incident] != 0 && beliefs_of(to)->highest[incident] <= severity;
+}
