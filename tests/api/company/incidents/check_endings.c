@@ -8,6 +8,7 @@
 // What one receiver believes.
 struct beliefs {
     const struct message *open[INCIDENTS_MAX]; // the last that said so; NULL: unknown, or ended
+    bool knows_end[INCIDENTS_MAX];
     Wf__Severity highest[INCIDENTS_MAX];
 };
 static GHashTable *receivers;
@@ -57,6 +58,12 @@ static bool ends_incident(const struct message *m, incident_set subject)
            (m->audience == WEBHOOK && says(m, "merged") && survivor && survivor->resolved_at);
 }
 
+// A server that is cut off sends what the cluster had queued, and labels it. That is no second beginning.
+static bool is_repeated_beginning(const struct message *m)
+{
+    return says(m, "no quorum.*(declared|announced).*may be a repeat");
+}
+
 void note_message(const struct message *m)
 {
     g_ptr_array_add(history.messages, (void *)m);
@@ -72,10 +79,13 @@ void note_message(const struct message *m)
                        : says(m, "declared|announced|reopened|sitrep|confirmed|major|is open");
 
     for (int i = 0; i < history.n_incidents; i++) {
-        if (ends && (history.incidents[i].leads_to & subject))
+        if (ends && (history.incidents[i].leads_to & subject)) {
             b->open[i] = NULL;
-        else if (goes_on && (subject & BIT(i)))
+            b->knows_end[i] = true;
+        } else if (goes_on && (subject & BIT(i)) &&
+                   !(b->knows_end[i] && is_repeated_beginning(m))) {
             b->open[i] = m;
+        }
         if (severity && (history.incidents[i].leads_to & subject))
             b->highest[i] = MIN(b->highest[i] ? b->highest[i] : 9, (unsigned)severity[3] - '0');
     }
@@ -89,16 +99,27 @@ static bool quotes_spooled_post(const struct message *m)
     return false;
 }
 
-// A restored cluster cannot know what it has said since its backup. A spool still does.
+static bool has_post_merged_since(int incident, int64_t since)
+{
+    EACH_ACTION (a)
+        if (a->incident == incident && a->at <= since && a->known_at[CLUSTER] > since &&
+            a->known_at[CLUSTER] != NEVER)
+            return true;
+    return false;
+}
+
+// A restored cluster cannot know what has reached its log since the backup. A spool still knows its own posts.
 void forget_statements(int64_t since)
 {
     g_autoptr(GList) all = g_hash_table_get_values(receivers);
 
     for (GList *r = all; r; r = r->next)
-        for (const struct message **m = ((struct beliefs *)r->data)->open,
-                                  **end = m + INCIDENTS_MAX;
-             m < end; m++)
-            *m = *m && (*m)->at > since && !quotes_spooled_post(*m) ? NULL : *m;
+        for (int i = 0; i < history.n_incidents; i++) {
+            const struct message **m = &((struct beliefs *)r->data)->open[i];
+            if (*m && ((*m)->at > since || has_post_merged_since(i, since)) &&
+                !quotes_spooled_post(*m))
+                *m = NULL;
+        }
 }
 
 static bool is_page_about_posts(const struct message *m)

@@ -128,8 +128,22 @@ void check_status_page(int side, const char *cause)
         follow_cluster();
 }
 
+// Returns the commanders who have ended the outage: several incidents may have shared it.
+static const char *ending_commanders(const struct action *last, int component, int64_t cut_at)
+{
+    g_autoptr(GString) all = g_string_new(survivor_of(last->incident)->commander);
+
+    EACH_ACTION (post) {
+        const Wf__Incident *inc =
+            posted_impact(post, component) ? survivor_of(post->incident) : NULL;
+        if (inc && time_of(inc->resolved_at) > cut_at)
+            g_string_append_printf(all, " %s", inc->commander);
+    }
+    return g_intern_string(all->str);
+}
+
 // Pages the commanders of the incidents whose posts were just merged. One of them has brought the outage back.
-static void expect_pages(int side, const struct action *ending)
+static void expect_pages(int side, const struct action *ending, const char *enders)
 {
     g_autoptr(GString) commanders = g_string_new("");
     incident_set returning = 0;
@@ -145,7 +159,7 @@ static void expect_pages(int side, const struct action *ending)
         return;
     }
     expect_page("D/returns-unnoticed", g_strchomp(commanders->str), returned);
-    expect_page("D/returns-unnoticed", survivor_of(ending->incident)->commander, returned);
+    expect_page("D/returns-unnoticed", enders, returned);
     cluster.returned = returning == BIT(returned) ? returned : -1;
     cluster.ended = ending->incident;
 }
@@ -157,7 +171,7 @@ void check_returned_outages(int side, int64_t cut_at, const struct status_page *
         if (before->impact[c] == OPERATIONAL && cluster.affected[c] && ending &&
             ending->side == CLUSTER && ending->incident >= 0 && ending->at > history.restored_at &&
             ending->at > cut_at)
-            expect_pages(side, ending);
+            expect_pages(side, ending, ending_commanders(ending, c, cut_at));
     }
 }
 

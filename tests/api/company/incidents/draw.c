@@ -579,6 +579,10 @@ static void tell_receivers(void)
 
 GPtrArray *draw_incident_story(unsigned seed)
 {
+    GPtrArray *written = written_incident_story(seed);
+
+    if (written)
+        return written;
     generator_open(seed, 0);
     memset(&drawn, 0, sizeof drawn);
     for (int t = 0; t < TOPICS; t++)

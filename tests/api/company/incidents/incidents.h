@@ -20,5 +20,7 @@
 // See kinds.h.
 GPtrArray *draw_incident_story(unsigned seed);
 GPtrArray *play_incident_story(const GPtrArray *story, const char *until, bool verbose);
+// The first seeds stand for stories that once failed. Returns NULL for the others.
+GPtrArray *written_incident_story(unsigned seed);
 
 #endif

@@ -136,9 +136,11 @@ static void read_urgent_alerts(void)
         READ_ON(CLUSTER, &stage.lasting, list_alerts, "{'pageSize':1000}");
 
     EACH (a, r, alerts)
-        if (a->urgency == WF__URGENCY__HIGH && g_str_equal(a->service, "watchfire")) {
+        if (a->urgency == WF__URGENCY__HIGH && a->n_people > 0 &&
+            g_str_equal(a->people[0]->user, OPERATOR)) {
             struct message *m = wf_arena_alloc(&stage.lasting, sizeof *m);
             *m = (struct message){NOBODY, "alerts", "", a->signal->summary, .at = stage.now};
+            narrate("    to alerts: %s", m->text);
             note_message(m);
         }
 }
