@@ -7,6 +7,6 @@
 
 const struct story_kind story_kinds[] = {
     {"paging", 25, generate_story, play_story},
-    {"incidents", 60, draw_incident_story, play_incident_story},
+    {"incidents", 50, draw_incident_story, play_incident_story},
     {0},
 };
