@@ -123,6 +123,7 @@ const Wf__Bulletin *wf_author_saw(const Wf__Site *site, struct wf_arena *a,
 struct component {
     const char *name;
     wf_unix_ms decided;           // by the latest post that set or lowered its state
+    bool is_stated;               // that post named the state
     wf_unix_ms shown[WF_IMPACTS]; // when a post last showed it in each state since then, or 0
 };
 
@@ -169,13 +170,17 @@ static void record(struct history *h, const Wf__Bulletin *stored, const Wf__Bull
     for (size_t i = 0; i < h->n; i++) {
         struct component *c = h->components[i];
         enum wf_impact impact = impact_in(after, c->name);
-        bool decides =
-            impact < impact_in(before, c->name) ||
-            wf_states_impact(&own, c->name) != WF_IMPACT_NONE ||
+        bool states = wf_states_impact(&own, c->name) != WF_IMPACT_NONE;
+        bool removes =
+            (impact == WF_IMPACT_NONE && impact_in(before, c->name) != WF_IMPACT_NONE) ||
             wf_group_place(own.operational, own.n_operational, c->name) < own.n_operational;
+        // A lower default state does not overrule a state that was set without the author's knowledge.
+        bool lowers = impact < impact_in(before, c->name) && (saw_all || !c->is_stated);
+        bool decides = states || removes || lowers;
         if (!saw_all && at < MAX(c->decided, h->resolved))
             continue;
-        c->decided = decides ? at : MIN(c->decided, at);
+        c->decided = states || removes || (lowers && saw_all) ? at : MIN(c->decided, at);
+        c->is_stated = decides ? states : c->is_stated;
         for (int k = 0; k < WF_IMPACTS; k++)
             if (saw_all || (decides && c->shown[k] <= at))
                 c->shown[k] = 0;
@@ -253,8 +258,11 @@ static Wf__Bulletin *derive_one(struct history *h, const struct wf_story_entry *
             record(h, stored, before, b);
         return b;
     }
-    for (size_t i = 0; other && i < other->n_groups; i++)
-        component(h, other->groups[i])->shown[impact_in(other, other->groups[i])] = b->at_ms;
+    for (size_t i = 0; other && i < other->n_groups; i++) {
+        struct component *c = component(h, other->groups[i]);
+        c->shown[impact_in(other, c->name)] = b->at_ms;
+        c->is_stated |= has_set(other, c->name, impact_in(other, c->name));
+    }
     if (b->view) {
         const Wf__Bulletin *saw = wf_author_saw(h->site, h->a, b->view);
         Wf__Bulletin *posted = copy_of(h->a, stored);

@@ -160,14 +160,17 @@ static bool is_being_offered(struct wf_db *db, const struct wf_outbound_row *row
                      (int64_t)row->seq, (int64_t)WF_STAKEHOLDER);
 }
 
-// True if another stakeholder has queued an earlier event for the address.
-static bool waits_for_other_stakeholder(struct wf_db *db, const struct wf_outbound_row *row)
+// True if another stakeholder has queued an earlier event for the address. An update that is sent again is older
+// than the deliveries before it, so only the first delivery of each queue counts: otherwise both would wait forever.
+static bool waits_for_other_stakeholder(struct wf_op *op, const struct wf_outbound_row *row)
 {
     return row->of.kind == WF_STAKEHOLDER &&
-           wf_db_int(db, 0,
+           wf_db_int(&op->s->db, 0,
                      "SELECT 1 FROM outbound INDEXED BY outbound_order"
-                     " WHERE lane = ? AND address = ? AND seq > 0 AND seq < ?",
-                     "ssi", row->lane, row->address, (int64_t)row->seq);
+                     " WHERE lane = ? AND address = ? AND seq > 0 AND seq < ?"
+                     " AND (next_at > 0 OR ?)",
+                     "ssii", row->lane, row->address, (int64_t)row->seq,
+                     (int64_t)!wf_has_schema(op, WF_SCHEMA_7));
 }
 
 // Takes the chat provider's next slot. False if it has not come yet; the lane's timer is then set.
@@ -202,7 +205,7 @@ static bool consider(struct wf_op *op, struct lane *l, const struct wf_outbound_
     if (busy && row->of.kind != WF_STAKEHOLDER) // the end of that page wakes the lane
         return true;
     if (busy || (row->attempts > 0 && l->n_retries >= limit / 2) ||
-        waits_for_other_stakeholder(&op->s->db, row))
+        waits_for_other_stakeholder(op, row))
         wf_db_run(&op->s->db, "UPDATE outbound SET next_at = ? WHERE id = ?", "ii",
                   op->time + POSTPONE_MS, row->id);
     else if (is_outdated(op, row))

@@ -151,9 +151,11 @@ static const Wf__Incident *find_twin(const struct outage *o)
         for (size_t i = 0; i < n; i++) {
             const Wf__Incident *other =
                 wf_incident_read(db, o->op->arena, (uint64_t)numbers[i], false);
-            if (other && !other->drill && !*other->duplicate_of &&
-                strcmp(other->id, o->inc->id) != 0 && has_ended(o, other))
-                return other;
+            // A duplicate that was merged into a resolved incident has ended its own story.
+            const Wf__Incident *kept = other ? wf_incident_survivor(db, o->op->arena, other) : NULL;
+            if (kept && !kept->drill && (kept == other || kept->resolved_at) &&
+                strcmp(kept->id, o->inc->id) != 0 && has_ended(o, other))
+                return kept;
         }
     }
     return NULL;
