@@ -38,5 +38,7 @@ Wf__ZoneClock *wf_clock_for(wf_unix_ms now, const ProtobufCMessage *request,
     thing = thing ? thing : wf_field_message(request, "maintenance");
     thing = thing ? thing : wf_field_message(request, "schedule");
     thing = thing ? thing : wf_field_message(request, "stakeholder");
+    if (request && request->descriptor == &wf__update_user_request__descriptor)
+        thing = wf_field_message(request, "user");
     return thing ? wf_clock_read(wf_field_text(thing, "time_zone"), now, c) : NULL;
 }

@@ -105,6 +105,10 @@ static int begin(struct wf_visit *v, struct wf_err *err)
         v->note = "The incident commander was not paged again.";
         return WF_OK;
     }
+    if ((c.take_command = strcmp(word, WF_LINK_TAKE_COMMAND) == 0))
+        return d->alert && d->alert->for_commander && !d->alert->resolved_at
+                   ? wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, &c, 1, err)
+                   : WF_OK;
     c.answer = wf_link_page_answer(word);
     c.no_action = strcmp(word, WF_LINK_NO_ACTION) == 0;
     if (!c.answer)

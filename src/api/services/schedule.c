@@ -271,6 +271,17 @@ static bool merge(Wf__Schedule *s, const Wf__UpdateScheduleRequest *q)
     return any;
 }
 
+// A change keeps whoever is on call. So to advance a rotation, it is planned as if the next person were.
+static const Wf__Schedule *advanced(struct wf_arena *a, const Wf__Schedule *before,
+                                    const Wf__UpdateScheduleRequest *q)
+{
+    bool advances = before && q->advance_layer > 0 && q->advance_layer <= before->n_layers;
+    Wf__Schedule *copy = advances ? wf_arena_clone(a, &before->base) : NULL;
+    if (copy)
+        copy->layers[q->advance_layer - 1]->moved++;
+    return copy ? copy : before;
+}
+
 int wf_plan_request(struct wf_state_reader *reader, const ProtobufCMessage *request, wf_unix_ms now,
                     struct wf_arena *a, Wf__SchedulePlan **out, struct wf_err *err)
 {
@@ -287,6 +298,7 @@ int wf_plan_request(struct wf_state_reader *reader, const ProtobufCMessage *requ
         return rc == WF_NOT_FOUND ? WF_OK : rc;
     const Wf__Schedule *before = ((Wf__GetScheduleResponse *)found)->schedule;
     Wf__Schedule s = *before;
+    before = advanced(a, before, (const void *)request);
     return merge(&s, (const void *)request) ? wf_plan_change(&s, before, now, a, out, err) : WF_OK;
 }
 
@@ -329,7 +341,8 @@ static void update(struct wf_api *api, struct wf_call *call, const struct wf_pri
         s = *before;
         q = with_newer_fields(&arena, q, before, wf_call_client_schema(call));
     }
-    propose(api, call, who, &q->base, before && merge(&s, q) ? &s : NULL, before);
+    propose(api, call, who, &q->base, before && merge(&s, q) ? &s : NULL,
+            advanced(&arena, before, q));
     wf_arena_free(&arena);
 }
 

@@ -200,6 +200,18 @@ static void print_viewer_result(struct wf_cli *cli, const struct wf_apply_plan *
           cli->out);
 }
 
+static void print_shift_changes(struct wf_cli *cli, const struct wf_diff *d,
+                                const ProtobufCMessage *response)
+{
+    wf_cli_print_shift_report(cli, response);
+    for (unsigned i = 0; i < d->changes->len; i++) {
+        const Wf__ConfigChanged *c = ((Wf__Change *)d->changes->pdata[i])->config;
+        if (c && c->thing_case == WF__CONFIG_CHANGED__THING_SCHEDULE &&
+            c->action == WF__CONFIG_ACTION__UPDATED)
+            wf_cli_tell_if_no_shift_changes(cli, response, c->schedule->name);
+    }
+}
+
 static int carry_out(struct wf_cli *cli, struct wf_apply_plan *plan)
 {
     const struct wf_diff *d = &plan->diff;
@@ -224,7 +236,7 @@ static int carry_out(struct wf_cli *cli, struct wf_apply_plan *plan)
     if (any && dry_run && code == WF_CLI_EXIT_OK && !response)
         code = wf_apply_check_for_viewer(plan, cli);
     if (response)
-        wf_cli_print_shift_report(cli, response);
+        print_shift_changes(cli, d, response);
     if (response && !checked)
         wf_cli_warn_of_silenced(cli, response);
     if (code == WF_CLI_EXIT_OK && !human && !cli->quiet)

@@ -51,9 +51,10 @@ static void put_title(struct wf_cli *cli, const Wf__Alert *a)
         shown.signal = &current;
     }
     wf_cli_line(cli,
-                a->shadow     ? "{id} {service} (SHADOW), {signal.severity}: {signal.summary}"
-                : *a->service ? "{id} {service}, {signal.severity}: {signal.summary}"
-                              : "{id}, responder request: {signal.summary}",
+                a->shadow          ? "{id} {service} (SHADOW), {signal.severity}: {signal.summary}"
+                : *a->service      ? "{id} {service}, {signal.severity}: {signal.summary}"
+                : a->for_commander ? "Commander request ({id}): {signal.summary}"
+                                   : "Responder request ({id}): {signal.summary}",
                 &shown.base);
 }
 
@@ -147,6 +148,8 @@ static void put_facts(struct wf_cli *cli, const Wf__Alert *a)
         {true, "Merged into", "{merged_into}"},
         {true, "Merged", "{merged}"},
         {true, "IC paged in", "{commander_call_id}"},
+        {true, "Commander", "{commander_status}"},
+        {a->for_commander, "For", "{worded_from.id}"},
         {true, *a->service ? "Source" : "Requested by", "{signal.source}"},
         {true, "Runbook", "{signal.runbook_url}"},
         {true, "Runbook", "{signal.runbook_text}"},
@@ -233,12 +236,17 @@ static int show_ack(struct wf_cli *cli, const ProtobufCMessage *response)
     else if (a->ack_ends_at)
         wf_cli_line(cli, "The acknowledgement expires {ack_ends_at}", &a->base);
     wf_cli_tell_no_quorum(cli, response);
-    wf_cli_hint(cli,
-                *a->service       ? "when it is fixed: watchfire alert resolve {id}\n"
-                                    "if it takes more than five minutes: watchfire alert ic {id}"
-                : *a->incident_id ? "watchfire brief {incident_id}"
-                                  : "other responders: watchfire alert show {id}",
-                &a->base);
+    wf_cli_hint(
+        cli,
+        *a->service                           ? "when it is fixed: watchfire alert resolve {id}\n"
+                                                "if it takes more than five minutes: watchfire alert ic {id}"
+        : a->for_commander && *a->incident_id ? "watchfire brief {incident_id}\nif you are offered "
+                                                "command: watchfire ic accept {incident_id}"
+        : a->for_commander ? "the alert and its runbook: watchfire alert show {worded_from.id}\nto "
+                             "take command: watchfire alert declare {worded_from.id}"
+        : *a->incident_id  ? "watchfire brief {incident_id}"
+                           : "other responders: watchfire alert show {id}",
+        &a->base);
     return WF_CLI_EXIT_OK;
 }
 

@@ -82,7 +82,7 @@ static void complete(ProtobufCMessage *given, const ProtobufCMessage *old)
 struct stack {
     Wf__Layer *list[WF_LAYERS_MAX + 1], changed;
     Wf__Hours hours, *only;
-    size_t n;
+    size_t n, at; // at: the layer that the command is about
 };
 
 // which: a name, a number from 1 on, or NULL for the only layer.
@@ -139,6 +139,7 @@ static int restack(const struct wf_cli_args *args, const Wf__Schedule *old, stru
                        old->name);
     if ((which || !adds) && find_layer(old, which, &at, err) != WF_OK)
         return WF_INVALID_ARGUMENT;
+    s->at = at;
     if (!adds && !removes && at < old->n_layers)
         change_layer(args, s, old->layers[at]);
     for (size_t i = 0; i <= old->n_layers; i++) {
@@ -182,11 +183,15 @@ int wf_cli_send_schedule_update(struct wf_cli *cli, ProtobufCMessage *request)
         s.layers = stack.list;
         s.n_layers = stack.n;
         s.revision = old->revision;
+        if (strcmp(cli->args.command->verb, "advance") == 0)
+            update.advance_layer = (uint32_t)stack.at + 1;
     }
     if (code == WF_CLI_EXIT_OK)
         code = wf_cli_call(cli, &update.base, &response);
     if (code == WF_CLI_EXIT_OK)
         code = show(cli, response);
+    if (code == WF_CLI_EXIT_OK && old)
+        wf_cli_tell_if_no_shift_changes(cli, response, s.name);
     if (code == WF_CLI_EXIT_OK)
         wf_cli_warn_of_risks(cli, response);
     protobuf_c_message_free_unpacked(found, NULL);

@@ -32,6 +32,11 @@ static bool is_duty(const Wf__Delivery *d)
     return wf_alert_is_incident_duty(d->alert);
 }
 
+static bool has_runbook(const Wf__Delivery *d)
+{
+    return (!by_hand(d) && !is_duty(d)) || d->alert->for_commander;
+}
+
 static bool is_repeat(const Wf__Page *p)
 {
     return p->n_attempts > 0 && p->attempts[p->n_attempts - 1]->repeat;
@@ -89,10 +94,12 @@ static const char *context(struct wf_arena *a, const Wf__Delivery *d)
     const char *how = wf_message_severity(al->signal->severity);
     unsigned n = d->page->alerts;
     name = *name ? wf_arena_cut(a, name, 40) : "Watchfire";
-    const char *one = by_hand(d) ? wf_arena_printf(a, "%s %s", al->id, invitation(a, al))
+    const char *one = by_hand(d) ? wf_arena_printf(a, "%s (%s)", invitation(a, al), al->id)
                                  : wf_arena_printf(a, "%s %s, %s", al->id, name, how);
     if (is_duty(d) || al->kind == WF__ALERT_KIND__REGION_LOST)
-        one = wf_arena_printf(a, "%s %s", al->id, al->kind_label);
+        one = al->kind == WF__ALERT_KIND__HANDOFF
+                  ? wf_arena_printf(a, "%s (%s)", al->kind_label, al->id)
+                  : wf_arena_printf(a, "%s %s", al->id, al->kind_label);
     if (n <= 1)
         return one;
     if (d->page->services > 1)
@@ -221,9 +228,9 @@ static struct wf_wording card(struct wf_arena *a, const Wf__Delivery *d, const c
     const Wf__Alert *al = d->alert;
     const char *people = "",
                *what = by_hand(d)
-                           ? wf_arena_printf(a, "%s %s adds responders%s%s: %s", al->id,
+                           ? wf_arena_printf(a, "%s adds responders%s%s (%s): %s",
                                              al->signal->source, *al->incident_id ? " to " : "",
-                                             al->incident_id, wf_message_summary(al))
+                                             al->incident_id, al->id, wf_message_summary(al))
                        : is_duty(d)
                            ? wf_arena_printf(a, "%s: %s", al->kind_label, wf_message_summary(al))
                            : headline(a, d);
@@ -248,7 +255,7 @@ static struct wf_wording card(struct wf_arena *a, const Wf__Delivery *d, const c
                                      i < NAMES_SHOWN ? al->people[i]->user : "...",
                                      al->people[i]->unreachable ? " (cannot be paged)" : "");
     add(a, &w.text, "Paged", *people ? people : "nobody");
-    if (!by_hand(d) && !is_duty(d))
+    if (has_runbook(d))
         add(a, &w.text, "Runbook", runbook(a, d, link));
     add(a, &w.text, "Last deploy", wf_message_last_change(a, d));
     add(a, &w.text, by_hand(d) || is_duty(d) ? "Join" : "Link", al->signal->url);
@@ -300,7 +307,7 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
         : w.duty && *link ? "Respond"
                           : "Acknowledge",
         link_or_console(link));
-    if (!by_hand(d) && !is_duty(d))
+    if (has_runbook(d))
         add(a, &w.text, "Runbook", runbook(a, d, link));
     add(a, &w.text, "Last deploy", wf_message_last_change(a, d));
     if (!is_duty(d))
@@ -432,7 +439,7 @@ const char *wf_message_sms(struct wf_arena *a, const Wf__Delivery *d, const char
         fit(&m, "Join: ", d->alert->signal->url);
     if (*d->page->text)
         fit(&m, "", m.encode(a, line(a, d->page->text), m.capacity));
-    if (links && !by_hand(d) && !is_duty(d))
+    if (links && has_runbook(d))
         fit(&m, "Runbook: ", runbook(a, d, link));
     return m.text;
 }

@@ -311,6 +311,15 @@ static bool put_days(struct writer *w)
     return days != NULL;
 }
 
+static bool put_shifts(struct writer *w, bool other)
+{
+    const Wf__MessageFacts *f = (const void *)w->in->subject;
+    const Wf__ShiftSeries *series = other ? f->other_shifts : f->shifts;
+    const char *text = series ? wf_describe_shifts(w->to, series) : NULL;
+    wf_buf_puts(w->out, text ? text : "");
+    return text != NULL;
+}
+
 // Writes "Ada (step 1, on call in Operations), Bob (…) and 3 more" from a PagerRecord with typed reasons.
 static bool put_people(struct writer *w)
 {
@@ -349,6 +358,8 @@ static bool put_value(struct writer *w, struct slice name, const struct slice *c
     }
     if (equals(name, "days"))
         return put_days(w);
+    if (!condition && (equals(name, "shifts") || equals(name, "other_shifts")))
+        return put_shifts(w, *name.p == 'o');
     if (equals(name, "people"))
         return put_people(w);
     if (equals(name, "to_person"))

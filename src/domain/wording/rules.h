@@ -16,6 +16,7 @@
 //     {owner:user}   a value through a filter: user, time, day, clock, moment, lower, reason, or a list in
 //                    wf_phrase_lists. The values of a repeated field are joined with commas
 //     {days}         in MessageFacts: from starts_at to ends_at, as "14 to 18 Jan"
+//     {shifts}       in MessageFacts: "7 shifts, 09:00 to 18:00, Mon 18 to Sun 24 Jan (CET)"; also {other_shifts}
 //     {people}       in a PagerRecord: its users, each with the reason why they are paged
 //     {1:service}    an ID as its display name. Also team, schedule, policy, route, probe, heartbeat,
 //                    vital, provider, integration, stakeholder, webhook, checklist, silence,

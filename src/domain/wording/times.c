@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "base/text/date.h"
 #include "domain/wording/times.h"
+#include "proto/time.h"
 
 #include <string.h>
 
@@ -44,4 +45,25 @@ const char *wf_describe_days(struct wf_audience *to, wf_unix_ms from, wf_unix_ms
     bool same_month = strcmp(first + day, last + strcspn(last, " ")) == 0;
     return wf_arena_printf(to->arena, "%.*s to %s", (int)(same_month ? day : strlen(first)), first,
                            last);
+}
+
+const char *wf_describe_shifts(struct wf_audience *to, const Wf__ShiftSeries *s)
+{
+    wf_unix_ms from = wf_timestamp_ms(s->starts_at), until = wf_timestamp_ms(s->ends_at);
+    int64_t length = s->daily_minutes * INT64_C(60000);
+    struct wf_zoned_time first = wf_time_in_zone(&to->zone, from);
+    wf_unix_ms last = wf_time_in_zone(&to->zone, until - length).shifted;
+    bool same_month = strcmp(WF_UTC_TEXT(first.shifted, "%b"), WF_UTC_TEXT(last, "%b")) == 0;
+    const char *start = wf_describe_time(to, from, WF_TIME_FULL);
+    const char *end = wf_describe_time(to, until, WF_TIME_FULL);
+
+    if (length == 0)
+        return start && end
+                   ? wf_arena_printf(to->arena, "%d shifts, %s to %s", s->count, start, end)
+                   : NULL;
+    return wf_arena_printf(to->arena, "%d shifts, %s to %s, %s to %s (%s%s)", s->count,
+                           WF_UTC_TEXT(first.shifted, "%H:%M"),
+                           WF_UTC_TEXT(first.shifted + length, "%H:%M"),
+                           WF_UTC_TEXT(first.shifted, same_month ? "%a %-d" : "%a %-d %b"),
+                           WF_UTC_TEXT(last, "%a %-d %b"), first.prefix, first.abbreviation);
 }

@@ -29,4 +29,7 @@ const char *wf_describe_days(struct wf_audience *to, wf_unix_ms from, wf_unix_ms
 // Returns the name of the zone that those use: the audience's, or "UTC" if that is unknown.
 const char *wf_zone_in_use(const struct wf_audience *to);
 
+// Returns "7 shifts, 09:00 to 18:00, Mon 18 to Sun 24 Jan (CET)", or without common hours the count and the period.
+const char *wf_describe_shifts(struct wf_audience *to, const Wf__ShiftSeries *s);
+
 #endif

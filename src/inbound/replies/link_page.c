@@ -151,6 +151,14 @@ static void put_response(struct page *p)
     wf_buf_puts(p->out, WF_NOTICE_END);
 }
 
+// True if a request for a commander has ended with the reader in command.
+static bool commands(const struct page *p)
+{
+    const Wf__Incident *inc = p->b->incident;
+    return p->alert->for_commander && p->resolved && inc && !inc->resolved_at &&
+           strcmp(inc->commander, p->page->user) == 0;
+}
+
 // For everything but ALERTS, each person responds for themselves.
 static void put_own_response(struct page *p)
 {
@@ -160,6 +168,11 @@ static void put_own_response(struct page *p)
     Wf__Answer answer = p->you ? p->you->answer : WF__ANSWER__UNSPECIFIED;
     bool declined = answer == WF__ANSWER__ESCALATE;
 
+    if (commands(p)) {
+        wf_standalone_notice(p->out, "ok", WF_ICON_CHECK);
+        put(p, "<b>You are the commander of ", p->b->incident->id, NAME, ".</b>" WF_NOTICE_END);
+        return;
+    }
     if (p->resolved) {
         wf_standalone_notice(p->out, "ok", WF_ICON_CHECK);
         wf_buf_printf(p->out, "<b>%s</b> You need not respond." WF_NOTICE_END, ends[p->task]);
@@ -188,6 +201,11 @@ static void put_notices(struct page *p)
         put_own_response(p);
     else if (p->resolved || p->alert->state == WF__ALERT_STATE__ACKNOWLEDGED)
         put_response(p);
+    if (*p->alert->commander_status) {
+        wf_standalone_notice(p->out, "you", WF_ICON_INFO);
+        put(p, "An incident commander was paged. ", p->alert->commander_status, LINE,
+            WF_NOTICE_END);
+    }
 }
 
 static const char *severity_of(const Wf__Alert *a)
@@ -526,8 +544,6 @@ static void put_actions(struct page *p)
         wf_buf_puts(p->out, "</a>");
     }
     wf_buf_puts(p->out, "</div>\n");
-    if (commander && !d->commander_callable && *p->alert->commander_call_id)
-        wf_buf_puts(p->out, "<small>An incident commander was paged.</small>\n");
     if (can_respond(p) && p->task == ALERTS && p->alert->state == WF__ALERT_STATE__ACKNOWLEDGED) {
         wf_buf_puts(p->out,
                     "<details><summary class=\"dim link\">Resolve as a false alarm</summary>");
@@ -609,6 +625,23 @@ static void put_escalate(struct page *p, bool plain)
     wf_buf_puts(p->out, plain ? " now</button>" : "</button>");
 }
 
+// The next step of a commander who has accepted. It stands above the place of Accept, so a double tap declares nothing.
+static void put_command_button(struct page *p)
+{
+    const Wf__Incident *inc = p->b->incident;
+    const Wf__RoleOffer *offer = inc ? inc->roles[0]->offer : NULL;
+
+    if (!inc || (offer && strcmp(offer->to, p->page->user) == 0)) {
+        open_button(p, WF_LINK_TAKE_COMMAND, "go huge");
+        put(p, inc ? "Take command of " : "Declare incident", inc ? inc->id : "", NAME,
+            "</button>");
+    }
+    wf_buf_printf(p->out, "<p class=\"dim\">%s</p>",
+                  inc ? "The incident is already declared."
+                      : "You become its commander. Declaring notifies stakeholders and chat; for a "
+                        "private incident, use the console.");
+}
+
 // The last row keeps its height even if it is empty. So no button of the next page stands where
 // Acknowledge stood, and a second tap there does nothing.
 static void put_buttons(struct page *p)
@@ -627,6 +660,8 @@ static void put_buttons(struct page *p)
                       : p->many          ? "Acknowledge all"
                                          : "Acknowledge");
     }
+    if (accepted && p->alert->for_commander && *p->alert->requested_by && p->task == REQUEST)
+        put_command_button(p);
     if (!asks && p->waiting)
         wf_buf_puts(p->out, "<small>This link has acknowledged once. To do so again, use a newer "
                             "notification or the console.</small>");
@@ -669,6 +704,10 @@ static void put_page(struct page *p)
         put_duty_buttons(p);
     else if (can_respond(p))
         put_buttons(p);
+    if (commands(p)) {
+        open_console_link(p, "go huge");
+        wf_buf_puts(p->out, "Open incident</a>");
+    }
     wf_buf_puts(p->out, "</form>\n");
     wf_standalone_end(p->out);
 }

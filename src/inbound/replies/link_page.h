@@ -26,6 +26,8 @@ bool wf_link_page_confirms(const Wf__Delivery *d, Wf__Answer answer);
 
 // The word of the button that calls the incident commander.
 #define WF_LINK_COMMANDER "commander"
+// The word of the button with which that commander declares the incident, or accepts its command.
+#define WF_LINK_TAKE_COMMAND "take"
 // Returns the answer that a button's word stands for, or UNSPECIFIED.
 Wf__Answer wf_link_page_answer(const char *word);
 #define WF_LINK_NO_ACTION "needless" // resolves, and says that nothing had to be done

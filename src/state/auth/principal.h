@@ -23,4 +23,8 @@ bool wf_need_caller(struct wf_op *op);
 // Makes who the caller for the rest of the command. who must last that long.
 void wf_act_as(struct wf_op *op, const struct wf_principal *who);
 
+// Makes the contact's user the caller, without admin rights. Returns op->cmd, which is now a copy that can be given
+// another request. NULL after refusing.
+Wf__Command *wf_act_for_contact(struct wf_op *op, const Wf__Contact *contact);
+
 #endif

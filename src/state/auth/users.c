@@ -82,6 +82,8 @@ void wf_user_update(struct wf_op *op, const Wf__UpdateUserRequest *r)
         !wf_need_change(op, changed != 0, u->name))
         return;
     put(op, u);
+    if (wf_has_schema(op, WF_SCHEMA_7)) // for reminders in the user's working hours
+        op->s->hooks->clock_keep(op, u->time_zone);
     op->s->hooks->contacts_follow_defaults(op, u->name);
     op->s->hooks->shift_reminders_follow(op, u);
     WF_ANSWER(op, Wf__UpdateUserResponse, wf__update_user_response__init)->user = u;

@@ -2,6 +2,7 @@
 #include "state/oncall/schedule.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/limits.h"
 #include "base/limits/state.h"
@@ -10,6 +11,7 @@
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
+#include "state/core/actors.h"
 #include "state/core/events/audit.h"
 #include "state/core/due.h"
 #include "state/core/hooks.h"
@@ -33,6 +35,24 @@ size_t wf_schedule_layers(struct wf_arena *a, const Wf__Schedule *s, Wf__Layer *
     if (temporary > 0)
         memcpy(*out + s->n_layers, s->temporary->layers, temporary * sizeof **out);
     return s->n_layers + temporary;
+}
+
+bool wf_layer_has_ended(const Wf__Layer *layer, wf_unix_ms at)
+{
+    return layer->ends_at && wf_timestamp_ms(layer->ends_at) <= at;
+}
+
+void wf_schedule_members(struct wf_arena *a, const Wf__Schedule *s, wf_unix_ms at,
+                         struct wf_chosen *c)
+{
+    Wf__Layer **layers;
+    size_t n = wf_schedule_layers(a, s, &layers);
+
+    if (s->temporary && wf_timestamp_ms(s->temporary->ends_at) <= at)
+        n = s->n_layers;
+    for (size_t i = 0; i < n; i++)
+        if (!wf_layer_has_ended(layers[i], at))
+            wf_choose(a, c, layers[i]->users, layers[i]->n_users, NULL);
 }
 
 // --- checks -------------------------------------------------------------------------------------
@@ -244,11 +264,27 @@ void wf_schedule_create(struct wf_op *op, const Wf__CreateScheduleRequest *r)
     answer->n_shifts = preview(op, answer->schedule->name, r->preview, &answer->shifts);
 }
 
+// The plan has the advanced rotation. Returns a request that counts as a change of the rules, or NULL after refusing.
+static const Wf__UpdateScheduleRequest *need_advance(struct wf_op *op, const Wf__Schedule *old,
+                                                     const Wf__UpdateScheduleRequest *r)
+{
+    if (!old)
+        return r;
+    if (!wf_need_range(op, "advance_layer", r->advance_layer, 1,
+                       MIN(old->n_layers, r->schedule->n_layers)))
+        return NULL;
+    Wf__UpdateScheduleRequest *copy = wf_arena_clone(op->arena, &r->base);
+    copy->schedule->layers[r->advance_layer - 1]->moved = WF_LIST_MAX; // no stored layer has this
+    return copy;
+}
+
 void wf_schedule_update(struct wf_op *op, const Wf__UpdateScheduleRequest *r)
 {
     const ProtobufCMessage *old = wf_thing_find(&op->s->db, op->arena, &wf_kind_schedule,
                                                 r->schedule ? r->schedule->name : "");
 
+    if (r->advance_layer && !(r = need_advance(op, (const Wf__Schedule *)old, r)))
+        return;
     wf_thing_update(op, r);
     if (!op->response)
         return;

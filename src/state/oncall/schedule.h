@@ -25,4 +25,10 @@ void wf_schedule_fall_due(struct wf_op *op, const char *name);
 // Lists the layers of a schedule and behind them those of its temporary rules, in the arena.
 size_t wf_schedule_layers(struct wf_arena *a, const Wf__Schedule *s, Wf__Layer ***out);
 
+bool wf_layer_has_ended(const Wf__Layer *layer, wf_unix_ms at);
+// Adds the people in the layers that have not ended at that time. With 0, no layer has.
+struct wf_chosen;
+void wf_schedule_members(struct wf_arena *a, const Wf__Schedule *s, wf_unix_ms at,
+                         struct wf_chosen *c);
+
 #endif

@@ -386,6 +386,8 @@ void wf_cover_fall_due(struct wf_op *op, const char *schedule)
     r.shifts = wf_coverage_read(db, op->arena, schedule, (struct wf_period){op->time, INT64_MAX},
                                 SIZE_MAX);
     wf_requests_close_impossible(op, schedule, r.shifts);
+    if (wf_has_schema(op, WF_SCHEMA_7))
+        wf_due_by(op, WF_DUE_COVER_REMINDER, schedule, op->time);
     r.n_overrides =
         wf_overrides_between(db, op->arena, schedule, op->time, INT64_MAX, &r.overrides);
     if (!wf_has_schema(op, WF_SCHEMA_5))

@@ -8,10 +8,12 @@
 #include "base/limits/schedules.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
+#include "state/core/actors.h"
 #include "state/core/queries/page.h"
 #include "state/core/queries/reader.h"
 #include "state/core/resources/things.h"
 #include "state/oncall/overrides.h"
+#include "state/oncall/schedule.h"
 #include "state/oncall/time_off.h"
 
 enum { SHOWN = WF_SHIFTS_SHOWN_MAX };
@@ -29,6 +31,47 @@ size_t wf_user_shifts(struct wf_db *db, struct wf_arena *a, const char *schedule
         else
             list[n++] = list[i];
     return n;
+}
+
+static void add_to_series(Wf__ShiftSeries *s, wf_unix_ms from, wf_unix_ms until)
+{
+    enum { MINUTE = 60000, HOUR = 60 * MINUTE, DAY = 24 * HOUR };
+    wf_unix_ms first = s->count > 0 ? wf_timestamp_ms(s->starts_at) : from;
+    int64_t drift = llabs(from - first) % DAY; // an hour after a change of the clocks
+    bool same_hours = s->count == 0 || (until - from == (int64_t)s->daily_minutes * MINUTE &&
+                                        (drift == 0 || drift == HOUR || drift == DAY - HOUR));
+
+    s->daily_minutes = same_hours && until - from < DAY ? (int32_t)((until - from) / MINUTE) : 0;
+    wf_timestamp_init(s->starts_at, MIN(first, from));
+    wf_timestamp_init(s->ends_at, MAX(until, s->count > 0 ? wf_timestamp_ms(s->ends_at) : 0));
+    s->count++;
+}
+
+Wf__ShiftSeries *wf_shift_series(struct wf_db *db, struct wf_arena *a, Wf__ShiftSeries *sum,
+                                 const char *schedule, const char *user, struct wf_period p)
+{
+    const struct wf_shifts_asked q = {p.from, p.until, SHOWN, WF_SHIFTS_WITH, user};
+    Wf__Shift **list;
+
+    if (!sum) {
+        sum = WF_NEW(a, Wf__ShiftSeries, wf__shift_series__init);
+        sum->starts_at = wf_arena_time(a, p.from);
+        sum->ends_at = wf_arena_time(a, p.until);
+    }
+    struct wf_arena_mark mark = wf_arena_here(a);
+    for (size_t i = 0, n = wf_user_shifts(db, a, schedule, &q, &list, &(bool){false}); i < n; i++)
+        add_to_series(sum, MAX(p.from, wf_timestamp_ms(list[i]->starts_at)),
+                      MIN(p.until, wf_timestamp_ms(list[i]->ends_at)));
+    wf_arena_back(a, mark);
+    return sum;
+}
+
+void wf_facts_set_shifts(Wf__MessageFacts *facts, Wf__ShiftSeries *shifts)
+{
+    facts->starts_at = shifts->starts_at;
+    facts->ends_at = shifts->ends_at;
+    facts->number = shifts->count > 1 ? shifts->count : 0;
+    facts->shifts = shifts->count > 1 && shifts->daily_minutes > 0 ? shifts : NULL;
 }
 
 bool wf_cover_declined_by(const Wf__Override *request, const char *user)
@@ -186,10 +229,31 @@ int wf_query_user_shifts(struct wf_state_reader *r, const Wf__ListUserShiftsRequ
     return WF_OK;
 }
 
-static bool concerns(const Wf__Override *o, const char *user)
+static bool is_member(struct wf_arena *a, const Wf__Schedule *s, const char *user, wf_unix_ms at)
+{
+    struct wf_chosen members = {0};
+
+    wf_schedule_members(a, s, at, &members);
+    for (size_t i = 0; i < members.n; i++)
+        if (strcmp(members.user[i], user) == 0)
+            return true;
+    return false;
+}
+
+// True if all of the user's layers have ended.
+static bool has_left(struct wf_state_reader *r, const char *schedule, const char *user,
+                     wf_unix_ms at)
+{
+    const Wf__Schedule *s = (void *)wf_thing_find(r->db, &r->arena, &wf_kind_schedule, schedule);
+
+    return s && strcmp(s->manager, user) != 0 && is_member(&r->arena, s, user, 0) &&
+           !is_member(&r->arena, s, user, at);
+}
+
+static bool concerns(const Wf__Override *o, const char *user, bool left)
 {
     return strcmp(o->instead_of, user) == 0 ||
-           (*o->user ? strcmp(o->user, user) == 0 : !wf_cover_declined_by(o, user));
+           (*o->user ? strcmp(o->user, user) == 0 : !left && !wf_cover_declined_by(o, user));
 }
 
 static int compare_requests(const void *a, const void *b)
@@ -221,9 +285,10 @@ int wf_query_cover_requests(struct wf_state_reader *r, const Wf__ListCoverReques
         struct wf_arena_mark mark = wf_arena_here(a);
         size_t found = wf_overrides_between(r->db, a, scope.schedules[s], at, INT64_MAX, &list);
         size_t before = n;
+        bool left = found > 0 && has_left(r, scope.schedules[s], q->user, at);
         for (size_t i = 0; i < found && n <= SHOWN + WF_OVERRIDES_MAX; i++)
             if (list[i]->offered && follows(&cursor, list[i]->starts_at, list[i]->id) &&
-                (*q->schedule || concerns(list[i], q->user)))
+                (*q->schedule || concerns(list[i], q->user, left)))
                 all[n++] = list[i];
         if (n == before)
             wf_arena_back(a, mark);
@@ -233,7 +298,12 @@ int wf_query_cover_requests(struct wf_state_reader *r, const Wf__ListCoverReques
     }
     response->requests = all;
     for (size_t i = 0; i < n; i++) {
-        all[i]->time_off = wf_time_off_of(r->db, a, all[i]);
+        Wf__Override *o = all[i];
+        o->time_off = wf_time_off_of(r->db, a, o);
+        o->shifts = wf_shift_series(r->db, a, NULL, o->schedule, o->instead_of, WF_PERIOD_OF(o));
+        if (o->in_return)
+            o->in_return_shifts =
+                wf_shift_series(r->db, a, NULL, o->schedule, o->user, WF_PERIOD_OF(o->in_return));
         if (!wf_page_take(&cursor.page, &all[i]->base, 0))
             break;
         response->n_requests++;

@@ -113,7 +113,7 @@ static bool start(struct wf_op *op, Wf__Incident *inc, const Wf__RotateCommandRe
         return false;
     wf_choose(op->arena, &c, r->users, r->n_users, NULL);
     if (c.n == 0)
-        wf_commanders_all(&op->s->db, op->arena, &c);
+        wf_commanders_all(op, &c);
     t->users = wf_arena_alloc(op->arena, WF_LIST_MAX * sizeof *t->users);
     if (place_of(inc->commander, c.user, c.n) == c.n)
         t->users[t->n_users++] = inc->commander;

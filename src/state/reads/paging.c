@@ -36,6 +36,7 @@
 #include "state/site/news.h"
 #include "domain/wording/alerts.h"
 #include "state/paging/alerts/answers.h"
+#include "state/paging/alerts/command_handover.h"
 #include "state/paging/forecast/next_step.h"
 
 bool wf_state_node_is_down(struct wf_state_reader *r, const char *name)
@@ -61,14 +62,29 @@ int wf_state_outbox(struct wf_state_reader *r, const char *node, wf_attempt_fn *
     return wf_reader_finish(r, WF_OK, err);
 }
 
+// A request for a commander shows the runbook, details and deploys of the alert that it is about.
+static const Wf__Alert *subject_of(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m)
+{
+    const Wf__Alert *subject = wf_commander_subject(db, a, m);
+
+    return subject ? subject : m;
+}
+
 static void add_guidance(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d)
 {
-    const Wf__Runbook *runbook = wf_runbook_of_alert(db, a, d->alert);
+    const Wf__Alert *m = subject_of(db, a, d->alert);
     Wf__ServiceChange **changes;
 
+    d->alert->signal->runbook_url = m->signal->runbook_url;
+    d->alert->signal->runbook_text = m->signal->runbook_text;
+    d->alert->signal->details = wf_alert_details(m);
+    d->alert->commander_status = wf_commander_status(db, a, d->alert);
+    if (!(d->service = (Wf__Service *)wf_thing_find(db, a, &wf_kind_service, m->service)))
+        return;
+    const Wf__Runbook *runbook = wf_runbook_of_alert(db, a, m);
     if (runbook)
         d->runbook_title = wf_text_or(runbook->display_name, runbook->name);
-    if (wf_changes_of_alert(db, a, d->alert, &changes) > 0)
+    if (wf_changes_of_alert(db, a, m, &changes) > 0)
         d->last_change = changes[0];
 }
 
@@ -106,8 +122,6 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
     if (d->alert && d->alert->latest) // pages show the source's latest text
         *d->alert->signal = wf_signal_current(d->alert);
     if (d->alert)
-        d->service = (Wf__Service *)wf_thing_find(db, a, &wf_kind_service, d->alert->service);
-    if (d->service)
         add_guidance(db, a, d);
     d->commander_callable = d->alert && wf_commander_callable(db, a, d->alert, p->user, 0);
     if (p->news)
@@ -284,8 +298,9 @@ int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, wf_unix_ms
 
     *out = (struct wf_beside){.time_zone = wf_user_zone(r->db, &r->arena, d->page->user)};
     find_people(r, d, now, out);
-    out->runbook = wf_runbook_of_alert(r->db, &r->arena, d->alert);
-    out->n_changes = wf_changes_of_alert(r->db, &r->arena, d->alert, &out->changes);
+    const Wf__Alert *subject = subject_of(r->db, &r->arena, d->alert);
+    out->runbook = wf_runbook_of_alert(r->db, &r->arena, subject);
+    out->n_changes = wf_changes_of_alert(r->db, &r->arena, subject, &out->changes);
     for (size_t i = 0; i < p->n_steps; i++)
         for (size_t k = 0; k < p->steps[i]->n_schedules && !out->pager && left > 0; k++, left--)
             find_turn(r, p->steps[i]->schedules[k], d->page->user, now, out);

@@ -2,6 +2,7 @@
 #include "state/wording/descriptions.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/limits/delivery.h"
 #include "proto/fields.h"
@@ -12,6 +13,8 @@
 #include "state/paging/delivery/not_notified.h"
 #include "domain/wording/alerts.h"
 #include "domain/wording/consequences.h"
+#include "domain/wording/times.h"
+#include "state/auth/users.h"
 
 struct walk {
     struct wf_audience *to;
@@ -112,6 +115,39 @@ void wf_timeline_sort(Wf__TimelineLine **lines, size_t n)
     }
 }
 
+// True if most of the first shift, or of the first days of irregular shifts, is at night in that zone.
+static bool is_night(const struct wf_time_zone *zone, const Wf__ShiftSeries *s)
+{
+    enum { MINUTE = 60000, HOUR = 60 * MINUTE, DAY = 24 * HOUR, EVENING = 22, MORNING = 7 };
+    wf_unix_ms from = wf_timestamp_ms(s->starts_at);
+    int64_t length = s->daily_minutes ? (int64_t)s->daily_minutes * MINUTE
+                                      : MIN(wf_timestamp_ms(s->ends_at) - from, 2 * (int64_t)DAY);
+    wf_unix_ms local = wf_time_in_zone(zone, from).shifted;
+    int balance = 0;
+
+    for (wf_unix_ms t = local; zone->name && t < local + length; t += HOUR / 2)
+        balance += t % DAY / HOUR >= EVENING || t % DAY / HOUR < MORNING ? 1 : -1;
+    return balance > 0;
+}
+
+// Only this step can look up time zones. It moves those for whom it is night to the end of their group.
+static void rank_by_night(struct walk *w, Wf__ListCoverCandidatesResponse *r)
+{
+    Wf__CoverCandidate **list = r->candidates;
+
+    for (size_t i = 0; r->shifts && i < r->n_candidates; i++) {
+        Wf__CoverCandidate *c = list[i];
+        const char *zone = wf_user_zone(w->archive.db, w->to->arena, c->user);
+        size_t k = i;
+        c->night = is_night(&(struct wf_time_zone){zone, w->to->zone.lookup}, r->shifts);
+        for (; k > 0 && !c->night && list[k - 1]->night && list[k - 1]->free == c->free &&
+               !list[k - 1]->n_conflicts == !c->n_conflicts;
+             k--)
+            list[k] = list[k - 1];
+        list[k] = c;
+    }
+}
+
 // NOLINTNEXTLINE(misc-no-recursion): the API's messages do not contain themselves
 static void describe(struct walk *w, ProtobufCMessage *m)
 {
@@ -122,6 +158,8 @@ static void describe(struct walk *w, ProtobufCMessage *m)
     if (m->descriptor == &wf__get_brief_response__descriptor)
         wf_timeline_sort(((Wf__GetBriefResponse *)m)->timeline,
                          ((Wf__GetBriefResponse *)m)->n_timeline);
+    if (m->descriptor == &wf__list_cover_candidates_response__descriptor)
+        rank_by_night(w, (Wf__ListCoverCandidatesResponse *)m);
     if (describe_own(w, m))
         return;
     for (struct wf_field_iter it = wf_fields_of(m); wf_field_next(&it);)

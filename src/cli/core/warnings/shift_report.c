@@ -194,6 +194,38 @@ bool wf_cli_is_dry_run(const struct wf_cli *cli)
     return wf_cli_args_get(&cli->args, "dry-run") != NULL;
 }
 
+// Two rotations of the same people that have fallen into step conflict again and again.
+static void suggest_advancing(struct output *o, const Wf__ShiftReport *r)
+{
+    enum { RECURRING = 3 };
+    size_t found = 0;
+
+    for (size_t i = 0; i < r->n_conflicts; i++) {
+        const Wf__Conflict *c = r->conflicts[i];
+        if (!*c->other_schedule || ++found != RECURRING)
+            continue;
+        wf_buf_printf(o->line, "watchfire schedule advance %s", c->schedule);
+        end_line(o, "To separate the two rotations: ");
+    }
+}
+
+void wf_cli_tell_if_no_shift_changes(struct wf_cli *cli, const ProtobufCMessage *response,
+                                     const char *schedule)
+{
+    const Wf__ShiftReport *r = (const void *)wf_field_message(response, "shift_report");
+    bool changes = !r || r->omitted_count > 0;
+
+    for (size_t i = 0; !changes && i < r->n_schedules; i++)
+        changes = strcmp(r->schedules[i]->schedule, schedule) == 0 && r->schedules[i]->n_users > 0;
+    if (changes || !wf_cli_for_people(cli))
+        return;
+    fflush(cli->out);
+    fprintf(cli->err,
+            "No shift changes in %s: whoever is on call stays on call.\n"
+            "To move the rotation on by one person: watchfire schedule advance %s\n",
+            schedule, schedule);
+}
+
 void wf_cli_print_shift_report(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__ShiftReport *r = (const void *)wf_field_message(response, "shift_report");
@@ -209,6 +241,7 @@ void wf_cli_print_shift_report(struct wf_cli *cli, const ProtobufCMessage *respo
         if (r->schedules[i]->compared)
             print_schedule(&o, r->schedules[i]);
     print_conflicts(&o, r->conflicts, r->n_conflicts, has_risks(response));
+    suggest_advancing(&o, r);
     if (r->conflicts_incomplete && r->omitted_count == 0) {
         wf_buf_puts(&line, "the change is too large to check for all conflicts");
         end_line(&o, "Warning: ");

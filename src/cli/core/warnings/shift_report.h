@@ -18,4 +18,8 @@ void wf_cli_warn_of_conflicts(struct wf_cli *cli, const ProtobufCMessage *respon
 // wf_cli_show() followed by the report. A dry run says that nothing was changed instead.
 int wf_cli_show_with_shift_report(struct wf_cli *cli, const ProtobufCMessage *response);
 
+// Call after an edit of that schedule's layers. Says so if the response's report has no change of its shifts.
+void wf_cli_tell_if_no_shift_changes(struct wf_cli *cli, const ProtobufCMessage *response,
+                                     const char *schedule);
+
 #endif

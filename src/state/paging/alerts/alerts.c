@@ -16,6 +16,7 @@
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
+#include "state/paging/alerts/command_handover.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/delivery/chat.h"
@@ -166,6 +167,8 @@ void wf_alert_store(struct wf_op *op, const struct wf_alert *a, wf_unix_ms due)
               " doc = ?4",
               "isib", a->number, a->owner, a->print, doc.data, doc.len);
     wf_chat_follow(op, a);
+    if (*a->m->requested_by)
+        wf_due_by(op, WF_DUE_REQUEST, a->m->id, op->time);
     op->s->hooks->auto_post_follow(op, a);
     op->s->hooks->primary_follow(op, a);
     op->s->people += a->m->n_people;
@@ -376,6 +379,7 @@ static void complete(struct wf_state_reader *r, Wf__Alert *a)
     if (s && a->signal && !*a->signal->runbook_url && !*a->signal->runbook_text)
         a->signal->runbook_url = s->runbook_url;
     wf_not_notified_fill(r->db, &r->arena, a, &(int){WF_NOT_NOTIFIED_ROWS});
+    a->commander_status = wf_commander_status(r->db, &r->arena, a);
     wf_silence_fill(r->db, &r->arena, a, &(int64_t){WF_SILENCE_STEPS});
     for (size_t i = 0; i < a->n_people; i++)
         if (wf_alert_fate(r->db, &r->arena, a, a->people[i], 0) == WF_FATE_FAILED)

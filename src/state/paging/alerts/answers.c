@@ -13,6 +13,7 @@
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
+#include "state/paging/alerts/command_handover.h"
 #include "state/paging/alerts/commanders.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/ledger.h"
@@ -96,8 +97,10 @@ static bool answer_one(struct wf_op *op, int64_t alert, const Wf__Actor *by, int
         (answer != WF__ANSWER__ESCALATE || !a.service || wf_page_may_escalate(a.m, by->name)) &&
         wf_alert_answer(op, &a, by, answer, 0);
 
-    if (changed)
+    if (changed) {
         wf_quiet_put(op, &a, by, wf_contact_id(op->arena, contact));
+        wf_commander_offer(op, a.m); // now, so that the link's next page has it
+    }
     wf_arena_back(op->arena, mark);
     return changed;
 }
@@ -178,6 +181,10 @@ static const char *tell(struct wf_op *op, int64_t alert, uint32_t n, Wf__Answer 
                                m->id);
     if (changed && n > 1)
         return wf_arena_printf(op->arena, "%u alerts are %s", n, done_words[answer]);
+    if (changed && answer == WF__ANSWER__ACKNOWLEDGE && m->for_commander && *m->requested_by &&
+        !*m->incident_id)
+        return wf_arena_printf(op->arena, "%s is acknowledged. Next, declare an incident from %s",
+                               m->id, m->worded_from->id);
     if (changed)
         return wf_arena_printf(op->arena, "%s is %s", m->id, done_words[answer]);
     if (m->state == WF__ALERT_STATE__RESOLVED)
@@ -225,7 +232,7 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
                   "this page cannot be answered any more: use a newer one, or watchfire alert");
         return;
     }
-    if (!wf_need_range(op, "answer", c->answer, !c->stop && !c->call_commander,
+    if (!wf_need_range(op, "answer", c->answer, !c->stop && !c->call_commander && !c->take_command,
                        WF__ANSWER__SNOOZE) ||
         !need_no_leak(op, p, made_at(op, p)) || (!c->stop && !wf_need_trusted_contact(op, contact)))
         return;
@@ -240,6 +247,11 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
         wf_spooled_heed(op, by->name, 0);
         text = wf_arena_printf(op->arena, "%s is called as incident commander",
                                wf_display_name(op, call->people[0]->user));
+    } else if (c->take_command && p->kind == WF__PAGE_KIND__ALERT) {
+        wf_commander_take_command(op, (int64_t)p->alert, contact);
+        if (!wf_fits(op))
+            return;
+        text = "";
     } else if (p->kind == WF__PAGE_KIND__ALERT) {
         p->no_action = c->no_action && c->answer == WF__ANSWER__RESOLVE;
         text = answer_and_tell(op, p, by, c->answer, &(bool){false});

@@ -11,7 +11,9 @@
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
 #include "state/incident/incident.h"
+#include "state/oncall/schedule.h"
 #include "state/paging/alerts/alert_requests.h"
+#include "state/paging/alerts/command_handover.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/delivery/contacts.h"
@@ -72,15 +74,18 @@ void wf_commanders_at(struct wf_db *db, struct wf_arena *a, wf_unix_ms at, struc
     wf_choose_targets(db, a, c, now.user, now.n, WF_PAGE_REASON(a, COMMANDER_ON_CALL));
 }
 
-void wf_commanders_all(struct wf_db *db, struct wf_arena *a, struct wf_chosen *c)
+void wf_commanders_all(struct wf_op *op, struct wf_chosen *c)
 {
+    wf_unix_ms at = wf_has_schema(op, WF_SCHEMA_7) ? op->time : 0;
+    struct wf_db *db = &op->s->db;
+    struct wf_arena *a = op->arena;
     const char *all[WF_COMMANDER_SCHEDULES_MAX];
 
     for (size_t i = 0, n = wf_commander_schedules(db, a, all); i < n; i++) {
         const Wf__Schedule *s = (void *)wf_thing_find(db, a, &wf_kind_schedule, all[i]);
         for (size_t k = 0; s && k < s->n_layers; k++)
             for (size_t u = 0; u < s->layers[k]->n_users; u++)
-                if (*s->layers[k]->users[u])
+                if (*s->layers[k]->users[u] && !wf_layer_has_ended(s->layers[k], at))
                     wf_choose(a, c, &s->layers[k]->users[u], 1, NULL);
     }
 }
@@ -192,8 +197,15 @@ void wf_commander_call_follow(struct wf_op *op, const struct wf_alert *a)
 
     if (!*a->m->incident_id || !wf_has_schema(op, WF_SCHEMA_4) ||
         !wf_alert_load(op, wf_alert_number(a->m->commander_call_id), &call) ||
-        call.m->resolved_at || !(inc = wf_muster_incident(op, a)) || !answers_call(op, inc, call.m))
+        call.m->resolved_at || !(inc = wf_muster_incident(op, a)))
         return;
+    if (*call.m->requested_by && strcmp(call.m->incident_id, inc->id) != 0)
+        wf_muster_move_call(op, &call, inc);
+    if (!answers_call(op, inc, call.m)) {
+        if (wf_commander_offer_ended(op, call.m, inc))
+            wf_alert_end(op, &call, &wf_the_pager, "the offer of command has ended");
+        return;
+    }
     Wf__PagedPerson *p = wf_alert_person(call.m, inc->commander);
     if (p && p->answer != WF__ANSWER__ACKNOWLEDGE) {
         p->answer = WF__ANSWER__ACKNOWLEDGE;
@@ -219,7 +231,7 @@ bool wf_commander_next(struct wf_op *op, struct wf_alert *call, struct wf_chosen
     Wf__Alert *m = call->m;
 
     wf_commanders_at(db, op->arena, op->time, &all);
-    wf_commanders_all(db, op->arena, &all);
+    wf_commanders_all(op, &all);
     for (size_t i = 0; i < all.n && m->n_people < WF_PAGED_MAX; i++, op->work++) {
         const Wf__PagedPerson *p = wf_alert_person(m, all.user[i]);
         if (strcmp(all.user[i], caller) == 0 || (p && (p->paged_at || p->answer)) ||

@@ -8,6 +8,7 @@
 //   Since schema 4, it also ends when somebody takes command of the alert's incident.
 // - That call goes to one more of the rotation every five minutes until one is coming. If none is
 //   left, the caller is called.
+// - state/paging/alerts/command_handover.h says what follows when a commander accepts.
 // - Who has acknowledged an urgent alert that has no incident is offered that call after five minutes:
 //   by an update with a link, once in five minutes at most.
 #ifndef WF_STATE_COMMANDERS_H
@@ -24,9 +25,9 @@ void wf_commanders_changed(struct wf_op *op, const void *before, const void *aft
 size_t wf_commander_schedules(struct wf_db *db, struct wf_arena *a,
                               const char *out[WF_COMMANDER_SCHEDULES_MAX]);
 
-// Add who is on call in the rotation at that time, or everybody whom its layers name.
+// Add who is on call in the rotation at that time, or everybody in its layers that have not ended.
 void wf_commanders_at(struct wf_db *db, struct wf_arena *a, wf_unix_ms at, struct wf_chosen *c);
-void wf_commanders_all(struct wf_db *db, struct wf_arena *a, struct wf_chosen *c);
+void wf_commanders_all(struct wf_op *op, struct wf_chosen *c);
 
 // True if the alert is acknowledged, and a new call by that user would page somebody else. at 0: at
 // the time of the last entry.

@@ -70,6 +70,8 @@ Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,
         a.m->escalates_at = wf_arena_time(op->arena, call->escalates_at);
     if ((a.m->worded_from = wf_facts_to_store(op, call->facts)))
         a.m->kind = call->kind ? call->kind : WF__ALERT_KIND__RESPONDER_REQUEST;
+    if (call->by->kind == WF__ACTOR_KIND__USER && wf_has_schema(op, WF_SCHEMA_7))
+        a.m->requested_by = call->by->name;
     if (call->low)
         a.m->urgency = WF__URGENCY__LOW;
     if (call->incident) {
@@ -80,6 +82,14 @@ Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,
     wf_alert_call(op, &a, call->by, c);
     op->work++;
     return a.m;
+}
+
+void wf_muster_move_call(struct wf_op *op, struct wf_alert *call, const Wf__Incident *inc)
+{
+    wf_mark_set(&op->s->db, WF_MARK_CALLS, call->m->incident_id, call->m->id, 0);
+    call->m->incident_id = inc->id;
+    enlist(op, call);
+    wf_alert_go_on(op, call);
 }
 
 void wf_muster_dismiss(struct wf_op *op, int64_t call, const Wf__Actor *by, const char *why)
@@ -184,6 +194,9 @@ bool wf_muster_declaring(struct wf_op *op, const char *alert, Wf__Incident *inc,
     if (wf_check_call(op->who, WF_METHOD_PATH(Alert, AttachAlert), WF__ROLE__RESPONDER, &why) !=
         WF_OK)
         return wf_refuse_err(op, &why);
+    const Wf__Alert *request = wf_alert_read(&op->s->db, op->arena, wf_alert_number(alert));
+    if (request && request->for_commander && *request->requested_by) // it stands for its alert
+        alert = request->worded_from->id;
     if (!wf_need_live_alert(op, alert, a))
         return false;
     const Wf__Incident *has =

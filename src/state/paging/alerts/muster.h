@@ -28,6 +28,8 @@ struct wf_muster_call {
 // Pages these people, and returns the call.
 Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,
                           const struct wf_chosen *c);
+// Makes an open call one of that incident, and stores it.
+void wf_muster_move_call(struct wf_op *op, struct wf_alert *call, const Wf__Incident *inc);
 // Ends the call with that number, if it is open. why: "INC-4 is resolved".
 void wf_muster_dismiss(struct wf_op *op, int64_t call, const Wf__Actor *by, const char *why);
 // Ends calls to a resolved incident. False if some are left for the next tick.

@@ -100,10 +100,56 @@ const Wf__Contact *wf_notices_contact(struct wf_op *op, const char *user)
     return i < n ? all[i] : NULL;
 }
 
+bool wf_notice_is_answer(const struct wf_op *op, Wf__NoticeKind kind)
+{
+    switch (kind) {
+    case WF__NOTICE_KIND__REQUEST_ACCEPTED ... WF__NOTICE_KIND__COMMANDER_DECLARED:
+    case WF__NOTICE_KIND__COVER_ACCEPTED:
+    case WF__NOTICE_KIND__COVER_DECLINED:
+    case WF__NOTICE_KIND__COVER_ALL_DECLINED:
+    case WF__NOTICE_KIND__COVER_UNANSWERED:
+    case WF__NOTICE_KIND__COVER_UNAVAILABLE:
+    case WF__NOTICE_KIND__COVER_NOT_NEEDED:
+    case WF__NOTICE_KIND__SWAP_IMPOSSIBLE:
+        return wf_has_schema(op, WF_SCHEMA_7);
+    default:
+        return false;
+    }
+}
+
+// Returns the user's contact method for an answer that comes after the one with that number, or else the first.
+// NULL after the last. Email comes last, unless the answer is about shifts.
+static const Wf__Contact *answer_contact(struct wf_op *op, const char *user, Wf__PageKind kind,
+                                         int64_t after)
+{
+    Wf__Contact *all[WF_CONTACTS_MAX], *order[WF_CONTACTS_MAX + 1] = {NULL};
+    size_t n = wf_contacts_of(&op->s->db, op->arena, user, all), found = 0, next = 0;
+
+    for (size_t i = 0; i < 2 * n; i++) {
+        Wf__Contact *c = all[i % n];
+        bool last = wf_channel_of(c->channel)->quiet && kind != WF__PAGE_KIND__ON_CALL;
+        if (last != (i >= n) || c->no_updates || wf_channel_of(c->channel)->spoken)
+            continue;
+        order[found++] = c;
+        next = wf_contact_number(c->id) == after ? found : next;
+    }
+    return order[next];
+}
+
+void wf_notices_pass_on(struct wf_op *op, const Wf__Page *p)
+{
+    const Wf__Contact *c = answer_contact(op, p->user, p->kind, (int64_t)p->contact);
+
+    if (c)
+        wf_outbox_notice(op, c, p->kind, p->schedule,
+                         &(struct wf_notice){p->notice_kind, p->text, *p->facts});
+}
+
 static bool tell_user(struct wf_op *op, const char *user, Wf__PageKind kind, const char *about,
                       const struct wf_notice *notice)
 {
-    const Wf__Contact *c = wf_notices_contact(op, user);
+    const Wf__Contact *c = wf_notice_is_answer(op, notice->kind) ? answer_contact(op, user, kind, 0)
+                                                                 : wf_notices_contact(op, user);
     bool sent = c && wf_outbox_notice(op, c, kind, about, notice);
 
     op->work++;

@@ -28,6 +28,11 @@ bool wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind,
 // The same for a change of shifts. The message links to the schedule.
 void wf_notices_tell_of_shifts(struct wf_op *op, const char *user, const char *schedule,
                                const struct wf_notice *notice);
+// True for the answer to a request of any kind, and for the news that none came. Those two functions send it beyond
+// WF_NOTICES_HOURLY, and the outbox retries it like a page.
+bool wf_notice_is_answer(const struct wf_op *op, Wf__NoticeKind kind);
+// Sends such an answer to the user's next contact method, because this page has failed.
+void wf_notices_pass_on(struct wf_op *op, const Wf__Page *p);
 // Sends a notice that the user must get: to each contact that is no phone call, or else by a call.
 void wf_notices_warn(struct wf_op *op, const char *user, const struct wf_notice *notice);
 // Tells a user of an assignment, unless they are the caller. It must not wake them, so it

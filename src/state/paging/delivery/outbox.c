@@ -21,6 +21,7 @@
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/condition.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/notices.h"
 #include "state/paging/delivery/provider.h"
 #include "state/paging/delivery/provider_nodes.h"
 #include "state/paging/delivery/retry_slots.h"
@@ -193,6 +194,17 @@ static void tell_alerts(struct wf_op *op, const Wf__Page *p, wf_unix_ms at)
     wf_due_count_rows(op);
 }
 
+// Gives the page's alerts, or its answer, to the person's next contact method, once. The caller stores the page.
+static void pass_on(struct wf_op *op, Wf__Page *p)
+{
+    bool answer = wf_notice_is_answer(op, p->notice_kind) && !op->s->alone;
+
+    if ((p->kind != WF__PAGE_KIND__ALERT && !answer) || p->passed_on)
+        return;
+    p->passed_on = true;
+    (answer ? wf_notices_pass_on : wf_waiting_pass_on)(op, p);
+}
+
 // Cancels the page unless it is still needed. True if it is.
 static bool keep(struct wf_op *op, const Wf__Page *p)
 {
@@ -209,6 +221,9 @@ static bool keep(struct wf_op *op, const Wf__Page *p)
     if (!there && p->kind == WF__PAGE_KIND__ALERT) {
         wf_waiting_pass_on(op, p);
         tell_alerts(op, p, op->time);
+    } else if (!there) {
+        Wf__Page dropped = *p;
+        pass_on(op, &dropped);
     }
     note(op, p, 0, WF__PAGER_ACTION__CANCELLED, 0,
          there ? "not needed any more" : "dropped, the contact is disabled or gone");
@@ -311,15 +326,6 @@ static wf_unix_ms late_receipt(const struct wf_op *op, const Wf__Page *p)
     return until;
 }
 
-// Gives the page's alerts to the person's next contact method, once. The caller stores the page.
-static void pass_on(struct wf_op *op, Wf__Page *p)
-{
-    if (p->kind != WF__PAGE_KIND__ALERT || p->passed_on)
-        return;
-    p->passed_on = true;
-    wf_waiting_pass_on(op, p);
-}
-
 // Makes the next attempt of a bulk message, or ends its round.
 static void continue_round(struct wf_op *op, Wf__Page *p, wf_unix_ms meant)
 {
@@ -377,7 +383,8 @@ static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
     if (spent || wf_provider_nodes_down(op, provider))
         pass_on(op, p);
     // Only these are worth coming late, or again and again.
-    bool major = alert || p->post || p->kind == WF__PAGE_KIND__CLUSTER || is_lasting_email(op, p);
+    bool major = alert || p->post || p->kind == WF__PAGE_KIND__CLUSTER || is_lasting_email(op, p) ||
+                 wf_notice_is_answer(op, p->notice_kind);
     if (!provider || wf_chat_gives_up(p, pause) ||
         (spent && !major && p->n_attempts > WF_ATTEMPTS_MINOR)) {
         note(op, p, 0, WF__PAGER_ACTION__GIVEN_UP, 0, "no provider is left to try");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The part of outbox.h that sends messages about no alert, and limits their rate.
 #include "base/limits/delivery.h"
+#include "state/paging/delivery/notices.h"
 #include "state/paging/delivery/outbox.h"
 
 // The subject of a user's codes and tests. No service is called so.
@@ -34,15 +35,18 @@ bool wf_outbox_notice(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind,
 bool wf_outbox_send_notice(struct wf_op *op, Wf__Page *p)
 {
     enum { HOUR_MS = 3600000 };
+    static const char answers[] = "the answers"; // a subject; they neither have a limit nor use one
+    bool answer = wf_notice_is_answer(op, p->notice_kind);
 
     op->work++;
-    if (wf_db_int(&op->s->db, 0,
-                  "SELECT made_at FROM pages WHERE contact = ? AND kind = ? ORDER BY id DESC"
-                  " LIMIT 1 OFFSET ?",
-                  "iii", (int64_t)p->contact, (int64_t)p->kind,
+    if (!answer &&
+        wf_db_int(&op->s->db, 0,
+                  "SELECT made_at FROM pages WHERE contact = ? AND kind = ? AND subject <> ?"
+                  " ORDER BY id DESC LIMIT 1 OFFSET ?",
+                  "iisi", (int64_t)p->contact, (int64_t)p->kind, answers,
                   (int64_t)WF_NOTICES_HOURLY - 1) > op->time - HOUR_MS)
         return false;
-    wf_outbox_send(op, p, "", op->time);
+    wf_outbox_send(op, p, answer ? answers : "", op->time);
     return true;
 }
 

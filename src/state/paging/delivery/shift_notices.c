@@ -6,11 +6,14 @@
 
 #include "proto/time.h"
 #include "state/auth/access.h"
+#include "state/core/due.h"
 #include "state/core/resources/ownership.h"
 #include "state/core/resources/things.h"
 #include "state/oncall/overrides.h"
 #include "state/oncall/schedule.h"
+#include "state/oncall/user_shifts.h"
 #include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/cover_reminders.h"
 #include "state/paging/delivery/notices.h"
 #include "state/paging/rules/clocks.h"
 #include "state/paging/rules/policy.h"
@@ -78,11 +81,11 @@ static void notify_everyone(const struct context *c, const Wf__Schedule *s,
     struct wf_op *op = c->op;
     struct wf_chosen people = {0};
     const char *owner = wf_owner_person(&op->s->db, op->arena, &s->base);
-    Wf__Layer **layers;
 
     wf_choose(op->arena, &people, &owner, 1, NULL);
-    for (size_t i = 0, n = wf_schedule_layers(op->arena, s, &layers); i < n; i++)
-        wf_choose(op->arena, &people, layers[i]->users, layers[i]->n_users, NULL);
+    wf_schedule_members(
+        op->arena, s, wf_has_schema(op, WF_SCHEMA_7) ? wf_timestamp_ms(notice->facts.starts_at) : 0,
+        &people);
     for (size_t i = 0; i < people.n; i++)
         notify(c, people.user[i], notice);
     if (is_first(c, wf_arena_printf(op->arena, "chat %s", s->chat_channel)))
@@ -189,6 +192,37 @@ static struct wf_notice cover_notice(enum wf_cover_event event, Wf__Override *o,
                   .other_ends_at = o->in_return ? o->in_return->ends_at : NULL}};
 }
 
+// One request can span many shifts, such as a week of day shifts. Returns their number.
+static size_t count_shifts(struct wf_op *op, Wf__Override *const *list, size_t n,
+                           Wf__MessageFacts *facts)
+{
+    const Wf__Override *o = list[0];
+    Wf__ShiftSeries *all = NULL, *back = NULL;
+
+    for (size_t i = 0; i < n; i++)
+        all = wf_shift_series(&op->s->db, op->arena, all, list[i]->schedule, o->instead_of,
+                              WF_PERIOD_OF(list[i]));
+    if (o->in_return)
+        back = wf_shift_series(&op->s->db, op->arena, NULL, o->schedule, o->user,
+                               WF_PERIOD_OF(o->in_return));
+    facts->other_shifts = back && back->count > 1 ? back : NULL;
+    if (all && all->count > 1)
+        wf_facts_set_shifts(facts, all);
+    return all && all->count > 1 ? (size_t)all->count : n;
+}
+
+// What follows a new request or a refusal, in each of its schedules.
+static void follow_up(struct wf_op *op, int event, Wf__Override *const *list, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        const Wf__Schedule *s = next_schedule(op, list, i);
+        if (s && event == WF_COVER_REQUESTED)
+            wf_due_by(op, WF_DUE_COVER_REMINDER, s->name, op->time);
+        else if (s && event == WF_COVER_DECLINED)
+            wf_cover_declined(op, s, list, n);
+    }
+}
+
 // The asker is told also of a change set, of a deleted schedule, and of a change of their own.
 static void notify_closed(struct wf_op *op, enum wf_cover_event event, Wf__Override *const *list,
                           size_t n)
@@ -222,9 +256,11 @@ void wf_notify_cover(struct wf_op *op, int event, Wf__Override *const *list, siz
     g_autoptr(GHashTable) notified = g_hash_table_new(g_str_hash, g_str_equal);
     struct wf_notice notice = cover_notice(event, list[0], n);
     bool on_behalf = event == WF_COVER_REQUESTED && !wf_is(op, o->instead_of);
+    const char *period = describe_period(&c, list, n, &notice.facts);
+    bool counts = event == WF_COVER_REQUESTED && wf_has_schema(op, WF_SCHEMA_7);
     const char *text = wf_arena_printf(
         op->arena, "%s %s %s", on_behalf ? wf_display_name(op, o->instead_of) : op->display,
-        describe(op, event, o, n), describe_period(&c, list, n, &notice.facts));
+        describe(op, event, o, counts ? count_shifts(op, list, n, &notice.facts) : n), period);
     c.notified = notified;
     if (on_behalf) {
         is_first(&c, o->instead_of); // the request is not sent to the person who needs the cover
@@ -251,6 +287,8 @@ void wf_notify_cover(struct wf_op *op, int event, Wf__Override *const *list, siz
         notify(&c, list[i]->user, &notice);
     }
     notify(&c, o->instead_of, &notice);
+    if (wf_has_schema(op, WF_SCHEMA_7))
+        follow_up(op, event, list, n);
 }
 
 void wf_notify_time_off_conflict(struct wf_op *op, const Wf__Override *shifts, bool requested)

@@ -7,6 +7,7 @@
 #include "base/limits/schedules.h"
 #include "base/limits/state.h"
 #include "proto/time.h"
+#include "state/core/actors.h"
 #include "state/core/resources/ownership.h"
 #include "state/core/queries/page.h"
 #include "state/core/db/rows.h"
@@ -277,13 +278,12 @@ static size_t list_people(struct wf_state_reader *r, const Wf__ListCoverCandidat
                           const Wf__Schedule *s, const char *people[CANDIDATES_MAX])
 {
     const char *const *members;
-    Wf__Layer **layers;
-    size_t n = 0;
+    struct wf_chosen listed = {0};
 
     if (*q->user)
         return add_people(r->db, people, 0, &q->user, 1, q->instead_of);
-    for (size_t i = 0, all = wf_schedule_layers(&r->arena, s, &layers); i < all; i++)
-        n = add_people(r->db, people, n, layers[i]->users, layers[i]->n_users, q->instead_of);
+    wf_schedule_members(&r->arena, s, wf_timestamp_ms(q->starts_at), &listed);
+    size_t n = add_people(r->db, people, 0, listed.user, listed.n, q->instead_of);
     const Wf__Team *team = (void *)wf_thing_find(r->db, &r->arena, &wf_kind_team, s->owner_team);
     if (!team)
         return n;
@@ -312,6 +312,20 @@ static Wf__CoverCandidate *judge(struct wf_conflict_search *s,
                                           wf_arena_text(s->arena, schedules[i]));
     c->free = c->n_conflicts + c->n_on_call_in == 0 && !s->incomplete;
     return c;
+}
+
+bool wf_is_free_to_cover(struct wf_db *db, struct wf_arena *a, const Wf__Override *request,
+                         const char *user)
+{
+    const Wf__ListCoverCandidatesRequest q = {.schedule = request->schedule,
+                                              .starts_at = request->starts_at,
+                                              .ends_at = request->ends_at,
+                                              .instead_of = request->instead_of};
+    WF_SCOPED_CONFLICT_SEARCH(s);
+
+    wf_conflict_search_begin(&s, db, a, WF_PERIOD_OF(request));
+    s.max_work = WF_CONFLICTS_WORK / 50; // a command asks about each colleague
+    return judge(&s, &q, user)->n_conflicts == 0;
 }
 
 static int compare_candidates(const void *a, const void *b)
@@ -354,6 +368,8 @@ int wf_query_cover_candidates(struct wf_state_reader *r, const Wf__ListCoverCand
         all[i] = judge(&s, q, people[i]);
     qsort((void *)all, n, sizeof(Wf__CoverCandidate *), compare_candidates);
     size_t next = *q->page_token ? MIN((size_t)page.below, n) : 0;
+    response->shifts =
+        wf_shift_series(r->db, &r->arena, NULL, q->schedule, q->instead_of, WF_PERIOD_OF(q));
     response->candidates = all + next;
     for (; next < n && wf_page_take(&page, &all[next]->base, (int64_t)next + 1); next++)
         response->n_candidates++;

@@ -30,4 +30,8 @@ int wf_query_cover_requests_and_conflicts(struct wf_state_reader *r,
                                           const Wf__ListCoverRequestsRequest *q,
                                           ProtobufCMessage **out, struct wf_err *err);
 
+// True if accepting the request would give the user no conflict, such as their own time off.
+bool wf_is_free_to_cover(struct wf_db *db, struct wf_arena *a, const Wf__Override *request,
+                         const char *user);
+
 #endif

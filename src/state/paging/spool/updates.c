@@ -179,7 +179,8 @@ static bool sends_updates(struct wf_db *db, int due_kind, const char *id)
         return wf_db_int(db, 0, "SELECT kind FROM outbound WHERE lane = ? AND next_at > 0", "s",
                          id) != WF__CONFIG_CHANGED__THING_PRIMARY_PAGER;
     return due_kind == WF_DUE_NEWS || due_kind == WF_DUE_CHAT || due_kind == WF_DUE_RESEND ||
-           due_kind == WF_DUE_RESEND_STORY;
+           due_kind == WF_DUE_RESEND_STORY ||
+           due_kind == WF_DUE_REQUEST; // the answer may be in the spool
 }
 
 wf_unix_ms wf_updates_wait(struct wf_op *op, int due_kind, const char *id)

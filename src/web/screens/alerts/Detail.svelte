@@ -1,6 +1,6 @@
 <!-- One alert with its actions: in the list's panel if it has onclose, else on its own page. -->
 <script lang="ts">
-  import { AlertKind, AlertState, BulkAction } from '$proto/alert_pb';
+  import { AlertKind, AlertState, Answer, BulkAction } from '$proto/alert_pb';
   import { PolicyService } from '$proto/policy_pb';
   import { ServiceService } from '$proto/service_pb';
   import { ALONE_MS, isDuty, isRequest } from '../../api/alert';
@@ -17,10 +17,11 @@
   import { Sending } from '../../parts/sending.svelte';
   import Title from '../../parts/Title.svelte';
   import { offer, type Action } from '../../shell/actions.svelte';
+  import { param } from '../../shell/router.svelte';
   import { teamTitle } from '../../shell/teams.svelte';
   import { me, myName, nameOf } from '../../shell/who.svelte';
   import { declaration } from '../room/declare';
-  import { alerts, burns, concernsAlerts, standing, summaryOf, waitsForMe } from './alerts';
+  import { alerts, burns, concernsAlerts, overdueText, standing, summaryOf, waitsForMe } from './alerts';
   import { updateAlerts } from './bulk';
   import Facts from './Facts.svelte';
   import More from './More.svelte';
@@ -46,8 +47,13 @@
       const policy = policyName
         ? (await client(PolicyService).getPolicy({ name: policyName }).catch(ifDeleted))?.policy
         : undefined;
+      // A request for a commander shows the alert that it is about, unless that has been deleted.
+      const subjectId = alert.forCommander && alert.wordedFrom?.id;
+      const subject = subjectId
+        ? (await alerts.getAlert({ alertId: subjectId }).catch(() => undefined))?.alert
+        : undefined;
       const { restrictedBy, escalatesTo, escalationSkips } = response;
-      return { alert, service, policy, restrictedBy, escalatesTo, escalationSkips };
+      return { alert, subject, service, policy, restrictedBy, escalatesTo, escalationSkips };
     },
     (event) => concernsAlerts(event) || changes('service', 'policy', 'team')(event),
     ALONE_MS,
@@ -72,7 +78,12 @@
   // Acknowledging such an alert only stops the paging, so the main button leads to its incident.
   const duty = $derived(alert && isDuty(alert) ? (duties[alert.kind] ?? 'Open incident') : '');
   const verb = $derived(request ? 'Accept' : duty ? 'Stop paging' : 'Acknowledge');
-  const mayResolve = $derived(mayAct && !restrictedBy && !duty);
+  const mayResolve = $derived(mayAct && !restrictedBy && !duty && !request);
+  const subject = $derived($answer.data?.subject);
+  const accepted = $derived(alert?.people.find(({ user }) => user === me.name)?.answer === Answer.ACKNOWLEDGE);
+  const shouldDeclare = $derived(mayAct && me.commands && accepted && !!subject && !alert?.incidentId);
+  const advice = $derived(alert ? alert.commanderStatus && `Incident commander: ${alert.commanderStatus}` : '');
+  const overdue = $derived(alert?.requestedBy === me.name && mayAct ? overdueText(alert, $now) : '');
   const namesOf = ([first, ...rest]: string[] = []) =>
     first ? `${nameOf(first)}${rest.length ? ` and ${rest.length} more` : ''}` : '';
   const escalation = $derived.by(() => {
@@ -95,10 +106,21 @@
   const send = (call: (request: { alertId: string }) => Promise<unknown>) => () =>
     sending.run(() => call({ alertId }).then(answer.reload));
   const confirm = (action: BulkAction) => () => (asking = action);
-  const acknowledge = send(alerts.acknowledgeAlert),
-    escalate = send(alerts.escalateAlert),
+  const escalate = send(alerts.escalateAlert),
     resolve = confirm(BulkAction.RESOLVE);
-  const declare = () => (ask = declaration(alert));
+  const declare = () => (ask = declaration(subject ?? alert));
+
+  // A commander who accepts, here or on the dashboard, gets the dialog that declares the incident.
+  let declareNext = $state(!!param('declare').value);
+  function acknowledge() {
+    declareNext = true;
+    return send(alerts.acknowledgeAlert)();
+  }
+  $effect(() => {
+    if (!declareNext || !shouldDeclare) return;
+    declareNext = false;
+    declare();
+  });
   const attach = () =>
     (ask = {
       title: `Add ${alertId} to an incident`,
@@ -115,9 +137,10 @@
   });
   const others = $derived(
     !hasService
-      ? request && asked
-        ? [action('Join later', 'snooze', send(alerts.snoozeAlert))]
-        : []
+      ? [
+          ...(request && asked ? [action('Join later', 'snooze', send(alerts.snoozeAlert))] : []),
+          ...(request ? [action('Close the request', 'resolve', send(alerts.resolveAlert))] : []),
+        ]
       : [
           ...(restrictedBy
             ? []
@@ -137,7 +160,7 @@
     onclose && { label: 'Close the alert panel', key: 'Escape', run: onclose },
     mayAct && unanswered && action(`${verb} ${alertId}`, 'ack', acknowledge, 'a'),
     mayResolve && action(`Resolve ${alertId}`, 'resolve', resolve, 'r'),
-    mayDeclare && action('Declare an incident', 'declare', declare, 'd'),
+    (mayDeclare || shouldDeclare) && action('Declare an incident', 'declare', declare, 'd'),
     mayAct && !!escalation && action(escalation, 'escalate', escalate),
     ...(mayAct ? others : []),
   ]);
@@ -148,11 +171,11 @@
   }
 </script>
 
-{#if !onclose}<Title text="{alertId} {alert ? summaryOf(alert) : ''}" />{/if}
+{#if !onclose}<Title text="{request ? '' : `${alertId} `}{alert ? summaryOf(alert) : ''}" />{/if}
 
 <div class="stack tight">
   <div class="row wrap">
-    <span class="dim">{alertId}</span>
+    {#if !request}<span class="dim">{alertId}</span>{/if}
     {#if alert}<Status {alert} /><Severity {alert} />{/if}
     {#if onclose}<button class="square plain end" aria-label="Close" onclick={onclose} {@attach takeFocus}>
         <Icon name="x" />
@@ -165,9 +188,17 @@
       <Icon name="clock" />
       <p>{standing(alert, $now)}</p>
     </div>{/if}
+  {#if advice || overdue}<div class="notice" role="status">
+      <Icon name="user" />
+      <p><bdi>{advice || overdue}</bdi></p>
+    </div>{/if}
   <Problem text={sending.error || $answer.error} />
   {#if mayAct}
     <div class="actions respond">
+      {#if shouldDeclare}<button class="go grow" onclick={declare}>Declare an incident</button>
+      {:else if request && !unanswered && alert?.incidentId}
+        <a class="button go grow" href={roomOf(alert.incidentId)}>Open incident</a>
+      {/if}
       {#if duty && alert}<a class="button go grow" href={roomOf(alert.incidentId)}>{duty}</a>{/if}
       {#if unanswered}<button class={{ go: !duty, grow: !duty }} aria-disabled={sending.busy} onclick={acknowledge}>
           {verb}
@@ -200,9 +231,10 @@
 
 {#if $answer.data && alert}
   {const { service, policy } = $derived($answer.data)}
-  {const { runbookUrl, url } = $derived(alert.signal!)}
+  {const { runbookUrl } = $derived((subject ?? alert).signal!)}
+  {const { url } = $derived(alert.signal!)}
   <div class="stack tight">
-    <Facts {alert} serviceName={service?.displayName || alert.service} />
+    <Facts {alert} {subject} serviceName={service?.displayName || alert.service} />
     <div class="actions">
       {#each [['Runbook', runbookUrl], [request || duty ? 'Join the call' : 'Source', url]].filter( ([, href]) => /^https?:\/\//i.test(href) ) as [text, href] (text)}
         <a class="button compact" {href} title={href} target="_blank" rel="noreferrer">{text}<Icon name="out" /></a>
@@ -217,8 +249,8 @@
       {#if !alert.noQuorum}<RedactButton alertId={alert.id} />{/if}
     </div>
   </div>
-  {#if hasService}{#await import('./Guidance.svelte') then { default: Guidance }}{#key alert.id}<Guidance
-          {alert}
+  {#if hasService || subject}{#await import('./Guidance.svelte') then { default: Guidance }}{#key alert.id}<Guidance
+          alert={subject ?? alert}
         />{/key}{/await}{/if}
   {#if !alert.noQuorum && me.name}<Notes alertId={alert.id} />{/if}
   {#if policy && alert.state !== AlertState.RESOLVED}

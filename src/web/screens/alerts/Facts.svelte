@@ -4,16 +4,21 @@
   import { Urgency } from '$proto/contact_pb';
   import { isRequest, notNotifiedText, plainReason } from '../../api/alert';
   import { numberOf } from '../../api/incident';
+  import { summaryOf } from '../../api/triggered';
   import Name from '../../parts/Name.svelte';
   import Person from '../../parts/Person.svelte';
   import When from '../../parts/When.svelte';
 
-  const { alert, serviceName }: { alert: Alert; serviceName: string } = $props();
+  // subject: the alert for which this one requests a commander.
+  const { alert, subject, serviceName }: { alert: Alert; subject?: Alert; serviceName: string } = $props();
   const PREVIEW = 400; // characters of the details
   let expanded = $state(false);
   const signal = $derived(alert.signal!);
   const text = $derived(alert.latest ?? signal);
-  const details = $derived(alert.detailsDescription || text.details);
+  const details = $derived.by(() => {
+    const shown = subject ?? alert;
+    return shown.detailsDescription || (shown.latest ?? shown.signal!).details;
+  });
   const monitor = $derived(/^(probe|heartbeat)\/([\w.-]+)$/.exec(signal.key));
   const cuts = $derived([
     ...signal.cutFields,
@@ -45,6 +50,8 @@
 </script>
 
 <dl class="facts">
+  {#if subject}<dt>Alert</dt>
+    <dd><a href="/alerts/{numberOf(subject.id)}">{subject.id} <bdi>{summaryOf(subject)}</bdi></a></dd>{/if}
   {#if alert.service}<dt>Service</dt>
     <dd>
       <a href="/services/{alert.service}"><bdi>{serviceName}</bdi></a>{alert.urgency === Urgency.LOW
@@ -68,7 +75,7 @@
       {/each}
     </dd>
   {/if}
-  <dt>Triggered</dt>
+  <dt>{isRequest(alert) ? 'Requested' : 'Triggered'}</dt>
   <dd>
     <When at={alert.triggeredAt} />
     {#if alert.count > 1n}· {alert.count} events, last <When at={alert.repeatedAt} />{/if}
@@ -92,8 +99,8 @@
       Runbook
     </dt>
     <dd><a href="/{signal.runbookText}" target="_blank">Open the runbook</a></dd>
-  {:else if signal.runbookText}<dt>Runbook</dt>
-    <dd><bdi>{signal.runbookText}</bdi></dd>{/if}
+  {:else if (subject?.signal ?? signal).runbookText}<dt>Runbook</dt>
+    <dd><bdi>{(subject?.signal ?? signal).runbookText}</bdi></dd>{/if}
   {#if !alert.title && text.summary !== signal.summary}<dt>First sent as</dt>
     <dd><bdi>{signal.summary}</bdi></dd>{/if}
   {#if cuts.length}<dt>{alert.redacted ? 'Redacted or truncated' : 'Truncated'}</dt>

@@ -10,6 +10,7 @@
   const icons = ['bell', 'bell', 'check', 'mute', 'check'] as const;
   const label = $derived.by(() => {
     if (alert.state === AlertState.TRIGGERED && (isRequest(alert) || isDuty(alert))) return 'Waiting';
+    if (alert.state === AlertState.RESOLVED && isRequest(alert)) return 'Closed';
     return alert.state === AlertState.ACKNOWLEDGED && isRequest(alert) ? 'Accepted' : word(AlertState[alert.state]);
   });
 </script>

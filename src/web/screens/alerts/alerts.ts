@@ -69,11 +69,20 @@ const suppressedBy = (hold: Hold) => `Suppressed by ${causeOf(hold)}${hold.endsA
 export function standing(alert: Alert, now: number) {
   const { state, hold, silence } = alert, next = nextEvent(alert, now), assignee = assigneeOf(alert, 'you');
   if (state === AlertState.RESOLVED)
-    return `Resolved by ${who(alert.resolvedBy)}, ${stamp(moment(alert.resolvedAt))}${alert.noAction ? '. No action was needed' : ''}`;
+    return `${isRequest(alert) ? 'Closed' : 'Resolved'} by ${who(alert.resolvedBy)}, ${stamp(moment(alert.resolvedAt))}${alert.noAction ? '. No action was needed' : ''}`;
   if (alert.mergedInto) return next;
   if (state === AlertState.SILENCED) return hold ? suppressedBy(hold) : 'Suppressed';
   if (alert.shadow) return 'Shadow mode: nobody is paged';
-  const assigned = assignee ? `Assigned to ${assignee}` : 'Nobody could be paged';
+  const declined = isRequest(alert) && alert.people.some(({ answer }) => answer);
+  const assigned = assignee ? `${isRequest(alert) ? 'Waiting for' : 'Assigned to'} ${assignee}` : declined ? 'Nobody has accepted' : 'Nobody could be paged';
   const parts = state === AlertState.ACKNOWLEDGED ? [`${isRequest(alert) ? 'Accepted' : 'Acknowledged'} by ${who(alert.acknowledgedBy)}`] : [assigned, notNotifiedText(firstUnnotified(alert, me.name))];
   return [...parts, silence && suppressedBy(silence), !staysSilent(alert) && next].filter(Boolean).join('. ');
+}
+
+// For the sender of a responder request: who has not answered within five minutes. Empty if everybody has.
+export function overdueText(alert: Alert, now: number) {
+  const silent = alert.people.filter(({ answer, pagedAt }) => !answer && pagedAt && moment(pagedAt) + 5 * MINUTE <= now);
+  if (alert.forCommander || !silent.length) return '';
+  const names = silent.slice(0, 3).map(({ user }) => who(user)).join(', ') + (silent.length > 3 ? ` and ${silent.length - 3} more` : '');
+  return `No answer from ${names}. If you still need help, add other responders, or phone them.`;
 }

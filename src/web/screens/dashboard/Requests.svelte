@@ -4,12 +4,13 @@
   import { isRequest } from '../../api/alert';
   import { numberOf, roomOf } from '../../api/incident';
   import { summaryOf } from '../../api/triggered';
+  import { go as open } from '../../shell/router.svelte';
   import Severity from '../alerts/Severity.svelte';
 
   interface Props {
     list: Alert[];
     primary: boolean; // the first card has the screen's blue button
-    acknowledge: (alerts: Alert[]) => unknown;
+    acknowledge: (alerts: Alert[]) => Promise<unknown>;
   }
   const { list, primary, acknowledge }: Props = $props();
   const CARDS = 6;
@@ -20,6 +21,12 @@
   };
   // A handoff or takeover has the banner above every screen.
   const shown = $derived(list.filter(({ kind }) => kind !== AlertKind.HANDOFF && kind !== AlertKind.TAKEOVER));
+
+  // A commander goes on to the request's page, which leads to the incident.
+  async function accept(alert: Alert) {
+    await acknowledge([alert]);
+    if (alert.forCommander) open(`/alerts/${numberOf(alert.id)}?declare=1`);
+  }
 </script>
 
 {#each shown.slice(0, CARDS) as alert, i (alert.id)}
@@ -34,7 +41,7 @@
         <a class={['button', { go }]} href={roomOf(alert.incidentId)} data-row>{DUTIES[alert.kind]}</a>
         <button class="plain" onclick={() => acknowledge([alert])}>Acknowledge</button>
       {:else}
-        <button class={{ go }} onclick={() => acknowledge([alert])}>
+        <button class={{ go }} onclick={() => accept(alert)}>
           {isRequest(alert) ? 'Accept' : 'Acknowledge'}
         </button>
         <a class="button plain" href="/alerts/{numberOf(alert.id)}" data-row>Details</a>

@@ -8,13 +8,15 @@
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { me } from '../../shell/who.svelte';
-  import { availability, conflictKey, conflictNote, conflictTitle, foldUnreachable } from './availability';
+  import { availability, conflictKey, conflictNote, conflictTitle, foldUnreachable, scheduleInStep, scheduleTitle } from './availability';
   import { overlaps, turnOf } from './shifts';
 
   const { conflicts, note }: { conflicts: Conflict[]; note?: string } = $props();
   let limit = $state(3),
     chosen = $state.raw<Conflict>();
   const sorted = $derived(foldUnreachable(conflicts.toSorted((a, b) => moment(a.startsAt) - moment(b.startsAt))));
+  const inStep = $derived(scheduleInStep(conflicts));
+  let advancing = $state<string>();
   const onclose = () => (chosen = undefined);
 
   // The list is cut at the edges of the period on the screen, but a row and its dialog are for the whole conflict.
@@ -49,6 +51,12 @@
       {#if note}<small>{note}</small>{/if}
     </header>
     <ul class="list">
+      {#if inStep && me.responds}
+        <li class="wrap">
+          <p class="grow">Two rotations have fallen into step, so the same person keeps being on call in both.</p>
+          <button class="compact" onclick={() => (advancing = inStep)}>Advance {scheduleTitle(inStep)}</button>
+        </li>
+      {/if}
       {#each sorted.slice(0, limit) as conflict, i (i)}
         {const own = $derived(conflict.user === me.name)}
         {const whole = $derived(wholes.get(conflictKey(conflict)))}
@@ -75,6 +83,13 @@
   </section>
 {/if}
 
+{#if advancing}
+  {#await import('./Advance.svelte') then { default: Advance }}
+    <Advance name={advancing} onclose={() => (advancing = undefined)} />
+  {:catch}
+    <Problem text="The dialog could not be loaded. Check your connection and reload." />
+  {/await}
+{/if}
 {#if chosen}
   {#await import('./ChangeShift.svelte') then { default: ChangeShift }}
     <ChangeShift among={[chosen]} shift={turnOf({ ...chosen, users: [chosen.user] })} {onclose} />

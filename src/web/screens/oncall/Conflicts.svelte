@@ -3,7 +3,7 @@
   import { ConflictKind } from '$proto/availability_pb';
   import { count } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
-  import { conflictNote, conflictsIn, conflictTitle, foldUnreachable } from './availability';
+  import { conflictNote, conflictsIn, conflictTitle, foldUnreachable, scheduleInStep, scheduleTitle } from './availability';
 
   interface Props {
     of?: { conflicts: Uint8Array[]; conflictCount?: number; conflictsIncomplete?: boolean }; // a response or a shift report
@@ -20,6 +20,7 @@
       .sort((a, b) => a.kind - b.kind),
   );
   const unlisted = $derived((of?.conflictCount ?? 0) - all.length);
+  const inStep = $derived(editor ? scheduleInStep(all) : undefined);
   const uncovered = $derived(conflicts.some((one) => one.kind === ConflictKind.TIME_OFF && !one.coverRequested));
   let limit = $state(3),
     inView = $state(true),
@@ -47,6 +48,7 @@
       {:else if unlisted > 0}
         <p>And {count(unlisted, 'more conflict')}.</p>
       {/if}
+      {#if inStep}<p>After you save, choose Advance {scheduleTitle(inStep)} under the conflicts to separate the two rotations.</p>{/if}
       {#if asksForCover && uncovered}<p>If you save, Watchfire requests cover for the shifts during time off.</p>{/if}
     </div>
   </div>

@@ -24,7 +24,7 @@
   // For the viewer's own shift, the first person who is free is suggested once.
   let suggests = own;
   $effect(() => {
-    const free = manages ? draft.candidates.free?.at(0) : undefined;
+    const free = manages ? draft.candidates.free?.at(0)?.user : undefined;
     if (!free || !suggests) return;
     suggests = false;
     draft.form.user ||= free;

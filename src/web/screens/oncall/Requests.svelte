@@ -5,8 +5,8 @@
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { me } from '../../shell/who.svelte';
-  import { addressOf, groupRequests } from './requests';
-  import { names, periodOf, schedules } from './shifts';
+  import { addressOf, describeShifts, groupRequests } from './requests';
+  import { names, schedules } from './shifts';
 
   let {
     requests,
@@ -24,6 +24,7 @@
   let expanded = $state(false);
   const listed = $derived(groups.filter((group, i) => expanded || i < SHOWN || rank(group) === 0));
   const who = (user: string) => (user === me.name ? 'you' : user ? names([user]) : 'everyone');
+  const shiftCount = (group: Override[]) => group.reduce((sum, { shifts }) => sum + (shifts?.count ?? 1), 0);
   let accepting = $state.raw<{ requests: Override[]; checked?: AcceptShiftResponse }>();
 
   // A conflict is shown first. The dry run fails during an upgrade, which must not prevent accepting.
@@ -58,21 +59,21 @@
           <div class="grow">
             <b>
               {mine ? 'You' : names([insteadOf])} asked {who(user)} to {inReturn ? 'swap in' : 'cover'}
-              {#if many}{group.length} shifts during time off{:else}<bdi>{titleOf(schedule)}</bdi>{/if}
+              {#if many}{shiftCount(group)} shifts during time off{:else}<bdi>{titleOf(schedule)}</bdi>{/if}
             </b>
-            {#each group.slice(0, SHOWN) as part (part.id)}
+            {#each new Set(group.map((part) => part.schedule)) as name (name)}
+{const parts = $derived(group.filter((part) => part.schedule === name))}
               <small>
-                {#if many}<bdi>{titleOf(part.schedule)}</bdi>&nbsp;·&#32;{/if}{inReturn && user
-                  ? `${user === me.name ? 'You take' : `${names([user])} takes`} the shifts from `
-                  : ''}{periodOf(part)}
+                {#if many}<bdi>{titleOf(name)}</bdi>&nbsp;·&#32;{/if}{inReturn && user
+                  ? `${user === me.name ? 'You take' : `${names([user])} takes`} `
+                  : ''}{describeShifts(parts.map((part) => part.shifts ?? part))}
               </small>
             {/each}
-            {#if group.length > SHOWN}<small>and {group.length - SHOWN} more</small>{/if}
-            {#if reason}<small>“<bdi>{reason}</bdi>”</small>{/if}
             {#if inReturn}<small>
                 In return, {mine ? 'you take' : `${names([insteadOf])} takes`}
-                the shifts from {periodOf(inReturn)}
+                {describeShifts([group[0].inReturnShifts ?? inReturn])}
               </small>{/if}
+            {#if reason}<small>“<bdi>{reason}</bdi>”</small>{/if}
             {#if declinedBy.length}<small class="warn">Declined by {declinedBy.map(who).join(', ')}</small>{/if}
           </div>
           {#if me.responds}

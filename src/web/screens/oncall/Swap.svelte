@@ -44,7 +44,7 @@
   const problem = $derived(mine && theirs && partner ? swapProblem(mine, theirs, partner) : '');
 
   const candidates = new Candidates(() => mine && { ...mine, schedule, insteadOf: me.name });
-  const suggested = $derived(candidates.free?.filter((user) => peers.includes(user)));
+  const suggested = $derived(candidates.free?.filter(({ user }) => peers.includes(user)));
   const spanOf = ({ from, until }: Period) => ({ startsAt: timestampFromMs(from), endsAt: timestampFromMs(until) });
   const request = $derived(
     mine && theirs && partner && !problem ? { schedule, to, ...spanOf(mine), inReturn: spanOf(theirs) } : undefined,

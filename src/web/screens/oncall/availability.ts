@@ -33,7 +33,7 @@ export function foldUnreachable(conflicts: Conflict[]) {
   return [...rows.values()];
 }
 
-const scheduleTitle = (name: string) => isolate(resourceName('schedule', name));
+export const scheduleTitle = (name: string) => isolate(resourceName('schedule', name));
 
 // `unsaved`: the conflict would follow from a change that is not made yet.
 export function conflictTitle({ kind, user }: Conflict, unsaved = false) {
@@ -71,4 +71,11 @@ export function daysOf(timeOff: Pick<TimeOff, 'startsAt' | 'endsAt'>) {
   const year = end.slice(0, 4) === isoDate(clock()).slice(0, 4) ? '' : ` ${end.slice(0, 4)}`;
   if (start === end) return last + year;
   return `${start.slice(0, 7) === end.slice(0, 7) ? first.split(' ')[0] : first} to ${last}${year}`;
+}
+
+// Returns the later of two schedules whose rotations have fallen into step, so that the conflict recurs. Or undefined.
+export function scheduleInStep(conflicts: Conflict[]) {
+  const pairs = conflicts.filter(({ otherSchedule }) => otherSchedule);
+  return pairs.find((one) => pairs.some((other) => other.schedule === one.schedule && other.user !== one.user))
+    ?.schedule;
 }

@@ -56,8 +56,10 @@ const STATES = {
   [ConflictKind.OWN_BACKUP]: 'would be their own backup',
   [ConflictKind.UNREACHABLE]: 'cannot be paged',
 };
-const stateOf = ({ free, conflicts, onCallIn }: CoverCandidate) =>
-  conflicts.length ? STATES[conflicts[0].kind] : free ? 'free' : onCallIn.length ? 'already on call' : 'not checked';
+function stateOf({ free, conflicts, onCallIn, night }: CoverCandidate) {
+  if (conflicts.length) return STATES[conflicts[0].kind];
+  return `${free ? 'free' : onCallIn.length ? 'already on call' : 'not checked'}${night ? ', at night' : ''}`;
+}
 
 // Who could take some hours in a schedule.
 export class Candidates {
@@ -79,7 +81,7 @@ export class Candidates {
 
   // Undefined until the cluster has answered.
   get free() {
-    return this.#found.result?.candidates.filter(({ free }) => free).map(({ user }) => user);
+    return this.#found.result?.candidates.filter(({ free }) => free);
   }
 
   // For <Choose>: all responders, the schedule's people first, each with their state.

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The cover requests of one period of time off are shown, accepted and declined together.
+import type { ShiftSeries } from '$proto/common_pb';
 import type { Override } from '$proto/schedule_pb';
-import { moment } from '../../api/time';
+import { MINUTE, moment, timeOfDay } from '../../api/time';
 import { me } from '../../shell/who.svelte';
+import { dateTime, period, type Span } from './shifts';
 
 // Requests to somebody else stay apart, because the viewer cannot answer them.
 export function groupRequests(requests: Override[]) {
@@ -26,3 +28,20 @@ export const spanOfAll = (group: Override[]) => ({
   startsAt: group[0].startsAt,
   endsAt: group.reduce((last, one) => (moment(one.endsAt) > moment(last.endsAt) ? one : last)).endsAt,
 });
+
+// "7 shifts, 09:00 to 18:00, Mon 18 to Sun 24 Jan". A period stands in for the shifts that an older server leaves out.
+export function describeShifts(parts: (ShiftSeries | Span)[]) {
+  const all = parts.map((part) => ({ count: 1, dailyMinutes: 0, ...part }));
+  const total = all.reduce((sum, { count }) => sum + count, 0);
+  const from = Math.min(...all.map(({ startsAt }) => moment(startsAt)));
+  const until = Math.max(...all.map(({ endsAt }) => moment(endsAt)));
+  if (total <= 1) return period(from, until);
+  const length = all[0].dailyMinutes * MINUTE;
+  const sameHours = all.every(
+    ({ dailyMinutes, startsAt }) => dailyMinutes * MINUTE === length && timeOfDay(moment(startsAt)) === timeOfDay(from),
+  );
+  if (!length || !sameHours) return `${total} shifts, ${period(from, until)}`;
+  const [first, last] = [from, until - length].map((ms) => dateTime(ms).split(' ').slice(0, -1));
+  const days = `${(first[2] === last[2] ? first.slice(0, 2) : first).join(' ')} to ${last.join(' ')}`;
+  return `${total} shifts, ${timeOfDay(from)} to ${timeOfDay(from + length)}, ${days}`;
+}

@@ -45,6 +45,7 @@
       ? [{ entry: account.user!.name, name: account.user!.name, displayName: '', email }]
       : parseInvitees(text, people()),
   );
+  const withoutAddress = $derived(invitees.filter(({ email }) => !email));
   const teamService = client(TeamService),
     creating = new Sending();
   const unknownTeam = new Preview(() => (team.length ? findTeam(team[0]).then((found) => !found) : undefined));
@@ -159,8 +160,14 @@
       <small class="two">
         {invitees.length
           ? `Invites ${invitees.map(({ name, displayName }) => displayName || name).join(', ')}`
-          : 'Separate people with commas or line breaks.'}
+          : 'Paste a list of addresses, or rows from a spreadsheet.'}
       </small>
+      {#if withoutAddress.length && withoutAddress.length < invitees.length}
+        <small class="warn" role="status">
+          No email address for <bdi>{withoutAddress.map(({ entry }) => entry).join('; ')}</bdi>. Each of these becomes a
+          user too, so remove any that is not a person.
+        </small>
+      {/if}
     {/if}
     {#each errors as error, i (i)}<small class="warn" role="alert">{error}</small>{/each}
   </div>

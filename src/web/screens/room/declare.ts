@@ -23,8 +23,9 @@ function kept(alert?: Alert) {
 export function declaration(alert?: Alert): Questionnaire {
   const summary = alert?.signal?.summary.trim(), how = alert?.signal?.severity, others = kept(alert);
   const also = others.length ? ` ${new Intl.ListFormat('en').format(others)} will be asked to join.` : '';
+  const handover = alert?.commanderStatus && alert.acknowledgedBy === me.name ? ' The commander who was paged is offered command on accepting.' : '';
   return {
-    title: alert ? `Declare an incident from ${alert.id}` : 'Declare an incident', text: `You become the incident commander.${also}`, verb: 'Declare',
+    title: alert ? `Declare an incident from ${alert.id}` : 'Declare an incident', text: `You become the incident commander.${also}${handover}`, verb: 'Declare',
     fields: [{ label: 'What is wrong, in one line', value: summary },
       // SEV1 reaches the most stakeholders, so somebody has to choose it.
       { label: 'Severity', choices: severities, value: how === AlertSeverity.CRITICAL || how === AlertSeverity.ERROR ? '2' : '3' }, { label: '', type: 'groups' },

@@ -79,7 +79,7 @@ export function offerRole(incident: Incident, own?: RoleAssignment): Questionnai
     title: 'Offer a role',
     text,
     verb: 'Offer',
-    fields: [to, { label: 'Role', choices: roles }, { label: 'Operations group', optional: true }],
+    fields: [to, { label: 'Role', choices: roles, value: String(IncidentRole.OPS_LEAD) }, { label: 'Operations group', optional: true }],
     submit: (to, role, group) => send(to, +role, group),
   };
 }

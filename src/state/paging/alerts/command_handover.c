@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/alerts/command_handover.h"
+
+#include <string.h>
+
+#include "base/limits/state.h"
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/auth/principal.h"
+#include "state/core/db/rows.h"
+#include "state/core/hooks.h"
+#include "state/core/private_texts.h"
+#include "state/core/queries/audience.h"
+#include "state/core/refuse.h"
+#include "state/incident/incident.h"
+#include "state/incident/private_writes.h"
+#include "state/incident/roles.h"
+#include "state/paging/alerts/alerts.h"
+
+Wf__Alert *wf_commander_subject(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m)
+{
+    return m->for_commander && m->worded_from
+               ? wf_alert_read(db, a, wf_alert_number(m->worded_from->id))
+               : NULL;
+}
+
+const char *wf_commander_status(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m)
+{
+    const Wf__Alert *request = *m->service && !m->resolved_at
+                                   ? wf_alert_read(db, a, wf_alert_number(m->commander_call_id))
+                                   : NULL;
+    const char *text = "";
+
+    if (!request || request->resolved_at)
+        return "";
+    if (*request->acknowledged_by)
+        return wf_arena_printf(a, "%s is coming.",
+                               wf_display_name_of(db, a, "user", request->acknowledged_by));
+    for (size_t i = 0; i < request->n_people; i++) {
+        const Wf__PagedPerson *p = request->people[i];
+        text = wf_arena_printf(a, "%s%s %s. ", text, wf_display_name_of(db, a, "user", p->user),
+                               p->answer == WF__ANSWER__ESCALATE ? "declined"
+                               : p->answer                       ? "will join later"
+                                                                 : "has not answered yet");
+    }
+    return wf_arena_printf(a, "%s%s", text,
+                           request->escalates_at ? "Watchfire keeps paging the commander rotation."
+                           : *m->incident_id     ? "No commander is left to page: add responders."
+                                                 : "No commander is left to page: declare the "
+                                                   "incident yourself.");
+}
+
+static Wf__Incident *incident_of(struct wf_op *op, const Wf__Alert *m)
+{
+    return wf_incident_read(&op->s->db, op->arena, wf_incident_number(m->incident_id), false);
+}
+
+static const char *offer_mark(struct wf_op *op, const Wf__Alert *request)
+{
+    return wf_arena_printf(op->arena, "offered %s", request->acknowledged_by);
+}
+
+// Command is not offered in the name of an established commander who has not asked for that. Anybody can accept a
+// request, so only those whom it has paged get into a private incident.
+static bool may_offer(const Wf__Alert *request, const Wf__Incident *inc)
+{
+    const Wf__PagedPerson *p = wf_alert_person(request, request->acknowledged_by);
+    bool asked = strcmp(inc->commander, request->requested_by) == 0;
+
+    if (wf_is_private(inc))
+        return asked && p && p->paged_at;
+    return asked || (inc->command_epoch == 1 &&
+                     wf_timestamp_ms(inc->declared_at) >= wf_timestamp_ms(request->triggered_at));
+}
+
+void wf_commander_offer(struct wf_op *op, const Wf__Alert *request)
+{
+    const char *user = request->acknowledged_by, *caller = op->display;
+    Wf__Incident *inc = request->for_commander && *request->requested_by && !request->resolved_at
+                            ? incident_of(op, request)
+                            : NULL;
+
+    if (!inc || inc->resolved_at || op->s->alone || inc->roles[0]->offer ||
+        strcmp(inc->commander, user) == 0 || !wf_may_hold(op, user, WF__INCIDENT_ROLE__COMMANDER) ||
+        !may_offer(request, inc) ||
+        wf_mark(&op->s->db, WF_MARK_REQUEST, request->id, offer_mark(op, request)))
+        return;
+    Wf__RoleOffer *offer = WF_NEW(op->arena, Wf__RoleOffer, wf__role_offer__init);
+    offer->to = user;
+    offer->by = inc->commander;
+    offer->expires_at = wf_arena_time(op->arena, op->time + WF_OFFER_S_DEFAULT * 1000LL);
+    inc->roles[0]->offer = offer;
+    wf_mark_set(&op->s->db, WF_MARK_REQUEST, request->id, offer_mark(op, request),
+                wf_timestamp_ms(offer->expires_at));
+    op->display = "Watchfire";
+    wf_role_event(op, inc, inc->roles[0], WF__ROLE_ACTION__OFFERED, inc->commander, user, "");
+    op->display = caller;
+    wf_incident_store(op, inc);
+}
+
+bool wf_commander_offer_ended(struct wf_op *op, const Wf__Alert *request, const Wf__Incident *inc)
+{
+    return !inc->roles[0]->offer &&
+           wf_mark(&op->s->db, WF_MARK_REQUEST, request->id, offer_mark(op, request));
+}
+
+bool wf_commander_has_declared(struct wf_op *op, const Wf__Alert *request, const char *user)
+{
+    const Wf__Incident *inc =
+        request->for_commander && request->resolved_at ? incident_of(op, request) : NULL;
+
+    return inc && inc->command_epoch == 1 && strcmp(inc->commander, user) == 0 &&
+           wf_timestamp_ms(inc->declared_at) >= wf_timestamp_ms(request->triggered_at);
+}
+
+void wf_commander_take_command(struct wf_op *op, int64_t request, const Wf__Contact *contact)
+{
+    const Wf__Alert *m = wf_alert_read(&op->s->db, op->arena, request);
+    const Wf__Alert *subject = m ? wf_commander_subject(&op->s->db, op->arena, m) : NULL;
+    Wf__Command *cmd;
+
+    if (op->spooled || !subject || m->resolved_at) {
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_PAGE_EXPIRED, "%s: use the console",
+                  op->spooled ? "a link cannot take command without a quorum"
+                              : "this is not an open request for a commander");
+        return;
+    }
+    if (!(cmd = wf_act_for_contact(op, contact)))
+        return;
+    const Wf__Incident *inc = incident_of(op, m);
+    if (inc && !inc->resolved_at) {
+        cmd->request_case = WF__COMMAND__REQUEST_ACCEPT_ROLE;
+        cmd->accept_role = WF_NEW(op->arena, Wf__AcceptRoleRequest, wf__accept_role_request__init);
+        cmd->accept_role->incident_id = inc->id;
+        cmd->accept_role->role = WF__INCIDENT_ROLE__COMMANDER;
+    } else {
+        cmd->request_case = WF__COMMAND__REQUEST_DECLARE_INCIDENT;
+        cmd->declare_incident =
+            WF_NEW(op->arena, Wf__DeclareIncidentRequest, wf__declare_incident_request__init);
+        cmd->declare_incident->alert_id = subject->id;
+        if (subject->signal->severity == WF__ALERT_SEVERITY__CRITICAL) // SEV1 must be chosen
+            cmd->declare_incident->severity = WF__SEVERITY__SEV2;
+    }
+    wf_run_with_privacy(op, op->s->hooks->apply_part);
+    op->contact = NULL;
+}

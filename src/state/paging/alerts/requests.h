@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// Tells whoever has asked for a commander, added responders or offered a role what each person has answered, or that
+// a person has not answered in time. Requires schema 7. state/paging/delivery/notices.h sends these answers, like
+// those to cover requests.
+#ifndef WF_STATE_PAGING_ALERTS_REQUESTS_H
+#define WF_STATE_PAGING_ALERTS_REQUESTS_H
+
+#include "state/core/machine.h"
+
+// Reports the news of the request with that alert ID. Storing a request makes this due.
+void wf_request_fall_due(struct wf_op *op, const char *id);
+
+// Call before the incident is stored. Reports on the offers that it no longer has.
+void wf_requests_follow_offers(struct wf_op *op, const Wf__Incident *inc);
+
+#endif
