@@ -6,30 +6,37 @@
 #include <time.h>
 
 #include "base/telemetry/log.h"
-#include "generator.h"
+#include "kinds.h"
 #include "player.h"
 #include "shrinker.h"
+#include "story.h"
 
+// Builds with a sanitizer play only one in so many of the fixed seeds.
 #ifdef __SANITIZE_ADDRESS__
-enum { FIXED_SEEDS = 5 };
+enum { SLOWDOWN = 5 };
 #elif defined(__SANITIZE_THREAD__)
-enum { FIXED_SEEDS = 3 };
+enum { SLOWDOWN = 8 };
 #else
-enum { FIXED_SEEDS = 25 };
+enum { SLOWDOWN = 1 };
 #endif
 
 static struct {
     int seed, count, seconds;
-    const char *only, *story;
+    const char *stories, *only, *story;
     gboolean survey, verbose, unshrunk;
 } options = {.only = ""};
 
+static const struct story_kind *playing;
+
 static const GOptionEntry entries[] = {
+    {"stories", 0, 0, G_OPTION_ARG_STRING, &options.stories,
+     "Play one kind of story. Default: all, or paging with --seed or --story", "NAME"},
     {"seed", 0, 0, G_OPTION_ARG_INT, &options.seed, "Begin with this seed", "N"},
     {"count", 0, 0, G_OPTION_ARG_INT, &options.count, "Play so many seeds", "N"},
-    {"seconds", 0, 0, G_OPTION_ARG_INT, &options.seconds, "Play fresh seeds for so long", "N"},
+    {"seconds", 0, 0, G_OPTION_ARG_INT, &options.seconds,
+     "Play fresh seeds for so long, shared equally among the kinds", "N"},
     {"only", 0, 0, G_OPTION_ARG_STRING, &options.only,
-     "Report only one guarantee, or one kind of violation", "A|B|C|KIND"},
+     "Report only one guarantee, or one kind of violation", "LETTER|KIND"},
     {"survey", 0, 0, G_OPTION_ARG_NONE, &options.survey,
      "Go on after a violation, and list the seeds for each kind", NULL},
     {"story", 0, 0, G_OPTION_ARG_FILENAME, &options.story, "Play this file in place of a seed",
@@ -41,7 +48,7 @@ static const GOptionEntry entries[] = {
 
 static bool violates(const GPtrArray *story, const void *kind)
 {
-    g_autoptr(GPtrArray) violations = play_story(story, kind, false);
+    g_autoptr(GPtrArray) violations = playing->play(story, kind, false);
 
     return first_like(violations, kind) != NULL;
 }
@@ -50,7 +57,7 @@ static void report(GPtrArray *story, const char *kind)
 {
     g_autoptr(GPtrArray) shrunk =
         options.unshrunk ? g_ptr_array_ref(story) : shrink_story(story, violates, kind);
-    g_autoptr(GPtrArray) violations = play_story(shrunk, kind, options.verbose);
+    g_autoptr(GPtrArray) violations = playing->play(shrunk, kind, options.verbose);
 
     for (guint i = 0; i < shrunk->len && !options.verbose; i++)
         printf("    %s\n", (char *)shrunk->pdata[i]);
@@ -103,25 +110,28 @@ static int compare_kinds(const void *a, const void *b, void *unused)
     return g_strcmp0(a, b);
 }
 
-static bool play_seeds(const char *program)
+static bool play_seeds(const char *program, int first_seed, int64_t microseconds)
 {
     g_autoptr(GTree) survey =
         g_tree_new_full(compare_kinds, NULL, NULL, (GDestroyNotify)g_array_unref);
-    int64_t ends = g_get_monotonic_time() + options.seconds * G_TIME_SPAN_SECOND;
-    int played = 0;
+    int64_t ends = g_get_monotonic_time() + microseconds;
+    int usual_count = options.seed != 0 ? 1 : MAX(1, playing->fixed_seeds / SLOWDOWN);
+    int played = 0, count = options.count != 0 ? options.count : usual_count;
 
-    printf("seeds from %d\n", options.seed);
-    for (; options.seconds > 0 ? g_get_monotonic_time() < ends : played < options.count; played++) {
-        int seed = options.seed + played;
-        g_autoptr(GPtrArray) story = generate_story((unsigned)seed);
+    printf("%s: seeds from %d\n", playing->name, first_seed);
+    g_hash_table_remove_all(played_methods());
+    for (; microseconds > 0 ? g_get_monotonic_time() < ends : played < count; played++) {
+        int seed = first_seed + played;
+        g_autoptr(GPtrArray) story = playing->generate((unsigned)seed);
         g_autoptr(GPtrArray) violations =
-            play_story(story, options.survey ? NULL : options.only, false);
+            playing->play(story, options.survey ? NULL : options.only, false);
         const struct violation *v = first_like(violations, options.only);
         if (v && !options.survey) {
             printf("seed %d violates %s: %s\nShrunk from %u commands:\n", seed, v->kind, v->text,
                    story->len);
             report(story, v->kind);
-            printf("To replay: %s --seed %d --only %s --verbose\n", program, seed, v->kind);
+            printf("To replay: %s --stories %s --seed %d --only %s --verbose\n", program,
+                   playing->name, seed, v->kind);
             return false;
         }
         add_to_survey(survey, violations, seed);
@@ -141,12 +151,39 @@ static bool play_file(void)
         return false;
     }
     g_autoptr(GPtrArray) story = story_from_text(text);
-    g_autoptr(GPtrArray) violations = play_story(story, NULL, options.verbose);
+    g_autoptr(GPtrArray) violations = playing->play(story, NULL, options.verbose);
     for (guint i = 0; i < violations->len; i++) {
         const struct violation *v = violations->pdata[i];
         printf("%s: %s\n", v->kind, v->text);
     }
     return !first_like(violations, options.only);
+}
+
+static bool is_chosen(const struct story_kind *kind)
+{
+    if (options.stories)
+        return g_str_equal(options.stories, kind->name);
+    return kind == story_kinds || (options.seed == 0 && !options.story);
+}
+
+static int play_kinds(const char *program)
+{
+    int first_seed = options.seed, chosen = 0;
+    bool passed = true;
+
+    if (first_seed == 0)
+        first_seed = options.seconds > 0 ? g_random_int_range(1000, G_MAXINT32 / 2) : 1;
+    for (const struct story_kind *kind = story_kinds; kind->name; kind++)
+        chosen += is_chosen(kind);
+    if (chosen == 0) {
+        (void)fprintf(stderr, "no stories are called %s: see kinds.c\n", options.stories);
+        return 2;
+    }
+    int64_t share = options.seconds * G_TIME_SPAN_SECOND / chosen;
+    for (playing = story_kinds; playing->name; playing++)
+        if (is_chosen(playing))
+            passed &= options.story ? play_file() : play_seeds(program, first_seed, share);
+    return passed ? 0 : 1;
 }
 
 int main(int argc, char **argv)
@@ -161,9 +198,5 @@ int main(int argc, char **argv)
     }
     (void)setvbuf(stdout, NULL, _IOLBF, 0);
     wf_log_set_level(WF_LOG_NOTHING);
-    if (options.count == 0)
-        options.count = options.seed != 0 ? 1 : FIXED_SEEDS;
-    if (options.seed == 0)
-        options.seed = options.seconds > 0 ? g_random_int_range(1000, G_MAXINT32 / 2) : 1;
-    return (options.story ? play_file() : play_seeds(argv[0])) ? 0 : 1;
+    return play_kinds(argv[0]);
 }
