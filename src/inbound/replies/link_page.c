@@ -151,11 +151,13 @@ static void put_response(struct page *p)
     wf_buf_puts(p->out, WF_NOTICE_END);
 }
 
-// True if a request for a commander has ended with the reader in command.
+// True if a request for a commander has put the reader in command. The request ends a moment later.
 static bool commands(const struct page *p)
 {
     const Wf__Incident *inc = p->b->incident;
-    return p->alert->for_commander && p->resolved && inc && !inc->resolved_at &&
+    bool accepted = p->you && p->you->answer == WF__ANSWER__ACKNOWLEDGE;
+
+    return p->alert->for_commander && (p->resolved || accepted) && inc && !inc->resolved_at &&
            strcmp(inc->commander, p->page->user) == 0;
 }
 
@@ -544,6 +546,9 @@ static void put_actions(struct page *p)
         wf_buf_puts(p->out, "</a>");
     }
     wf_buf_puts(p->out, "</div>\n");
+    if (commander && !d->commander_callable && *p->alert->commander_call_id &&
+        !*p->alert->commander_status)
+        wf_buf_puts(p->out, "<small>An incident commander was paged.</small>\n");
     if (can_respond(p) && p->task == ALERTS && p->alert->state == WF__ALERT_STATE__ACKNOWLEDGED) {
         wf_buf_puts(p->out,
                     "<details><summary class=\"dim link\">Resolve as a false alarm</summary>");
@@ -625,7 +630,7 @@ static void put_escalate(struct page *p, bool plain)
     wf_buf_puts(p->out, plain ? " now</button>" : "</button>");
 }
 
-// The next step of a commander who has accepted. It stands above the place of Accept, so a double tap declares nothing.
+// The next step of a commander who has accepted.
 static void put_command_button(struct page *p)
 {
     const Wf__Incident *inc = p->b->incident;
@@ -660,7 +665,8 @@ static void put_buttons(struct page *p)
                       : p->many          ? "Acknowledge all"
                                          : "Acknowledge");
     }
-    if (accepted && p->alert->for_commander && *p->alert->requested_by && p->task == REQUEST)
+    if (accepted && p->alert->for_commander && *p->alert->requested_by && p->task == REQUEST &&
+        !commands(p))
         put_command_button(p);
     if (!asks && p->waiting)
         wf_buf_puts(p->out, "<small>This link has acknowledged once. To do so again, use a newer "

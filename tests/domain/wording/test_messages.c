@@ -200,6 +200,9 @@ static void every_kind_of_notice_is_worded_from_its_facts(void **state)
     facts.id = "INC-1";
     for (unsigned i = 1; i < kinds->n_values; i++) {
         int kind = kinds->values[i].value;
+        bool answer = kind >= WF__NOTICE_KIND__REQUEST_ACCEPTED &&
+                      kind <= WF__NOTICE_KIND__COMMANDER_DECLARED;
+        facts.other_id = answer ? "INC-2" : "x-1"; // otherwise it is a schedule
         const char *text = from_facts(kind, &facts);
         bool only_email =
             kind == WF__NOTICE_KIND__LOGIN_LINK || kind == WF__NOTICE_KIND__INVITATION;

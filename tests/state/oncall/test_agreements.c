@@ -118,6 +118,7 @@ static void a_swap_request_closes_when_its_return_has_ended(void **state)
     (void)state;
     offer_swap("sam", 0);
     until(7 * HOUR);
+    told("Nobody has agreed");
     assert_non_null(entry(0));
     until(8 * HOUR);
     told("in return has ended or moved");

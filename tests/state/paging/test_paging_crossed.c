@@ -522,7 +522,7 @@ static void check(int number)
     if (m->state == WF__ALERT_STATE__TRIGGERED)
         assert_true(pages);
     else if (m->state == WF__ALERT_STATE__ACKNOWLEDGED)
-        assert_true(wf_timestamp_ms(m->ack_ends_at) > rig.w.now);
+        assert_true(m->ack_hold || wf_timestamp_ms(m->ack_ends_at) > rig.w.now);
     else if (m->hold->kind != WF__HOLD_KIND__GROUP)
         assert_in_range(wf_timestamp_ms(m->hold->ends_at) - rig.w.now, 1,
                         *m->hold->alert_id ? 1800000 : 900000);

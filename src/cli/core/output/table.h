@@ -8,7 +8,7 @@
 
 #include "base/buf.h"
 
-enum { WF_TABLE_COLUMNS_MAX = 12, WF_TABLE_ALL_LEFT = WF_TABLE_COLUMNS_MAX };
+enum { WF_TABLE_COLUMNS_MAX = 13, WF_TABLE_ALL_LEFT = WF_TABLE_COLUMNS_MAX };
 
 struct wf_table {
     const char *headers[WF_TABLE_COLUMNS_MAX];

@@ -182,7 +182,7 @@ static const char *tell(struct wf_op *op, int64_t alert, uint32_t n, Wf__Answer 
     if (changed && n > 1)
         return wf_arena_printf(op->arena, "%u alerts are %s", n, done_words[answer]);
     if (changed && answer == WF__ANSWER__ACKNOWLEDGE && m->for_commander && *m->requested_by &&
-        !*m->incident_id)
+        m->worded_from && !*m->incident_id)
         return wf_arena_printf(op->arena, "%s is acknowledged. Next, declare an incident from %s",
                                m->id, m->worded_from->id);
     if (changed)

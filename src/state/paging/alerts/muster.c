@@ -195,7 +195,8 @@ bool wf_muster_declaring(struct wf_op *op, const char *alert, Wf__Incident *inc,
         WF_OK)
         return wf_refuse_err(op, &why);
     const Wf__Alert *request = wf_alert_read(&op->s->db, op->arena, wf_alert_number(alert));
-    if (request && request->for_commander && *request->requested_by) // it stands for its alert
+    // A request for a commander stands for its alert.
+    if (request && request->for_commander && *request->requested_by && request->worded_from)
         alert = request->worded_from->id;
     if (!wf_need_live_alert(op, alert, a))
         return false;

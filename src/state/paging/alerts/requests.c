@@ -85,7 +85,7 @@ static wf_unix_ms report_news(struct wf_op *op, const Wf__Alert *m)
     Wf__NoticeKind *news = wf_arena_calloc(op->arena, m->n_people + 1, sizeof *news);
     const char *awaited[NAMES_SHOWN];
     Wf__MessageFacts facts = {.request = m->kind,
-                              .id = m->for_commander ? m->worded_from->id : m->id,
+                              .id = m->for_commander && m->worded_from ? m->worded_from->id : m->id,
                               .other_id = m->incident_id,
                               .from_users = awaited,
                               .number = *m->acknowledged_by != '\0',

@@ -102,11 +102,13 @@ function entriesOf(text: string) {
   const lines = text
     .normalize()
     .replace(/[\u200b\ufeff]/g, '')
+    .replace(/(?<=^|[,;\t])"[^"@]*"(?=[,;\t]|$)/gm, (cell) => cell.replace(/[\r\n]+/g, ' '))
     .split(/[\r\n]+/)
     .filter((line) => /[\p{L}\d]/u.test(line) && !/^"?sep=|^#/i.test(line));
   const firstHeader = lines.findIndex(headerOf);
   const isTable = lines.some(
-    (line) => addressesIn(line).length === 1 && !line.includes('<') && cellsOf(line, /[,;\t|]/).filter(Boolean).length > 1,
+    (line) =>
+      addressesIn(line).length === 1 && !line.includes('<') && cellsOf(line, /[,;\t|]/).filter(Boolean).length > 1,
   );
   let columns: Columns | undefined;
   const entries = lines.flatMap((line, i) => {

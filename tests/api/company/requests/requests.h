@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// Stories of people who ask each other for help, and the check of guarantee G: whoever asks learns the answer, or that
+// none came in time. They have the verbs calls, passes, becomes and is of story.h, and three servers. A label on a call that creates
+// a request stands for its ID.
+#ifndef WF_TESTS_API_COMPANY_REQUESTS_REQUESTS_H
+#define WF_TESTS_API_COMPANY_REQUESTS_REQUESTS_H
+
+#include "../checker.h"
+#include "watchfire/v1/incident.pb-c.h"
+
+GPtrArray *generate_requests_story(unsigned seed);
+GPtrArray *play_requests_story(const GPtrArray *story, const char *until, bool verbose);
+
+// --- the checker, which sees only the API and the messages that leave ---
+
+void answers_open(GPtrArray *violations);
+void answers_close(void);
+// The user has verified a contact method. Each channel has one provider, which is named like it.
+void answers_note_contact(const char *user, Wf__Channel channel);
+// The API has accepted this call.
+void answers_note_call(const char *user, const char *method, const ProtobufCMessage *request,
+                       const ProtobufCMessage *response);
+// The cluster's state at seen.now.
+void answers_see_alert(const Wf__Alert *alert);
+void answers_see_incident(const Wf__Incident *incident);
+void answers_see_cover_request(const Wf__Override *request);
+// A message has left.
+void answers_note_message(const struct attempt *attempt, const char *text);
+// Nothing happens from seen.now until that time.
+void answers_check_until(int64_t until, bool quorum);
+
+#endif

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+// Whoever asks for a commander or responders, or offers a role, is told the answer. An accepted request for a commander
+// ends in an incident with that commander.
+#include "paging_rig.h"
+
+#define IC WF__INCIDENT_ROLE__COMMANDER
+
+static void with_updates(const char *user, const char *channel)
+{
+    int number = contact(user, channel, "");
+
+    ok(user, "update_contact", "'contact':{'id':'con-%d'},'update_mask':'noUpdates'", number);
+}
+
+// sam asks for a commander for ALT-1. chris is on call, and ricardo comes next. Returns chris's page.
+static unsigned commander_called(void)
+{
+    int now = (int)(rig.w.now / 60000);
+
+    contact("tia", "NTFY", "");
+    contact("chris", "NTFY", "");
+    contact("ricardo", "NTFY", "");
+    with_updates("sam", "VOICE");
+    with_updates("sam", "NTFY");
+    steps(STEP("tia", 86400));
+    ok("ada", "create_schedule",
+       "'schedule':{'name':'ic','time_zone':'UTC','commanders':true,'layers':[{'users':['chris',"
+       "'ricardo'],'unit':3,'first_handover':'2012-01-02T09:00'}]}},'plan':{'time_zones':'a',"
+       "'starts':%d,'ends':%d,'layers':[{'minutes':[57600],'users':[1]}]",
+       now, now + 57600);
+    fire("a");
+    act("sam", "acknowledge", 1);
+    ok("sam", "call_commander", "'alert_id':'ALT-1'");
+    got("0 tia NTFY ALT-1");
+    unsigned page = got("0 chris NTFY ALT-2")->page;
+    until(10);
+    return page;
+}
+
+static unsigned commander_accepted(void)
+{
+    unsigned page = commander_called();
+
+    act("chris", "acknowledge", 2);
+    until(20);
+    got("10 sam NTFY Chris Stolt accepted your request for a commander for ALT-1.");
+    return page;
+}
+
+static void the_commander_declares_by_the_link(void **state)
+{
+    (void)state;
+    ok(NULL, "answer", "'page':%u,'take_command':true", commander_accepted());
+    until(30);
+    got("20 sam NTFY Chris Stolt declared INC-1 for ALT-1, and is its commander.");
+    assert_string_equal(incident(&rig.w, "INC-1")->commander, "chris");
+    assert_string_equal(alert(1)->incident_id, "INC-1");
+}
+
+static void only_the_link_of_a_commander_request_takes_command(void **state)
+{
+    (void)state;
+    unsigned tias_page = commander_called() - 1;
+    assert_int_equal(ask(NULL, "answer", "'page':%u,'take_command':true", tias_page),
+                     WF_FAILED_PRECONDITION);
+    assert_string_equal(alert(1)->incident_id, "");
+}
+
+static void a_responder_who_declares_first_offers_command(void **state)
+{
+    (void)state;
+    unsigned page = commander_accepted();
+    ok("sam", "declare_restricted", "'request':{'alert_id':'ALT-1'},'visibility':%d,'salt':" KEY,
+       WF__INCIDENT_VISIBILITY__PRIVATE);
+    until(30);
+    got("20 chris NTFY ALT-3");
+    ok(NULL, "answer", "'page':%u,'take_command':true", page);
+    until(40);
+    got("30 sam NTFY Chris Stolt accepted your offer of command in INC-1.");
+    assert_string_equal(alert(2)->resolved_by, "chris");
+}
+
+static void a_persons_offer_replaces_the_automatic_one(void **state)
+{
+    (void)state;
+    commander_accepted();
+    ok("sam", "declare_incident", "'alert_id':'ALT-1'");
+    until(30);
+    got("20 chris NTFY ALT-3");
+    assert_int_equal(offer(&rig.w, "sam", IC, "", "chris"), WF_OK);
+    assert_int_equal(offer(&rig.w, "sam", IC, "", "chris"), WF_ALREADY_EXISTS);
+    assert_int_equal(accept_role(&rig.w, "chris", IC, ""), WF_OK);
+    until(40);
+    got("30 sam NTFY Chris Stolt accepted your offer of command in INC-1.");
+}
+
+static void a_declined_offer_ends_the_request(void **state)
+{
+    (void)state;
+    commander_accepted();
+    ok("sam", "declare_incident", "'alert_id':'ALT-1'");
+    until(30);
+    got("20 chris NTFY ALT-3");
+    ok("chris", "decline_role", "'incident_id':'INC-1','role':%d", IC);
+    until(200);
+    got("30 sam NTFY Chris Stolt declined your offer of command in INC-1. Offer it to somebody "
+        "else.");
+    assert_non_null(alert(2)->resolved_at);
+    assert_null(incident(&rig.w, "INC-1")->roles[0]->offer);
+}
+
+static void nobody_is_offered_the_command_of_an_established_commander(void **state)
+{
+    (void)state;
+    commander_called();
+    act("sam", "resolve", 2);
+    ok("tia", "declare_incident", "'alert_id':'ALT-1'");
+    until(100);
+    ok("sam", "call_commander", "'alert_id':'ALT-1'");
+    got("100 tia NTFY ALT-3");
+    act("chris", "acknowledge", 3);
+    until(110);
+    got("100 sam NTFY Chris Stolt accepted your request for a commander for ALT-1 in INC-1.");
+    assert_null(incident(&rig.w, "INC-1")->roles[0]->offer);
+}
+
+static void silence_and_refusal_say_what_comes_next(void **state)
+{
+    (void)state;
+    commander_called();
+    until(310);
+    got("300 sam NTFY Chris Stolt did not answer your request for a commander for ALT-1 in time. "
+        "Still waiting for Ricardo.");
+    got("300 ricardo NTFY ALT-2");
+    assert_non_null(strstr(alert(1)->commander_status, "Ricardo has not answered yet"));
+    act("ricardo", "escalate", 2);
+    until(311);
+    got("310 sam VOICE ALT-3");
+    got("310 sam NTFY ALT-3");
+    got("310 sam NTFY Ricardo declined your request for a commander for ALT-1. Declare the "
+        "incident "
+        "and command it yourself.");
+}
+
+static const char *push_refuses(const char *node, const char *provider)
+{
+    (void)node;
+    return strcmp(provider, "push") == 0 ? "REFUSED" : "SENT";
+}
+
+static void a_teams_answers_share_notices_and_outlast_a_provider(void **state)
+{
+    (void)state;
+    contact("tia", "SMS", "");
+    contact("chris", "SMS", "");
+    contact("ricardo", "SMS", "");
+    with_updates("sam", "NTFY");
+    with_updates("sam", "SMS");
+    ok("sam", "call_people", "'why':'help','targets':['tia','chris','ricardo']");
+    for (int i = 0; i < 3; i++)
+        assert_non_null(next_message());
+    act("tia", "acknowledge", 1);
+    until(1);
+    got("0 sam NTFY tia accepted your responder request ALT-1.");
+    act("chris", "acknowledge", 1);
+    act("ricardo", "acknowledge", 1);
+    rig.outcome = push_refuses;
+    until(400);
+    const struct message *m, *last = NULL;
+    while ((m = next_message()))
+        last = m;
+    assert_string_equal(last ? last->line : "",
+                        "15 sam SMS Chris Stolt, Ricardo accepted your responder request ALT-1.");
+    assert_true(recorded("push has failed") > 0 && recorded("no provider is left") == 1);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        PAGING_TEST(the_commander_declares_by_the_link),
+        PAGING_TEST(only_the_link_of_a_commander_request_takes_command),
+        PAGING_TEST(a_responder_who_declares_first_offers_command),
+        PAGING_TEST(a_persons_offer_replaces_the_automatic_one),
+        PAGING_TEST(a_declined_offer_ends_the_request),
+        PAGING_TEST(nobody_is_offered_the_command_of_an_established_commander),
+        PAGING_TEST(silence_and_refusal_say_what_comes_next),
+        PAGING_TEST(a_teams_answers_share_notices_and_outlast_a_provider),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
