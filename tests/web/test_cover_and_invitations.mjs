@@ -2,6 +2,7 @@
 // On a phone: a week of day shifts reads as such, colleagues for whom it is night are suggested last, two rotations that
 // have fallen into step are separated, and pasted rows invite one person each.
 import assert from 'node:assert/strict';
+import { acceptWarnings } from './forms.mjs';
 import { PHONE, goTo, look, sees, step, until, withServer } from './harness.mjs';
 
 await withServer(async (server) => {
@@ -63,6 +64,7 @@ await withServer(async (server) => {
   await admin.getByRole('button', { name: /^Advance/ }).click();
   await sees(admin, 'What changes for whom');
   await look(admin, 'advance');
+  await acceptWarnings(admin); // nobody here has a contact method
   await admin.getByRole('button', { name: 'Advance', exact: true }).click();
   await until('separate rotations', async () => (await ownBackups()) === 0);
 

@@ -3,6 +3,8 @@
 // ends in an incident with that commander.
 #include "paging_rig.h"
 
+#include <string.h>
+
 #define IC WF__INCIDENT_ROLE__COMMANDER
 
 static void with_updates(const char *user, const char *channel)
@@ -174,10 +176,40 @@ static void a_teams_answers_share_notices_and_outlast_a_provider(void **state)
     assert_true(recorded("push has failed") > 0 && recorded("no provider is left") == 1);
 }
 
+static const char *typed(const char *user, const char *text)
+{
+    static unsigned id;
+
+    ok(NULL, "chat", "'provider':'slack','member':'U%c','id':'%u','channel_name':'ops','text':'%s'",
+       *user, ++id, text);
+    return answered();
+}
+
+static void chat_leads_from_an_alert_to_its_commander(void **state)
+{
+    (void)state;
+    ok("ada", "create_provider", "'provider':{'name':'slack','channel':'CHANNEL_SLACK'}");
+    contact("sam", "SLACK", AFTER(3000));
+    contact("chris", "SLACK", AFTER(3000));
+    commander_called();
+    act("sam", "resolve", 2);
+    assert_non_null(strstr(typed("sam", "commander alt-1"), "Chris Stolt is paged"));
+    assert_non_null(strstr(typed("chris", "ack 3"), "To take command: declare ALT-1"));
+    until(20);
+    typed("chris", "declare ALT-1");
+    assert_string_equal(incident(&rig.w, "INC-1")->commander, "chris");
+    until(200);
+    bool told = false;
+    for (const struct message *m; (m = next_message());)
+        told |= strstr(m->line, " sam ") && strstr(m->line, "Chris Stolt declared INC-1");
+    assert_true(told);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(the_commander_declares_by_the_link),
+        PAGING_TEST(chat_leads_from_an_alert_to_its_commander),
         PAGING_TEST(only_the_link_of_a_commander_request_takes_command),
         PAGING_TEST(a_responder_who_declares_first_offers_command),
         PAGING_TEST(a_persons_offer_replaces_the_automatic_one),
