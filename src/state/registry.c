@@ -32,10 +32,12 @@
 #include "state/paging/alerts/muster.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/alerts/quiet.h"
+#include "state/paging/alerts/requests.h"
 #include "state/paging/alerts/summons.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/condition.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/cover_reminders.h"
 #include "state/paging/delivery/notices.h"
 #include "state/paging/delivery/shift_notices.h"
 #include "state/paging/delivery/shift_reminders.h"
@@ -99,6 +101,8 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_TEST] = wf_contact_test_due,
     [WF_DUE_CHAT] = wf_chat_fall_due,
     [WF_DUE_SUMMONS] = wf_summons_fall_due,
+    [WF_DUE_REQUEST] = wf_request_fall_due,
+    [WF_DUE_COVER_REMINDER] = wf_cover_reminders_fall_due,
     [WF_DUE_REMINDER] = wf_five_minutes_fall_due,
     [WF_DUE_PROMPT] = wf_loop_fall_due,
     [WF_DUE_PROMISE] = wf_promise_fall_due,
@@ -170,6 +174,7 @@ const struct wf_hooks wf_state_hooks = {
     .owners_admins = wf_owners_admins,
     .owners_raise = wf_owners_raise,
     .owners_resolve = wf_owners_resolve,
+    .requests_follow_offers = wf_requests_follow_offers,
     .summons_look = wf_summons_look,
     .chat_announce = wf_chat_announce,
     .contacts_check_defaults = wf_contacts_check_defaults,

@@ -10,7 +10,7 @@
 // Without a subject, the heading is the subject.
 struct form {
     const char *label, *text, *subject, *heading, *lead, *button, *path, *sender, *why;
-    const char *facts[4][2];
+    const char *facts[5][2];
 };
 
 #define NOTICE(kind, name, ...) [WF__NOTICE_KIND__##kind] = {.label = name, __VA_ARGS__}
@@ -26,9 +26,12 @@ struct form {
 #define PERIOD       " in " SCHEDULES ", {starts_at:moment} to {ends_at:moment}."
 #define STARTING     " in {id:schedule}, starting {starts_at:moment}."
 #define OTHER_PERIOD "{other_starts_at:moment} to {other_ends_at:moment}"
-#define RETURN       "take " OTHER_PERIOD
+#define RETURN       "{!other_shifts}take " OTHER_PERIOD
 #define SWAP         "<{?other_starts_at}swap><{!other_starts_at}cover>"
 #define SHIFTS       "<{number} shifts><{!number}a shift>"
+#define NEEDED                                                                                     \
+    "<{shifts}><{!shifts}{number} shifts><{!number}a shift> in " SCHEDULES                         \
+    "<{!shifts}, {starts_at:moment} to {ends_at:moment}>."
 #define OVERRIDE                                                                                   \
     "an override (<{to_users:user} instead of {from_users:user}><{!from_users}{to_users:user} on " \
     "call><{!to_users}{from_users:user} off call>)"
@@ -36,8 +39,9 @@ struct form {
 #define SHIFT(shown, ...)                                                                          \
     LINK(shown, "/oncall<{!other_id}{!other_number}/{id}>"),                                       \
         .facts = {{"Schedule", SCHEDULES},                                                         \
-                  {"From", "{starts_at:moment}"},                                                  \
-                  {"Until", "{ends_at:moment}"},                                                   \
+                  {"When", "{shifts}"},                                                            \
+                  {"From", "{!shifts}{starts_at:moment}"},                                         \
+                  {"Until", "{!shifts}{ends_at:moment}"},                                          \
                   __VA_ARGS__}
 #define BY(head, rest)      .heading = WHO " " head, .text = WHO " " head rest, .sender = WHO
 #define CHANGED(head, rest) BY(head, rest), SHIFT("Open the schedule")
@@ -47,7 +51,57 @@ struct form {
     .heading = "Your " SWAP " request was closed", .lead = (reason), .sender = "Watchfire",        \
     SHIFT("Open the schedule")
 
+#define UNCOVERED(head)                                                                            \
+    .text = head " <{user:user}><{!user}you> for " NEEDED " " STILL_ON_CALL,                       \
+    .heading = head " <{user:user}><{!user}you>",                                                  \
+    .subject = head " <{user:user}><{!user}you>, {days}", .lead = STILL_ON_CALL,                   \
+    .sender = "Watchfire", SHIFT("Open the schedule")
+#define STILL_ON_CALL                                                                              \
+    "<{user:user} stays on call until you create an override or somebody accepts.><{!user}You "    \
+    "stay "                                                                                        \
+    "on call: ask a colleague directly, or the schedule's owner.>"
+
+// Parts of the answers to requests for a commander, responders or a role.
+#define THEY "{to_users:user}< and {other_number} more>"
+#define YOUR_REQUEST                                                                               \
+    "<{?request=COMMANDER_REQUEST}your request for a commander for {id}>"                          \
+    "<{?request=RESPONDER_REQUEST}your responder request {id}>"                                    \
+    "<{?request=HANDOFF}{!detail}your offer of command><your offer of the {detail:duty} role>< "   \
+    "in {other_id}>"
+#define WHAT_NEXT                                                                                  \
+    "< Still waiting for {from_users:user}.>"                                                      \
+    "<{!from_users}{!number}{?request=COMMANDER_REQUEST}{!other_id} Declare the incident and "     \
+    "command it yourself.>"                                                                        \
+    "<{!from_users}{!number}{?request=COMMANDER_REQUEST}{?other_id} Add responders, or phone "     \
+    "somebody.>"                                                                                   \
+    "<{!from_users}{?request=RESPONDER_REQUEST} If you still need help, add other responders, or " \
+    "phone them.>"                                                                                 \
+    "<{?request=HANDOFF} Offer it to somebody else.>"
+#define ANSWER(head, rest)                                                                         \
+    .text = head "." rest, .heading = (head), .lead = (rest),                                      \
+    LINK("Open the <{?other_id}incident><{!other_id}alert>",                                       \
+         "</i/{other_id}><{!other_id}/alerts/{id}>")
+
 static const struct form notices[] = {
+    NOTICE(REQUEST_ACCEPTED, "Accepted", ANSWER(THEY " accepted " YOUR_REQUEST, "")),
+    NOTICE(REQUEST_POSTPONED, "Later",
+           ANSWER(THEY " will join later, in reply to " YOUR_REQUEST, WHAT_NEXT)),
+    NOTICE(REQUEST_DECLINED, "Declined", ANSWER(THEY " declined " YOUR_REQUEST, WHAT_NEXT)),
+    NOTICE(REQUEST_UNANSWERED, "No answer",
+           ANSWER(THEY " did not answer " YOUR_REQUEST " in time", WHAT_NEXT)),
+    NOTICE(REQUEST_CLOSED, "Closed",
+           ANSWER(THEY " had not accepted " YOUR_REQUEST " when it was closed", "")),
+    NOTICE(COMMANDER_DECLARED, "Accepted",
+           ANSWER(THEY " declared {other_id} for {id}, and is its commander", "")),
+    NOTICE(COVER_REMINDER, "Reminder",
+           .text = WHO " still needs cover for " NEEDED
+                       " Accept or decline under On-call in the console.",
+           .subject = "Reminder: can you cover for " WHO ", {days}?",
+           .heading = WHO " still needs cover for " SHIFTS, .sender = "Watchfire",
+           SHIFT("Review request")),
+    NOTICE(COVER_UNANSWERED, "Not covered", UNCOVERED("Nobody has agreed to cover")),
+    NOTICE(COVER_ALL_DECLINED, "Not covered",
+           UNCOVERED("Everybody who was asked has declined to cover")),
     NOTICE(VERIFICATION_CODE, "Verification",
            .text = "Your code is {number}. Enter it in your profile.",
            .subject = "Your Watchfire verification code is {number}",
@@ -84,14 +138,16 @@ static const struct form notices[] = {
            .subject = "Handoff note from " WHO, SCHEDULE),
     NOTICE(
         COVER_REQUESTED, "<{?other_starts_at}Swap><{!other_starts_at}Cover> request",
-        .text = WHO " asks <{?to_users}you><{!to_users}someone> to " SWAP " " SHIFTS PERIOD
-                    "< In return, they " RETURN
+        .text = WHO " asks <{?to_users}you><{!to_users}someone> to " SWAP " " NEEDED
+                    "< In return, they take {other_shifts}.>< In return, they " RETURN
                     ".> Accept or decline under On-call in the console.< Reason: {text}>",
         .subject =
             "Can you <{?other_starts_at}swap with><{!other_starts_at}cover for> " WHO ", {days}?",
         .heading =
             WHO " <{?other_starts_at}asks you to swap><{!other_starts_at}needs cover for> " SHIFTS,
-        .lead = "“{text}”", .sender = WHO, SHIFT("Review request", {"In return", "They " RETURN}),
+        .lead = "“{text}”", .sender = WHO,
+        SHIFT("Review request",
+              {"In return", "{?other_starts_at}<They take {other_shifts}><They " RETURN ">"}),
         .why =
             "{!to_users}Everybody in the schedule was asked. The first to accept takes the shift."),
     NOTICE(COVER_ACCEPTED, "Accepted",
@@ -339,6 +395,7 @@ const char *wf_describe_notice(struct wf_audience *to, const Wf__Page *page, Wf_
     n->label = part(&s, f->label);
     n->heading = *heading ? marked(to, page, heading) : text;
     n->lead = part(&s, f->lead);
+    n->lead += *n->lead == ' '; // it may also continue the text
     n->button = part(&s, f->button);
     n->path = part(&s, f->path);
     n->sender = part(&s, f->sender);

@@ -197,6 +197,27 @@ bool wf_need_caller(struct wf_op *op)
     return true;
 }
 
+Wf__Command *wf_act_for_contact(struct wf_op *op, const Wf__Contact *contact)
+{
+    Wf__Command *cmd = wf_arena_alloc(op->arena, sizeof *cmd);
+
+    *cmd = *op->cmd;
+    cmd->caller = WF_NEW(op->arena, Wf__Caller, wf__caller__init);
+    cmd->caller->name = contact->user;
+    cmd->caller->kind = WF__ACTOR_KIND__USER;
+    cmd->caller->good_at = op->s->meta.revoked_at; // no certificate was shown
+    op->cmd = cmd;
+    op->contact = contact->id;
+    if (!wf_need_caller(op))
+        return NULL;
+    // A chat account or a link is not enough to act in anybody's place.
+    struct wf_principal *who = wf_arena_alloc(op->arena, sizeof *who);
+    *who = *op->who;
+    who->role = who->role == WF__ROLE__ADMIN ? WF__ROLE__COMMANDER : who->role;
+    wf_act_as(op, who);
+    return wf_need_role(op, WF__ROLE__VIEWER) ? cmd : NULL;
+}
+
 // --- who a caller is ----------------------------------------------------------------------------
 
 int wf_state_certificate(struct wf_state_reader *r, const char *name, int kind,

@@ -351,6 +351,11 @@ void wf_chat_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *delive
     if (!wf_is_chat(delivery->page->channel) || (!acts && !m))
         return;
     delivery->legacy_buttons = wf_schema_version(db) < WF_SCHEMA_4;
+    if (!acts && m->for_commander && *m->requested_by && m->worded_from && !m->resolved_at &&
+        !*m->incident_id) {
+        delivery->card = WF_NEW(a, Wf__ChatCard, wf__chat_card__init);
+        wf_chat_button(a, delivery->card, "Declare incident", "declare %s", m->worded_from->id);
+    }
     if (delivery->legacy_buttons ||
         (!acts && (m->kind != WF__ALERT_KIND__HANDOFF || m->resolved_at)))
         return;

@@ -231,8 +231,27 @@ static void ack(struct wf_typed *t)
     r.alert_id =
         *id ? wf_arena_printf(t->op->arena, "ALT-%s", id + (strncasecmp(id, "ALT-", 4) ? 0 : 4))
             : only_alert(t);
-    if (r.alert_id && (done = wf_typed_ask(t, WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT, &r)))
-        say_alert(t, done->alert);
+    if (!r.alert_id || !(done = wf_typed_ask(t, WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT, &r)))
+        return;
+    say_alert(t, done->alert);
+    if (done->alert->for_commander && *done->alert->requested_by && done->alert->worded_from &&
+        !*done->alert->incident_id)
+        wf_typed_say(t, "To take command: declare %s", done->alert->worded_from->id);
+}
+
+static void commander(struct wf_typed *t)
+{
+    Wf__CallCommanderRequest r = WF__CALL_COMMANDER_REQUEST__INIT;
+    const char *id = wf_typed_word(t);
+    const Wf__CallCommanderResponse *done;
+
+    r.alert_id = wf_arena_printf(t->op->arena, "ALT-%s", id + (strncasecmp(id, "ALT-", 4) ? 0 : 4));
+    if (!*id)
+        wf_refuse(t->op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
+                  "name the alert, as in: commander ALT-42");
+    else if ((done = wf_typed_ask(t, WF__COMMAND__REQUEST_CALL_COMMANDER, &r)))
+        wf_typed_say(t, "%s is paged as incident commander. You will be told the answer.",
+                     wf_display_name(t->op, done->alert->people[done->alert->n_people - 1]->user));
 }
 
 // Splits "broken: ... impact: ... doing: ... who: ..." in place. False if it is not like that.
@@ -406,8 +425,13 @@ static const struct verb *verb_at(const struct wf_typed *t, size_t i)
         MORE = sizeof incident_verbs / sizeof *incident_verbs
     };
 
+    static const struct verb since_7 = {"commander", "ALT-42: page an incident commander",
+                                        commander};
+
     if (i < N)
         return &verbs[i];
+    if (i == N + MORE && wf_has_schema(t->op, WF_SCHEMA_7))
+        return &since_7;
     return i < N + MORE && wf_has_schema(t->op, WF_SCHEMA_4) ? &incident_verbs[i - N] : NULL;
 }
 
@@ -430,29 +454,6 @@ static void carry_out(struct wf_typed *t)
             wf_typed_say(t, "%s %s", v->name, v->help);
 }
 
-// Makes the command at hand the user's. False after refusing.
-static bool become(struct wf_typed *t, const Wf__Contact *contact)
-{
-    struct wf_op *op = t->op;
-
-    t->cmd = wf_arena_alloc(op->arena, sizeof *t->cmd);
-    *t->cmd = *op->cmd;
-    t->cmd->caller = WF_NEW(op->arena, Wf__Caller, wf__caller__init);
-    t->cmd->caller->name = contact->user;
-    t->cmd->caller->kind = WF__ACTOR_KIND__USER;
-    t->cmd->caller->good_at = op->s->meta.revoked_at; // no certificate was shown
-    op->cmd = t->cmd;
-    op->contact = contact->id;
-    if (!wf_need_caller(op))
-        return false;
-    // The chat's word is not enough to act in anybody's place.
-    struct wf_principal *who = wf_arena_alloc(op->arena, sizeof *who);
-    *who = *op->who;
-    who->role = who->role == WF__ROLE__ADMIN ? WF__ROLE__COMMANDER : who->role;
-    wf_act_as(op, who);
-    return wf_need_role(op, WF__ROLE__VIEWER);
-}
-
 // A form that was not accepted stays open, and may be submitted again as it is.
 static void obey_once(struct wf_typed *t, const Wf__Contact *contact)
 {
@@ -463,7 +464,7 @@ static void obey_once(struct wf_typed *t, const Wf__Contact *contact)
         wf_typed_say(t, "%s",
                      c->from_form ? "You have already submitted this form."
                                   : "Nothing was done: this command has had its answer");
-    else if (become(t, contact))
+    else if ((t->cmd = wf_act_for_contact(t->op, contact)))
         carry_out(t);
     if (c->from_form && (!wf_fits(t->op) || t->reply->rejected))
         wf_db_run(&t->op->s->db, "DELETE FROM replies WHERE contact = ? AND id = ?", "is", number,

@@ -94,6 +94,16 @@ static bool vacant(const Wf__RoleAssignment *r)
     return r->holder[0] == '\0' && !r->offer && !r->claim;
 }
 
+// An offer that Watchfire has made to a paged commander gives way to a person's own offer.
+static bool is_automatic(struct wf_op *op, const Wf__Incident *inc, const Wf__RoleOffer *offer)
+{
+    return wf_db_int(&op->s->db, 0,
+                     "SELECT 1 FROM marks c CROSS JOIN marks r WHERE c.kind = ? AND c.name = ?"
+                     " AND r.kind = ? AND r.name = c.part AND r.part = 'offered ' || ? AND r.n = ?",
+                     "isisi", (int64_t)WF_MARK_CALLS, inc->id, (int64_t)WF_MARK_REQUEST, offer->to,
+                     wf_timestamp_ms(offer->expires_at));
+}
+
 static bool may_be_offered(struct wf_op *op, const Wf__Incident *inc,
                            const Wf__RoleAssignment *role, const Wf__OfferRoleRequest *r,
                            const char *label)
@@ -104,7 +114,7 @@ static bool may_be_offered(struct wf_op *op, const Wf__Incident *inc,
         return wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_ALREADY_HOLDER, role->holder,
                                 role->epoch, "%s holds %s already", wf_display_name(op, r->to),
                                 label);
-    if (role && role->offer && !lapsed(op, role->offer))
+    if (role && role->offer && !lapsed(op, role->offer) && !is_automatic(op, inc, role->offer))
         return refuse_open_offer(op, label, role->offer);
     for (size_t i = 0; i < inc->n_roles; i++)
         groups += is_group(inc->roles[i]) && !vacant(inc->roles[i]);
@@ -164,7 +174,7 @@ void wf_role_offer(struct wf_op *op, const Wf__OfferRoleRequest *r)
         return;
     if (!role)
         role = new_role(op, inc, (int)r->role, r->group);
-    if (role->offer)
+    if (role->offer && lapsed(op, role->offer))
         wf_role_lapse(op, inc, role);
     Wf__RoleOffer *offer = WF_NEW(op->arena, Wf__RoleOffer, wf__role_offer__init);
     offer->to = r->to;

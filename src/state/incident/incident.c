@@ -110,6 +110,7 @@ void wf_incident_store(struct wf_op *op, const Wf__Incident *inc)
     Wf__Incident doc = *inc;
     int64_t number = (int64_t)wf_incident_number(inc->id);
 
+    op->s->hooks->requests_follow_offers(op, inc);
     doc.last_seq = 0;
     doc.updated_at = NULL;
     doc.open_tasks = 0;

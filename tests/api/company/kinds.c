@@ -4,9 +4,11 @@
 #include "generator.h"
 #include "incidents/incidents.h"
 #include "player.h"
+#include "requests/requests.h"
 
 const struct story_kind story_kinds[] = {
     {"paging", 25, generate_story, play_story},
     {"incidents", 50, draw_incident_story, play_incident_story},
+    {"requests", 24, generate_requests_story, play_requests_story},
     {0},
 };

@@ -102,7 +102,7 @@ static const struct omission fields[] = {
      "CreateRoutingKeyRequest.scopes GrantRoleRequest.kind"},
     {"It narrows or repeats what a drawn request does.",
      "in_return AcceptShiftRequest.starts_at AcceptShiftRequest.ends_at "
-     "AcceptShiftRequest.schedule "
+     "AcceptShiftRequest.schedule UpdateScheduleRequest.advance_layer "
      "TestContactRequest.contact_id CreateScheduleRequest.notify"},
     {"It concerns chat channels or reports, which use no contact method's limits.",
      "chat_channel Schedule.chat_group Provider.incident_channels "

@@ -137,7 +137,7 @@ static void a_call_by_hand_asks_who_comes(void **state)
     s.alert.service = "";
     s.alert.kind = WF__ALERT_KIND__RESPONDER_REQUEST;
     s.alert.incident_id = "INC-2";
-    assert_string_equal(words().title, "ALT-4 Please join INC-2: disk full");
+    assert_string_equal(words().title, "Please join INC-2 (ALT-4): disk full");
     assert_string_equal(words().button, "Accept");
     assert_non_null(strstr(sms(), "3a accept, 3e decline"));
 }
@@ -149,7 +149,7 @@ static void a_handoff_says_what_it_is_and_pages(void **state)
     s.alert.kind = WF__ALERT_KIND__HANDOFF;
     s.alert.kind_label = "Handoff";
     s.alert.title = "Dana asks Ada to take command of INC-2";
-    assert_string_equal(sms(), "ALT-4 Handoff: Dana asks Ada to take command of INC-2\n" LINK
+    assert_string_equal(sms(), "Handoff (ALT-4): Dana asks Ada to take command of INC-2\n" LINK
                                "\nReply 3a ack\nstep 1");
     assert_true(words().urgent && !strstr(words().text, "Runbook"));
     assert_non_null(strstr(wf_message_speech(&a, &s.d, true), "then open the incident"));

@@ -126,7 +126,8 @@ static void add_page(const struct wf_letter *l, struct wf_email *e)
         e->badges[0] = m->kind_label;
         e->badges[1] = NULL;
         e->sender = own ? NULL : m->signal->source;
-    } else {
+    }
+    if (!people || m->for_commander) {
         wf_email_fact(e, "Runbook", runbook(l));
         wf_email_fact(e, "Last deploy", wf_message_last_change(l->arena, l->delivery));
     }
