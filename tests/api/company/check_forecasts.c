@@ -160,19 +160,22 @@ static void check_simulation(const struct track *t, struct forecasts *f)
         return;
     }
     f->was_undeliverable |= t->failed_at != 0;
-    if (t->urgent_since != 0 && (a->round > 0 || !a->escalates_at))
+    bool goes_back = t->was.step > 0 && a->step <= t->was.step && newly_paged(t);
+    if (t->urgent_since != 0 && (a->round > 0 || !a->escalates_at || goes_back))
         f->round_ended = MIN(f->round_ended, seen.since);
     EACH (p, f->simulation, people) {
-        bool sent = !p->expected->sent_at || !is_overdue(time_of(p->expected->sent_at)) ||
-                    time_of(p->paged_at) > f->round_ended + SECOND;
+        int64_t due = time_of(p->expected->sent_at);
+        bool sent = !due || due > seen.now ||
+                    (p->expected->wakes ? time_of(p->paged_at) : due) > f->round_ended + SECOND;
         EACH_ATTEMPT (attempt, attempts)
             sent |= is_expected(attempt, p);
         EACH_WAY (c, p->user) // all earlier messages may hold one with low urgency
             if (!sent && c->channel == p->expected->channel &&
-                limit_ends(c, a->urgency != WF__URGENCY__HIGH) > time_of(p->expected->sent_at)) {
+                limit_ends(c, a->urgency != WF__URGENCY__HIGH) > due) {
                 drop_simulation(f); // a prediction ignores rate limits
                 return;
             }
+        sent |= !is_overdue(due);
         REQUIRE(sent, "C/simulate-promises-page",
                 "simulate said that %s reaches %s at %s on channel %d", t->name, p->user,
                 clock_of(time_of(p->expected->sent_at)), p->expected->channel);
@@ -371,12 +374,16 @@ static void check_loss(const char *change, const Wf__PreviewChangesResponse *sai
                        const struct sample *s)
 {
     int lost = 0, delayed = 0, unheard = 0;
+    bool may_be_silenced = *s->labels; // by its labels, or because it lacks one
+
+    EACH (silence, seen.config.silences, silences)
+        may_be_silenced |= silence->n_matchers > 0 && strstr(silence->matchers[0], "!=");
 
     for (int i = 0; i < SAMPLE_TIMES; i++) {
         int64_t before = time_to_wake(s->before[i], s->at[i]);
         int64_t after = time_to_wake(s->after[i], s->at[i]);
         lost += before < 3 * HOUR && after == NEVER;
-        delayed += before < HOUR && after > 4 * HOUR && !*s->labels;
+        delayed += before < HOUR && after > 4 * HOUR && !may_be_silenced;
         unheard += !notifies_anybody(s->after[i]);
     }
     // The guarantee's limit: a dry run does not know which labels senders use.

@@ -58,8 +58,10 @@ static struct failures failures_of(const struct track *t, const Wf__PagedPerson 
     const GPtrArray *attempts = attempts_for(t);
     g_autoptr(GHashTable) tried = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     struct failures f = {0};
-    int64_t first_due =
-        pages_count_from(p) + (near_outage(time_of(p->paged_at)) ? 0 : first_delay_of(p->user));
+    int64_t paged = time_of(p->paged_at);
+    int64_t first_due = near_outage(paged)
+                            ? pages_count_from(p)
+                            : MAX(paged, pages_count_from(p) + first_delay_of(p->user));
 
     EACH_ATTEMPT (a, attempts) {
         if (a->created_at < first_due || a->health == WORKING ||
@@ -344,7 +346,7 @@ static int64_t judge_step(struct track *t)
         t->step_holds |= can && p->rules_done_at &&
                          has_reached(t, user_bit(p->user), time_of(p->paged_at), email_counts);
         held |= can && first_delay_of(p->user) == 0 && rules_begin(p) > seen.ways_changed_at;
-        attempted |= can && !due;
+        attempted |= can_be_woken(p->user, true) && !due;
         EACH_ATTEMPT (a, attempts)
             attempted |= g_str_equal(a->user, p->user) && a->sent_at >= pages_count_from(p);
     }
@@ -451,7 +453,8 @@ void check_waking(struct track *t)
     if (a->state != WF__ALERT_STATE__TRIGGERED || a->urgency != WF__URGENCY__HIGH || a->shadow ||
         a->signal->test || a->drill || a->kind == WF__ALERT_KIND__HANDOFF) {
         t->urgent_since = t->last_step_since = t->failed_at = 0;
-        t->operators_told = t->step_holds = t->step_is_silent = false;
+        t->operators_told = t->operators_told && names_alert(t);
+        t->step_holds = t->step_is_silent = false;
         return;
     }
     t->urgent_since = t->urgent_since != 0 ? t->urgent_since : seen.since - tolerance();

@@ -776,4 +776,8 @@ void wf_outbox_look_at_contact(struct wf_op *op, int64_t contact)
                              "SELECT page FROM outbox WHERE page > ? AND contact = ? ORDER BY page",
                              "ii", page, contact)) != 0)
         wf_outbox_look(op, page);
+    // What a rate limit holds may never leave now, and its step must learn that at once.
+    if (wf_has_schema(op, WF_SCHEMA_7) &&
+        wf_mark(&op->s->db, WF_MARK_HELD, wf_due_id(op, contact), "") != 0)
+        wf_due_by(op, WF_DUE_CONTACT, wf_due_id(op, contact), op->time);
 }

@@ -20,6 +20,7 @@ struct escalation {
     wf_unix_ms at;
     GPtrArray *people;
     struct wf_forecast_round round;
+    wf_unix_ms last_failure; // when the last of the people so far turns out to be unreachable
 };
 
 static const char *schedule_of(struct escalation *e, const Wf__PolicyStep *step, const char *user)
@@ -35,22 +36,33 @@ static const char *schedule_of(struct escalation *e, const Wf__PolicyStep *step,
     return NULL;
 }
 
-static void page(struct escalation *e, size_t step, const char *user, const Wf__PageReason *why)
+// Returns when the person's first message leaves, or fails.
+static wf_unix_ms page(struct escalation *e, size_t step, const char *user,
+                       const Wf__PageReason *why)
 {
     struct wf_forecast_person *p = wf_arena_alloc(e->arena, sizeof *p);
+    bool just_failed = false; // that counts for this step too, and the rules start again
 
     *p = (struct wf_forecast_person){
         wf_reach_of(e->f, user, e->urgency),         step, e->at, e->at, why,
         schedule_of(e, e->policy->steps[step], user)};
     for (size_t i = 0; p->reach->rule_ms > 0 && i < e->people->len; i++) {
         const struct wf_forecast_person *earlier = e->people->pdata[i];
-        if (earlier->reach == p->reach && earlier->rules_from + p->reach->rule_ms >= e->at)
-            p->rules_from = earlier->rules_from;
+        wf_unix_ms due = earlier->rules_from + p->reach->rule_ms;
+        if (earlier->reach != p->reach || due < e->at)
+            continue;
+        just_failed |= due == e->at && !wf_can_be_paged(p->reach) &&
+                       wf_schema_version(e->f->db) >= WF_SCHEMA_7;
+        p->rules_from = just_failed ? e->at : earlier->rules_from;
     }
     g_ptr_array_add(e->people, p);
     if (step == ((struct wf_forecast_person *)e->people->pdata[0])->step)
         e->round.first = wf_reach_better(e->round.first, p->reach);
     e->round.best = wf_reach_better(e->round.best, p->reach);
+    wf_unix_ms due = just_failed ? e->at : p->rules_from + p->reach->rule_ms;
+    if (!wf_can_be_paged(p->reach))
+        e->last_failure = MAX(e->last_failure, due);
+    return due;
 }
 
 // An email is worse than a failed page, after which somebody else is paged at once.
@@ -110,10 +122,9 @@ static enum wf_step_result take_step(struct wf_step_walk *w, const Wf__PolicySte
     }
     wf_unix_ms fails_at = w->at; // nobody knows of a failure before the message has been tried
     for (size_t k = 0; k < people->n; k++) {
-        page(e, i, people->user[k], people->why[k]);
-        const struct wf_forecast_person *p = e->people->pdata[e->people->len - 1];
-        if (!wf_can_be_paged(p->reach))
-            fails_at = MAX(fails_at, p->rules_from + p->reach->rule_ms);
+        wf_unix_ms due = page(e, i, people->user[k], people->why[k]);
+        if (!wf_can_be_paged(wf_reach_of(e->f, people->user[k], e->urgency)))
+            fails_at = MAX(fails_at, due);
     }
     if (e->f->rules_only && people->n > 0)
         return WF_STEP_WAITS;
@@ -134,16 +145,6 @@ static bool is_settled(const struct escalation *e)
     return wf_forecast_step(e->f, &all, e->urgency) == WF_STEP_WAITS;
 }
 
-// Moves on to when the last of the people so far turns out to be unreachable.
-static void await_failures(struct escalation *e)
-{
-    for (size_t i = 0; i < e->people->len && wf_schema_version(e->f->db) >= WF_SCHEMA_7; i++) {
-        const struct wf_forecast_person *p = e->people->pdata[i];
-        if (!wf_can_be_paged(p->reach))
-            e->at = MAX(e->at, p->rules_from + p->reach->rule_ms);
-    }
-}
-
 // An urgent alert that has reached nobody goes to the other people of a round-robin step.
 static void take_other_turns(struct escalation *e, size_t step)
 {
@@ -154,7 +155,8 @@ static void take_other_turns(struct escalation *e, size_t step)
     for (size_t i = 0; i < c.n; i++) {
         if (wf_reach_of(e->f, c.user[i], e->urgency)->level <= e->round.best->level)
             continue;
-        await_failures(e);
+        if (wf_schema_version(e->f->db) >= WF_SCHEMA_7)
+            e->at = MAX(e->at, e->last_failure);
         page(e, step, c.user[i], c.why[i]);
         if (is_settled(e))
             return;
@@ -167,7 +169,8 @@ struct wf_forecast_round wf_forecast_policy(struct wf_forecaster *f, struct wf_a
 {
     g_autoptr(GPtrArray) people = g_ptr_array_new();
     struct escalation e = {
-        f, a, policy, urgency, at, people, {.first = &wf_reach_nobody, .best = &wf_reach_nobody}};
+        f, a, policy, urgency, at, people, {.first = &wf_reach_nobody, .best = &wf_reach_nobody},
+        0};
     struct wf_step_walk w = {.db = f->db,
                              .arena = a,
                              .on_call = f->on_call,
