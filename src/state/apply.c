@@ -11,6 +11,7 @@
 #include "proto/wire.h"
 #include "state/accounts/accounts.h"
 #include "state/accounts/offboarding.h"
+#include "state/accounts/provisional.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
 #include "state/auth/login_email.h"
@@ -37,6 +38,7 @@
 #include "state/core/resources/things.h"
 #include "state/customers/affected.h"
 #include "state/customers/tickets.h"
+#include "state/incident/acting.h"
 #include "state/incident/handoff.h"
 #include "state/incident/incident.h"
 #include "state/incident/membership.h"
@@ -182,13 +184,26 @@ static bool may_ask(struct wf_op *op, const struct rule *rule)
            wf_refuse_err(op, &why);
 }
 
+// Logins and changes of command have their own rules without a quorum.
+static void run_spooled(struct wf_op *op)
+{
+    const struct rule *rule = find_rule(op->cmd);
+
+    if (op->spooled->login)
+        wf_provisional_apply(op);
+    else if (wf_is_command_change((int)op->cmd->request_case))
+        wf_acting_apply(op, rule->run);
+    else
+        rule->run(op);
+}
+
 static void run(struct wf_op *op, const struct rule *rule)
 {
     uint64_t seq = op->s->meta.last_seq;
 
     if (wf_need_allowance(op)) {
         wf_shift_report_prepare(op);
-        wf_run_with_privacy(op, rule->run);
+        wf_run_with_privacy(op, op->spooled ? run_spooled : rule->run);
         wf_shift_report_finish(op);
     }
     if (op->response && wf_fits(op)) {
@@ -221,7 +236,7 @@ void wf_apply_part(struct wf_op *op)
     if (may_ask(op, rule)) {
         if (op->impacts)
             wf_shift_report_prepare(op);
-        rule->run(op);
+        (op->spooled ? run_spooled : rule->run)(op);
     }
     wf_near_tell(op);
     op->newly_near = false;

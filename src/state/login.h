@@ -15,4 +15,7 @@ int wf_state_oidc(struct wf_state_reader *r, struct wf_arena *a, const Wf__Oidc 
 // True if the login page can offer "Email me a login link". a is for temporary use.
 bool wf_state_has_email_login(struct wf_state_reader *r, struct wf_arena *a);
 
+// True if the cluster allows logins without a quorum. a is for temporary use.
+bool wf_state_has_provisional_logins(struct wf_state_reader *r, struct wf_arena *a);
+
 #endif

@@ -9,6 +9,7 @@
 #include "api/core/authorize.h"
 #include "api/core/call_work.h"
 #include "api/core/context.h"
+#include "api/core/provisional.h"
 #include "api/core/read.h"
 #include "api/core/refusals.h"
 #include "api/core/spooling.h"
@@ -189,7 +190,7 @@ static bool look_again(struct wf_api *api, struct wf_call *call, const struct wf
 // revocations, and a fenced node has a wrong state. Stale reads are decided by the same state that
 // they show, unless the node once knew better. The status must always be available to show what is wrong.
 static int vouch(struct wf_api *api, const struct wf_rule *rule, const ProtobufCMessage *request,
-                 struct wf_err *err)
+                 const struct wf_credential *shown, struct wf_err *err)
 {
     struct wf_view view;
     bool asks_the_node = rule->kind != WF_RULE_HANDLER;
@@ -209,7 +210,8 @@ static int vouch(struct wf_api *api, const struct wf_rule *rule, const ProtobufC
                    strcmp(rule->path, WF_METHOD_PATH(Debug, RetryWork)) == 0;
     if (api->current || (!view.fell_back && (repairs || wf_read_at_once(api, request))) ||
         wf_spools_call(api, rule->command_case, NULL) ||
-        wf_spools_post(api, rule->command_case, request))
+        wf_spools_post(api, rule->command_case, request) ||
+        (shown->provisional && wf_spools_logins(api))) // it was opened by this same state
         return WF_OK;
     return wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_BEHIND,
                           "this server has not caught up since it started, so it cannot check "
@@ -261,7 +263,7 @@ static void judge(struct wf_api *api, struct wf_call *call, const struct wf_cred
     WF_WORKING_ON(&wf_call_http(call)->work);
     api->judged = api->o.port->board->access;
     int rc = lacks_quorum(api, call, rule) ? wf_fail_without_quorum(&err)
-                                           : vouch(api, rule, wf_call_request(call), &err);
+                                           : vouch(api, rule, wf_call_request(call), shown, &err);
     if (rc == WF_OK && round != FIRST && shown->kind != 't') // it may be revoked by now
         rc = wf_credential_of_peer(&(struct wf_credential){0}, wf_call_peer(call), &err);
     if (rc == WF_OK)

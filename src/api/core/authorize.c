@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "api/core/context.h"
+#include "api/core/provisional.h"
 #include "api/core/refusals.h"
 #include "base/text/base64.h"
 #include "net/http/browser.h"
@@ -107,7 +108,13 @@ static bool fresh(const struct wf_api *api, const struct slot *s, const struct w
 static int look_up_token(struct wf_api *api, const struct wf_credential *shown,
                          struct wf_principal *out, struct wf_err *err)
 {
-    int rc = wf_state_token(api->reader, shown->token, wf_api_expiry_time(api), out, err);
+    uint8_t hash[WF_HASH_SIZE];
+    memcpy(hash, shown->token, sizeof hash);
+    if (shown->provisional)
+        wf_provisional_bind(api->o.node, hash);
+    int rc = shown->provisional
+                 ? wf_provisional_token(api, hash, out, err)
+                 : wf_state_token(api->reader, hash, wf_api_expiry_time(api), out, err);
     if (rc == WF_NOT_FOUND)
         return wf_fail_reason(err, WF_UNAUTHENTICATED, WF_WHY_UNKNOWN_TOKEN,
                               "this cluster does not know the token");
@@ -148,6 +155,13 @@ int wf_credential_of_peer(struct wf_credential *out, const struct wf_identity *p
     return WF_OK;
 }
 
+void wf_credential_of_cookie(struct wf_credential *out, struct wf_bytes cookie)
+{
+    *out = (struct wf_credential){.kind = 't',
+                                  .provisional = wf_is_provisional_secret(cookie.data, cookie.len)};
+    wf_secret_hash("cookie", cookie.data, cookie.len, out->token);
+}
+
 int wf_credential_read(struct wf_credential *out, const struct wf_request *r, struct wf_err *err)
 {
     const char *authorization = wf_request_header(r, "authorization");
@@ -165,12 +179,10 @@ int wf_credential_read(struct wf_credential *out, const struct wf_request *r, st
     if (r->ex)
         cookie = wf_browser_cookie(r->ex, WF_SESSION_COOKIE);
     int rc = WF_OK;
-    if (cookie.len > 0) {
-        out->kind = 't';
-        wf_secret_hash("cookie", cookie.data, cookie.len, out->token);
-    } else {
+    if (cookie.len > 0)
+        wf_credential_of_cookie(out, cookie);
+    else
         rc = wf_credential_of_peer(out, wf_request_peer(r), err);
-    }
     return rc == WF_OK && r->ex ? wf_browser_check(r->ex, cookie.len > 0, err) : rc;
 }
 

@@ -15,7 +15,8 @@
 // secret. Read once when the call arrives and then kept, because a call's headers are freed when
 // its client disconnects.
 struct wf_credential {
-    char kind; // 't'oken, 'u'ser, 's'ervice, 'n'ode; 0: empty
+    char kind;        // 't'oken, 'u'ser, 's'ervice, 'n'ode; 0: empty
+    bool provisional; // the token is the cookie of such a session (api/core/provisional.h)
     uint8_t token[WF_HASH_SIZE];
     char name[WF_USER_NAME_MAX + 1];
     wf_unix_ms ends; // of a certificate
@@ -38,6 +39,8 @@ const char *wf_login_host(const struct wf_request *r);
 // UNAUTHENTICATED if there is none. A browser sends the last two by itself, so they are
 // PERMISSION_DENIED in a request from another site.
 int wf_credential_read(struct wf_credential *out, const struct wf_request *r, struct wf_err *err);
+// The same for the value of a session's cookie.
+void wf_credential_of_cookie(struct wf_credential *out, struct wf_bytes cookie);
 // The same for a certificate alone.
 int wf_credential_of_peer(struct wf_credential *out, const struct wf_identity *peer,
                           struct wf_err *err);

@@ -35,6 +35,15 @@ static void set_newest(Wf__Incident *inc, Wf__Sitrep **sitrep, Wf__StatusPost **
     }
 }
 
+static const char *change_in_words(struct wf_arena *a, const Wf__Event *e)
+{
+    if (e->what_case == WF__EVENT__WHAT_UPDATED)
+        return wf_arena_printf(a, "Severity raised to %s",
+                               wf_enum_name(&wf__severity__descriptor, (int)e->updated->severity));
+    bool acting = e->what_case == WF__EVENT__WHAT_ROLE && *e->announcement;
+    return acting ? wf_arena_printf(a, "%s%s", e->text, wf_acting_label(e->role->role)) : e->text;
+}
+
 static void add_to_brief(struct wf_arena *a, void *response, Wf__Event *e)
 {
     Wf__GetBriefResponse *b = response;
@@ -53,6 +62,9 @@ static void add_to_brief(struct wf_arena *a, void *response, Wf__Event *e)
     } else if (e->what_case == WF__EVENT__WHAT_STATUS) {
         post->what_case = WF__PENDING_POST__WHAT_STATUS;
         post->status = e->status;
+    } else if (e->what_case != WF__EVENT__WHAT_NOTE && e->what_case != WF__EVENT__WHAT_DECLARED) {
+        post->what_case = WF__PENDING_POST__WHAT_CHANGE;
+        post->change = change_in_words(a, e);
     } else {
         post->what_case = WF__PENDING_POST__WHAT_NOTE;
         post->note = line->text;
@@ -101,8 +113,9 @@ static void add_to_status_posts(struct wf_arena *a, void *response, Wf__Event *e
 #define METHOD(name) &wf__##name##_request__descriptor, &wf__##name##_response__descriptor
 static const struct read {
     const ProtobufCMessageDescriptor *request, *response;
-    void (*add)(struct wf_arena *a, void *response, Wf__Event *e);
+    void (*add)(struct wf_arena *a, void *response, Wf__Event *e); // NULL: it shows no posts
 } reads[] = {
+    {METHOD(get_incident), NULL},
     {METHOD(get_brief), add_to_brief},
     {METHOD(get_overview), add_to_overview},
     {METHOD(list_incidents), add_to_incidents},
@@ -129,6 +142,19 @@ const ProtobufCMessageDescriptor *wf_pending_posts_response(const ProtobufCMessa
     return read ? read->response : NULL;
 }
 
+// NOLINTNEXTLINE(misc-no-recursion): responses do not contain themselves
+static void add_changes(struct wf_api *api, struct wf_state_reader *copy, struct wf_arena *a,
+                        ProtobufCMessage *m)
+{
+    if (m->descriptor == &wf__incident__descriptor) {
+        wf_state_add_pending_changes(api->reader, copy, a, (Wf__Incident *)m);
+        return;
+    }
+    for (struct wf_field_iter it = wf_fields_of(m); wf_field_next(&it);)
+        if (it.nested)
+            add_changes(api, copy, a, it.nested);
+}
+
 void wf_pending_posts_add(struct wf_api *api, struct wf_arena *a, const ProtobufCMessage *request,
                           ProtobufCMessage *response)
 {
@@ -141,7 +167,8 @@ void wf_pending_posts_add(struct wf_api *api, struct wf_arena *a, const Protobuf
         return;
     size_t n = wf_state_pending_posts(
         api->reader, copy, a, wf_id_number("INC-", wf_field_text(request, "incident_id")), posts);
-    wf_gasp_give_back(api->o.gasp);
-    for (size_t i = 0; i < n; i++)
+    for (size_t i = 0; read->add && i < n; i++)
         read->add(a, response, posts[i]);
+    add_changes(api, copy, a, response);
+    wf_gasp_give_back(api->o.gasp);
 }

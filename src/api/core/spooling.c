@@ -74,7 +74,7 @@ bool wf_spool_takes(const struct wf_api *api, int command_case)
 bool wf_spools_post(const struct wf_api *api, int command_case, const ProtobufCMessage *request)
 {
     const struct wf_board *board = api->o.port->board;
-    return wf_is_post(command_case) && wf_quorum_is_lost(api) && board->schema >= WF_SCHEMA_6 &&
+    return wf_is_post_at(command_case, board->schema) && wf_quorum_is_lost(api) &&
            wf_field_flag(request, "without_quorum") && !board->shut_out &&
            !wf_api_fenced(api, NULL);
 }
@@ -137,7 +137,9 @@ static bool copy_has_page(const Wf__ListAlertsRequest *list)
 bool wf_spool_answers(const struct wf_api *api, const ProtobufCMessage *request)
 {
     if (wf_spool_has_incident(api, wf_field_text(request, "incident_id")) ||
-        (request->descriptor == &wf__get_prompt_request__descriptor && wf_spool_has_posts(api)))
+        (wf_spool_has_posts(api) &&
+         (request->descriptor == &wf__get_prompt_request__descriptor ||
+          request->descriptor == &wf__get_recipients_request__descriptor)))
         return true;
     return wf_spool_stranded(api) &&
            (request->descriptor == &wf__get_alert_request__descriptor ||

@@ -10,6 +10,7 @@
 #include "api/core/clocks.h"
 #include "api/core/context.h"
 #include "api/core/private_replies.h"
+#include "api/core/provisional.h"
 #include "api/core/spooling.h"
 #include "api/core/turns.h"
 #include "api/core/visit.h"
@@ -517,7 +518,9 @@ void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rul
         return;
     }
     bool spooled = wf_spools_call(api, rule->command_case, wf_call_request(call)) ||
-                   wf_spools_post(api, rule->command_case, wf_call_request(call));
+                   wf_spools_post(api, rule->command_case, wf_call_request(call)) ||
+                   (who->provisional && rule->command_case == WF__COMMAND__REQUEST_LOG_OUT &&
+                    wf_spools_logins(api));
     struct wf_port *port = spooled ? api->o.spool : api->o.port;
     if (wf_api_ask_at(api, port, call, ask) != WF_OK) {
         free(x->extra);

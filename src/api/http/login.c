@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "api/core/refusals.h"
+#include "api/core/spooling.h"
 #include "api/core/write.h"
 #include "api/http/standalone.h"
 #include "api/services/login_link.h"
@@ -19,6 +20,8 @@
 #include "state/core/allowance.h"
 #include "state/core/methods.h"
 #include "state/login.h"
+#include "state/paging/spool/page_origin.h"
+#include "state/paging/spool/spooled.h"
 
 // --- the request ---
 
@@ -47,15 +50,22 @@ static const char *next_of(struct wf_request *r)
     return wf_login_next(wf_login_param(r, "next"));
 }
 
-struct wf_login *wf_login_draw(struct wf_visit *v, struct wf_err *err)
+int wf_login_choose_way(struct wf_visit *v, struct wf_err *err)
+{
+    v->alone = wf_offers_provisional_logins(v->api, v->arena);
+    v->current |= v->alone; // nobody can tell this server of a newer token or user
+    return v->alone || !wf_quorum_is_lost(v->api) ? WF_OK : wf_fail_without_quorum(err);
+}
+
+struct wf_login *wf_login_draw(struct wf_visit *v, bool provisional, struct wf_err *err)
 {
     struct wf_login *l = wf_arena_alloc(&v->http->arena, sizeof *l);
     char *browser = wf_arena_alloc(&v->http->arena, WF_BROWSER_NAME_SIZE);
-    if (!l || !browser || !wf_secret_draw(l->secret)) {
+    if (!l || !browser ||
+        !wf_login_secret_draw("cookie", provisional ? v->api->o.node : NULL, l->secret, l->hash)) {
         wf_fail(err, WF_INTERNAL, "no secret could be drawn");
         return NULL;
     }
-    wf_secret_hash("cookie", l->secret, WF_SECRET_TEXT, l->hash);
     l->browser = wf_browser_name(wf_request_header(v->http, "user-agent"), browser);
     v->note = l->secret;
     return l;
@@ -92,11 +102,12 @@ static const char *name_by(struct wf_api *api, struct wf_arena *a,
 static void look_at_browser(struct wf_api *api, struct wf_request *r, struct wf_login_view *view)
 {
     struct wf_bytes cookie = wf_browser_cookie(r->ex, WF_SESSION_COOKIE);
-    struct wf_credential shown = {.kind = 't'};
+    struct wf_credential shown;
     struct wf_err err = {.code = WF_OK};
     if (cookie.len > 0) {
-        wf_secret_hash("cookie", cookie.data, cookie.len, shown.token);
+        wf_credential_of_cookie(&shown, cookie);
         view->session = name_by(api, &r->arena, &shown, &err);
+        view->session_is_provisional = shown.provisional;
     }
     bool expired = wf_reason_is(err.reason, WF_WHY_TOKEN_EXPIRED);
     if (expired || wf_reason_is(err.reason, WF_WHY_TOKEN_REVOKED)) {
@@ -117,7 +128,8 @@ static void show(struct wf_api *api, struct wf_request *r, struct wf_login_view 
     struct wf_err err;
     wf_arena_init_sure(&a);
     wf_board_view(api->o.port->board, &cluster);
-    view->no_quorum = !cluster.ready;
+    view->provisional = wf_offers_provisional_logins(api, &a);
+    view->no_quorum = !cluster.ready || view->provisional;
     if (!cluster.fenced && r->ex) {
         look_at_browser(api, r, view);
         view->email = api->o.pager_key && wf_state_has_email_login(api->reader, &a);
@@ -160,7 +172,9 @@ void wf_login_turn_away(struct wf_visit *v, const struct wf_err *err, const char
     bool refused = why.code == WF_UNAUTHENTICATED || why.code == WF_PERMISSION_DENIED;
     if (refused)
         wf_refused(v->api, NULL, wf_request_route(v->http)->path, "", &why);
-    if (!notice && why.code == WF_UNAVAILABLE)
+    if (!notice && wf_reason_is(why.reason, WF_WHY_NO_QUORUM))
+        view.notice = "You are not logged in. Use another server, or wait for the quorum.";
+    else if (!notice && why.code == WF_UNAVAILABLE)
         view.notice = "The cluster has not confirmed your login. Try again, or use another server.";
     else if (!notice)
         view.notice = wf_arena_printf(v->arena, "You are not logged in: %s.", why.msg);
@@ -208,11 +222,12 @@ static int begin_with_credential(struct wf_visit *v, struct wf_err *err)
     int rc;
     if ((rc = wf_browser_check(v->http->ex, true, err)) != WF_OK ||
         (rc = read_credential(v->http, &shown, err)) != WF_OK ||
+        (rc = wf_login_choose_way(v, err)) != WF_OK ||
         (rc = wf_identify(v->api, &shown, &who, err)) != WF_OK ||
         (rc = wf_permit(rule, who, &request.base, err)) != WF_OK ||
         (rc = wf_check_allowance(who, rule->command_case, wf_api_time(v->api), err)) != WF_OK)
         return rc;
-    if (!(l = wf_login_draw(v, err)))
+    if (!(l = wf_login_draw(v, v->alone, err)))
         return WF_INTERNAL;
     c.request = &request;
     c.secret_hash = (ProtobufCBinaryData){sizeof l->hash, l->hash};
@@ -228,14 +243,14 @@ static int begin_with_credential(struct wf_visit *v, struct wf_err *err)
 
 static void end_with_credential(struct wf_visit *v, const struct wf_err *err)
 {
+    const char *unknown =
+        v->alone ? "This server does not know that token. Paste all of it: it begins with wf_."
+                 : "This cluster does not know that token. Paste all of it: it begins with wf_.";
     if (!err)
         wf_login_let_in(v, next_of(v->http));
     else
-        wf_login_turn_away(
-            v, err, next_of(v->http),
-            wf_reason_is(err->reason, WF_WHY_UNKNOWN_TOKEN)
-                ? "This cluster does not know that token. Paste all of it: it begins with wf_."
-                : NULL);
+        wf_login_turn_away(v, err, next_of(v->http),
+                           wf_reason_is(err->reason, WF_WHY_UNKNOWN_TOKEN) ? unknown : NULL);
 }
 
 void wf_on_login(void *api, struct wf_request *r, const char *const *parts)
@@ -255,7 +270,8 @@ static bool admit_email_request(struct wf_visit *v)
                              WF_LOGIN_EMAILS_BURST * WF_LOGIN_EMAIL_EVERY_S);
 }
 
-// Unknown addresses go through the log too, so that they take as long as known ones.
+// Unknown addresses go through the log too, so that they take as long as known ones. The spool stores only known
+// ones, so there the answer does not wait for it.
 static int begin_with_email(struct wf_visit *v, struct wf_err *err)
 {
     Wf__EmailLoginCommand c = WF__EMAIL_LOGIN_COMMAND__INIT;
@@ -263,8 +279,11 @@ static int begin_with_email(struct wf_visit *v, struct wf_err *err)
     const char *next = next_of(v->http);
     struct wf_login_link link;
     int rc = wf_browser_check(v->http->ex, true, err);
-    if (rc != WF_OK)
+    if (rc != WF_OK || (rc = wf_login_choose_way(v, err)) != WF_OK)
         return rc;
+    const char *node = v->alone ? v->api->o.node : NULL;
+    const char *base =
+        node ? wf_state_link_base(v->api->reader, v->arena, node, WF_PROVISIONAL, origin) : origin;
     c.email = WF_HOST_ASCII(g_strstrip(wf_arena_text(v->arena, wf_login_param(v->http, "email"))));
     if (!strchr(c.email, '@') || strlen(c.email) > WF_CONTACT_ADDRESS_MAX ||
         !g_utf8_validate(c.email, -1, NULL))
@@ -274,18 +293,21 @@ static int begin_with_email(struct wf_visit *v, struct wf_err *err)
     if (!admit_email_request(v))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED,
                        "too many links were requested from your network; try again in a minute");
-    if ((rc = wf_login_link_generate(&link, origin, next[1] ? next : "", err)) != WF_OK ||
+    if ((rc = wf_login_link_generate_at(&link, node, base, next[1] ? next : "", err)) != WF_OK ||
         (rc = wf_login_link_encrypt(&link, v->api, err)) != WF_OK)
         return rc;
     c.secret_hash = (ProtobufCBinaryData){sizeof link.hash, link.hash};
     c.encrypted_url = (ProtobufCBinaryData){link.encrypted_len, link.encrypted};
     v->note = "proposed";
+    v->answer_early = v->alone;
     return wf_visit_add(v, WF__COMMAND__REQUEST_EMAIL_LOGIN, &c, 1, err);
 }
 
 // A refusal by the state machine would reveal that the account exists.
 static void end_with_email(struct wf_visit *v, const struct wf_err *err)
 {
+    if (v->http->over)
+        return;
     const char *next = next_of(v->http);
     if (err && (!v->note || err->code == WF_UNAVAILABLE))
         wf_login_turn_away(v, err, next, NULL);
@@ -297,11 +319,31 @@ static void end_with_email(struct wf_visit *v, const struct wf_err *err)
 
 void wf_on_login_email(void *api, struct wf_request *r, const char *const *parts)
 {
-    static const struct wf_visit_kind kind = {begin_with_email, end_with_email, .shows = true};
+    static const struct wf_visit_kind kind = {begin_with_email, end_with_email, .shows = true,
+                                              .outlives_sender = true};
     wf_visit_run(api, r, parts, &kind);
 }
 
 // --- a link ---
+
+// Without a quorum, this server cannot know whether another has opened an ordinary link.
+static int find_link(struct wf_visit *v, uint8_t hash[WF_HASH_SIZE], struct wf_principal *who,
+                     struct wf_err *err)
+{
+    const char *secret = v->parts[0];
+    int rc = posts(v->http) || wf_spools_logins(v->api) ? wf_login_choose_way(v, err) : WF_OK;
+
+    if (rc != WF_OK)
+        return rc;
+    wf_secret_hash("link", secret, strlen(secret), hash);
+    if (wf_is_provisional_secret(secret, strlen(secret))) {
+        wf_provisional_bind(v->api->o.node, hash);
+        return wf_provisional_token(v->api, hash, who, err);
+    }
+    return v->alone ? wf_fail(err, WF_FAILED_PRECONDITION,
+                              "this link needs a quorum. Log in again below")
+                    : wf_state_token(v->api->reader, hash, wf_api_expiry_time(v->api), who, err);
+}
 
 // A GET only shows whose the link is: mail scanners and chats open links.
 static int begin_with_link(struct wf_visit *v, struct wf_err *err)
@@ -311,9 +353,8 @@ static int begin_with_link(struct wf_visit *v, struct wf_err *err)
     uint8_t hash[WF_HASH_SIZE];
     struct wf_login *l;
     int rc = posts(v->http) ? wf_browser_check(v->http->ex, true, err) : WF_OK;
-    wf_secret_hash("link", v->parts[0], strlen(v->parts[0]), hash);
     if (rc == WF_OK)
-        rc = wf_state_token(v->api->reader, hash, wf_api_expiry_time(v->api), &who, err);
+        rc = find_link(v, hash, &who, err);
     if (rc == WF_NOT_FOUND || rc == WF_UNAUTHENTICATED)
         return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_TOKEN,
                               "the link was used, or has expired");
@@ -324,7 +365,7 @@ static int begin_with_link(struct wf_visit *v, struct wf_err *err)
         v->note = wf_arena_text(&v->http->arena, who.display_name);
         return v->note ? WF_OK : wf_fail(err, WF_INTERNAL, "out of memory");
     }
-    if (!(l = wf_login_draw(v, err)))
+    if (!(l = wf_login_draw(v, who.provisional, err)))
         return WF_INTERNAL;
     c.link_hash = (ProtobufCBinaryData){sizeof hash, hash};
     c.secret_hash = (ProtobufCBinaryData){sizeof l->hash, l->hash};
@@ -335,11 +376,15 @@ static int begin_with_link(struct wf_visit *v, struct wf_err *err)
 static void end_with_link(struct wf_visit *v, const struct wf_err *err)
 {
     const char *next = next_of(v->http);
+    const char *used = wf_is_provisional_secret(v->parts[0], strlen(v->parts[0]))
+                           ? "This link was used, has expired, or is from another server. It works "
+                             "once, and only on the server that sent it."
+                           : "This link was used, or has expired. Each link works once.";
     if (err)
-        wf_login_turn_away(v, err, next,
-                           err->code == WF_NOT_FOUND
-                               ? "This link was used, or has expired. Each link works once."
-                               : NULL);
+        wf_login_turn_away(
+            v, err, next,
+            err->code == WF_NOT_FOUND || wf_reason_is(err->reason, WF_WHY_UNKNOWN_TOKEN) ? used
+                                                                                         : NULL);
     else if (posts(v->http))
         wf_login_let_in(v, next);
     else

@@ -4,7 +4,7 @@
 #ifndef WF_API_LOGIN_H
 #define WF_API_LOGIN_H
 
-#include "api/core/authorize.h"
+#include "api/core/provisional.h"
 #include "api/core/visit.h"
 
 void wf_on_login_page(void *api, struct wf_request *r, const char *const *parts);
@@ -22,12 +22,15 @@ const char *wf_login_next(const char *path);
 
 // What a command that opens a session needs. It lasts as long as the request.
 struct wf_login {
-    char secret[WF_SECRET_TEXT + 1]; // for the cookie
+    char secret[WF_LOGIN_SECRET_SIZE]; // for the cookie
     uint8_t hash[WF_HASH_SIZE];
     const char *browser;
 };
+// For begin(): without a quorum, has the spool take the visit's command. The session is then provisional.
+// Returns an error if this server cannot do that.
+int wf_login_choose_way(struct wf_visit *v, struct wf_err *err);
 // For begin(): draws it. Returns NULL with *err set if that fails.
-struct wf_login *wf_login_draw(struct wf_visit *v, struct wf_err *err);
+struct wf_login *wf_login_draw(struct wf_visit *v, bool provisional, struct wf_err *err);
 
 // For end(): sets the cookie of the session that the visit's command has opened, and sends the
 // browser on.

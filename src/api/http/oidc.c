@@ -358,14 +358,17 @@ static int open_session(struct step *s, struct wf_err *err)
     struct wf_visit *v = s->v;
     struct wf_principal who;
     struct wf_login *l;
-    int rc = wf_state_certificate(v->api->reader, s->flow->user, WF__ACTOR_KIND__USER, &who, err);
-    if (rc == WF_OK && !s->o->create_users && !wf_role_suffices(who.role, WF__ROLE__VIEWER))
-        rc = wf_fail(err, WF_NOT_FOUND, "%s has no account here; ask an admin for an invitation",
-                     who.name);
+    int rc = wf_login_choose_way(v, err);
+    if (rc == WF_OK)
+        rc = wf_state_certificate(v->api->reader, s->flow->user, WF__ACTOR_KIND__USER, &who, err);
+    if (rc == WF_OK && (v->alone || !s->o->create_users) &&
+        !wf_role_suffices(who.role, WF__ROLE__VIEWER))
+        rc = wf_fail(err, WF_NOT_FOUND, "%s has no account here; %s", who.name,
+                     v->alone ? "creating one needs a quorum" : "ask an admin for an invitation");
     if (rc != WF_OK || (rc = wf_check_allowance(&who, WF__COMMAND__REQUEST_OIDC_SESSION,
                                                 wf_api_time(v->api), err)) != WF_OK)
         return rc;
-    if (!(l = wf_login_draw(v, err)))
+    if (!(l = wf_login_draw(v, v->alone, err)))
         return WF_INTERNAL;
     c.user = s->flow->user;
     c.display_name = s->o->create_users ? s->flow->display_name : "";

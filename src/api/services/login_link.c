@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "api/core/authorize.h"
+#include "api/core/provisional.h"
 #include "api/core/write.h"
 #include "base/loopback.h"
 #include "delivery/notify/login_email.h"
@@ -108,13 +109,18 @@ char *wf_console_origin_trusted(const struct wf_api *api, const struct wf_reques
 int wf_login_link_generate(struct wf_login_link *out, const char *origin, const char *next,
                            struct wf_err *err)
 {
+    return wf_login_link_generate_at(out, NULL, origin, next, err);
+}
+
+int wf_login_link_generate_at(struct wf_login_link *out, const char *node, const char *origin,
+                              const char *next, struct wf_err *err)
+{
     g_autofree char *escaped = g_uri_escape_string(next, "/", false);
-    char secret[WF_SECRET_TEXT + 1];
+    char secret[WF_LOGIN_SECRET_SIZE];
 
     out->encrypted_len = 0;
-    if (!wf_secret_draw(secret))
+    if (!wf_login_secret_draw("link", node, secret, out->hash))
         return wf_fail(err, WF_INTERNAL, "cannot generate a secret");
-    wf_secret_hash("link", secret, WF_SECRET_TEXT, out->hash);
     int n = snprintf(out->url, sizeof out->url, "%s/login/link/%s%s%s", origin, secret,
                      *next ? "?next=" : "", escaped);
     OPENSSL_cleanse(secret, sizeof secret);

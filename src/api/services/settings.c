@@ -203,7 +203,7 @@ static int add_own_view(struct wf_api *api, struct wf_arena *a, const struct wf_
     r->overridden = names;
     r->n_overridden = list_keys(overridden(r->settings), names);
     list_in_effect(a, r);
-    if (who->role != WF__ROLE__ADMIN || who->n_scopes > 0)
+    if (who->role != WF__ROLE__ADMIN || who->n_scopes > 0 || who->provisional)
         r->settings->heartbeat_url = "";
     wf_buf_reset(&api->scratch);
     return wf_wire_pack(&api->scratch, &r->base) == WF_OK

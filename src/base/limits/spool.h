@@ -26,6 +26,8 @@
 #define WF_SPOOL_SKEW_MS  2000 // a node that is further behind cannot say what came first
 #define WF_SPOOL_OFFER_MS 4000 // to dial another region, and for its commit
 #define WF_SPOOL_KEPT_MS  (30LL * 24 * 3600 * 1000) // merged items are known: longer than a repair
+// Covers a night's outage. A server without a quorum cannot learn that a user was removed.
+#define WF_PROVISIONAL_SESSION_SECONDS (12 * 3600)
 // Old pages wait for spools after a stall: for the next part, and for all of them.
 #define WF_MERGE_WAIT_MS 4000
 #define WF_MERGE_MS      120000

@@ -8,7 +8,7 @@
 #include "cli/core/terminal_call.h"
 #include "client/interactive.h"
 #include "proto/fields.h"
-#include "watchfire/v1/stakeholder.pb-c.h"
+#include "proto/post_kind.h"
 
 #define FIELD "without_quorum"
 
@@ -22,10 +22,11 @@ static Wf__GetRecipientsRequest recipients_of(const ProtobufCMessage *request)
     const ProtobufCMessageDescriptor *type = request->descriptor;
     Wf__GetRecipientsRequest r = WF__GET_RECIPIENTS_REQUEST__INIT;
 
-    r.incident_id = wf_field_text(request, "incident_id");
-    r.post_kind = type == &wf__post_sitrep_request__descriptor   ? WF__POST_KIND__SITREP
-                  : type == &wf__post_status_request__descriptor ? WF__POST_KIND__STATUS
-                                                                 : WF__POST_KIND__NOTE;
+    wf_recipients_of_change(request, &r);
+    if (type == &wf__post_sitrep_request__descriptor)
+        r.post_kind = WF__POST_KIND__SITREP;
+    if (type == &wf__post_status_request__descriptor)
+        r.post_kind = WF__POST_KIND__STATUS;
     if (type == &wf__declare_incident_request__descriptor) {
         const Wf__DeclareIncidentRequest *declaration = (const void *)request;
         r.post_kind = WF__POST_KIND__DECLARATION;
@@ -45,6 +46,8 @@ static bool show_recipients(struct wf_cli *cli, const ProtobufCMessage *request)
     struct wf_client_error err = WF_CLIENT_ERROR_INIT;
     ProtobufCMessage *response = NULL;
 
+    if (ask.post_kind == WF__POST_KIND__UNSPECIFIED)
+        return false;
     stale.stale = true;
     ask.read = &stale;
     (void)wf_client_call(cli->client, "/watchfire.v1.StakeholderService/GetRecipients", &ask.base,
@@ -99,7 +102,13 @@ int wf_cli_post(struct wf_cli *cli, const char *method, const ProtobufCMessage *
         !(confirmed || person_confirms(cli, request)))
         return rc;
     *without_quorum = true;
-    return call(cli, method, own, response, err);
+    rc = call(cli, method, own, response, err);
+    if (rc == WF_CLIENT_OK && !cli->quiet &&
+        recipients_of(request).post_kind > WF__POST_KIND__STATUS)
+        wf_cli_say(cli, "",
+                   "No server has a quorum, so this change is provisional. The cluster checks it "
+                   "against changes in other regions when the quorum is back.");
+    return rc;
 }
 
 bool wf_cli_show_pending(struct wf_cli *cli, const ProtobufCMessage *response)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Declarations, notes, sitreps and status posts when no server has a quorum.
+// Declarations, notes, sitreps, status posts and changes of command when no server has a quorum.
 #ifndef WF_CLI_CORE_WITHOUT_QUORUM_H
 #define WF_CLI_CORE_WITHOUT_QUORUM_H
 

@@ -20,7 +20,9 @@ static void put_summary(struct wf_cli *cli, const Wf__IncidentSummary *s)
                     : "{incident.id} {incident.state} {incident.severity}: {incident.title}",
                 msg);
     wf_cli_line(cli,
-                s->incident->commander[0]
+                s->incident->n_roles > 0 && s->incident->roles[0]->acting
+                    ? "  Acting IC {incident.commander}, declared {incident.declared_at}"
+                : s->incident->commander[0]
                     ? "  IC {incident.commander}, declared {incident.declared_at}"
                     : "  NO COMMANDER, declared {incident.declared_at}",
                 msg);

@@ -15,8 +15,10 @@ int wf_cli_show_claim(struct wf_cli *cli, const ProtobufCMessage *response)
     wf_cli_line(cli,
                 waiting ? "Claimed {role.role} {role.group}; it is yours "
                           "{role.claim.valid_at} unless {role.holder} refuses"
-                        : "{role.role} {role.group} of {INCIDENT} is {role.holder}'s, "
-                          "epoch {role.epoch}",
+                : role && role->acting
+                    ? "{role.holder} is acting {role.role} {role.group} of {INCIDENT}"
+                    : "{role.role} {role.group} of {INCIDENT} is {role.holder}'s, "
+                      "epoch {role.epoch}",
                 response);
     wf_cli_hint(cli, waiting ? "watchfire watch {INCIDENT}" : "watchfire brief {INCIDENT}",
                 response);

@@ -409,6 +409,7 @@ static int take_judged(struct wf_gasp *g, const Wf__Command *c, struct wf_bytes 
     if (!g->copy)
         make_copy(g);
     item.post = g->copy ? wf_gasp_draft(g, c, largest) : NULL;
+    item.login = wf_gasp_login(g, c);
     if (post && !item.post)
         return WF_RESOURCE_EXHAUSTED;
     const Wf__Result *r = merge(g, &item, true);
@@ -442,9 +443,7 @@ static int take(struct wf_gasp *g, Wf__Command *c, struct wf_bytes *result)
             (void)take_unseen(g, *c->spool->items[i], false);
         return WF_OK;
     default:
-        if (!wf_spooled_takes((int)c->request_case) && !wf_is_post((int)c->request_case))
-            return WF_INVALID_ARGUMENT;
-        return take_judged(g, c, result);
+        return wf_gasp_judges(c) ? take_judged(g, c, result) : WF_INVALID_ARGUMENT;
     }
 }
 

@@ -3,20 +3,41 @@
 
 #include "base/limits/posts.h"
 #include "base/limits/state.h"
+#include "state/paging/spool/logins.h"
 #include "state/paging/spool/posts.h"
+#include "state/paging/spool/spooled.h"
+
+bool wf_gasp_judges(const Wf__Command *c)
+{
+    int request_case = (int)c->request_case;
+
+    return wf_spooled_takes(request_case) || wf_is_post(request_case) || wf_is_login(request_case);
+}
+
+Wf__SpooledLogin *wf_gasp_login(struct wf_gasp *g, const Wf__Command *c)
+{
+    if (!g->copy || !wf_is_login((int)c->request_case))
+        return NULL;
+    Wf__SpooledLogin *login = wf_arena_message(&g->arena, &wf__spooled_login__descriptor);
+    login->node = g->alone.node;
+    login->known_index = g->alone.known;
+    return login;
+}
 
 Wf__SpooledPost *wf_gasp_draft(struct wf_gasp *g, const Wf__Command *c, Wf__SpoolItem item)
 {
     // The copy adds a summary, the recipients, and an incident's title and services at most. For a status post, it
-    // adds three lists of components instead of the services.
-    enum { LIST = (WF_LIST_MAX + 4) * (WF_NAME_MAX + 2) };
+    // adds three lists of components instead of the services, and for a change of command the change.
+    enum { LIST = (WF_LIST_MAX + 8) * (WF_NAME_MAX + 2) };
     bool status = c->request_case == WF__COMMAND__REQUEST_POST_STATUS ||
                   c->request_case == WF__COMMAND__REQUEST_CHAT;
     int growth = WF_TITLE_MAX + 2 * WF_POST_LINE_MAX + (status ? 3 : 1) * LIST;
+    _Static_assert(WF_TITLE_MAX + LIST >= WF_BODY_MAX + 4 * WF_NAME_MAX, "room for a change");
+    int schema = wf_state_schema(g->copy->state);
     bool may_post =
-        wf_is_post((int)c->request_case) || c->request_case == WF__COMMAND__REQUEST_CHAT;
+        wf_is_post_at((int)c->request_case, schema) || c->request_case == WF__COMMAND__REQUEST_CHAT;
 
-    if (!may_post || g->alone.pages_only || wf_state_schema(g->copy->state) < WF_SCHEMA_6)
+    if (!may_post || g->alone.pages_only || schema < WF_SCHEMA_6)
         return NULL;
     Wf__SpooledPost *post = wf_arena_message(&g->arena, &wf__spooled_post__descriptor);
     post->node = g->alone.node;

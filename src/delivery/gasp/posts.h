@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// Degraded mode's part in posts and their receipts (docs/internals/spool.md#posts). For gasp.c only.
+// Degraded mode's part in posts, their receipts, and logins (docs/internals/spool.md#posts). For gasp.c only.
 #ifndef WF_DELIVERY_GASP_POSTS_H
 #define WF_DELIVERY_GASP_POSTS_H
 
 #include "delivery/gasp/gasp_internal.h"
+
+// True if the copy may accept the command, and so decides whether it is spooled.
+bool wf_gasp_judges(const Wf__Command *c);
+// Returns SpoolItem.login for the command, in the arena. NULL if it is no login, or there is no copy.
+Wf__SpooledLogin *wf_gasp_login(struct wf_gasp *g, const Wf__Command *c);
 
 // Returns the draft with which the copy may accept the item's command as a post, in the arena. NULL if the
 // command cannot be a post, or this node cannot accept it now. Requires a copy.

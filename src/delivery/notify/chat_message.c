@@ -67,12 +67,18 @@ const char *wf_chat_plain(const struct wf_letter *l, const char *s)
 bool wf_chat_is_announcement(const struct wf_letter *l)
 {
     const Wf__ChatPost *post = l->delivery->page->post;
-    return post && !post->card && strncmp(l->words.title, everybody, strlen(everybody)) == 0;
+    return post && !post->card &&
+           strncmp(l->delivery->page->text, everybody, strlen(everybody)) == 0;
 }
 
+// Labels such as "(may be a repeat)" precede the page's text in the title.
 const char *wf_chat_title(const struct wf_letter *l)
 {
-    return l->words.title + (wf_chat_is_announcement(l) ? strlen(everybody) : 0);
+    const char *title = l->words.title;
+    const char *mention = wf_chat_is_announcement(l) ? strstr(title, everybody) : NULL;
+    return mention ? wf_arena_printf(l->arena, "%.*s%s", (int)(mention - title), title,
+                                     mention + strlen(everybody))
+                   : title;
 }
 
 const char *wf_chat_text(const struct wf_letter *l, const char *mention,

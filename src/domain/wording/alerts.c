@@ -21,6 +21,14 @@ static const struct {
     {WF__ALERT_KIND__TAKEOVER,
      "{user:user} is taking over the {detail:duty} role in {id} from {to_users:user}"},
     {WF__ALERT_KIND__TAKEOVER, "{user:user} is taking over command of {id} from {to_users:user}"},
+    {WF__ALERT_KIND__COMMAND_CHANGE,
+     "{?number=1}{id} is resolved. Superseded: {user:user} {text} without a quorum"},
+    {WF__ALERT_KIND__COMMAND_CHANGE,
+     "{to_users:user} commands {id}. Superseded: {user:user} {text} without a quorum"},
+    {WF__ALERT_KIND__COMMAND_CHANGE,
+     "{user:user} is acting in the {detail:duty} role in {id}, in place of {to_users:user}"},
+    {WF__ALERT_KIND__COMMAND_CHANGE,
+     "{user:user} is acting commander of {id}, in place of {to_users:user}"},
     {WF__ALERT_KIND__SITREP_DUE, "A sitrep is due for {id}"},
     {WF__ALERT_KIND__OUTAGE_RETURNED,
      "The status page shows an outage< of {text}> again: a server that was cut off posted to {id}. "
@@ -90,6 +98,8 @@ static const char *label_of(Wf__AlertKind kind)
         return "Update overdue";
     if (kind == WF__ALERT_KIND__OUTAGE_RETURNED)
         return "Status page";
+    if (kind == WF__ALERT_KIND__COMMAND_CHANGE)
+        return "Change of command";
     return labels[kind];
 }
 

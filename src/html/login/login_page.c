@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits/spool.h"
 #include "base/limits/state.h"
 #include "html/standalone/frame.h"
 
@@ -62,7 +63,14 @@ static void put_notices(struct page *p)
         wf_standalone_notice(p->out, "you", WF_ICON_INFO);
         wf_buf_printf(p->out, "%s" WF_NOTICE_END, causes[v->cause]);
     }
-    if (v->no_quorum) {
+    if (v->provisional) {
+        wf_standalone_notice(p->out, "warn", WF_ICON_INFO);
+        wf_buf_printf(p->out,
+                      "<b>Other Watchfire servers cannot be reached (no quorum).</b> You can log "
+                      "in to read, respond, page and post. The session works only on this server, "
+                      "for up to %d hours." WF_NOTICE_END,
+                      WF_PROVISIONAL_SESSION_SECONDS / 3600);
+    } else if (v->no_quorum) {
         wf_standalone_notice(p->out, "warn", WF_ICON_INFO);
         wf_buf_puts(p->out,
                     "<b>No quorum at this server.</b> A new login needs one, so try another "
@@ -70,7 +78,10 @@ static void put_notices(struct page *p)
                     "read." WF_NOTICE_END);
     }
     if (v->session)
-        put(p, "<p>You are logged in as <b><bdi>", v->session, NAME, "</bdi></b>.</p>\n");
+        put(p, "<p>You are logged in as <b><bdi>", v->session, NAME,
+            v->session_is_provisional && !v->no_quorum
+                ? "</bdi></b>, provisionally. Log in again for full access.</p>\n"
+                : "</bdi></b>.</p>\n");
 }
 
 // The ways in that take one click. Single sign-on is a link, since the policy lets no form lead to another host.
@@ -106,13 +117,16 @@ static void put_divider(struct page *p)
 
 static void put_email(struct page *p)
 {
+    const char *focus = p->v->provisional && !p->blue ? " autofocus" : "";
+
     put_divider(p);
     put_form(p, " action=\"/login/email\"");
-    wf_buf_printf(p->out,
-                  "<label class=\"field\"><span>Work email</span><input name=\"email\" "
-                  "type=\"email\" autocomplete=\"email\" placeholder=\"you@example.com\" required>"
-                  "</label>\n<button class=\"%s\">",
-                  look(p));
+    wf_buf_printf(
+        p->out,
+        "<label class=\"field\"><span>Work email</span><input name=\"email\" "
+        "type=\"email\" autocomplete=\"email\" placeholder=\"you@example.com\" required%s>"
+        "</label>\n<button class=\"%s\">",
+        focus, look(p));
     wf_standalone_icon(p->out, WF_ICON_MAIL);
     wf_buf_puts(p->out, "Email me a login link</button></form>\n");
 }

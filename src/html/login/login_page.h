@@ -27,8 +27,10 @@ struct wf_login_view {
     const Wf__Oidc *oidc;
     enum wf_login_cause cause;
     bool no_quorum;
-    bool email;       // login links can be emailed
-    bool token_tried; // the token's form stays open
+    bool provisional;            // a login here opens a provisional session
+    bool session_is_provisional; // the browser's
+    bool email;                  // login links can be emailed
+    bool token_tried;            // the token's form stays open
 };
 
 void wf_login_page(struct wf_buf *out, const struct wf_login_view *v);

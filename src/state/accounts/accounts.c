@@ -70,6 +70,13 @@ bool wf_state_has_email_login(struct wf_state_reader *r, struct wf_arena *a)
     return wf_reader_finish(r, WF_OK, &ignored) == WF_OK && enabled;
 }
 
+void wf_login_email_note_providers(struct wf_op *op)
+{
+    wf_db_run(&op->s->db,
+              "INSERT OR IGNORE INTO login_providers SELECT name FROM providers WHERE channel = ?",
+              "i", (int64_t)WF__CHANNEL__EMAIL);
+}
+
 // subject: the key under which the outbox counts the message.
 static void send_link(struct wf_op *op, const char *user, ProtobufCBinaryData encrypted_url,
                       const char *subject, const struct wf_notice *notice)
@@ -78,9 +85,7 @@ static void send_link(struct wf_op *op, const char *user, ProtobufCBinaryData en
 
     recipient.user = user;
     recipient.channel = WF__CHANNEL__EMAIL;
-    wf_db_run(&op->s->db,
-              "INSERT OR IGNORE INTO login_providers SELECT name FROM providers WHERE channel = ?",
-              "i", (int64_t)WF__CHANNEL__EMAIL);
+    wf_login_email_note_providers(op);
     Wf__Page *p = wf_outbox_new(op, &recipient, WF__PAGE_KIND__LOGIN);
     p->login_email = wf_login_email_of(&op->s->db, op->arena, user).address;
     p->encrypted_url = encrypted_url;
@@ -88,36 +93,52 @@ static void send_link(struct wf_op *op, const char *user, ProtobufCBinaryData en
     wf_outbox_send(op, p, subject, op->time);
 }
 
-void wf_login_by_email(struct wf_op *op, const Wf__EmailLoginCommand *c)
+const char *wf_login_email_user(struct wf_op *op, const char *address)
 {
     struct wf_db *db = &op->s->db;
 
     if (!email_login_enabled(db, op->arena))
-        return;
+        return NULL;
     const char *user = wf_rows_text(
         db, op->arena,
-        wf_db_query(db, "SELECT user FROM login_emails WHERE email = ?", "s", c->email));
-    if (!user)
-        return;
-    const char *subject = wf_arena_printf(op->arena, "logins of %s", user);
-    struct wf_new_token link = {.secret_hash = &c->secret_hash,
-                                .owner = user,
-                                .method = WF__LOGIN_METHOD__EMAIL,
-                                .ends = op->time + WF_LOGIN_EMAIL_SECONDS * 1000LL,
-                                .on = wf_login_email_of(db, op->arena, user).grant};
-    if (wf_orphaned(db, link.on) ||
-        wf_db_int(db, 0, "SELECT count(*) FROM pages WHERE subject = ? AND made_at > ?", "si",
-                  subject, op->time - HOUR_MS) >= WF_LOGIN_EMAILS_HOURLY ||
-        !wf_login_issue_link(op, link))
-        return;
+        wf_db_query(db, "SELECT user FROM login_emails WHERE email = ?", "s", address));
+    return user && !wf_orphaned(db, wf_login_email_of(db, op->arena, user).grant) ? user : NULL;
+}
+
+static const char *subject_of_logins(struct wf_op *op, const char *user)
+{
+    return wf_arena_printf(op->arena, "logins of %s", user);
+}
+
+void wf_login_email_send(struct wf_op *op, const char *user, const Wf__EmailLoginCommand *c)
+{
     const char *text =
         wf_arena_printf(op->arena,
                         "Your Watchfire login link\nThis link logs you in as %s. It works "
                         "once, within %d minutes.\nIf you did not ask for it, ignore this "
                         "email.",
                         user, WF_LOGIN_EMAIL_SECONDS / 60);
-    send_link(op, user, c->encrypted_url, subject,
+
+    send_link(op, user, c->encrypted_url, subject_of_logins(op, user),
               WF_NOTICE(LOGIN_LINK, text, .id = user, .number = WF_LOGIN_EMAIL_SECONDS / 60));
+}
+
+void wf_login_by_email(struct wf_op *op, const Wf__EmailLoginCommand *c)
+{
+    struct wf_db *db = &op->s->db;
+    const char *user = wf_login_email_user(op, c->email);
+
+    if (!user)
+        return;
+    struct wf_new_token link = {.secret_hash = &c->secret_hash,
+                                .owner = user,
+                                .method = WF__LOGIN_METHOD__EMAIL,
+                                .ends = op->time + WF_LOGIN_EMAIL_SECONDS * 1000LL,
+                                .on = wf_login_email_of(db, op->arena, user).grant};
+    if (wf_db_int(db, 0, "SELECT count(*) FROM pages WHERE subject = ? AND made_at > ?", "si",
+                  subject_of_logins(op, user), op->time - HOUR_MS) < WF_LOGIN_EMAILS_HOURLY &&
+        wf_login_issue_link(op, link))
+        wf_login_email_send(op, user, c);
 }
 
 // --- invitations --------------------------------------------------------------------------------

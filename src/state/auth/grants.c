@@ -504,6 +504,7 @@ static Wf__Orphans *settle(struct wf_op *op)
                   " FROM login_providers WHERE name = substr(id, instr(id, '/') + 1))",
                   "")) {
         wf_db_run(db, CUT("parent > 'email/' AND parent < 'email0'"), "");
+        wf_tokens_end_provisional(op, "");
         spread(db);
     }
     // Unused login links may lead to the server that the revoked credential chose.

@@ -110,6 +110,7 @@ int wf_principal_token(struct wf_db *db, struct wf_arena *a, sqlite3_stmt *q, wf
                               "the token is not known here");
     const Wf__Token *t = wf_token_row(a, q);
     out->session = sqlite3_column_int(q, 12) != 0;
+    out->provisional = sqlite3_column_int64(q, 0) >= WF_PROVISIONAL;
     wf_db_done(q);
     int rc = fill_token(db, t, out, err);
     return rc == WF_OK ? check_end(out, now, err) : rc;
@@ -181,9 +182,10 @@ bool wf_need_caller(struct wf_op *op)
         op->display = c->name;
         return true;
     }
-    // A spooled alert or post was taken, and must not be lost because its access has run out since.
+    // A spooled alert, post or login was taken, and must not be lost because its access has run out since.
     bool taken =
-        wf_accepted_post(op) || (op->spooled && op->s->hooks->spooled_alarm(op->arena, op->cmd));
+        wf_accepted_post(op) ||
+        (op->spooled && (op->spooled->login || op->s->hooks->spooled_alarm(op->arena, op->cmd)));
     wf_unix_ms now = taken ? wf_when(op) : op->time;
     if (op->spooled && c->ends_ms != 0 && c->ends_ms <= now)
         return wf_refuse(op, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_REFUSED,

@@ -29,6 +29,7 @@ static Wf__Session *row(struct wf_db *db, struct wf_arena *a, sqlite3_stmt *q)
     Wf__Session *s = WF_NEW(a, Wf__Session, wf__session__init);
 
     s->id = wf_arena_printf(a, "tok-%lld", (long long)sqlite3_column_int64(q, 0));
+    s->provisional = sqlite3_column_int64(q, 0) >= WF_PROVISIONAL;
     s->owner = wf_arena_text(a, wf_db_text(q, 1));
     s->role = (Wf__Role)sqlite3_column_int(q, 2);
     s->method = (Wf__LoginMethod)sqlite3_column_int(q, 3);
@@ -46,19 +47,29 @@ static Wf__Session *row(struct wf_db *db, struct wf_arena *a, sqlite3_stmt *q)
     return s;
 }
 
-// Returns NULL unless the number is that of a session that is still good.
-static Wf__Session *find(struct wf_op *op, int64_t number)
+static Wf__Session *find_at(struct wf_op *op, int64_t number, wf_unix_ms time)
 {
     Wf__Session *s = NULL;
     sqlite3_stmt *q = wf_db_query(&op->s->db,
                                   "SELECT " COLUMNS " WHERE t.id = ? AND t.method <> 0"
                                   " AND t.revoked = 0 AND t.expires_at > ?",
-                                  "ii", number, op->time);
+                                  "ii", number, time);
 
     if (wf_db_next(&op->s->db, q))
         s = row(&op->s->db, op->arena, q);
     wf_db_done(q);
     return s;
+}
+
+// Returns NULL unless the number is that of a session that is still good.
+static Wf__Session *find(struct wf_op *op, int64_t number)
+{
+    return find_at(op, number, op->time);
+}
+
+Wf__Session *wf_login_read(struct wf_op *op, int64_t number)
+{
+    return find_at(op, number, wf_when(op));
 }
 
 static void revoke(struct wf_op *op, int64_t number)
@@ -142,19 +153,32 @@ static void announce(struct wf_op *op, int64_t number, int64_t pushed_out)
                               with[s->method], s->id, s->browser, more));
 }
 
-static void begin(struct wf_op *op, const struct wf_new_token *t)
+static int64_t insert(struct wf_op *op, const struct wf_new_token *t, int64_t *pushed_out)
+{
+    if (!wf_need_secret(op, t->secret_hash) || !wf_need_few_ended(op, t->owner) ||
+        !need_room(op, t->owner, pushed_out))
+        return 0;
+    if (*pushed_out != 0)
+        log_out(op, *pushed_out);
+    return wf_token_insert(op, t);
+}
+
+int64_t wf_login_insert(struct wf_op *op, const struct wf_new_token *t)
 {
     int64_t pushed_out;
 
-    if (!wf_need_secret(op, t->secret_hash) || !wf_need_few_ended(op, t->owner) ||
-        !need_room(op, t->owner, &pushed_out))
-        return;
-    if (pushed_out != 0)
-        log_out(op, pushed_out);
-    announce(op, wf_token_insert(op, t), pushed_out);
+    return insert(op, t, &pushed_out);
 }
 
-static const char *scopes_of(struct wf_op *op)
+static void begin(struct wf_op *op, const struct wf_new_token *t)
+{
+    int64_t pushed_out, number = insert(op, t, &pushed_out);
+
+    if (number != 0)
+        announce(op, number, pushed_out);
+}
+
+const char *wf_login_scopes(struct wf_op *op)
 {
     const char *joined = "";
 
@@ -220,7 +244,7 @@ void wf_login_create(struct wf_op *op, const Wf__CreateSessionCommand *c)
     struct wf_new_token t = {.secret_hash = &c->secret_hash,
                              .name = c->browser,
                              .owner = r->owner[0] != '\0' ? r->owner : op->actor->name,
-                             .scopes = scopes_of(op),
+                             .scopes = wf_login_scopes(op),
                              .method = by_token ? WF__LOGIN_METHOD__TOKEN
                                                 : WF__LOGIN_METHOD__CERTIFICATE};
     wf_need_line(op, "browser", c->browser, 0, WF_NAME_MAX);
@@ -261,6 +285,16 @@ static bool act_for(struct wf_op *op, const char *name, int kind)
     return wf_need_role(op, WF__ROLE__VIEWER);
 }
 
+void wf_login_use_link(struct wf_op *op, int64_t number, const char *owner,
+                       const Wf__OpenSessionCommand *c)
+{
+    wf_tokens_drop_expired(op, owner, &c->secret_hash);
+    wf_db_run(&op->s->db,
+              "UPDATE tokens SET secret_hash = ?, name = ?, expires_at = opened_ends,"
+              " opened_ends = 0 WHERE id = ?",
+              "bsi", c->secret_hash.data, c->secret_hash.len, c->browser, number);
+}
+
 const Wf__Session *wf_login_open_link(struct wf_op *op, const Wf__OpenSessionCommand *c)
 {
     struct wf_db *db = &op->s->db;
@@ -277,11 +311,7 @@ const Wf__Session *wf_login_open_link(struct wf_op *op, const Wf__OpenSessionCom
     if (!wf_need_line(op, "browser", c->browser, 1, WF_NAME_MAX) ||
         !wf_need_secret(op, &c->secret_hash) || !act_for(op, owner.name, owner.kind))
         return NULL;
-    wf_tokens_drop_expired(op, owner.name, &c->secret_hash);
-    wf_db_run(db,
-              "UPDATE tokens SET secret_hash = ?, name = ?, expires_at = opened_ends,"
-              " opened_ends = 0 WHERE id = ?",
-              "bsi", c->secret_hash.data, c->secret_hash.len, c->browser, number);
+    wf_login_use_link(op, number, owner.name, c);
     wf_session_renew(op, number);
     announce(op, number, 0);
     return s;
@@ -376,6 +406,7 @@ static void revoke_all(struct wf_op *op, const char *owner, Wf__RevokeSessionsRe
         return;
     answer->revoked = (uint32_t)wf_db_int(db, 0, "SELECT count(*) FROM tokens WHERE " GOOD, "si",
                                           owner, op->time);
+    wf_tokens_end_provisional(op, owner);
     if (!wf_grants_have_sessions(op, owner))
         return;
     wf_db_run(db, WF_TOKENS_REVOKE("SELECT id FROM tokens WHERE owner = ? AND method <> 0"), "s",
@@ -400,11 +431,13 @@ static void log_out_remotely(struct wf_op *op, const Wf__RevokeSessionsRequest *
     if ((!one && !r->all) || !wf_need_user_name(op, "owner", owner) ||
         !wf_need_reach(op, which, owner))
         return;
-    if (r->all)
+    if (r->all) {
         n = wf_rows_numbers(db,
                             wf_db_query(db, "SELECT id FROM tokens WHERE " GOOD " ORDER BY id",
                                         "si", owner, op->time),
                             numbers, WF_SESSIONS_OF_ONE_MAX);
+        wf_tokens_end_provisional(op, owner);
+    }
     for (size_t i = 0; i < n; i++)
         log_out(op, numbers[i]);
     answer->revoked = (uint32_t)n;

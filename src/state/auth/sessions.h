@@ -29,6 +29,17 @@ void wf_login_begin_oidc(struct wf_op *op, const Wf__OidcSessionCommand *c);
 void wf_logins_revoke(struct wf_op *op, const Wf__RevokeSessionsRequest *r);
 void wf_login_end(struct wf_op *op, const Wf__LogOutRequest *r);
 
+// The steps that provisional logins share (state/accounts/provisional.h). They write no event.
+// Stores a session within its owner's limits. Returns its number, or 0 after refusing.
+int64_t wf_login_insert(struct wf_op *op, const struct wf_new_token *t);
+// Turns the link with that number into a browser's session.
+void wf_login_use_link(struct wf_op *op, int64_t number, const char *owner,
+                       const Wf__OpenSessionCommand *c);
+// Returns the session or link if it was good when the command was given, and is not revoked. Otherwise NULL.
+Wf__Session *wf_login_read(struct wf_op *op, int64_t number);
+// Returns the caller's scopes, joined by spaces.
+const char *wf_login_scopes(struct wf_op *op);
+
 // Ends the sessions that the OpenID Connect provider has vouched for.
 void wf_logins_revoke_oidc(struct wf_op *op);
 

@@ -314,14 +314,14 @@ static void drop_revoked(struct wf_op *op, const char *owner, int64_t sessions)
 
 int64_t wf_token_insert(struct wf_op *op, const struct wf_new_token *t)
 {
-    int64_t number = (int64_t)++op->s->meta.tokens;
+    int64_t number = t->number != 0 ? t->number : (int64_t)++op->s->meta.tokens;
 
     wf_tokens_drop_expired(op, t->owner, t->secret_hash);
     drop_revoked(op, t->owner, t->method != 0);
     wf_db_run(&op->s->db, "INSERT INTO tokens VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?, ?)",
               "ibssisisiii", number, t->secret_hash->data, t->secret_hash->len, t->name, t->owner,
-              (int64_t)t->role, t->scopes, op->time, op->actor->name, t->ends, (int64_t)t->method,
-              t->opened_ends);
+              (int64_t)t->role, t->scopes, wf_when(op), op->actor->name, t->ends,
+              (int64_t)t->method, t->opened_ends);
     wf_grant_put(op, &(struct wf_new_grant){
                          .kind = t->method != 0 ? WF_GRANT_SESSION : WF_GRANT_TOKEN,
                          .name = wf_arena_printf(op->arena, "tok-%" PRId64, number),
@@ -396,6 +396,7 @@ static void revoke_from(struct wf_op *op, uint64_t number, const Wf__Token *t)
 void wf_tokens_revoke_of(struct wf_op *op, const char *owner)
 {
     wf_db_run(&op->s->db, WF_TOKENS_REVOKE("SELECT id FROM tokens WHERE owner = ?"), "s", owner);
+    wf_tokens_end_provisional(op, owner); // a new user may get the name
 }
 
 bool wf_need_reach(struct wf_op *op, const char *id, const char *owner)
@@ -465,4 +466,11 @@ void wf_token_used(struct wf_op *op, const Wf__TokenUseCommand *c)
 void wf_tokens_revoke_unused_links(struct wf_op *op)
 {
     wf_db_run(&op->s->db, "UPDATE tokens SET revoked = 1 WHERE opened_ends <> 0", "");
+    wf_tokens_end_provisional(op, "");
+}
+
+void wf_tokens_end_provisional(struct wf_op *op, const char *user)
+{
+    if (wf_has_schema(op, WF_SCHEMA_7))
+        wf_mark_set(&op->s->db, WF_MARK_LOGINS_ENDED, user, "", (int64_t)op->s->meta.applied);
 }

@@ -50,6 +50,7 @@ void wf_token_used(struct wf_op *op, const Wf__TokenUseCommand *c);
     WF_TOKENS_MADE(first) "UPDATE tokens SET revoked = 1 WHERE id IN made"
 
 struct wf_new_token {
+    int64_t number; // of a provisional session; 0: the next
     const ProtobufCBinaryData *secret_hash;
     const char *name; // of a session: its browser
     const char *owner;
@@ -86,5 +87,8 @@ bool wf_need_reach(struct wf_op *op, const char *id, const char *owner);
 
 // Revokes all login links and invitations that have not been opened.
 void wf_tokens_revoke_unused_links(struct wf_op *op);
+// Has the merge reject the provisional logins that nodes accept without knowing of this entry: those of the user,
+// or for "" those by email.
+void wf_tokens_end_provisional(struct wf_op *op, const char *user);
 
 #endif

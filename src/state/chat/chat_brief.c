@@ -135,6 +135,7 @@ static void add_roles(struct draft *d)
     for (size_t i = 0; i < d->inc->n_roles && i < GROUPS_SHOWN; i++) {
         const Wf__RoleAssignment *r = d->inc->roles[i];
         const char *holder = *r->holder ? person(d, r->holder) : "";
+        holder = wf_arena_printf(d->a, "%s%s", holder, wf_acting_label(r));
         if (r->offer)
             holder = wf_arena_printf(d->a, "%s%sffered to %s", holder, *holder ? "; o" : "O",
                                      person(d, r->offer->to));

@@ -15,6 +15,7 @@
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
+#include "state/incident/acting.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
 #include "state/incident/sitrep.h"
@@ -33,10 +34,10 @@ enum { SHOWN = 10, PART_SHOWN = 700, MINUTE_MS = 60000 };
 
 static void say_incident(struct wf_typed *t, const Wf__Incident *inc)
 {
-    wf_typed_say(t, "%s %s %s: %s. IC is %s", inc->id,
+    wf_typed_say(t, "%s %s %s: %s. IC is %s%s", inc->id,
                  wf_enum_name(&wf__incident_state__descriptor, (int)inc->state),
                  wf_enum_name(&wf__severity__descriptor, (int)inc->severity), inc->title,
-                 wf_display_name(t->op, inc->commander));
+                 wf_display_name(t->op, inc->commander), wf_acting_label(inc->roles[0]));
 }
 
 static void say_alert(struct wf_typed *t, const Wf__Alert *m)
@@ -98,9 +99,9 @@ static void say_roles(struct wf_typed *t, const Wf__Incident *inc)
     for (size_t i = 0; i < inc->n_roles; i++)
         if (inc->roles[i]->holder[0] != '\0')
             wf_typed_say(
-                t, "%s: %s",
+                t, "%s: %s%s",
                 wf_role_label(t->op->arena, (int)inc->roles[i]->role, inc->roles[i]->group),
-                wf_display_name(t->op, inc->roles[i]->holder));
+                wf_display_name(t->op, inc->roles[i]->holder), wf_acting_label(inc->roles[i]));
 }
 
 // The copy of degraded mode has no plans.
@@ -440,6 +441,10 @@ static void carry_out(struct wf_typed *t)
     const char *verb = wf_typed_word(t);
     const struct verb *v;
 
+    if (wf_accepted_post(t->op) && t->op->spooled->post->change) { // its words may mean another now
+        wf_acting_merge(t->op);
+        return;
+    }
     for (size_t i = 0; (v = verb_at(t, i)); i++) {
         if (strcasecmp(verb, v->name) == 0) {
             v->run(t);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "domain/pager/delivery/chat_command.h"
+#include "proto/post_kind.h"
 #include "state/chat/chat_brief.h"
 #include "state/core/hooks.h"
 #include "state/core/refuse.h"
@@ -32,7 +33,7 @@ static Wf__GetRecipientsRequest recipients_of(const Wf__Command *c)
         r.incident_id = c->post_status->request->incident_id;
         break;
     default:
-        r.post_kind = WF__POST_KIND__NOTE;
+        wf_recipients_of_change(&c->add_note->base, &r); // any member of the oneof
     }
     return r;
 }

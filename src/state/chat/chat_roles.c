@@ -5,6 +5,7 @@
 
 #include "base/limits/state.h"
 #include "base/text/words.h"
+#include "proto/post_label.h"
 #include "state/auth/access.h"
 #include "state/chat/chat_brief.h"
 #include "state/chat/chat_incident.h"
@@ -145,8 +146,10 @@ void wf_verb_accept(struct wf_typed *t)
     r.incident_id = inc->id;
     r.role = role.role;
     r.group = role.group;
-    if (wf_typed_ask(t, WF__COMMAND__REQUEST_ACCEPT_ROLE, &r))
-        wf_typed_say(t, "You now have the role %s of %s.", title_of(t, role), inc->id);
+    const Wf__AcceptRoleResponse *done = wf_typed_ask(t, WF__COMMAND__REQUEST_ACCEPT_ROLE, &r);
+    if (done)
+        wf_typed_say(t, "You now have the role %s of %s%s.", title_of(t, role), inc->id,
+                     wf_acting_label(done->role));
 }
 
 void wf_verb_decline(struct wf_typed *t)
@@ -187,7 +190,8 @@ void wf_verb_take(struct wf_typed *t)
                      title_of(t, role), inc->id, WF_CLAIM_S_DEFAULT / 60,
                      wf_display_name(t->op, done->role->holder));
     else if (done)
-        wf_typed_say(t, "You now have the role %s of %s.", title_of(t, role), inc->id);
+        wf_typed_say(t, "You now have the role %s of %s%s.", title_of(t, role), inc->id,
+                     wf_acting_label(done->role));
 }
 
 // "ic offer INC-4 ada", as in the CLI, is "offer INC-4 ic ada".

@@ -65,6 +65,34 @@ static bool in_scope(const struct wf_principal *who, const char *path)
     return false;
 }
 
+// A list of what is allowed, so that a new method is refused. Admins' reads include secrets and the audit log.
+static bool is_for_provisional_sessions(const char *path, int least)
+{
+#define READS(service, method, ...) WF_METHOD_PATH(service, method),
+#define NONE(...)
+#define ALERT(method)    WF_METHOD_PATH(Alert, method)
+#define INCIDENT(method) WF_METHOD_PATH(Incident, method)
+    // clang-format off
+    static const char *const paths[] = {
+        WF_METHODS(NONE, NONE, READS, READS, NONE, NONE)
+        WF_METHOD_PATH(Access, WhoAmI), WF_METHOD_PATH(Cluster, GetClusterStatus),
+        WF_METHOD_PATH(Service, ListIntegrationTypes), WF_METHOD_PATH(Provider, ListProviderKinds),
+        WF_METHOD_PATH(Session, LogOut),
+        ALERT(AcknowledgeAlert), ALERT(SnoozeAlert), ALERT(EscalateAlert), ALERT(ResolveAlert),
+        ALERT(TriggerAlert), ALERT(CallPeople), ALERT(CallCommander), ALERT(AttachAlert),
+        INCIDENT(DeclareIncident), INCIDENT(AddNote), INCIDENT(PostSitrep),
+        INCIDENT(ChangeIncidentState), INCIDENT(UpdateIncident), INCIDENT(OfferRole),
+        INCIDENT(AcceptRole), INCIDENT(DeclineRole), INCIDENT(WithdrawOffer), INCIDENT(ClaimRole),
+        INCIDENT(RefuseClaim),
+        WF_METHOD_PATH(Status, CheckStatusDraft), WF_METHOD_PATH(Status, PostStatus)};
+    // clang-format on
+
+    for (size_t i = 0; least != WF__ROLE__ADMIN && i < sizeof paths / sizeof *paths; i++)
+        if (strcmp(paths[i], path) == 0)
+            return true;
+    return false;
+}
+
 int wf_check_call(const struct wf_principal *who, const char *path, int least, struct wf_err *err)
 {
     int rc = wf_check_role(who->name, who->role, least, err);
@@ -72,5 +100,9 @@ int wf_check_call(const struct wf_principal *who, const char *path, int least, s
     if (rc == WF_OK && who->n_scopes > 0 && !in_scope(who, path))
         rc = wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_OUT_OF_SCOPE,
                             "token %s is not for this service", who->token_id);
+    if (rc == WF_OK && who->provisional && !is_for_provisional_sessions(path, least))
+        rc = wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_PROVISIONAL_SESSION,
+                            "you logged in without a quorum, so you can only read, respond, page "
+                            "and post: log in again when the quorum is back");
     return rc;
 }

@@ -354,7 +354,8 @@ bool wf_role_suffices(int role, int least);
 int wf_check_role(const char *name, int role, int least, struct wf_err *err);
 
 // Whether the caller may call the method of that path, which needs that role. PERMISSION_DENIED for
-// a role that is too low, and OUT_OF_SCOPE for a token that is not for the service.
+// a role that is too low, OUT_OF_SCOPE for a token that is not for the service, and PROVISIONAL_SESSION for
+// what such a session cannot do.
 int wf_check_call(const struct wf_principal *who, const char *path, int least, struct wf_err *err);
 
 #endif

@@ -104,11 +104,20 @@ static bool is_automatic(struct wf_op *op, const Wf__Incident *inc, const Wf__Ro
                      wf_timestamp_ms(offer->expires_at));
 }
 
+static size_t groups_in_use(const Wf__Incident *inc)
+{
+    size_t groups = 0;
+
+    for (size_t i = 0; i < inc->n_roles; i++)
+        groups += is_group(inc->roles[i]) && !vacant(inc->roles[i]);
+    return groups;
+}
+
 static bool may_be_offered(struct wf_op *op, const Wf__Incident *inc,
                            const Wf__RoleAssignment *role, const Wf__OfferRoleRequest *r,
                            const char *label)
 {
-    size_t groups = 0;
+    size_t groups = groups_in_use(inc);
 
     if (role && strcmp(role->holder, r->to) == 0)
         return wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_ALREADY_HOLDER, role->holder,
@@ -116,8 +125,6 @@ static bool may_be_offered(struct wf_op *op, const Wf__Incident *inc,
                                 label);
     if (role && role->offer && !lapsed(op, role->offer) && !is_automatic(op, inc, role->offer))
         return refuse_open_offer(op, label, role->offer);
-    for (size_t i = 0; i < inc->n_roles; i++)
-        groups += is_group(inc->roles[i]) && !vacant(inc->roles[i]);
     if (!role && r->group[0] != '\0' && groups >= WF_OPS_GROUPS_MAX)
         return wf_refuse_field(op, WF_WHY_TOO_MANY, "group", WF_OPS_GROUPS_MAX,
                                "%s has %zu groups of operations, at most %d", inc->id, groups,
@@ -154,6 +161,16 @@ static Wf__RoleAssignment *new_role(struct wf_op *op, Wf__Incident *inc, int rol
     Wf__RoleAssignment *r = wf_role_add(op, inc, role, group);
     r->epoch = epoch;
     return r;
+}
+
+Wf__RoleAssignment *wf_role_find_or_add(struct wf_op *op, Wf__Incident *inc, int role,
+                                        const char *group)
+{
+    Wf__RoleAssignment *found = wf_role_find(inc, role, group);
+
+    if (found || (group[0] != '\0' && groups_in_use(inc) >= WF_OPS_GROUPS_MAX))
+        return found;
+    return new_role(op, inc, role, group);
 }
 
 void wf_role_offer(struct wf_op *op, const Wf__OfferRoleRequest *r)
@@ -335,7 +352,7 @@ static bool may_claim(struct wf_op *op, const Wf__Incident *inc, const Wf__RoleA
     if (wf_is(op, role->holder))
         return wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_ALREADY_HOLDER, role->holder,
                                 role->epoch, "you hold %s of %s already", label, inc->id);
-    if (role->claim)
+    if (role->claim && !op->spooled) // without a quorum, a waiting claim never takes effect
         return wf_refuse(
             op, WF_ALREADY_EXISTS, WF_WHY_CLAIM_OPEN, "%s claims %s of %s already, valid at %s",
             wf_display_name(op, role->claim->by), label, inc->id, when(op, role->claim->valid_at));

@@ -21,6 +21,7 @@
 // - Command is never released, only handed over. Other roles are released by their holder, the
 //   commander or an admin. A waiting claim then takes effect at once, and an open offer ends.
 // - None of this is possible in a resolved incident.
+// - state/incident/acting.h has the differences without a quorum.
 //
 // The role_epoch and epoch of a request are checked before the caller's rights: STALE_EPOCH names
 // the holder.
@@ -36,5 +37,9 @@ void wf_role_withdraw(struct wf_op *op, const Wf__WithdrawOfferRequest *r);
 void wf_role_claim(struct wf_op *op, const Wf__ClaimRoleRequest *r);
 void wf_role_refuse(struct wf_op *op, const Wf__RefuseClaimRequest *r);
 void wf_role_release(struct wf_op *op, const Wf__ReleaseRoleRequest *r);
+
+// Returns the role, which it adds if the incident has not had it. NULL if there is no room for another group.
+Wf__RoleAssignment *wf_role_find_or_add(struct wf_op *op, Wf__Incident *inc, int role,
+                                        const char *group);
 
 #endif

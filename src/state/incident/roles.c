@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "proto/post_label.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/due.h"
@@ -152,7 +153,8 @@ void wf_role_event(struct wf_op *op, const Wf__Incident *inc, Wf__RoleAssignment
     c->reason = reason;
     e->role = c;
     if (action == WF__ROLE_ACTION__ACCEPTED || action == WF__ROLE_ACTION__TAKEN)
-        e->announcement = wf_arena_printf(op->arena, "@all: %s -> %s", label, who);
+        e->announcement =
+            wf_arena_printf(op->arena, "@all: %s -> %s%s", label, who, wf_acting_label(role));
     if (action == WF__ROLE_ACTION__RELEASED)
         e->announcement = wf_arena_printf(op->arena, "@all: %s -> nobody", label);
     wf_event_append(op, wf_incident_number(inc->id), e);

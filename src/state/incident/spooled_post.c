@@ -83,6 +83,31 @@ size_t wf_state_pending_posts(struct wf_state_reader *r, struct wf_state_reader 
     return wf_reader_finish(copy, WF_OK, NULL) == WF_OK ? n : 0;
 }
 
+void wf_state_add_pending_changes(struct wf_state_reader *r, struct wf_state_reader *copy,
+                                  struct wf_arena *a, Wf__Incident *inc)
+{
+    uint64_t number = wf_incident_number(inc->id);
+    int64_t seq =
+        wf_db_int(copy->db, 0,
+                  "SELECT max(seq) FROM spooled_posts p CROSS JOIN events USING(seq)"
+                  " WHERE p.incident = ? AND kind IN (?, ?, ?)",
+                  "iiii", (int64_t)number, (int64_t)WF__EVENT__WHAT_ROLE,
+                  (int64_t)WF__EVENT__WHAT_STATE_CHANGED, (int64_t)WF__EVENT__WHAT_UPDATED);
+    const Wf__Event *e = seq != 0 ? wf_event_read(copy->db, a, (uint64_t)seq) : NULL;
+    const Wf__Incident *changed = e && !inc->resolved_at && wf_post_is_pending(r->db, e->no_quorum)
+                                      ? wf_incident_read(copy->db, a, number, false)
+                                      : NULL;
+
+    if (wf_reader_finish(copy, WF_OK, NULL) != WF_OK || !changed)
+        return;
+    inc->state = changed->state;
+    inc->severity = changed->severity;
+    inc->commander = changed->commander;
+    inc->command_epoch = changed->command_epoch;
+    inc->roles = changed->roles;
+    inc->n_roles = changed->n_roles;
+}
+
 static bool is_in_effect(const Wf__Event *e)
 {
     bool is_status = e && (e->what_case == WF__EVENT__WHAT_STATUS ||
@@ -118,16 +143,21 @@ void wf_resend_later(struct wf_op *op, enum wf_due kind, const char *id, int64_t
     wf_due_set(op, kind, id, op->time + WF_MERGE_WAIT_MS); // other spools may follow
 }
 
-void wf_post_supersede(struct wf_op *op, const Wf__Incident *inc)
+void wf_post_report_superseded(struct wf_op *op, const Wf__Incident *inc, const char *user)
 {
     struct wf_db *db = &op->s->db;
 
-    op->no_quorum->superseded = true;
     wf_mark_set(db, WF_MARK_RESEND, inc->id, WF_RESEND_SUPERSEDED,
                 wf_mark(db, WF_MARK_RESEND, inc->id, WF_RESEND_SUPERSEDED) + 1);
     wf_mark_set(db, WF_MARK_RESEND, inc->id,
-                wf_arena_printf(op->arena, WF_RESEND_AUTHOR "%s", op->actor->name), 1);
+                wf_arena_printf(op->arena, WF_RESEND_AUTHOR "%s", user), 1);
     wf_resend_later(op, WF_DUE_RESEND, inc->id, WF_RESEND_ALWAYS);
+}
+
+void wf_post_supersede(struct wf_op *op, const Wf__Incident *inc)
+{
+    op->no_quorum->superseded = true;
+    wf_post_report_superseded(op, inc, op->actor->name);
 }
 
 static bool has_moved_on(const struct wf_op *op, const Wf__SpooledPost *post,

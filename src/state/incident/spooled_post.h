@@ -19,6 +19,8 @@ bool wf_post_check_superseded(struct wf_op *op, const Wf__Incident *inc, bool al
                               const Wf__Event *current);
 // Marks the post as superseded, and has the commander and the author told.
 void wf_post_supersede(struct wf_op *op, const Wf__Incident *inc);
+// Only has the commander and that user told.
+void wf_post_report_superseded(struct wf_op *op, const Wf__Incident *inc, const char *user);
 
 static inline bool wf_is_superseded(const Wf__NoQuorumPost *mark)
 {
@@ -32,6 +34,9 @@ enum { WF_PENDING_MAX = 100 };
 size_t wf_state_pending_posts(struct wf_state_reader *r, struct wf_state_reader *copy,
                               struct wf_arena *a, uint64_t incident,
                               Wf__Event *out[WF_PENDING_MAX]);
+// Gives an incident the roles, state and severity of the copy, if such posts have changed any.
+void wf_state_add_pending_changes(struct wf_state_reader *r, struct wf_state_reader *copy,
+                                  struct wf_arena *a, Wf__Incident *inc);
 
 // Returns the event of the newest status post that is neither superseded nor withdrawn, or NULL.
 Wf__Event *wf_status_current(struct wf_db *db, struct wf_arena *a, uint64_t incident);

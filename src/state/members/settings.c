@@ -28,7 +28,7 @@ static const struct wf_kind kind = {.type = &wf__cluster_settings__descriptor};
 static const char *const fields[] = {
     "public_url", "domain", "acme_directory", "acme_email", "public_console", "behind_proxy",
     "proxy_listen", "s3_url", "s3_endpoint", "s3_region", "s3_access_key_id", "heartbeat_url",
-    "log_level", "self_monitoring_policy", NULL};
+    "log_level", "self_monitoring_policy", "no_provisional_logins", NULL};
 // clang-format on
 
 static const Wf__Service *owners_service(struct wf_db *db, struct wf_arena *a)

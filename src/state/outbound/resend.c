@@ -25,9 +25,12 @@ static int64_t current_update(struct wf_op *op, const Wf__Incident *inc)
     int64_t change = wf_db_int(
         &op->s->db, 0,
         "SELECT max(seq) FROM (SELECT seq, kind FROM events WHERE incident = ?"
-        " ORDER BY seq DESC LIMIT ?) WHERE kind IN (?, ?, ?)",
-        "iiiii", (int64_t)number, (int64_t)WF_SCAN_ROWS, (int64_t)WF__EVENT__WHAT_ANNOUNCED,
-        (int64_t)WF__EVENT__WHAT_DECLARED, (int64_t)WF__EVENT__WHAT_STATE_CHANGED);
+        " ORDER BY seq DESC LIMIT ?) WHERE kind IN (?, ?, ?, ?)",
+        "iiiiii", (int64_t)number, (int64_t)WF_SCAN_ROWS, (int64_t)WF__EVENT__WHAT_ANNOUNCED,
+        (int64_t)WF__EVENT__WHAT_DECLARED, (int64_t)WF__EVENT__WHAT_STATE_CHANGED,
+        // The declaration has the first severity.
+        (int64_t)(wf_has_schema(op, WF_SCHEMA_7) && !inc->resolved_at ? WF__EVENT__WHAT_UPDATED
+                                                                      : 0));
 
     return MAX(change, sitrep ? (int64_t)sitrep->seq : 0);
 }

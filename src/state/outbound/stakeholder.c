@@ -21,6 +21,7 @@
 #include "state/outbound/opt_in.h"
 #include "state/outbound/update_link.h"
 #include "state/paging/rules/clocks.h"
+#include "state/paging/spool/updates.h"
 
 static struct wf_subscription subscription(const Wf__Stakeholder *s)
 {
@@ -175,7 +176,8 @@ void wf_stakeholder_offer(struct wf_op *op, const char *name, const Wf__Event *e
         return;
     if (is_internal_postmortem(e) && !wf_stakeholder_gets(&op->s->db, s, WF_SHARED_POSTMORTEMS))
         return;
-    if (wf_filter_follow(op, subscription(s), e, inc) || e->what_case != WF__EVENT__WHAT_UPDATED)
+    if (wf_filter_follow(op, subscription(s), e, inc) || e->what_case != WF__EVENT__WHAT_UPDATED ||
+        wf_update_resent(&op->s->db, e->seq) == WF_RESENT_AS_NEWS)
         enqueue(op, s, e->seq);
 }
 

@@ -1,45 +1,54 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
-<!-- Lists who would get a post without a quorum. Its button submits the surrounding form again, as confirmed. -->
+<!-- Lists who would get a post without a quorum. While it does, the form's main button confirms that post. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { on } from 'svelte/events';
-  import { PostKind, StakeholderService, type GetRecipientsRequest } from '$proto/stakeholder_pb';
+  import { IncidentState } from '$proto/incident_pb';
+  import { PostKind, StakeholderService } from '$proto/stakeholder_pb';
   import { client, explain } from '../api/client';
+  import type { Call } from '../api/writes';
   import Problem from './Problem.svelte';
-  import type { Sending } from './sending.svelte';
+  import type { Planned, Sending } from './sending.svelte';
 
   const KINDS: Record<string, PostKind> = {
     DeclareIncident: PostKind.DECLARATION,
     PostSitrep: PostKind.SITREP,
     PostStatus: PostKind.STATUS,
+    OfferRole: PostKind.ROLE_OFFER,
+    ClaimRole: PostKind.ROLE,
   };
-  const props: { sending: Sending } = $props();
-  const sending = untrack(() => props.sending);
-  const [method, request] = untrack(() => sending.post!);
-  const { incidentId, alertId, severity, services } = request as Partial<GetRecipientsRequest>;
-  const recipients = client(StakeholderService).getRecipients({
-    incidentId,
-    alertId,
-    severity,
-    services,
-    postKind: KINDS[method.name],
-  });
+  const STATES: Record<number, PostKind> = {
+    [IncidentState.CONFIRMED]: PostKind.CONFIRMATION,
+    [IncidentState.MAJOR]: PostKind.MAJOR,
+  };
 
-  // An edit can change the recipients.
-  function show(notice: HTMLElement): () => void {
-    notice.scrollIntoView({ block: 'center' });
-    return on(notice.closest('form')!, 'input', () => (sending.post = undefined));
+  // For a write that was refused before the console knew of the lost quorum, or whose form plans nothing.
+  function planOf([method, request]: Call): Planned {
+    const { incidentId, alertId, severity, services, to } = request as Planned & { to?: number };
+    const postKind = method.name === 'ChangeIncidentState' ? STATES[to!] : KINDS[method.name];
+    return { incidentId, alertId, severity, services, postKind };
   }
 
-  function confirm({ currentTarget }: { currentTarget: HTMLButtonElement }): void {
+  const props: { sending: Sending; planned?: Planned } = $props();
+  const { sending, planned } = untrack(() => ({ ...props }));
+  const request = planned ?? untrack(() => planOf(sending.post!));
+  const recipients = client(StakeholderService).getRecipients(request);
+
+  // An edit can change the recipients of a post that was not planned.
+  function offer(notice: HTMLElement): () => void {
+    if (untrack(() => sending.post)) notice.scrollIntoView({ block: 'center' });
+    const stop = on(notice.closest('form')!, 'input', () => (sending.post = undefined));
     sending.withoutQuorum = true;
-    currentTarget.form!.requestSubmit();
+    return () => {
+      sending.withoutQuorum = false;
+      stop();
+    };
   }
 </script>
 
 {#await recipients then { audience, read }}
   {#if audience.length}
-    <section class="notice warn" aria-label="Send without a quorum" {@attach show}>
+    <section class="notice warn" aria-label="Send without a quorum" {@attach offer}>
       <div class="stack tight">
         <p><b>Server {read?.node} can send this by itself,</b> to:</p>
         <ul>
@@ -47,9 +56,8 @@
         </ul>
         <p>
           If this server is only cut off, people in other regions may have
-          {incidentId ? 'handed over or resolved' : 'declared'} the incident. Messages cannot be recalled.
+          {request.incidentId ? 'handed over or resolved' : 'declared'} the incident. Messages cannot be recalled.
         </p>
-        <p><button type="button" class="danger" onclick={confirm}>Send without quorum</button></p>
       </div>
     </section>
   {/if}
@@ -62,8 +70,5 @@
     padding-left: 1.25rem;
     color: var(--ink);
     list-style: disc;
-  }
-  section button {
-    margin-left: 0;
   }
 </style>

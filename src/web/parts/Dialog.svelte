@@ -4,7 +4,7 @@
   import { passing } from '../api/client';
   import { dialogDraft } from './dialogDraft';
   import Problem from './Problem.svelte';
-  import { Sending } from './sending.svelte';
+  import { Sending, type Planned } from './sending.svelte';
   import WithoutQuorum from './WithoutQuorum.svelte';
 
   interface Props {
@@ -12,11 +12,12 @@
     verb?: string; // on the button; without it there is only "Close"
     danger?: boolean; // the action is destructive
     noDraft?: boolean; // its text must not be stored; `danger` implies this
+    planned?: Planned; // it sends a post that one server can accept
     submit?: () => Promise<unknown>;
     onclose: () => void;
     children: Snippet;
   }
-  let { title, verb, danger, noDraft, submit, onclose, children }: Props = $props();
+  let { title, verb, danger, noDraft, planned, submit, onclose, children }: Props = $props();
   const id = $props.id();
   const sending = new Sending();
   let dialog: HTMLDialogElement;
@@ -67,7 +68,7 @@
     <div class="body form">
       {@render children()}
       <Problem text={sending.error} />
-      <WithoutQuorum {sending} />
+      <WithoutQuorum {sending} {planned} />
     </div>
     <footer>
       {#if drafted && !sending.busy}<button type="button" class="plain" onclick={discard}>Discard</button>{/if}
@@ -81,7 +82,7 @@
           class={['go', { danger }]}
           aria-disabled={sending.busy}
         >
-          {sending.busy ? 'Sending' : verb}
+          {sending.label(verb)}
         </button>{/if}
     </footer>
   </form>

@@ -15,6 +15,7 @@
     fields: Field[];
     // Shown below the fields, for example to name the recipients. It is loaded on demand.
     extra?: { load: () => Promise<{ default: import('svelte').Component<never> }>; props: (...answers: string[]) => object };
+    planned?: (...answers: string[]) => import('./sending.svelte').Planned | undefined; // see <WithoutQuorum>
     submit: (...answers: string[]) => Promise<unknown>;
   }
 
@@ -32,7 +33,7 @@
   const answers = $state(untrack(() => ask.fields.map(({ value, choices }) => value ?? choices?.[0]?.[0] ?? '')));
 </script>
 
-<Dialog title={ask.title} verb={ask.verb} submit={() => ask.submit(...answers.map((answer) => String(answer ?? '').trim()))} {onclose}>
+<Dialog title={ask.title} verb={ask.verb} planned={ask.planned?.(...answers)} submit={() => ask.submit(...answers.map((answer) => String(answer ?? '').trim()))} {onclose}>
   {#if ask.text}<p>{ask.text}</p>{/if}
   {#each ask.fields as { label, choices, type, optional, pattern }, i (i)}
     {#if type === 'groups'}

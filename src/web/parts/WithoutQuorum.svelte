@@ -1,14 +1,17 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
-<!-- In a form whose post found no quorum: offers to send it from this server. -->
+<!-- Offers to send a form's post from this server: at once if it is planned, and otherwise after its refusal. -->
 <script lang="ts">
-  import type { Sending } from './sending.svelte';
+  import { link } from '../api/link';
+  import type { Planned, Sending } from './sending.svelte';
 
-  const { sending }: { sending: Sending } = $props();
+  const { sending, planned }: { sending: Sending; planned?: Planned } = $props();
+  const shown = $derived(sending.post ? true : $link.state === 'no quorum' && !!planned);
+  const key = $derived(JSON.stringify(planned));
 </script>
 
-{#if sending.post}
+{#if shown}
   {#await import('./ConfirmPost.svelte') then { default: ConfirmPost }}
-    <ConfirmPost {sending} />
+    {#key key}<ConfirmPost {sending} {planned} />{/key}
   {:catch}
     <p class="dim">Reload the page to send this without a quorum.</p>
   {/await}

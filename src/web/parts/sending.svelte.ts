@@ -1,7 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // A change on its way to the cluster: `const sending = new Sending()`, then `sending.run(() => call)`.
+import type { GetRecipientsRequest } from '$proto/stakeholder_pb';
 import { explain } from '../api/client';
 import { refusedPost, submitting, type Call } from '../api/writes';
+
+// The post that a form would send, as far as it decides the recipients.
+export type Planned = Partial<
+  Pick<GetRecipientsRequest, 'incidentId' | 'alertId' | 'severity' | 'services' | 'postKind'>
+>;
 
 // Returns a function that runs the calling component's writes. Their retries end when the component is removed.
 export function submitter() {
@@ -16,16 +22,19 @@ export class Sending {
   busy = $state(false);
   error = $state(''); // why the last one was refused; <Problem> shows it
   post = $state.raw<Call>(); // the last one, if it only lacked a quorum; <WithoutQuorum> offers to send it
-  withoutQuorum = false; // the user has confirmed that
+  withoutQuorum = $state(false); // the user sees who would get the post, so submitting confirms that
+
+  // The label of the form's main button.
+  label(verb: string) {
+    return this.busy ? 'Sending' : this.withoutQuorum ? 'Send without quorum' : verb;
+  }
 
   // True if the cluster has taken it. A second press while the first is under way does nothing.
-  async run(change: () => Promise<unknown>) {
+  async run(change: () => Promise<unknown>, confirmed = this.withoutQuorum) {
     if (this.busy) return false;
     this.busy = true;
     this.error = '';
-    const confirmed = this.withoutQuorum && !!this.post;
     this.post = undefined;
-    this.withoutQuorum = false;
     try {
       await this.#submit(change, confirmed);
       return true;

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { incidents, overview } from '../api/cluster';
   import { roleInWords, roleLine, roomOf } from '../api/incident';
+  import { link } from '../api/link';
   import { countdown, moment, now } from '../api/time';
   import Problem from '../parts/Problem.svelte';
   import { Sending } from '../parts/sending.svelte';
@@ -10,17 +11,18 @@
   import { me, nameOf } from './who.svelte';
 
   const sending = new Sending();
+  const alone = $derived($link.state === 'no quorum'); // the banner then says so, and a press confirms it
   const mine = $derived(($overview.data?.open ?? [])
     .flatMap(({ incident }) => incident!.roles.map((post) => ({ incident: incident!, post })))
-    .find(({ post }) => post.offer?.to === me.name || (post.claim && post.holder === me.name)));
+    .find(({ post }) => (post.offer?.to === me.name && !(alone && moment(post.offer.expiresAt) < $now)) || (post.claim && post.holder === me.name && !alone)));
   const offered = $derived(mine?.post.offer?.to === me.name ? mine.post.offer : undefined);
   const which = () => ({ incidentId: mine!.incident.id, role: mine!.post.role, group: mine!.post.group });
 
   async function accept() {
     const request = { ...which(), roleEpoch: mine!.post.epoch };
-    if (await sending.run(() => incidents.acceptRole(request))) go(roomOf(request.incidentId));
+    if (await sending.run(() => incidents.acceptRole(request).then(overview.reload), alone)) go(roomOf(request.incidentId));
   }
-  const decline = () => sending.run(() => incidents.declineRole(which()));
+  const decline = () => sending.run(() => incidents.declineRole(which()).then(overview.reload), alone);
   const refuse = () => sending.run(() => incidents.refuseClaim(which()));
 
   offer(() => {
@@ -40,6 +42,7 @@
         {offered ? `${countdown(moment(offered.expiresAt) - $now)} left` : `Takes effect in ${countdown(moment(mine.post.claim!.validAt) - $now)}`} ·
         <a href="{roomOf(mine.incident.id)}/brief"><bdi>{mine.incident.title}</bdi></a>
       </small>
+      {#if alone}<p><small>There is no quorum. If you accept, you act in this role until the cluster confirms it.</small></p>{/if}
       <Problem text={sending.error} />
     </div>
     {#if offered}<button class="plain" onclick={decline}>Decline</button>{/if}

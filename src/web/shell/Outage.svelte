@@ -5,6 +5,7 @@
   import { journal } from '../api/journal';
   import { link } from '../api/link';
   import { outbox } from '../api/outbox';
+  import { recall } from '../api/store';
   import { timeOfDay, zoneName } from '../api/time';
   import { count, word } from '../api/words';
   import { address } from './router.svelte';
@@ -19,6 +20,9 @@
   const offline = $derived($link.state === 'offline');
   const asOf = $derived($link.asOf ? `, as of ${timeOfDay($link.asOf, true)} ${zoneName()}` : '');
   const queued = $derived($outbox.filter(({ refused }) => !refused).length);
+  // Only a browser that has seen a lost quorum can have a provisional session.
+  let mayBeProvisional = $state(recall('provisional', false));
+  $effect(() => void (mayBeProvisional ||= $link.state === 'no quorum'));
 </script>
 
 <div role="status">
@@ -28,7 +32,7 @@
       {#if offline}
         {queued ? count(queued, 'note is', 'notes are') : 'Incident notes are'} queued. Other changes cannot be saved.
       {:else}
-        You can page, respond to alerts, declare incidents and post updates. Other changes and logins need a quorum.
+        You can page, respond to alerts, take command, declare incidents and post updates. Other changes need a quorum.
         {#if queued}{count(queued, 'note is', 'notes are')} queued.{/if}
         <a href="/docs/runbooks/lost-quorum.md" target="_blank">Runbook</a>
       {/if}
@@ -36,6 +40,9 @@
         {i ? ' or' : 'Try'} <a href={url + address.path + address.search}>{url.split('//')[1]}</a>
       {/each}
     </p>
+  {/if}
+  {#if mayBeProvisional}
+    {#await import('./Provisional.svelte') then { default: Provisional }}<Provisional />{:catch}<span></span>{/await}
   {/if}
   {#each $journal as { requestId, method, subject, outcome, incidentId } (requestId)}
     {#if outcome}

@@ -8,6 +8,7 @@ export interface Action {
   run: () => unknown;
   key?: string; // "a", or "g a" for one after the other
   cli?: string; // the same at a terminal, without "watchfire": "ack 7"
+  disabled?: string; // why it cannot be done now: "Needs a quorum". Only menus then show it
   place?: string; // the path of the screen that it opens
 }
 
@@ -22,7 +23,7 @@ export function offer(source: Source) {
   });
 }
 
-export const actions = () => sources.flatMap((source) => source()).filter((action) => !!action);
+export const actions = () => sources.flatMap((source) => source()).filter((action) => !!action).filter(({ disabled }) => !disabled);
 
 export const keys = $state({ on: recall('keys', true) });
 

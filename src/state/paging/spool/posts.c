@@ -9,12 +9,14 @@
 #include "state/core/hooks.h"
 #include "state/core/incident_ids.h"
 #include "state/core/db/rows.h"
+#include "state/incident/acting.h"
 #include "state/incident/incident.h"
 #include "state/incident/spooled_post.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/notices.h"
+#include "state/paging/spool/acting_pages.h"
 #include "state/paging/spool/lost_time.h"
 #include "state/paging/spool/spooled.h"
 #include "state/paging/spool/updates.h"
@@ -24,7 +26,13 @@ bool wf_is_post(int request_case)
     return request_case == WF__COMMAND__REQUEST_DECLARE_INCIDENT ||
            request_case == WF__COMMAND__REQUEST_ADD_NOTE ||
            request_case == WF__COMMAND__REQUEST_POST_SITREP ||
-           request_case == WF__COMMAND__REQUEST_POST_STATUS;
+           request_case == WF__COMMAND__REQUEST_POST_STATUS || wf_is_command_change(request_case);
+}
+
+bool wf_is_post_at(int request_case, int schema)
+{
+    return wf_is_post(request_case) &&
+           schema >= (wf_is_command_change(request_case) ? WF_SCHEMA_7 : WF_SCHEMA_6);
 }
 
 static const char *text_of(const Wf__SpooledPost *post, const Wf__Command *c)
@@ -103,10 +111,13 @@ void wf_post_reject(struct wf_op *op, const Wf__Command *c, const char *reason)
 
     if (op->s->alone)
         return;
+    const Wf__CommandChange *change = item->post->change;
+    const char *text = change && wf_acting_is_valid(change) ? wf_acting_describe(a, change)
+                                                            : text_of(item->post, c);
     wf_ledger_put(op, &wf_the_pager, 0, wf_ledger_record(op, WF__PAGER_ACTION__NOBODY, 0),
                   wf_arena_printf(a, "A post by %s to INC-%llu was rejected (%s): %s", item->person,
                                   (unsigned long long)item->post->incident, reason,
-                                  wf_signal_line(a, text_of(item->post, c), WF_SUMMARY_MAX)));
+                                  wf_signal_line(a, text, WF_SUMMARY_MAX)));
     resend_current_state(op, c);
     op->spooled = NULL; // the messages below are the cluster's own
     wf_notices_warn(
@@ -160,6 +171,8 @@ const Wf__Result *wf_post_merge(struct wf_op *op, const Wf__Command *c)
     bool declares = post->incident == op->spooled->id;
 
     wf_updates_expect_receipts(op);
+    if (post->change && !wf_acting_is_valid(post->change))
+        c = NULL;
     if (!c || (!declares && !incident_of(op, post))) {
         wf_post_reject(op, c, c ? "its incident does not exist" : "malformed");
         return NULL;
@@ -171,6 +184,8 @@ const Wf__Result *wf_post_merge(struct wf_op *op, const Wf__Command *c)
         record_retry(op, c, r);
     else if (wf_incident_resolve(&op->s->db, op->spooled->id) == 0) // nothing was recorded
         record_chat_retry(op, c);
+    else if (post->change)
+        wf_acting_page(op, post->change);
     return r;
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The spool's part in merging declarations, notes, sitreps and status posts. Their own rules share
-// state/incident/spooled_post.h.
+// The spool's part in merging declarations, notes, sitreps, status posts and changes of command. Their own
+// rules share state/incident/spooled_post.h.
 #ifndef WF_STATE_PAGING_SPOOL_POSTS_H
 #define WF_STATE_PAGING_SPOOL_POSTS_H
 
@@ -8,6 +8,8 @@
 
 // True for the commands that are spooled only if their caller asks for that.
 bool wf_is_post(int request_case);
+// The same, if every member of a cluster with that schema can also merge the command.
+bool wf_is_post_at(int request_case, int schema);
 
 // Merges the accepted post of op->spooled, and returns its result or NULL. c is its command, or NULL.
 const Wf__Result *wf_post_merge(struct wf_op *op, const Wf__Command *c);

@@ -32,9 +32,11 @@
 #include "state/paging/ingest/routing_keys.h"
 #include "state/paging/rules/route.h"
 #include "state/paging/rules/service_names.h"
+#include "state/paging/spool/acting_pages.h"
 #include "state/paging/spool/alone.h"
 #include "state/paging/spool/covers.h"
 #include "state/paging/spool/early_answers.h"
+#include "state/paging/spool/logins.h"
 #include "state/paging/spool/lost_time.h"
 #include "state/paging/spool/posts.h"
 #include "state/paging/spool/updates.h"
@@ -236,7 +238,8 @@ static Wf__Command *command_of(struct wf_op *op)
     if (wf_proto_check(&wf__command__descriptor, b->data, b->len, WF_COMMAND_MAX, &why) != WF_OK)
         return NULL;
     Wf__Command *c = wf_arena_unpack(op->arena, &wf__command__descriptor, b->len, b->data);
-    bool taken = wf_is_post((int)c->request_case)
+    bool taken = op->spooled->login ? wf_is_login((int)c->request_case) && !op->spooled->post
+                 : wf_is_post_at((int)c->request_case, op->s->schema)
                      ? op->spooled->post != NULL
                      : wf_spooled_takes_at((int)c->request_case, op->s->schema);
     if (!taken || !c->caller ||
@@ -295,7 +298,7 @@ static bool rests_on_hearsay(struct wf_op *op)
 
     bool told = op->s->alone && wf_spooled_is_own(item) && item->told < op->s->alone->told.distinct;
 
-    if (item->judged_at == 0 || item->post ||
+    if (item->judged_at == 0 || item->post || item->login ||
         !(told || wf_ousted_since(&op->s->db, item->judged_at)))
         return false;
     const Wf__Command *c = item->page ? NULL : command_of(op);
@@ -538,6 +541,8 @@ static const Wf__Result *merge_command(struct wf_op *op)
 {
     const Wf__Command *c = command_of(op);
 
+    if (op->spooled->login)
+        return wf_login_merge(op, c);
     if (wf_accepted_post(op))
         return wf_post_merge(op, c);
     if (c && is_over(op, c))
@@ -557,6 +562,8 @@ static const Wf__Result *merge_command(struct wf_op *op)
         tell_of_refusal(op, c, "its person, contact or page cannot answer any more", false);
     else if (r->repeated || c->request_case == WF__COMMAND__REQUEST_CALL_COMMANDER)
         name_twin(op, c, r->response);
+    else if (r->post && r->post->change)
+        wf_acting_page(op, r->post->change);
     return r;
 }
 
@@ -579,7 +586,9 @@ static void distrust(struct wf_op *op)
     if (sqlite3_changes(op->s->db.conn) == 0)
         return;
     const char *reason = "it may come from a node that was removed or revoked";
-    if (item->post)
+    if (item->login)
+        wf_login_reject(op, reason);
+    else if (item->post)
         wf_post_reject(op, command_of(op), reason);
     else
         tell_of_refusal(op, command_of(op), reason, false);

@@ -143,6 +143,19 @@
         },
       ],
     },
+    {
+      kind: 'section',
+      label: 'Logins',
+      fields: [
+        {
+          kind: 'toggle',
+          key: 'noProvisionalLogins',
+          inverted: true,
+          label: 'Allow logins without a quorum',
+          hint: 'Such a session can only read, respond, page and post. A server that is cut off does not know of recently removed users.',
+        },
+      ],
+    },
   ];
 
   async function save(edited: ClusterSettings, { updateMask, secrets: { heartbeat = '', s3Secret = '' } }: Change) {

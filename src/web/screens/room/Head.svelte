@@ -23,6 +23,7 @@
   }
   const { incident, status, promised, brief = false, severities = [], states = [], children }: Props = $props();
   const open = $derived(isOpen(incident));
+  const acting = $derived(incident.roles.at(0)?.acting);
   const lasted = $derived(duration((open ? $now : moment(incident.resolvedAt)) - moment(incident.declaredAt)));
 </script>
 
@@ -61,9 +62,9 @@
     {@render choice('Severity', `SEV${incident.severity}`, severityLook(incident), severities)}
     {@render choice('State', incident.duplicateOf ? 'Merged' : stateOf(incident), stateLook(incident), states)}
     <div class="lead commander">
-      <dt>Incident commander</dt>
+      <dt>{acting ? 'Acting commander' : 'Incident commander'}</dt>
       <dd>
-        <span class="dim narrow" aria-hidden="true">Commander</span>
+        <span class="dim narrow" aria-hidden="true">{acting ? 'Acting commander' : 'Commander'}</span>
         <Avatar mini user={incident.commander} /><bdi>{nameOf(incident.commander)}</bdi>
         {#if incident.commander === me.name}<span class="badge you wide">You</span>{/if}
       </dd>

@@ -27,7 +27,7 @@
   import { Unread } from './unread.svelte';
   import { customersOf } from './waiting.svelte';
 
-  const { brief, incident }: { brief: GetBriefResponse; incident: Incident } = $props();
+  const { brief, incident, reload }: { brief: GetBriefResponse; incident: Incident; reload: () => void } = $props();
   const id = untrack(() => incident.id),
     n = numberOf(id),
     timeline = new Timeline(id),
@@ -55,6 +55,11 @@
   const leads = $derived(me.responds && (incident.commander === me.name || me.admin));
   const reports = $derived(works && (leads || holds(incident, me.name, IncidentRole.SCRIBE)));
   const posts = $derived(leads || (me.responds && holds(incident, me.name, IncidentRole.COMMUNICATIONS)));
+  const alone = $derived($link.state === 'no quorum');
+  // The reasons of disabled actions. One server accepts only posts, and for a private incident only status updates.
+  const needsQuorum = $derived(alone ? 'Needs a quorum' : undefined);
+  const postNeedsQuorum = $derived(isPrivate(incident) ? needsQuorum : undefined);
+  const unless = (raises: boolean) => (raises && isOpen(incident) ? postNeedsQuorum : needsQuorum);
   const own = $derived(incident.roles.find(({ holder }) => holder === me.name));
   const anyProvisional = $derived($overview.data?.open.some((open) => open.incident!.provisionalIds.length));
   // The events of an incident that only this server has come through no stream.
@@ -70,7 +75,14 @@
 
   function close() {
     writing = undefined;
+    if (alone) reload();
     work?.focus({ preventScroll: true });
+  }
+
+  // Without a quorum, no event announces the result.
+  function closeQuestions() {
+    asked = undefined;
+    if (alone) reload();
   }
 
   async function writeNote() {
@@ -84,32 +96,44 @@
     cli,
     key,
     run: () => ask(question),
+    disabled: needsQuorum,
   });
+  const asksToPost: typeof asks = (...args) => ({ ...asks(...args), disabled: postNeedsQuorum });
   const some = (...actions: (Action | false | undefined)[]) => actions.filter((action) => !!action);
   const forState = $derived(
-    ((isOpen(incident) ? leads : me.commands) ? edges[incident.state] : []).map(([to, label, verb]) =>
-      asks(label, `incident ${verb} ${n}`, (q) => q.changeState(incident, to)),
-    ),
+    ((isOpen(incident) ? leads : me.commands) ? edges[incident.state] : []).map(([to, label, verb]) => ({
+      ...asks(label, `incident ${verb} ${n}`, (q) => q.changeState(incident, to)),
+      disabled: unless(to > incident.state && to !== IncidentState.RESOLVED),
+    })),
   );
   const forSeverity = $derived(
     (leads ? severities : [])
       .filter(([severity]) => +severity !== incident.severity)
-      .map(([severity, label]) => ({ label, run: () => ask((q) => q.changeSeverity(incident, +severity)) })),
+      .map(([severity, label]) => ({
+        label,
+        run: () => ask((q) => q.changeSeverity(incident, +severity)),
+        disabled: unless(+severity < incident.severity),
+      })),
   );
   const forRoles = $derived(
     some(
       works &&
         incident.commander === me.name &&
-        asks('Hand off command', `ic offer ${n} NAME`, (q) => q.offerRole(incident, incident.roles[0])),
+        asksToPost('Hand off command', `ic offer ${n} NAME`, (q) => q.offerRole(incident, incident.roles[0])),
       works &&
         (leads || own) &&
-        asks('Offer a role', `role offer ${n} ROLE NAME`, (q) => q.offerRole(incident, leads ? undefined : own), 'o'),
-      works && asks('Take a role', `role claim ${n} ROLE`, (q) => q.claimRole(incident)),
+        asksToPost('Offer a role', `role offer ${n} ROLE NAME`, (q) => q.offerRole(incident, leads ? undefined : own), 'o'),
+      works &&
+        alone &&
+        me.commands &&
+        incident.commander !== me.name &&
+        asksToPost('Take command', `ic claim ${n} REASON --without-quorum`, (q) => q.takeCommand(incident)),
+      works && asksToPost('Take a role', `role claim ${n} ROLE`, (q) => q.claimRole(incident)),
     ),
   );
   const forWriting = $derived(
     some(
-      reports && { label: 'Write a sitrep', key: 's', cli: `sitrep post ${n}`, run: () => write('sitrep') },
+      reports && { label: 'Write a sitrep', key: 's', cli: `sitrep post ${n}`, run: () => write('sitrep'), disabled: postNeedsQuorum },
       posts && { label: 'Post a status update', key: 'p', cli: `status post ${n} KIND TEXT`, run: () => write('post') },
     ),
   );
@@ -200,8 +224,8 @@
         <Icon name="doc" />Post-mortem
       </a>
     {:else if leads && works}
-      <button class="wide" onclick={() => ask((q) => q.changeState(incident, IncidentState.RESOLVED))}>
-        <Icon name="check" />Resolve
+      <button class="wide" disabled={alone} onclick={() => ask((q) => q.changeState(incident, IncidentState.RESOLVED))}>
+        <Icon name="check" />Resolve{alone ? ' (needs a quorum)' : ''}
       </button>
     {/if}
     <Menu label="More actions" actions={[...forWriting, ...forRoles, ...(wide ? [] : forState), ...forIncident]}>
@@ -223,6 +247,12 @@
           <Dock {brief} {incident} {writing} {close} />
         {:catch}
           <Problem text="The form could not be loaded. Check your connection and reload." />
+        {/await}
+      {:else if alone && works}
+        {#await import('./OutageSteps.svelte') then { default: OutageSteps }}
+          <OutageSteps {brief} {incident} {reports} {posts} {write} {ask} />
+        {:catch}
+          <Problem text={NOT_LOADED} />
         {/await}
       {:else if me.responds}<Due
           {incident}
@@ -285,7 +315,9 @@
       {:else}
         {#await import('./tabs') then { Alerts, Customers, Posts, Support, Tasks }}
           {#if tab === 'alerts'}<Alerts {brief} {incident} {ask} />
-          {:else if tab === 'tasks'}<Tasks {brief} {incident} {events} ask={me.responds ? ask : undefined} />
+          {:else if tab === 'tasks'}
+            {#if alone && me.responds}<p class="dim">Changing tasks and vendor tickets needs a quorum.</p>{/if}
+            <Tasks {brief} {incident} {events} ask={me.responds && !alone ? ask : undefined} />
           {:else}
             {#if !incident.visibility}<Customers {incident} {summary} {ask} />{/if}
             {#if !isPrivate(incident)}<Support {incident} {summary} {ask} />{/if}
@@ -302,7 +334,7 @@
   <p class="off" aria-live="polite">{events.length ? sentence(lineOf(events.at(-1)!)) : ''}</p>
   {#if asked}
     {const [Questions, questionnaire] = $derived(asked)}
-    {#key asked}<Questions ask={questionnaire} onclose={() => (asked = undefined)} />{/key}
+    {#key asked}<Questions ask={questionnaire} onclose={closeQuestions} />{/key}
   {/if}
   {#if adding}
     {#await import('./AddResponders.svelte') then { default: AddResponders }}

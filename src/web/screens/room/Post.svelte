@@ -3,10 +3,12 @@
   import { tick, untrack } from 'svelte';
   import { DraftFindingKind, type DraftFinding } from '$proto/common_pb';
   import { IncidentState, type Incident } from '$proto/incident_pb';
+  import { PostKind } from '$proto/stakeholder_pb';
   import { StatusKind, StatusService, type PreviewStatusPostResponse, type StatusEntry, type StatusPost } from '$proto/status_pb';
   import { client, reasonOf } from '../../api/client';
   import { pieces, rewrite } from '../../api/draft';
   import { isOpen } from '../../api/incident';
+  import { link } from '../../api/link';
   import { query } from '../../api/live';
   import { sendNote } from '../../api/outbox';
   import { MINUTE, now, wire } from '../../api/time';
@@ -24,6 +26,7 @@
   const status = client(StatusService),
     sending = new Sending(),
     looking = new Sending();
+  const planned = $derived({ incidentId: incident.id, postKind: PostKind.STATUS });
   const { INVESTIGATING, ISSUE, UPDATE, RESOLVED } = StatusKind;
   const kinds = $derived(isOpen(incident) ? [INVESTIGATING, ISSUE, UPDATE] : [RESOLVED, UPDATE]);
 
@@ -36,7 +39,8 @@
         ? { kind: UPDATE, body: '' }
         : { kind: RESOLVED, body: 'This incident is resolved. We are sorry for the trouble.' };
     if (last || entry) return { kind: UPDATE, body: '' };
-    if (incident.state === IncidentState.INVESTIGATING)
+    // An outage that has cost the quorum is more than a possibility.
+    if (incident.state === IncidentState.INVESTIGATING && link.value.state !== 'no quorum')
       return { kind: INVESTIGATING, body: `We are investigating possible problems with ${what}.` };
     return { kind: INVESTIGATING, body: `There are problems with ${what}. Our engineers are working on them.` };
   }
@@ -234,7 +238,7 @@
   <Problem
     text={(asked && unnamed && !noComponent ? 'Select the affected components.' : '') || sending.error || looking.error}
   />
-  <WithoutQuorum {sending} />
+  <WithoutQuorum {sending} {planned} />
   <footer class="actions">
     <button type="button" class="plain" onclick={preview}>Preview</button>
     <button type="button" class="plain" onclick={close}>{sending.busy ? 'Close' : 'Keep as draft'}</button>
@@ -242,7 +246,7 @@
       <button type="button" onclick={() => (overriding = !lacksComponent())}>Post as it is, with a reason</button>
     {:else}
       <button class="go" aria-disabled={sending.busy}>
-        {sending.busy ? 'Sending' : 'Post to customers'} <kbd>Ctrl ↵</kbd>
+        {sending.label('Post to customers')} <kbd>Ctrl ↵</kbd>
       </button>
     {/if}
   </footer>
@@ -259,6 +263,7 @@
       text: finding?.advice,
       verb: 'Post as it is',
       fields: [{ label: 'Reason (saved in the timeline)' }],
+      planned: () => planned,
       submit: override,
     }}
   />

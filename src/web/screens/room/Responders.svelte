@@ -2,6 +2,7 @@
 <script lang="ts">
   import { IncidentRole, type Incident, type RoleAssignment } from '$proto/incident_pb';
   import { incidents } from '../../api/cluster';
+  import { link } from '../../api/link';
   import { countdown, moment, now, wallClock } from '../../api/time';
   import Avatar from '../../parts/Avatar.svelte';
   import Icon from '../../parts/Icon.svelte';
@@ -15,11 +16,16 @@
   const { incident, roster, onadd }: { incident: Incident; roster: Responder[]; onadd?: () => void } = $props();
   const leads = $derived(incident.commander === me.name || me.admin);
   const sending = new Sending();
+  const alone = $derived($link.state === 'no quorum');
   const which = ({ role, group }: RoleAssignment) => ({ incidentId: incident.id, role, group });
 </script>
 
-{#snippet change(shown: boolean, label: string, call: () => Promise<unknown>)}
-  {#if shown && onadd}· <button class="link" onclick={() => sending.run(call)}>{label}</button>{/if}
+{#snippet change(shown: boolean, label: string, call: () => Promise<unknown>, isPost = false)}
+  {#if shown && onadd}·
+    <button class="link" disabled={alone && !isPost} onclick={() => sending.run(call, alone)}>
+      {label}{alone ? (isPost ? ' without quorum' : ' (needs a quorum)') : ''}
+    </button>
+  {/if}
 {/snippet}
 
 <ul aria-label="Responders">
@@ -38,7 +44,7 @@
         {#each incident.roles as post (roleTitle(post))}
           {#if post.holder === user}
             <small>
-              <bdi>{roleTitle(post)}</bdi> since {wallClock(moment(post.takenAt))}
+              <bdi>{roleTitle(post)}</bdi>{post.acting ? ' (acting)' : ''} since {wallClock(moment(post.takenAt))}
               {@render change(user === me.name && post.role !== IncidentRole.COMMANDER, 'Release', () =>
                 incidents.releaseRole(which(post)),
               )}
@@ -49,7 +55,7 @@
               Offered: <bdi>{roleTitle(post)}</bdi>, {countdown(moment(post.offer.expiresAt) - $now)} left
               {#if (post.holder || incident.commander) === me.name}· Yours until accepted{/if}
               {@render change(leads || post.offer.by === me.name, 'Withdraw', () =>
-                incidents.withdrawOffer(which(post)),
+                incidents.withdrawOffer(which(post)), true,
               )}
             </small>
           {/if}

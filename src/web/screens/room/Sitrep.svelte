@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Incident, Sitrep } from '$proto/incident_pb';
+  import { PostKind } from '$proto/stakeholder_pb';
   import { incidents } from '../../api/cluster';
   import { link } from '../../api/link';
   import { MINUTE, wire } from '../../api/time';
@@ -73,16 +74,18 @@
       </label>
     {/each}
   </div>
-  {#if last?.number}<label class="tick">
+  {#if last?.number && (amending || $link.state !== 'no quorum')}<label class="tick">
       <input type="checkbox" bind:checked={() => amending, amend} /> Only correct sitrep {last.number}
     </label>{/if}
-  {#await import('./Recipients.svelte') then { default: Recipients }}
-    <Recipients incidentId={incident.id} drill={incident.drill} visibility={incident.visibility} sitrep />
-  {:catch}
-    <p class="dim">The recipients could not be loaded.</p>
-  {/await}
+  {#if !sending.withoutQuorum}
+    {#await import('./Recipients.svelte') then { default: Recipients }}
+      <Recipients incidentId={incident.id} drill={incident.drill} visibility={incident.visibility} sitrep />
+    {:catch}
+      <p class="dim">The recipients could not be loaded.</p>
+    {/await}
+  {/if}
   <Problem text={sending.error} />
-  <WithoutQuorum {sending} />
+  <WithoutQuorum {sending} planned={amending ? undefined : { incidentId: incident.id, postKind: PostKind.SITREP }} />
   <footer class="actions">
     <label>
       Next in
@@ -94,7 +97,7 @@
     </label>
     <button type="button" class="plain" onclick={close}>{sending.busy ? 'Close' : 'Keep as draft'}</button>
     <button class="go" aria-disabled={sending.busy}>
-      {sending.busy ? 'Sending' : amending ? 'Correct sitrep' : 'Post sitrep'} <kbd>Ctrl ↵</kbd>
+      {sending.label(amending ? 'Correct sitrep' : 'Post sitrep')} <kbd>Ctrl ↵</kbd>
     </button>
   </footer>
 </form>

@@ -20,7 +20,9 @@ function eventOf({ noQuorum, actor, what }: PendingPost): Event {
     create(EventSchema, {
       noQuorum,
       actor,
-      what: what.case === 'note' ? { case: 'note', value: { text: what.value } } : what,
+      ...(what.case === 'change'
+        ? { announcement: what.value, description: what.value, shortDescription: what.value }
+        : { what: what.case === 'note' ? { case: 'note', value: { text: what.value } } : what }),
     });
   pendingEvents.set(noQuorum!.id, event);
   return event;

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// Who is paged about a change of command without a quorum (state/incident/acting.h):
+//
+// - the recipient of an offer, and the former holder of a role that was taken over. Every merge opens these calls,
+//   so that the pages and answers that follow in the spool find them;
+// - when the cluster supersedes the change: its author, the commander, and the holder of the role.
+#ifndef WF_STATE_PAGING_SPOOL_ACTING_PAGES_H
+#define WF_STATE_PAGING_SPOOL_ACTING_PAGES_H
+
+#include "state/core/machine.h"
+
+// Call when op->spooled, which has this change, has been applied or superseded.
+void wf_acting_page(struct wf_op *op, const Wf__CommandChange *change);
+
+#endif
