@@ -8,7 +8,7 @@
 #include "cli/core/terminal_call.h"
 #include "client/interactive.h"
 #include "proto/fields.h"
-#include "proto/post_kind.h"
+#include "domain/pager/post_kind.h"
 
 #define FIELD "without_quorum"
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "domain/pager/delivery/chat_command.h"
-#include "proto/post_kind.h"
+#include "domain/pager/post_kind.h"
 #include "state/chat/chat_brief.h"
 #include "state/core/hooks.h"
 #include "state/core/refuse.h"
