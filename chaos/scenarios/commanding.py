@@ -8,6 +8,7 @@ import re
 import time
 import urllib.parse
 import uuid
+from collections.abc import Iterator
 from typing import Any
 
 import nemesis
@@ -17,6 +18,10 @@ from scenarios import incident
 from scenarios.incident import CUSTOMERS, RECIPIENTS, SITREP, STAFF, STATUS, Update, marker_of
 
 DECLARE = "IncidentService/DeclareIncident"
+OFFER, ACCEPT, CLAIM, UPDATE = ("IncidentService/" + name
+                                for name in ("OfferRole", "AcceptRole", "ClaimRole", "UpdateIncident"))
+POSTS = DECLARE, SITREP, STATUS, CLAIM, UPDATE
+COMMANDER, BOARD = "INCIDENT_ROLE_COMMANDER", "board@example.test"
 SITE, PUBLIC_PORT = "status.example.test", 8443
 # As with an upload, files that are not listed as changed stay as they are.
 MIRROR = '#!/bin/sh\ncd "$1" && cut -f1 "$2" | xargs cp --parents -t "%s"\n'
@@ -61,11 +66,17 @@ class Company(incident.Company):
                 return True, response
             if '"NO_QUORUM"' not in text:
                 self.w.sleep(1)
-            elif self.confirming and method in (DECLARE, SITREP, STATUS):
+            elif self.confirming and method in POSTS and "withoutQuorum" not in request:
                 request["withoutQuorum"] = True
             else:
                 return False, None
         raise SystemExit(f"{method} was neither accepted nor refused: {text}")
+
+    @contextlib.contextmanager
+    def acting_as(self, user: str) -> Iterator[None]:
+        self.pager.tls.load_cert_chain(*self.w.cluster.user(user))
+        yield
+        self.pager.tls.load_cert_chain(*self.w.cluster.admin)
 
     def page(self, node: Any, path: str = "/") -> str:
         """Returns a page of the server's status page, or "". Without a server, it is the mirror's."""
@@ -204,6 +215,53 @@ def all_isolated(c: Company) -> None:
     c.await_all_clear(c.resolve())
 
 
+def both_sides_take_command(c: Company) -> None:
+    """The majority hands command to ada. On the isolated server, bob takes it, raises the severity and posts."""
+    w, since = c.w, len(c.updates)
+    c.pager.person("bob")
+    c.pager.call("AccessService/GrantRole", name="bob", kind="ACTOR_KIND_USER", role="ROLE_COMMANDER")
+    c.pager.call("StakeholderService/CreateStakeholder", stakeholder=dict(
+        name="board", emails=[BOARD], minSeverity="SEVERITY_SEV1"))
+    _, declared = c.write(DECLARE, title="Command splits", severity="SEVERITY_SEV3", services=["s0"])
+    c.incident = declared["incident"]["id"]
+    alone = w.follower()
+    incident.await_all_servers(w)
+    nemesis.dark(w, alone)
+    c.at = w.others(alone)[0]
+    c.write(OFFER, incidentId=c.incident, role=COMMANDER, to="ada")
+    with c.acting_as("ada"):
+        c.write(ACCEPT, incidentId=c.incident, role=COMMANDER)
+        c.write(UPDATE, incident=dict(id=c.incident, severity="SEVERITY_SEV2"), updateMask="severity")
+    c.await_isolation(alone)
+    with c.acting_as("bob"):
+        c.confirming = False
+        w.expect(not c.write(CLAIM, incidentId=c.incident, role=COMMANDER, reason="No answer")[0], "no confirmation")
+        c.confirming = True
+        taken = c.write(CLAIM, incidentId=c.incident, role=COMMANDER, reason="No answer")[1]["role"]
+        w.expect(taken["holder"] == "bob" and taken["acting"], f"the claim gave {taken}")
+        c.write(UPDATE, incident=dict(id=c.incident, severity="SEVERITY_SEV1"), updateMask="severity")
+        lowered, _ = c.write(UPDATE, incident=dict(id=c.incident, severity="SEVERITY_SEV4"), updateMask="severity")
+        w.expect(not lowered, "the severity was lowered without a quorum")
+        sitrep = c.sitrep()
+    c.await_delivery()
+    c.wait("the board to hear of SEV1", lambda: any(m.to == BOARD and "SEV1" in m.text for m in c.arrived))
+    nemesis.light(w, alone)
+    w.expect(c.await_merge(since)[sitrep.marker]["noQuorum"].get("superseded"), "bob's sitrep is not superseded")
+    for node in w.nodes:
+        merged = c.read(node, "IncidentService/GetIncident", incidentId=c.incident)["incident"]
+        w.expect((merged["commander"], merged["severity"]) == ("ada", "SEVERITY_SEV1"), f"{node.name} has {merged}")
+        events = c.read(node, "LogService/ListEvents", incidentId=c.incident)["events"]
+        holders = [(e["role"]["to"], int(e["role"]["role"]["epoch"])) for e in events
+                   if e.get("role", {}).get("action") in ("ROLE_ACTION_TAKEN", "ROLE_ACTION_ACCEPTED")]
+        w.expect(holders[1:] == [("ada", 2)], f"{node.name} has the commanders {holders}")
+    for user in "ada", "bob":
+        c.wait(f"{user} to be paged", lambda: any(
+            page["to"] == user and "Superseded: bob took IC" in page["title"] for page in c.pager.arrived))
+    for to in BOARD, *STAFF:
+        c.wait(f"{to} to end at SEV1", lambda: "SEV1" in c.last(to))
+    c.change_state("RESOLVED")
+
+
 def check_messages(c: Company) -> None:
     w, repeats = c.w, 0
     for update in c.updates:
@@ -249,4 +307,13 @@ def commanding(w: Any) -> None:
     check_messages(c)
 
 
+def split_command(w: Any) -> None:
+    """Command moves on both sides of a partition. The log keeps one commander, both people are paged, and every
+    stakeholder ends at the higher severity."""
+    c = Company(w)
+    both_sides_take_command(c)
+    check_messages(c)
+
+
+scenario("split-command", rows=[49], nodes=3, topology="flat:20:3", prepare=prepare)(split_command)
 scenario("commanding", rows=[49], nodes=3, topology="flat:20:3", prepare=prepare)(commanding)

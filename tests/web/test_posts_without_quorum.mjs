@@ -20,7 +20,7 @@ await withCluster(async (cluster) => {
   async function confirm(recipient, picture) {
     await sees(offer, recipient);
     await look(page, picture);
-    await press('Send without quorum', offer);
+    await press('Send without quorum');
   }
 
   step('the banner says what works, and links to the runbook');
@@ -36,7 +36,6 @@ await withCluster(async (cluster) => {
   step('a declaration gets a provisional number, and a colleague sees it');
   await press('Declare incident');
   await page.getByRole('dialog').getByLabel('What is wrong').fill('Two regions are down');
-  await press('Declare', page.getByRole('dialog'));
   await confirm('tickets', 'alone-declare');
   await page.waitForURL(/\/i\/\d{11}/);
   const provisional = page.url();
@@ -46,15 +45,12 @@ await withCluster(async (cluster) => {
     .click();
   const timeline = colleague.locator('#timeline');
 
-  step('a sitrep is sent only as it was confirmed');
+  step('a sitrep is sent only when it is confirmed');
   await choose('Write a sitrep');
   for (const label of ['What is broken', 'Impact', 'What is being done', 'Who is working on it'])
     await page.getByRole('textbox', { name: label }).fill(label === 'What is broken' ? 'Never confirmed' : 'Unknown');
-  await press('Post sitrep');
   await offer.waitFor();
   await page.getByRole('textbox', { name: 'What is broken' }).fill('Checkout is down');
-  await offer.waitFor({ state: 'detached' });
-  await press('Post sitrep');
   await confirm('tickets', 'alone-sitrep');
   await sees(colleague, 'Checkout is down');
   await until('the sitrep at the webhook', () => received('Checkout is down').length);
@@ -62,7 +58,6 @@ await withCluster(async (cluster) => {
   step('a status update and a note');
   await choose('Post a status update');
   await page.getByLabel('What customers read').fill('All payments are failing.');
-  await press('Post to customers');
   await confirm('tickets', 'alone-status');
   await sees(timeline, 'All payments are failing.');
   await page.getByRole('textbox', { name: 'Note' }).fill('The provider confirms it');

@@ -8,7 +8,9 @@ import { moment, wallClock } from './time';
 export const ALONE_MS = 10_000;
 
 // True for a handoff, a takeover, a new incident and a due sitrep. Their work is done on the incident's screen.
-export const isDuty = ({ kind }: Alert) => (kind >= AlertKind.HANDOFF && kind <= AlertKind.SITREP_DUE) || kind === AlertKind.UPDATE_OVERDUE || kind === AlertKind.OUTAGE_RETURNED;
+export const isDuty = ({ kind, incidentId }: Alert) =>
+  (kind === AlertKind.COMMAND_CHANGE && !!incidentId) ||
+  (kind >= AlertKind.HANDOFF && kind <= AlertKind.SITREP_DUE) || kind === AlertKind.UPDATE_OVERDUE || kind === AlertKind.OUTAGE_RETURNED;
 export const isRequest = ({ kind }: Alert) => kind === AlertKind.RESPONDER_REQUEST || kind === AlertKind.COMMANDER_REQUEST;
 // False for what stays out of the counts of alerts, as with AlertCategory.PROBLEMS.
 export const isProblem = (alert: Alert) => !isRequest(alert) && !isDuty(alert) && !alert.signal?.test;

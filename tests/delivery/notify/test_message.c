@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "check.h"
+#include "delivery/notify/chat_message.h"
 #include "delivery/notify/gsm.h"
 #include "sample.h"
 
@@ -180,6 +181,24 @@ static void other_scripts_are_sent_as_ucs2(void **state)
     assert_non_null(strstr(sms(), "0...\n" LINK));
 }
 
+static void a_labelled_announcement_keeps_its_mention(void **state)
+{
+    Wf__ChatPost post = WF__CHAT_POST__INIT;
+
+    (void)state;
+    s.d.alert = NULL;
+    s.page.kind = WF__PAGE_KIND__CHAT;
+    s.page.post = &post;
+    s.page.text = "@all: IC - Ada";
+    s.attempt.repeat = true;
+    struct wf_letter l = sample_letter(&s, &a);
+    assert_true(wf_chat_is_announcement(&l));
+    assert_string_equal(wf_chat_title(&l), "(may be a repeat) IC - Ada");
+    s.page.text = "Ada wrote @all: hello";
+    l = sample_letter(&s, &a);
+    assert_false(wf_chat_is_announcement(&l));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -190,6 +209,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_long_sms_keeps_a_way_to_answer, begin, end),
         cmocka_unit_test_setup_teardown(other_characters_are_mapped, begin, end),
         cmocka_unit_test_setup_teardown(bundles_count, begin, end),
+        cmocka_unit_test_setup_teardown(a_labelled_announcement_keeps_its_mention, begin, end),
         cmocka_unit_test_setup_teardown(a_call_by_hand_asks_who_comes, begin, end),
         cmocka_unit_test_setup_teardown(a_handoff_says_what_it_is_and_pages, begin, end),
         cmocka_unit_test_setup_teardown(self_monitoring_links_to_its_runbook, begin, end),

@@ -147,7 +147,7 @@ def ending(ada):
 
 
 def without_quorum():
-    step("without a quorum a session reads stale, and the page says why nobody can log in")
+    step("without a quorum a session reads stale, and the page says so")
     ada = logged_in("--user", "ada")
     for node in c.nodes[1:]:
         node.process.kill()

@@ -205,6 +205,24 @@ def provisioning():
     refused(*log_in("dana.sre@example.com"), "was removed")
 
 
+def without_quorum():
+    step("without a quorum, known users get provisional sessions with no more than their groups' role")
+    survivor = c.nodes[0]
+    c.settle()
+    for node in c.others(survivor):
+        node.process.kill()
+    wait_for("the offer", lambda: "only on this server" in Browser(c, survivor).page("/login").text)
+    browser, answer = log_in("kim.sre.leads@example.com")
+    me = browser.me()
+    check(answer.status == 303 and me["provisional"] and me["actor"]["role"] == "ROLE_COMMANDER", str(me))
+    refused(*log_in("new.sre@example.com"), "creating one needs a quorum")
+    for node in c.others(survivor):
+        c.start_node(node)
+    c.wait()
+    wait_for("the audit entry", lambda: "OpenID Connect on server %s without a quorum" % survivor.name in cli.ok("audit"))
+    check(browser.me()["provisional"] and browser.at(c.nodes[1]).me()["status"] == 401, "it works on another server")
+
+
 with InitCluster() as c:
     provider = Provider()
     for each in c.nodes:
@@ -218,3 +236,4 @@ with InitCluster() as c:
     crowd({KNOWN: first.cookies[KNOWN]})
     changes(first)
     provisioning()
+    without_quorum()

@@ -13,7 +13,8 @@ const char *wf_lane_or_owner(const struct wf_op *op, const struct wf_alert *a)
         return a->owner;
     if (m->signal->test)
         return WF_LANE_TESTS;
-    return m->kind == WF__ALERT_KIND__HANDOFF || m->kind == WF__ALERT_KIND__TAKEOVER
+    return m->kind == WF__ALERT_KIND__HANDOFF || m->kind == WF__ALERT_KIND__TAKEOVER ||
+                   m->kind == WF__ALERT_KIND__COMMAND_CHANGE
                ? WF_LANE_OFFERS
                : a->owner;
 }

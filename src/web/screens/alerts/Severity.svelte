@@ -13,6 +13,7 @@
     [AlertKind.COMMANDER_REQUEST]: ['you', 'adduser'],
     [AlertKind.HANDOFF]: ['you', 'repeat'],
     [AlertKind.TAKEOVER]: ['you', 'repeat'],
+    [AlertKind.COMMAND_CHANGE]: ['warn', 'repeat'],
     [AlertKind.COMMANDER_ASSIGNED]: ['you', 'flame'],
     [AlertKind.SITREP_DUE]: ['warn', 'clock'],
     [AlertKind.UPDATE_OVERDUE]: ['warn', 'clock'],
