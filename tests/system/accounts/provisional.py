@@ -20,6 +20,8 @@ WRITES = {
     "SessionService": "LogOut",
 }
 ALLOWED = {service + "/" + name for service, names in WRITES.items() for name in names.split()}
+# These only read, but their definitions do not say so.
+READS = {"LogService/WatchEvents", "LogService/VerifyLog", "LogService/ExportLog"}
 
 
 def methods():
@@ -27,7 +29,8 @@ def methods():
     for file in sorted(PROTO.glob("*.proto")):
         for service, body in re.findall(r"^service (\w+) \{(.*?)^\}", file.read_text(), re.S | re.M):
             for name, answer, rest in re.findall(r"rpc (\w+)\([^)]*\)\s*returns \(([^)]*)\)\s*(;|\{[^}]*\})", body):
-                yield service + "/" + name, answer.startswith("stream "), "NO_SIDE_EFFECTS" in rest
+                method = service + "/" + name
+                yield method, answer.startswith("stream "), "NO_SIDE_EFFECTS" in rest or method in READS
 
 
 def answer_to(browser, method, streams):
@@ -44,7 +47,7 @@ def call_everything(browser, quorum):
             continue  # without a quorum these would wait for it
         denied = "you logged in without a quorum" in answer_to(browser, method, streams)
         (refused if denied else allowed).add(method)
-        check(denied or reads or method in ALLOWED or method == "LogService/WatchEvents", method + " is allowed")
+        check(denied or reads or method in ALLOWED, method + " is allowed")
     check(len(refused) > 100 and not refused & ALLOWED, "refused: %s" % sorted(refused))
     if quorum:
         check({"AlertService/ListAlerts", "IncidentService/GetBrief", "LogService/WatchEvents"} <= allowed, "no reads")
