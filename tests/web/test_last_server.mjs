@@ -24,7 +24,7 @@ await withCluster(async (cluster) => {
   await cluster.call('ricardo', 'StakeholderService/CreateStakeholder', {
     stakeholder: { name: 'staff', emails: [addressOf('staff')] },
   });
-  await admin('site', 'create', 'status', 'https://status.example.org', '--group', 'Shop');
+  await admin('site', 'create', 'status', 'https://status.example.org', '--group', 'Shop', '--mail', provider.name);
   await cluster.call('ricardo', 'SiteService/CreateSubscriber', { subscriber: { address: addressOf('customer') } });
   await admin('incident', 'declare', 'Checkout fails', '--severity', 'sev3', '--group', 'Shop');
   await take(addressOf('staff'), /Checkout fails/);
@@ -75,7 +75,7 @@ await withCluster(async (cluster) => {
 
   step('what needs a quorum is disabled, with that reason');
   await tap(blake, 'More actions');
-  const resolve = blake.getByRole('button', { name: 'Resolve', exact: true, description: 'Needs a quorum' });
+  const resolve = blake.getByRole('button', { name: 'Resolve', exact: true, description: /^Needs a quorum/ });
   assert.ok(await resolve.isDisabled());
   await look(blake, 'last-menu');
 

@@ -152,8 +152,8 @@ void wf_login_let_in(struct wf_visit *v, const char *next)
         return;
     }
     const Wf__Session *s = made->session;
-    wf_unix_ms left =
-        wf_timestamp_ms(s->renews_until ? s->renews_until : s->expires_at) - wf_api_time(v->api);
+    wf_unix_ms left = wf_timestamp_ms(s->renews_until ? s->renews_until : s->expires_at) -
+                      wf_api_expiry_time(v->api);
     snprintf(cookie, sizeof cookie, WF_SESSION_COOKIE "=%s; Max-Age=%lld" WF_SESSION_COOKIE_RULES,
              v->note, (long long)left / 1000);
     wf_request_set_header(v->http, "set-cookie", cookie);

@@ -1,9 +1,11 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """People log in on the last server, and their provisional sessions call every method of the API."""
+import http.server
 import json
 import pathlib
 import re
+import threading
 
 from harness.browser import COOKIE, Browser
 from harness.lib import Cli, check, step, wait_for
@@ -22,6 +24,15 @@ WRITES = {
 ALLOWED = {service + "/" + name for service, names in WRITES.items() for name in names.split()}
 # These only read, but their definitions do not say so.
 READS = {"LogService/WatchEvents", "LogService/VerifyLog", "LogService/ExportLog"}
+
+
+class Monitor(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.send_response(200)
+        self.end_headers()
+
+    def log_message(self, *args):
+        pass
 
 
 def methods():
@@ -65,6 +76,13 @@ def by_token(token):
     return browser
 
 
+def is_logged_in(browser):
+    try:
+        return browser.me()["status"] == 200
+    except OSError:  # the server is starting
+        return False
+
+
 def ask_for_link(address):
     return Browser(c, last).page("/login/email", dict(email=address))
 
@@ -92,7 +110,9 @@ with Pager() as c:
     c.start()
     cli, last = Cli(c), c.nodes[0]
     c.provider("email", "email")
-    cli.ok("settings", "set", "--heartbeat-url", c.world.provider("webhook", "heartbeat")[0]["url"], "-y")
+    monitor = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Monitor)
+    threading.Thread(target=monitor.serve_forever, daemon=True).start()
+    cli.ok("settings", "set", "--heartbeat-url", "http://%s:%d/secret" % monitor.server_address, "-y")
     cli.ok("user", "set", "dana", "commander")
     cli.ok("user", "email", "dana", "dana@example.org")
     cli.ok("incident", "declare", "Checkout fails")
@@ -133,8 +153,7 @@ with Pager() as c:
     leaver.cookies = cookies
     last.process.kill()
     c.start_node(last)
-    c.wait_for_connections([last])
-    wait_for("the session", lambda: dana.me()["status"] == 200, 60)
+    wait_for("the session", lambda: is_logged_in(dana), 60)
     check(leaver.me()["status"] == 401 and Browser(c, last).page(link, {}).status == 403, "the restart has revived them")
     by_token(admin_token)
 
