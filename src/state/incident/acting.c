@@ -9,8 +9,10 @@
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
+#include "state/core/db/rows.h"
 #include "state/core/db/savepoint.h"
 #include "state/core/events/events.h"
+#include "state/core/hooks.h"
 #include "state/core/incident_ids.h"
 #include "state/core/refuse.h"
 #include "state/incident/handoff.h"
@@ -249,6 +251,12 @@ static void supersede(struct wf_op *op, const Wf__Incident *inc, const Wf__Comma
                                           : "That does not apply: the incident had changed.",
                                    *change->reason ? " Reason given: " : "",
                                    wf_arena_cut(op->arena, change->reason, WF_REASON_MAX)));
+    if (change->kind == KIND(SEVERITY) && change->severity < inc->severity) {
+        Wf__Incident raised = *inc; // its stakeholders were told, and must hear the end too
+        raised.severity = change->severity;
+        op->s->hooks->audience_pass_on(op, &raised,
+                                       wf_incident_survivor(&op->s->db, op->arena, inc));
+    }
     if (!agrees) // chat and stakeholders may have been told of the change
         wf_resend_later(op, WF_DUE_RESEND, inc->id, WF_RESEND_ALWAYS);
 }

@@ -17,7 +17,9 @@ export const actorOf = ({ actor }: Event) => (!actor || actor.kind === ActorKind
 export const attachedAlert = (note: string) => /^(ALT-\d+) of \S+ belongs to this: (.*)$/.exec(note);
 
 export function lineOf(event: Event): Line {
-  const { announcement, shortDescription: done, what } = event, who = actorOf(event);
+  const { announcement, shortDescription, noQuorum, what } = event, who = actorOf(event);
+  // The console shows a badge instead of this label.
+  const done = noQuorum ? shortDescription.replace(` [no quorum, region ${noQuorum.region}]`, '') : shortDescription;
   const reason = what.case === 'stateChanged' || what.case === 'role' ? what.value.reason : '';
   if (announcement) return { who: '@all', all: true, wrote: done, did: reason === 'declared' ? '' : reason };
   switch (what.case) {

@@ -277,6 +277,7 @@ static void a_resolution_elsewhere_supersedes_and_pages_both(void **state)
     assert_int_equal(merged()->severity, 3);
     assert_int_equal(open_calls(), 1);
     assert_int_equal(occurrences("chris NTFY ALT"), 1);
+    assert_int_equal(occurrences("incident.resolved"), 1); // the webhook has heard of a SEV1
 }
 
 static void a_removed_user_does_not_get_command(void **state)
