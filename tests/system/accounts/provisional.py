@@ -124,7 +124,8 @@ with Pager() as c:
 
     step("a token logs in; unknown and revoked tokens, and links from before the outage, do not")
     admin = by_token(admin_token)
-    for path, form in ("/login", dict(token="wf_wrong")), ("/login", dict(token=revoked["secret"])), (ordinary_link, {}):
+    bad_tokens = [("/login", dict(token=token)) for token in ("wf_wrong", revoked["secret"])]
+    for path, form in *bad_tokens, (ordinary_link, {}):
         stranger = Browser(c, last)
         check(stranger.page(path, form).status in (400, 403) and not stranger.cookies, "%s %s" % (path, form))
     bearer = dict(authorization="Bearer " + admin.cookies[COOKIE])
@@ -141,7 +142,7 @@ with Pager() as c:
 
     step("the session takes command and posts, and changes nothing else")
     claim = dict(incidentId="INC-1", role="INCIDENT_ROLE_COMMANDER", reason="No answer")
-    check(dana.call("IncidentService/ClaimRole", {"watchfire-interactive": "1"}, **claim)["status"] == 503, "unconfirmed")
+    check(dana.call("IncidentService/ClaimRole", {"watchfire-interactive": "1"}, **claim)["status"] == 503, "no flag")
     check(dana.call("IncidentService/ClaimRole", withoutQuorum=True, **claim)["role"]["acting"], "no takeover")
     check(re.search(r"(?s)ACTING.*dana", cli.ok("ic", "who", "1", "--stale")), "the CLI does not say so")
     call_everything(admin, quorum=False)
@@ -154,7 +155,7 @@ with Pager() as c:
     last.process.kill()
     c.start_node(last)
     wait_for("the session", lambda: is_logged_in(dana), 60)
-    check(leaver.me()["status"] == 401 and Browser(c, last).page(link, {}).status == 403, "the restart has revived them")
+    check(leaver.me()["status"] == 401 and Browser(c, last).page(link, {}).status == 403, "they work again")
     by_token(admin_token)
 
     step("with the quorum, the logins are audited, and the sessions keep their limits")
@@ -162,7 +163,7 @@ with Pager() as c:
     audit = cli.ok("audit")
     for method in "a token", "an emailed link":
         check("logged in with %s on server %s without a quorum" % (method, last.name) in audit, audit)
-    check(dana.call("IncidentService/GetIncident", incidentId="INC-1")["incident"]["commander"] == "dana", "no commander")
+    check(dana.call("IncidentService/GetIncident", incidentId="INC-1")["incident"]["commander"] == "dana", "not dana")
     call_everything(admin, quorum=True)
     check(leaver.me()["status"] == 401, "the logout was lost")
     for node in c.others(last):
