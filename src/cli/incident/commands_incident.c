@@ -11,6 +11,7 @@
 
 #define REASON_ARG    OPT_ARG("REASON", "reason", TEXT, "the reason, saved in the event log")
 #define CHANGE_PARAMS PARAMS(INCIDENT_ARG, REASON_ARG, EPOCH_FLAG, FILE_FLAG)
+#define RAISE_PARAMS  PARAMS(INCIDENT_ARG, REASON_ARG, EPOCH_FLAG, FILE_FLAG, WITHOUT_QUORUM_FLAG)
 #define TO(state)     PRESETS({"to", state})
 #define BACK(a, b)    PRESETS({"from", a}, {"to", b})
 #define CHANGED       "{incident.id} is {incident.state}: {incident.title}"
@@ -40,7 +41,7 @@ static const struct wf_cli_command commands[] = {
      .verb = "confirm",
      .summary = "Confirm an incident",
      INCIDENT_CALL("ChangeIncidentState"),
-     .params = CHANGE_PARAMS,
+     .params = RAISE_PARAMS,
      .presets = TO("CONFIRMED"),
      VIEW("incident", "id"),
      .done = CHANGED,
@@ -59,7 +60,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "escalate",
      .summary = "Escalate to a major incident",
      INCIDENT_CALL("ChangeIncidentState"),
-     .params = CHANGE_PARAMS,
+     .params = RAISE_PARAMS,
      .presets = TO("MAJOR"),
      VIEW("incident", "id"),
      .done = CHANGED,
@@ -120,7 +121,8 @@ static const struct wf_cli_command commands[] = {
          FLAG("service", 0, "incident.services", LIST, "all affected services; may be repeated"),
          FLAG("group", 'g', "incident.component_groups", LIST,
               "all affected components; may be repeated"),
-         FLAG("call", 0, "incident.call_url", STRING, "call link to include in pages"), EPOCH_FLAG),
+         FLAG("call", 0, "incident.call_url", STRING, "call link to include in pages"), EPOCH_FLAG,
+         WITHOUT_QUORUM_FLAG),
      .done = "Updated {incident.id}: {incident.title}",
      .next = "watchfire incident show {incident.id}"},
     {.noun = "incident",

@@ -31,6 +31,7 @@ static inline bool wf_alert_is_deadline(const Wf__Alert *m)
 static inline bool wf_alert_is_incident_duty(const Wf__Alert *m)
 {
     return m->kind == WF__ALERT_KIND__HANDOFF || m->kind == WF__ALERT_KIND__TAKEOVER ||
+           (m->kind == WF__ALERT_KIND__COMMAND_CHANGE && *m->incident_id) ||
            m->kind == WF__ALERT_KIND__COMMANDER_ASSIGNED ||
            m->kind == WF__ALERT_KIND__OUTAGE_RETURNED || wf_alert_is_deadline(m);
 }

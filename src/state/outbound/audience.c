@@ -10,6 +10,7 @@
 #include "state/core/events/events.h"
 #include "state/core/incident_ids.h"
 #include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/core/private_texts.h"
 #include "state/incident/incident.h"
 #include "state/outbound/filter.h"
@@ -135,6 +136,29 @@ static const Wf__Incident *planned_incident(struct audience *to,
     return inc;
 }
 
+// For a change of a role, the state or the severity. False if it needs a quorum.
+static bool add_for_change(struct audience *to, Wf__Incident inc,
+                           const Wf__GetRecipientsRequest *req)
+{
+    Wf__PostKind kind = req->post_kind;
+    bool severity = kind == WF__POST_KIND__SEVERITY;
+
+    if (wf_schema_version(to->db) < WF_SCHEMA_7 || inc.resolved_at ||
+        (severity && (req->severity == 0 || req->severity >= inc.severity)) ||
+        (kind == WF__POST_KIND__CONFIRMATION && inc.state >= WF__INCIDENT_STATE__CONFIRMED))
+        return false;
+    if (kind == WF__POST_KIND__ROLE_OFFER) {
+        to->lines[to->n_lines++] = "The person to whom you offer the role, by a page";
+    } else if (kind != WF__POST_KIND__ROLE) {
+        inc.severity = severity ? req->severity : inc.severity;
+        add_stakeholders(to, &inc);
+        add_webhooks(to, &inc, severity ? "incident.updated" : "incident.state_changed");
+    }
+    if (!severity && kind != WF__POST_KIND__ROLE_OFFER && !inc.visibility)
+        add_chat(to, wf_incident_number(inc.id));
+    return true;
+}
+
 const char **wf_audience_of_post(struct wf_db *db, struct wf_arena *a,
                                  const Wf__GetRecipientsRequest *req, size_t *n)
 {
@@ -143,8 +167,10 @@ const char **wf_audience_of_post(struct wf_db *db, struct wf_arena *a,
     uint64_t number = wf_incident_resolve(db, wf_incident_number(req->incident_id));
     const Wf__Incident *inc = wf_incident_read(db, a, number, false);
     Wf__PostKind kind = req->post_kind;
+    bool is_change = kind >= WF__POST_KIND__ROLE_OFFER && kind <= WF__POST_KIND__SEVERITY;
 
-    if (wf_is_private(inc) && kind != WF__POST_KIND__STATUS) { // such a post needs a quorum
+    if ((wf_is_private(inc) && kind != WF__POST_KIND__STATUS) ||
+        (is_change && !(inc && add_for_change(&to, *inc, req)))) { // such a post needs a quorum
         *n = 0;
         return to.lines;
     }
@@ -154,12 +180,12 @@ const char **wf_audience_of_post(struct wf_db *db, struct wf_arena *a,
         if (!inc->drill)
             add_customers(&to);
         add_webhooks(&to, inc, "incident.status_posted");
-    } else if (kind != WF__POST_KIND__NOTE) {
+    } else if (kind != WF__POST_KIND__NOTE && !is_change) {
         add_stakeholders(&to, inc);
         add_webhooks(&to, inc,
                      kind == WF__POST_KIND__SITREP ? "incident.sitrep" : "incident.declared");
     }
-    if (kind != WF__POST_KIND__NOTE && !inc->visibility)
+    if (kind != WF__POST_KIND__NOTE && !is_change && !inc->visibility)
         add_chat(&to, number);
     to.lines[to.n_lines++] = "People who open the incident on this server";
     *n = to.n_lines;

@@ -213,7 +213,9 @@ static void what_the_node_refuses_is_not_spooled(void **state)
     AT(SYD);
     ask("sam", "post_sitrep", SITREP, "INC-1", "not the commander");
     AT(SYD);
-    assert_int_equal(ask("ricardo", "change_incident_state", RESOLVE), WF_UNAVAILABLE);
+    ask("ricardo", "change_incident_state", RESOLVE); // test_acting.c checks the refusal
+    AT(SYD);
+    assert_int_equal(ask("ricardo", "merge_incident", "'incident_id':'INC-1'"), WF_UNAVAILABLE);
     run(15);
     assert_false(wf_gasp_holds(nodes[SYD].g));
 }

@@ -79,7 +79,7 @@ static const char *alert_subject(const struct wf_letter *l, const char *title)
     else if (m->kind == WF__ALERT_KIND__RESPONDER_REQUEST)
         label = *m->incident_id ? wf_arena_printf(a, "Please join %s", m->incident_id)
                                 : "Please respond";
-    else if (wf_alert_is_incident_duty(m))
+    else if (wf_alert_is_incident_duty(m) && m->kind != WF__ALERT_KIND__COMMAND_CHANGE)
         return wf_arena_printf(a, "%s%s: %s %s", mark, label,
                                m->kind == WF__ALERT_KIND__HANDOFF    ? "you are needed in"
                                : m->kind == WF__ALERT_KIND__TAKEOVER ? "your role in"

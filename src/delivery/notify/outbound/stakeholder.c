@@ -110,7 +110,9 @@ static void add_incident(struct update *u, const Wf__Incident *inc, const Wf__Ev
                   : event->description;
     wf_email_fact(e, "Incident", with_provisional_ids(a, inc));
     wf_email_fact(e, "State", e->badges[1]);
-    wf_email_fact(e, "Commander", job->commander ? job->commander : inc->commander);
+    wf_email_fact(e, "Commander",
+                  wf_arena_printf(a, "%s%s", job->commander ? job->commander : inc->commander,
+                                  inc->n_roles > 0 ? wf_acting_label(inc->roles[0]) : ""));
     wf_email_fact(e, "Services", job->services);
     wf_email_fact(e, "Declared", time_of(u, inc->declared_at));
     if (event->what_case == WF__EVENT__WHAT_SITREP)
@@ -178,11 +180,14 @@ static void compose(struct update *u)
     else
         add_incident(u, inc, event);
     if (job->about.no_quorum) {
+        const char *label = strstr(e->lead, wf_post_label(u->l->arena, event->no_quorum));
+        const char *lead =
+            label ? wf_arena_copy(u->l->arena, e->lead, (size_t)(label - e->lead)) : e->lead;
         e->badges[2] = "No quorum";
-        e->lead = wf_arena_printf(
-            u->l->arena,
-            "%s%s Region %s sent this without a quorum, and may lack newer information.", e->lead,
-            g_str_has_suffix(e->lead, ".") ? "" : ".", job->about.no_quorum);
+        e->lead = wf_arena_printf(u->l->arena,
+                                  "%s%s “No quorum” means that Watchfire's servers could not reach "
+                                  "each other when this was written, so newer news may be missing.",
+                                  lead, g_str_has_suffix(lead, ".") ? "" : ".");
     }
     e->time_zone = u->to.has_time ? wf_zone_in_use(&u->to) : NULL;
 }

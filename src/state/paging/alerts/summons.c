@@ -102,6 +102,12 @@ static void for_role(struct causes *c, const Wf__RoleAssignment *r)
                wf_arena_printf(a, "You are its commander. %s", c->inc->title));
 }
 
+void wf_summons_offer(struct wf_op *op, const Wf__Incident *inc, const Wf__RoleAssignment *role)
+{
+    for_role(&(struct causes){.op = op, .inc = inc}, role);
+    wf_summons_look(op, inc);
+}
+
 // Ends the calls whose causes are gone.
 static void dismiss_others(const struct causes *c)
 {

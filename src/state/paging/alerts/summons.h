@@ -16,4 +16,7 @@
 void wf_summons_look(struct wf_op *op, const Wf__Incident *inc);
 void wf_summons_fall_due(struct wf_op *op, const char *incident);
 
+// Calls the recipient of the role's offer at once. The role need not be the incident's.
+void wf_summons_offer(struct wf_op *op, const Wf__Incident *inc, const Wf__RoleAssignment *role);
+
 #endif

@@ -2,6 +2,7 @@
 // The dialog that declares an incident, by itself or from an alert.
 import { AlertSeverity, AlertState, type Alert } from '$proto/alert_pb';
 import { Urgency } from '$proto/contact_pb';
+import { PostKind } from '$proto/stakeholder_pb';
 import { incidents } from '../../api/cluster';
 import { roomOf, severities } from '../../api/incident';
 import { lines } from '../../api/words';
@@ -32,6 +33,8 @@ export function declaration(alert?: Alert): Questionnaire {
       { label: 'Visibility', choices: VISIBILITIES }],
     extra: { load: () => import('./Recipients.svelte'), props: (_title, severity, _groups, visibility) =>
       ({ severity: +severity, services: alert ? [alert.service] : [], visibility: +visibility }) },
+    planned: (_title, severity, _groups, visibility) =>
+      +visibility ? undefined : { postKind: PostKind.DECLARATION, severity: +severity, alertId: alert?.id },
     // Without a title the cluster cuts the alert's summary to one.
     async submit(title, severity, groups, visibility) {
       const facts = { title: title === summary ? '' : title, severity: +severity, componentGroups: lines(groups), alertId: alert?.id };

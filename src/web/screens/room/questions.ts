@@ -9,8 +9,10 @@ import {
   type Task,
   type VendorTicket,
 } from '$proto/incident_pb';
+import { PostKind } from '$proto/stakeholder_pb';
 import { incidents } from '../../api/cluster';
 import { isPrivate, numberOf, roleInWords, roomOf } from '../../api/incident';
+import { link } from '../../api/link';
 import { lines } from '../../api/words';
 import { typeNumber, type Field, type Questionnaire } from '../../parts/Questions.svelte';
 import { go } from '../../shell/router.svelte';
@@ -28,6 +30,11 @@ const roles: Choices = [
   ['4', 'Scribe'],
   ['5', 'Liaison'],
 ];
+
+const RAISES: Record<number, PostKind> = {
+  [IncidentState.CONFIRMED]: PostKind.CONFIRMATION,
+  [IncidentState.MAJOR]: PostKind.MAJOR,
+};
 
 export const responders = (): Choices =>
   people()
@@ -50,6 +57,7 @@ export function changeState(incident: Incident, to: IncidentState): Questionnair
     text: incident.state === IncidentState.RESOLVED ? 'You become the incident commander.' : undefined,
     fields: [{ label: 'Reason', optional: true }],
     extra: { load: () => import('./StateChange.svelte'), props: () => ({ incident, onalerts }) },
+    planned: () => ({ incidentId: incident.id, postKind: RAISES[to] }),
     async submit(reason) {
       if (!changed) await incidents.changeIncidentState({ ...asCommander(incident), from: incident.state, to, reason });
       changed = true;
@@ -66,17 +74,20 @@ export function offerRole(incident: Incident, own?: RoleAssignment): Questionnai
   };
   const send = (to: string, role: number, group: string) =>
     incidents.offerRole({ ...asCommander(incident), to, role, group });
+  const planned = () => ({ incidentId: incident.id, postKind: PostKind.ROLE_OFFER });
   const text = `${isPrivate(incident) ? 'They become a member of this private incident now.' : 'Nothing changes until they accept.'} The offer expires in ten minutes.`;
   if (own)
     return {
       title: `Hand off ${roleInWords(own)}`,
       text,
+      planned,
       verb: 'Offer',
       fields: [to],
       submit: (to) => send(to, own.role, own.group),
     };
   return {
     title: 'Offer a role',
+    planned,
     text,
     verb: 'Offer',
     fields: [to, { label: 'Role', choices: roles, value: String(IncidentRole.OPS_LEAD) }, { label: 'Operations group', optional: true }],
@@ -86,13 +97,27 @@ export function offerRole(incident: Incident, own?: RoleAssignment): Questionnai
 
 export const claimRole = ({ id }: Incident): Questionnaire => ({
   title: 'Take a role',
-  text: 'You get a vacant role immediately, and any other role after five minutes unless its holder responds.',
+  text:
+    link.value.state === 'no quorum'
+      ? 'Without a quorum, you act in the role immediately, and its holder is paged.'
+      : 'You get a vacant role immediately, and any other role after five minutes unless its holder responds.',
   verb: 'Take role',
+  planned: () => ({ incidentId: id, postKind: PostKind.ROLE }),
   fields: [
     { label: 'Role', choices: roles, value: String(IncidentRole.SCRIBE) },
     { label: 'Reason (required if the role is taken)', optional: true },
   ],
   submit: (role, reason) => incidents.claimRole({ incidentId: id, role: +role, reason }),
+});
+
+// Without a quorum.
+export const takeCommand = ({ id, commander, roles: [{ epoch }] }: Incident): Questionnaire => ({
+  title: 'Take command',
+  text: `You become the acting commander immediately, and ${nameOf(commander)} is paged. The cluster confirms this when the quorum is back, unless command has changed elsewhere.`,
+  verb: 'Take command',
+  fields: [{ label: 'Reason', value: 'Taking over during the outage' }],
+  planned: () => ({ incidentId: id, postKind: PostKind.ROLE }),
+  submit: (reason) => incidents.claimRole({ incidentId: id, role: IncidentRole.COMMANDER, roleEpoch: epoch, reason }),
 });
 
 const owner = (value = ''): Field => ({
@@ -172,6 +197,7 @@ export const changeSeverity = (incident: Incident, severity: number): Questionna
   title: `Change the severity to SEV${severity}`,
   text: incident.visibility ? undefined : 'Stakeholders are notified of the change.',
   verb: 'Change severity',
+  planned: () => ({ incidentId: incident.id, postKind: PostKind.SEVERITY, severity }),
   fields: [],
   submit: () =>
     incidents.updateIncident({
