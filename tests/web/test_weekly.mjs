@@ -87,9 +87,10 @@ async function twoWeeks(server) {
   }
   let pages = 0;
   const paged = (more) =>
-    until('the pages', async () => (await call('ReportService/GetPagerReport', { team: 'platform' })).total.pages === pages + more).then(
-      () => (pages += more),
-    );
+    until(
+      'the pages',
+      async () => (await call('ReportService/GetPagerReport', { team: 'platform' })).total.pages === pages + more,
+    ).then(() => (pages += more));
   async function fire(at, lasts, service, first, ...others) {
     await goOnTo(at);
     for (const summary of [first, ...others]) {
@@ -180,11 +181,19 @@ await withServer(async (server) => {
   assert.equal(await wait(), '300s');
 
   step('a proposal of support hours is filled in whole');
-  await page.getByRole('region', { name: 'What to fix first' }).getByRole('listitem').nth(1).getByRole('link', { name: 'Review this change' }).click();
+  await page
+    .getByRole('region', { name: 'What to fix first' })
+    .getByRole('listitem')
+    .nth(1)
+    .getByRole('link', { name: 'Review this change' })
+    .click();
   await sees(page, 'The proposed change is filled in');
   await look(page, 'weekly-support-hours');
   await page.getByRole('button', { name: 'Save service' }).click();
   await first.waitFor();
   const { service } = await server.call('ricardo', 'ServiceService/GetService', { name: 'reports' });
-  assert.deepEqual([service.supportHours, service.timeZone, service.alwaysUrgentFrom], [[{ starts: '07:00', ends: '22:00' }], 'UTC', 'ALERT_SEVERITY_CRITICAL']);
+  assert.deepEqual(
+    [service.supportHours, service.timeZone, service.alwaysUrgentFrom],
+    [[{ starts: '07:00', ends: '22:00' }], 'UTC', 'ALERT_SEVERITY_CRITICAL'],
+  );
 });
