@@ -110,6 +110,21 @@ static void b27_an_incident_has_its_announcements_and_calls_in_its_channel(void 
     declared(4, "#a"); // none is
 }
 
+static void the_channel_of_a_duplicate_hears_the_end(void **state)
+{
+    (void)state;
+    slack(",'incident_channels':['#a','#b']");
+    declared(1, "#a");
+    declared(2, "#b");
+    ok("ricardo", "merge_incident", "'incident_id':'INC-2','into':'INC-1'");
+    until(30);
+    got("20 #b @all: INC-2 Is a Duplicate of INC-1 (INC-2)");
+    ok("ricardo", "change_incident_state", "'incident_id':'INC-1','to':4");
+    until(40);
+    got("30 #a @all: Incident Resolved (INC-1)");
+    got("30 #b INC-2 was merged into INC-1, which is now resolved.");
+}
+
 static void a_storm_is_counted_and_not_shown(void **state)
 {
     (void)state;
@@ -349,6 +364,7 @@ int main(int argc, char **argv)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(b27_one_message_for_an_alert_and_pages_in_its_thread),
         PAGING_TEST(b27_an_incident_has_its_announcements_and_calls_in_its_channel),
+        PAGING_TEST(the_channel_of_a_duplicate_hears_the_end),
         PAGING_TEST(a_storm_is_counted_and_not_shown),
         PAGING_TEST(a_chat_that_fails_keeps_its_order_and_gets_a_new_card),
         PAGING_TEST(b31_a_change_of_who_is_on_call_is_announced_once),
