@@ -156,6 +156,19 @@ static bool operators_were_told(const struct message *last, int incident)
     return paged && quoted;
 }
 
+// A withdrawal sends nothing.
+static bool was_withdrawn(const struct message *m)
+{
+    EACH_ACTION (a) {
+        const Wf__WithdrawStatusPostRequest *r = AS(a, WithdrawStatusPost, withdraw_status_post);
+        EACH_ACTION (post)
+            if (r && post->incident == a->incident && post->number == r->number &&
+                strstr(m->text, post->marker))
+                return m->audience == SUBSCRIBER;
+    }
+    return false;
+}
+
 void check_endings(void)
 {
     static const char *const kinds[] = {[STAKEHOLDER] = "E/stakeholder-left",
@@ -165,7 +178,7 @@ void check_endings(void)
 
     EACH_IN (struct message, m, history.messages)
         for (int i = 0; i < history.n_incidents && g_hash_table_contains(receivers, m->to); i++)
-            if (beliefs_of(m->to)->open[i] == m && !operators_were_told(m, i))
+            if (beliefs_of(m->to)->open[i] == m && !was_withdrawn(m) && !operators_were_told(m, i))
                 violate(history.incidents[i].now ? kinds[m->audience] : "E/lost-unreported",
                         "the last that %s heard of %s was at %s: %s", m->to,
                         history.incidents[i].label, clock_of(m->at), m->headline);

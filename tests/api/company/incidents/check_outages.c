@@ -166,13 +166,18 @@ static void expect_pages(int side, const struct action *ending, const char *ende
 
 void check_returned_outages(int side, int64_t cut_at, const struct status_page *before)
 {
+    g_autoptr(GString) enders = g_string_new("");
+    const struct action *last = NULL;
+
     for (int c = 0; c < COMPONENTS; c++) {
         const struct action *ending = cluster.ended_by[c];
         if (before->impact[c] == OPERATIONAL && cluster.affected[c] && ending &&
-            ending->side == CLUSTER && ending->incident >= 0 && ending->at > history.restored_at &&
-            ending->at > cut_at)
-            expect_pages(side, ending, ending_commanders(ending, c, cut_at));
+            ending->side == CLUSTER && ending->incident >= 0 &&
+            ending->at > MAX(cut_at, history.restored_at))
+            g_string_append_printf(enders, "%s ", ending_commanders(last = ending, c, cut_at));
     }
+    if (last)
+        expect_pages(side, last, g_strchomp(enders->str));
 }
 
 bool take_returned_outage(int *returned, int *ended)
