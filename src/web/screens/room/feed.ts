@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The rows of an incident's timeline: its own events, and the lines about its alerts and responder requests.
-import { create } from '@bufbuild/protobuf';
+import { create, type MessageInitShape } from '@bufbuild/protobuf';
 import { PagerAction } from '$proto/alert_pb';
 import type { PendingPost, TimelineLine } from '$proto/incident_pb';
 import { EventSchema, type Event } from '$proto/log_pb';
@@ -12,18 +12,17 @@ export const isEvent = (row: Row): row is Event => 'what' in row;
 
 export const postKinds = ['', 'Investigating', 'Identified', 'Update', 'Resolved'];
 
+function contentOf(what: PendingPost['what']): MessageInitShape<typeof EventSchema> {
+  if (what.case === 'change') return { announcement: what.value, description: what.value, shortDescription: what.value };
+  return { what: what.case === 'note' ? { case: 'note', value: { text: what.value } } : what };
+}
+
 // The brief is read again every few seconds. A post stays the same object, so that its row stays as it is.
 const pendingEvents = new Map<bigint, Event>();
 function eventOf({ noQuorum, actor, what }: PendingPost): Event {
   const event =
     pendingEvents.get(noQuorum!.id) ??
-    create(EventSchema, {
-      noQuorum,
-      actor,
-      ...(what.case === 'change'
-        ? { announcement: what.value, description: what.value, shortDescription: what.value }
-        : { what: what.case === 'note' ? { case: 'note', value: { text: what.value } } : what }),
-    });
+    create(EventSchema, { noQuorum, actor, ...contentOf(what) });
   pendingEvents.set(noQuorum!.id, event);
   return event;
 }
