@@ -122,8 +122,9 @@ const Wf__Bulletin *wf_author_saw(const Wf__Site *site, struct wf_arena *a,
 
 struct component {
     const char *name;
-    wf_unix_ms decided;           // by the latest post that set or lowered its state
-    bool is_stated;               // that post named the state
+    wf_unix_ms decided;           // by the latest post that set its state, or removed it
+    wf_unix_ms lowered;           // by the latest post that lowered its default state
+    bool is_stated;               // its state is no default
     wf_unix_ms shown[WF_IMPACTS]; // when a post last showed it in each state since then, or 0
 };
 
@@ -177,9 +178,10 @@ static void record(struct history *h, const Wf__Bulletin *stored, const Wf__Bull
         // A lower default state does not overrule a state that was set without the author's knowledge.
         bool lowers = impact < impact_in(before, c->name) && (saw_all || !c->is_stated);
         bool decides = states || removes || lowers;
-        if (!saw_all && at < MAX(c->decided, h->resolved))
+        if (!saw_all && at < MAX(MAX(c->decided, h->resolved), states || removes ? 0 : c->lowered))
             continue;
-        c->decided = states || removes || (lowers && saw_all) ? at : MIN(c->decided, at);
+        c->decided = states || removes ? at : MIN(c->decided, at);
+        c->lowered = lowers ? at : c->lowered;
         c->is_stated = decides ? states : c->is_stated;
         for (int k = 0; k < WF_IMPACTS; k++)
             if (saw_all || (decides && c->shown[k] <= at))

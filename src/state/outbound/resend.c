@@ -5,6 +5,7 @@
 #include <sys/param.h>
 
 #include "base/limits/state.h"
+#include "domain/pager/bulletin.h"
 #include "state/auth/access.h"
 #include "state/core/events/events.h"
 #include "state/core/db/rows.h"
@@ -75,6 +76,23 @@ static void report_superseded(struct wf_op *op, const Wf__Incident *inc, int64_t
     }
 }
 
+// The announcement channel may have heard from the cut-off server last, and no further announcement follows.
+static void announce_ending(struct wf_op *op, const Wf__Incident *inc)
+{
+    const Wf__Incident *survivor = wf_incident_survivor(&op->s->db, op->arena, inc);
+    const char *names = wf_bulletin_list(op->arena, inc->provisional_ids, inc->n_provisional_ids);
+
+    if (!wf_has_schema(op, WF_SCHEMA_7) || !op->s->chat || !survivor->resolved_at ||
+        inc->visibility || inc->drill)
+        return;
+    wf_chat_tell_all(op, "",
+                     wf_arena_printf(op->arena,
+                                     "%s%s%s%s is resolved. Messages marked \"no quorum\" may be "
+                                     "out of date.",
+                                     inc->id, *names ? " (also announced as " : "", names,
+                                     *names ? ")" : ""));
+}
+
 static void tell_channels(struct wf_op *op, const Wf__Incident *inc)
 {
     const char *state = inc->resolved_at
@@ -104,6 +122,7 @@ void wf_resend_fall_due(struct wf_op *op, const char *incident)
     if (sent < update) {
         resend(op, update, why);
         tell_channels(op, inc);
+        announce_ending(op, inc);
     }
     if (sent < status)
         resend(op, status, why);
