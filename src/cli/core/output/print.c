@@ -257,6 +257,13 @@ void wf_print_id(const struct wf_printer *p, const ProtobufCMessage *msg, const 
     head = protobuf_c_message_descriptor_get_field_by_name(msg->descriptor, first);
     WF_ASSERT(head);
     bool many = head->label == PROTOBUF_C_LABEL_REPEATED;
+    if (many && head->type == PROTOBUF_C_TYPE_STRING) {
+        const char *const *ids = *(const char *const *const *)((const char *)msg + head->offset);
+        size_t n = *(const size_t *)((const char *)msg + head->quantifier_offset);
+        for (size_t i = 0; i < n; i++)
+            fprintf(p->out, "%s\n", ids[i]);
+        return;
+    }
     for (size_t i = 0; (many || i == 0) && wf_text_find(msg, path, i, &owner, &f); i++) {
         WF_SCOPED_BUF(text, OUTPUT_MAX);
         wf_text_field(&text, owner, f, p->now, WF_TIME_UTC);

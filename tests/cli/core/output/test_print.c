@@ -16,6 +16,7 @@
 #include "cli/core/output/yaml.h"
 #include "proto/time.h"
 #include "watchfire/v1/access.pb-c.h"
+#include "watchfire/v1/alert.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/log.pb-c.h"
 #include "watchfire/v1/webhook.pb-c.h"
@@ -159,6 +160,13 @@ static void a_list_is_a_table(void **state)
     p = printer_to(&s, WF_PRINT_HUMAN);
     wf_print_id(&p, &r.base, "incidents.id");
     expect(&s, "INC-42\nINC-7\n");
+
+    Wf__BulkUpdateAlertsResponse bulk = WF__BULK_UPDATE_ALERTS_RESPONSE__INIT;
+    bulk.updated = (const char *[]){"ALT-4", "ALT-5"};
+    bulk.n_updated = 2;
+    p = printer_to(&s, WF_PRINT_HUMAN);
+    wf_print_id(&p, &bulk.base, "updated");
+    expect(&s, "ALT-4\nALT-5\n");
 
     r.n_incidents = 0;
     p = printer_to(&s, WF_PRINT_HUMAN);
