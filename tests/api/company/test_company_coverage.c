@@ -96,10 +96,12 @@ static const struct omission fields[] = {
      "Contact.user Contact.last_result Contact.test_at Contact.orphaned User.kind User.role "
      "Override.id Override.offered "
      "Override.taken Service.former_names"},
+    {"The stories of incidents (incidents/draw.c) send it from each server that is cut off.",
+     "ChangeIncidentStateRequest.without_quorum OfferRoleRequest.without_quorum"},
     {"It decides who may read or change something.",
      "Schedule.manager Schedule.owner_team Policy.manager Policy.owner_team Route.manager "
      "Route.owner_team Silence.manager "
-     "CreateRoutingKeyRequest.scopes GrantRoleRequest.kind"},
+     "CreateRoutingKeyRequest.scopes GrantRoleRequest.kind ClusterSettings.no_provisional_logins"},
     {"It narrows or repeats what a drawn request does.",
      "in_return AcceptShiftRequest.starts_at AcceptShiftRequest.ends_at "
      "AcceptShiftRequest.schedule UpdateScheduleRequest.advance_layer "
