@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // watchfired: runs one node of a cluster.
+#include <errno.h>
 #include <getopt.h>
 #include <libgen.h>
 #include <limits.h>
@@ -110,6 +111,14 @@ _Noreturn static void fail(const struct wf_err *err, bool node)
         wf_log(WF_LOG_ERROR, err->msg, "exit", wf_log_i(wf_exit_of(err)), NULL);
     fflush(stdout);
     // After a start that failed half-way, the kernel closes what is open.
+    _exit((int)wf_exit_of(err));
+}
+
+// For a command whose output is a dialogue, even if it goes through a pipe.
+_Noreturn static void fail_plainly(const struct wf_err *err)
+{
+    fflush(stdout);
+    fprintf(stderr, "watchfired: %s\n", err->msg);
     _exit((int)wf_exit_of(err));
 }
 
@@ -288,6 +297,8 @@ static void run_configured(const struct args *a)
         printf("%s is valid: node %s of cluster %s\n", a->check, c->node.name, c->cluster.name);
     if (rc != WF_OK) {
         say_whose_files(path, &err);
+        if (is(a, "recover") && !a->inspect && !a->force)
+            fail_plainly(&err);
         fail(&err, is(a, "run") && !a->check);
     }
     wf_config_free(c);
@@ -305,6 +316,13 @@ static int recover_served(struct args a)
     g_autofree char *dir = g_path_get_dirname(path);
     if (wf_privileges_become_owner(dir, &err) != WF_OK)
         fail(&err, false);
+    if (access(path, F_OK) != 0 && errno == ENOENT) {
+        wf_fail_reason(&err, WF_NOT_FOUND, WF_WHY_CONFIG,
+                       "no server was found: %s does not exist. Name the server's directory with "
+                       "--dir DIR, or its configuration with --config FILE",
+                       path);
+        fail_plainly(&err);
+    }
     a.config = path;
     a.overrides = (const char *const *)o.overrides;
     run_configured(&a);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "api/core/context.h"
+#include "delivery/gasp/closing.h"
 #include "delivery/gasp/gasp.h"
 
 bool wf_asks_about_alerts(const struct wf_request *r)
@@ -17,5 +18,6 @@ bool wf_accepts_alerts(const struct wf_api *api, const struct wf_view *view)
 {
     if (!api->o.spool || !view->begun || view->fenced || api->o.port->board->shut_out)
         return false;
-    return view->current || (!api->o.new_revision && wf_gasp_stranded(api->o.gasp));
+    return view->current || (!api->o.new_revision && wf_gasp_stranded(api->o.gasp) &&
+                             !wf_gasp_is_closed(api->o.gasp));
 }

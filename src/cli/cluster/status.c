@@ -286,7 +286,8 @@ static void put_lost(const struct answers *a, const status *s, bool left_out)
     wf_buf_puts(
         &hint,
         hint.len > 0 || left_out
-            ? "if they are gone for good: docs/runbooks/lost-quorum.md"
+            ? "if they are gone for good: run `watchfired recover` on a survivor\n"
+              "(see docs/runbooks/lost-quorum.md)"
             : "fix the network between the servers: they are running but cannot reach each other");
     wf_buf_puts(&hint, "\ndo not stop any server: running servers page in degraded mode");
     const char *text = wf_buf_cstr(&hint);
@@ -340,8 +341,9 @@ static int show(const struct answers *a, bool all)
         return wf_cli_show(cli, &s->base);
     bool lost = all && !s->leader[0] && !s->quorum;
     if (lost)
-        wf_cli_line(cli, "NO QUORUM: only alerts and alert actions are accepted; read with --stale",
-                    NULL);
+        wf_cli_line(
+            cli, "NO QUORUM: only alerts, alert actions and posts are accepted; read with --stale",
+            NULL);
     put_status(cli, s);
     if (s->leader[0] && !first->leader[0]) {
         char text[WF_NODE_NAME_MAX + 64];

@@ -5,6 +5,7 @@
 #include <signal.h>
 #include <unistd.h>
 
+#include "api/services/survivor.h"
 #include "daemon/admin/offline.h"
 #include "daemon/admin/survey.h"
 #include "daemon/backup/prefix_guard.h"
@@ -69,12 +70,15 @@ static int survey_again(struct wf_recovery_survey *s, struct wf_err *err)
     return rc;
 }
 
-// Both changes are harmless if the recovery itself does not follow.
+// These changes are harmless if the recovery itself does not follow. The other survivors accept alerts
+// until now, which is most of the pause.
 static int prepare(void *survey, uint64_t incarnation, struct wf_err *err)
 {
     struct wf_recovery_survey *s = survey;
     const struct wf_prefix_succession succession = {incarnation, s->life, s->self.last_index};
-    int rc = wf_spool_takeover_store(&s->spools, s->config->data_dir, err);
+    int rc = wf_recovery_survey_close_spools(s, err);
+    if (rc == WF_OK)
+        rc = wf_spool_takeover_store(&s->spools, s->config->data_dir, err);
     return rc == WF_OK ? wf_prefix_guard_succeed(s->config->data_dir, &succession, err) : rc;
 }
 
@@ -85,7 +89,10 @@ static void confirm_spools(struct wf_recovery_survey *s)
         struct wf_peer_call call = {o->address, .node = o->status->node, .timeout_ms = CONFIRM_MS};
         struct wf_err err;
         if (o->trusted && wf_spool_takeover_confirm(&s->spools, s->tls, &call, &err) != WF_OK)
-            printf("Warning: %s may page again for its spooled alerts (%s).\n", call.node, err.msg);
+            printf(
+                "Warning: %s may page again for its spooled alerts, and accept new ones that the "
+                "cluster will lack (%s). Stop it, and read its log.\n",
+                call.node, err.msg);
     }
 }
 
@@ -131,11 +138,18 @@ static void tell_next_steps(const struct wf_recovery_survey *s, const struct wf_
     const char *sudo = getenv("SUDO_USER") ? "sudo " : "";
     printf("\nRecovered: %s is the only voter.\n", s->config->node.name);
     (void)fflush(stdout);
-    if (*s->local && await_leadership(s))
+    bool runs = *s->local && await_leadership(s);
+    if (runs)
         printf("It is running, and accepts writes again.\n");
     else
         printf("It is NOT running, and pages nobody. Start it now. With the package:\n"
                "  sudo systemctl start watchfired\n");
+    if (!runs && s->others.n > 0)
+        printf(
+            "The other survivors refuse new alerts and posts for %d seconds. If this server is "
+            "not\n"
+            "running by then, they accept and page again, but the cluster will lack those items.\n",
+            WF_LEAVING_S);
     printf(
         "\nNext, replace the other servers. Change an address if the new machine has another:\n");
     for (unsigned i = 0; i < s->successors->len; i++)

@@ -12,7 +12,7 @@
 #include "state/paging/spool/spooled.h"
 #include "watchfire/internal/v1/survivor.pb-c.h"
 
-enum { SYNC_WAIT_MS = 10000 };
+enum { SYNC_WAIT_MS = 10000, CLOSE_RETRY_MS = 50 };
 
 // A record without an ID is a server's note to itself.
 static void add_record(void *ctx, struct wf_bytes record)
@@ -43,14 +43,27 @@ void wf_spool_takeover_free(struct wf_spool_takeover *t)
     wf_arena_free(&t->arena);
 }
 
-static int ask(struct wf_tls *tls, struct wf_peer_call *call, const Wf__SurvivorRequest *request,
-               struct wf_err *err)
+static int ask(struct wf_tls *tls, struct wf_peer_call *call, const char *path,
+               const Wf__SurvivorRequest *request, struct wf_err *err)
 {
-    call->path = WF_SURVIVOR_PATH;
+    call->path = path;
     call->request = &request->base;
     call->response_type = &wf__survivor_response__descriptor;
     int rc = wf_ask_peer(tls, call, err);
     call->request = NULL;
+    return rc;
+}
+
+int wf_survivor_close(struct wf_tls *tls, struct wf_peer_call *call, struct wf_err *err)
+{
+    const Wf__SurvivorRequest request = WF__SURVIVOR_REQUEST__INIT;
+    const wf_mono_ns deadline = wf_clock_mono_ns() + call->timeout_ms * UINT64_C(1000000);
+    int rc;
+    while ((rc = ask(tls, call, WF_SURVIVOR_PATH "?" WF_SURVIVOR_CLOSE, &request, err)) != WF_OK &&
+           call->status == 503 && wf_clock_mono_ns() < deadline)
+        g_usleep(CLOSE_RETRY_MS * 1000UL);
+    if (rc == WF_OK)
+        protobuf_c_message_free_unpacked(call->response, NULL);
     return rc;
 }
 
@@ -66,7 +79,7 @@ int wf_survivor_download(struct wf_tls *tls, struct wf_peer_call *call, struct w
 {
     Wf__SurvivorRequest request = WF__SURVIVOR_REQUEST__INIT;
     for (bool more = true; more;) {
-        int rc = ask(tls, call, &request, err);
+        int rc = ask(tls, call, WF_SURVIVOR_PATH, &request, err);
         if (rc != WF_OK)
             return rc;
         Wf__SurvivorResponse *response = (Wf__SurvivorResponse *)call->response;
@@ -106,14 +119,25 @@ const char *wf_spool_takeover_describe(struct wf_spool_takeover *t)
         alerts += !item->post && c && wf_spooled_alarm(&t->arena, c);
     }
     unsigned others = t->items->len - alerts - posts;
-    return wf_arena_printf(&t->arena, "%u alert%s, %u post%s and %u other item%s", alerts,
-                           alerts == 1 ? "" : "s", posts, posts == 1 ? "" : "s", others,
-                           others == 1 ? "" : "s");
+    return wf_arena_printf(
+        &t->arena, "%u alert%s, %u post%s and %u other item%s%s", alerts, alerts == 1 ? "" : "s",
+        posts, posts == 1 ? "" : "s", others, others == 1 ? "" : "s",
+        others > 0 ? " (such as acknowledgements, and records of sent pages)" : "");
 }
 
-static void skip_record(void *ctx, struct wf_bytes record)
+// The IDs in this server's spool now. It may have got a member's items since they were downloaded.
+struct present {
+    struct wf_arena *arena;
+    GHashTable *ids;
+};
+
+static void note_present(void *ctx, struct wf_bytes record)
 {
-    (void)ctx, (void)record;
+    struct present *present = ctx;
+    Wf__SpoolItem *item =
+        wf_backlog_unpack(present->arena, &wf__spool_item__descriptor, record.data, record.len);
+    if (item)
+        g_hash_table_add(present->ids, &item->id);
 }
 
 static void skip_sync(void *ctx)
@@ -133,13 +157,19 @@ int wf_spool_takeover_store(struct wf_spool_takeover *t, const char *data_dir, s
     g_autofree char *path = g_build_filename(data_dir, "spool", NULL);
     if (t->items->len == t->n_own)
         return WF_OK;
-    struct wf_spool_file *file = wf_spool_file_open(path, skip_record, skip_sync, NULL);
+    g_autoptr(GHashTable) ids = g_hash_table_new(g_int64_hash, g_int64_equal);
+    struct present present = {&t->arena, ids};
+    struct wf_spool_file *file = wf_spool_file_open(path, note_present, skip_sync, &present);
+    uint64_t record = 0;
     bool ok = file != NULL;
     size_t queued = 0;
     for (unsigned i = t->n_own; ok && i < t->items->len; i++) {
-        struct wf_bytes packed = wf_arena_pack(&t->arena, t->items->pdata[i]);
-        uint64_t record = wf_spool_file_add(file, packed);
-        queued += packed.len;
+        const Wf__SpoolItem *item = t->items->pdata[i];
+        if (!g_hash_table_contains(ids, &item->id)) {
+            struct wf_bytes packed = wf_arena_pack(&t->arena, &item->base);
+            record = wf_spool_file_add(file, packed);
+            queued += packed.len;
+        }
         if (queued < WF_SPOOL_BYTES / 2 && i + 1 < t->items->len) // the file's queue has room
             continue;
         ok = await_sync(file, record);
@@ -157,12 +187,10 @@ int wf_spool_takeover_confirm(struct wf_spool_takeover *t, struct wf_tls *tls,
 {
     Wf__SurvivorRequest request = WF__SURVIVOR_REQUEST__INIT;
     request.n_taken = MIN(t->items->len, WF_TAKEN_MAX);
-    if (request.n_taken == 0)
-        return WF_OK;
-    request.taken = wf_arena_calloc(&t->arena, request.n_taken, sizeof *request.taken);
+    request.taken = wf_arena_calloc(&t->arena, request.n_taken + 1, sizeof *request.taken);
     for (size_t i = 0; i < request.n_taken; i++)
         request.taken[i] = ((const Wf__SpoolItem *)t->items->pdata[i])->id;
-    int rc = ask(tls, call, &request, err);
+    int rc = ask(tls, call, WF_SURVIVOR_PATH "?" WF_SURVIVOR_TAKEN, &request, err);
     if (rc == WF_OK)
         protobuf_c_message_free_unpacked(call->response, NULL);
     return rc;

@@ -21,6 +21,9 @@ struct wf_spool_takeover {
 void wf_spool_takeover_init(struct wf_spool_takeover *t, const char *data_dir);
 void wf_spool_takeover_free(struct wf_spool_takeover *t);
 
+// Makes a member refuse new items for WF_CLOSED_S, and waits until its spool file has all that it has
+// accepted. call is as below.
+int wf_survivor_close(struct wf_tls *tls, struct wf_peer_call *call, struct wf_err *err);
 // Downloads a member's spool file, and the packed list of the peers whose data it has accepted. The caller
 // sets the address, node and timeout of call. file may be NULL.
 int wf_survivor_download(struct wf_tls *tls, struct wf_peer_call *call, struct wf_buf *file,
@@ -33,7 +36,8 @@ const char *wf_spool_takeover_describe(struct wf_spool_takeover *t);
 
 // Durably appends the other servers' items to the spool of a data directory that the caller has locked.
 int wf_spool_takeover_store(struct wf_spool_takeover *t, const char *data_dir, struct wf_err *err);
-// Tells a member which items it need not page for when it exits. call is as above.
+// Tells a member that the recovery is stored, and which items it need not page for when it exits. call is
+// as above.
 int wf_spool_takeover_confirm(struct wf_spool_takeover *t, struct wf_tls *tls,
                               struct wf_peer_call *call, struct wf_err *err);
 // For that member: returns a new set of the IDs that it was told, whose keys point to a uint64_t.

@@ -166,6 +166,33 @@ static int take_spool(struct wf_recovery_survey *s, struct wf_survivor *other, s
     return WF_OK;
 }
 
+static int take_closed_spool(struct wf_recovery_survey *s, struct wf_survivor *other,
+                             struct wf_err *err)
+{
+    const char *name = other->status->node;
+    struct wf_peer_call call = {other->address, .node = name, .timeout_ms = ASK_MS};
+    struct wf_err why;
+    if (wf_survivor_close(s->tls, &call, &why) == WF_OK)
+        return take_spool(s, other, err);
+    printf("%s: its spool cannot be closed (%s)\n", name, g_strchomp(why.msg));
+    return s->leave_behind ? take_spool(s, other, err)
+                           : WF_REFUSE_RECOVERY(err,
+                                                "%s may have newer data. Run this command again, "
+                                                "or add --leave-behind to continue without it",
+                                                name);
+}
+
+int wf_recovery_survey_close_spools(struct wf_recovery_survey *s, struct wf_err *err)
+{
+    g_autofree char *state_dir = g_build_filename(s->config->data_dir, "state", NULL);
+    int rc = s->others.n > 0 ? wf_state_open(&s->state, state_dir, err) : WF_OK;
+    for (unsigned i = 0; rc == WF_OK && i < s->others.n; i++)
+        if (s->others.all[i].trusted)
+            rc = take_closed_spool(s, &s->others.all[i], err);
+    g_clear_pointer(&s->state, wf_state_close);
+    return rc;
+}
+
 static bool is_newer(const Wf__GetClusterStatusResponse *status, uint64_t term, uint64_t index)
 {
     return status->last_log_term != term ? status->last_log_term > term

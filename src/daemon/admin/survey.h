@@ -33,6 +33,10 @@ int wf_recovery_survey_take(struct wf_recovery_survey *s, const struct wf_config
                             bool leave_behind, struct wf_err *err);
 void wf_recovery_survey_free(struct wf_recovery_survey *s);
 
+// Call while this server is paused, just before the recovery. Closes the spools of the other survivors, and
+// adds their last items to s->spools. Unlike the survey, this makes them refuse new items.
+int wf_recovery_survey_close_spools(struct wf_recovery_survey *s, struct wf_err *err);
+
 // Asks this server for its status, at s->local.
 int wf_recovery_survey_ask_self(const struct wf_recovery_survey *s,
                                 Wf__GetClusterStatusResponse **out, struct wf_err *err);

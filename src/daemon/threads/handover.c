@@ -9,6 +9,7 @@
 #include "api/core/trust.h"
 #include "base/telemetry/log.h"
 #include "net/http/client.h"
+#include "delivery/gasp/closing.h"
 #include "delivery/notify/resolver_cache.h"
 #include "proto/wire.h"
 #include "state/paging/spool/alone.h"
@@ -92,7 +93,7 @@ static void on_answer(void *peer, const struct wf_err *err, bool processed)
         return;
     if (p->status == 200 && !p->doubt) // another member may have spoken since the headers came
         p->doubt = wf_gasp_doubt(p->all->gasp, wf_giver_of(&p->who));
-    if (p->status >= 400)
+    if (p->status >= 400 && !wf_gasp_is_closed(p->all->gasp)) // expected of a recovered server
         warn(p, &p->refused,
              "a member refuses this node's spool, and this node pages by itself: see that "
              "member's log, and \"A spool that is refused\" in docs/operate/degraded-mode.md",

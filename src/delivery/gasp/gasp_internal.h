@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// The state of degraded mode, for gasp.c, gasp_shared.c and posts.c only.
+// The state of degraded mode, for gasp.c, gasp_shared.c, closing.c and posts.c only.
 #ifndef WF_GASP_GASP_INTERNAL_H
 #define WF_GASP_GASP_INTERNAL_H
 
 #include "delivery/gasp/backlog.h"
+#include "delivery/gasp/closing.h"
 #include "delivery/gasp/copy.h"
 #include "delivery/gasp/quorum_loss.h"
 
@@ -22,6 +23,7 @@ struct wf_gasp {
     bool told_anew;       // since the last beat; the teller may be ousted by now
     struct wf_pulse pulse;
     struct wf_quorum_loss loss;
+    struct wf_gasp_closing closing;
     wf_unix_ms now;
     int64_t skew_ms;
     bool quorum, handing, poison_told;

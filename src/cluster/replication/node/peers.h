@@ -92,6 +92,7 @@ struct peer {
     unsigned lists;             // how many of peers.lists it has told
     bool accused;               // another member has told a newer roll without it
     bool disowns;               // it has said that this node was removed
+    uint64_t notice_ms; // when its recovery notice was doubted (recovered.c); 0: none is in doubt
     struct peer_step step;
     struct peer_sources sources;
     struct peer_clock clock;

@@ -7,7 +7,8 @@
 // certificates does not count; it will be shown again.
 //
 // A node that was recovered has stopped before, and speaks for its new incarnation. So a signer that still
-// speaks to us as a member of ours has not signed that: somebody else has its key.
+// speaks to us as a member of ours has not signed that: somebody else has its key. A real recovery also
+// follows the signer's last status closely, so only a status that comes after the notice proves a theft.
 //
 // If this node was recovered, too, there are two clusters. A node that is alone gives way. A node
 // with other members does not: otherwise a single machine that was left behind could end them all.
@@ -21,8 +22,9 @@
 #include "cluster/replication/node/recover.h"
 
 enum {
-    RIVAL_MS = 60000, // each cluster looks for the other every few seconds
-    SPEAKS_MS = 5000, // a member sends its status every 500 ms
+    RIVAL_MS = 60000,    // each cluster looks for the other every few seconds
+    SPEAKS_MS = 5000,    // a member sends its status every 500 ms
+    OVERTAKEN_MS = 2000, // a notice may arrive this much before an older status
 };
 
 static bool is_member(const struct wf_node *n, const struct wf_msg_hello *by)
@@ -33,19 +35,29 @@ static bool is_member(const struct wf_node *n, const struct wf_msg_hello *by)
     return false;
 }
 
-static bool is_forged(struct wf_node *n, const struct wf_msg_hello *by)
+static bool may_be_forged(struct wf_node *n, const struct wf_msg_hello *by)
 {
-    const struct peer *p = peer_get(n, by->node_id);
-    uint64_t left_out;
+    struct peer *p = peer_get(n, by->node_id);
 
     if (!p || !p->has_status || node_now_ms(n) - p->status_ms > SPEAKS_MS)
         return false;
+    if (p->notice_ms == 0)
+        p->notice_ms = node_now_ms(n);
+    return true;
+}
+
+static void report_forgery(struct wf_node *n, struct peer *p)
+{
+    uint64_t left_out;
+
+    if (p->notice_ms == 0 || p->status_ms <= p->notice_ms + OVERTAKEN_MS)
+        return;
+    p->notice_ms = 0;
     if (wf_seldom(&n->peers->forgeries_said, node_now_ms(n), &left_out))
         wf_log(WF_LOG_ERROR,
                "received a quorum recovery notice signed by a member that is still active here: "
                "its key is stolen, see docs/runbooks/stolen-node-key.md",
-               "member", by->name, "times_not_logged", wf_log_u(left_out), NULL);
-    return true;
+               "member", p->name, "times_not_logged", wf_log_u(left_out), NULL);
 }
 
 static bool is_alone(const struct wf_node *n)
@@ -127,13 +139,15 @@ void recovered_tick(struct wf_node *n)
         n->peers->rival[0] = '\0';
         n->changed = true;
     }
+    for (unsigned i = 0; i < n->peers->n; i++)
+        report_forgery(n, &n->peers->all[i]);
     if (n->peers->recovery.node_id == 0)
         return;
     roll_met(n);
     if (!roll_listens(n))
         return;
     if (n->peers->recovery_revoked == roll_index(n).revoked && is_member(n, &n->peers->recovery) &&
-        !is_forged(n, &n->peers->recovery))
+        !may_be_forged(n, &n->peers->recovery))
         end(n, n->peers->recovery.name);
     n->peers->recovery.node_id = 0;
 }
