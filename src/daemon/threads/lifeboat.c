@@ -6,6 +6,7 @@
 
 #include "daemon/runtime/node_dir.h"
 #include "daemon/threads/spool_file.h"
+#include "delivery/gasp/closing.h"
 #include "delivery/gasp/unread.h"
 #include "state/paging/spool/alone.h"
 
@@ -62,7 +63,9 @@ static void take_ask(void *ctx, struct wf_ask *ask)
     wf_gasp_set_time(b->gasp, time_of(b));
     int rc = b->thread.asked ? wf_fail_reason(&err, WF_UNAVAILABLE, WF_WHY_STOPPING,
                                               "the server is stopping: ask another")
-                             : wf_gasp_take(b->gasp, ask->command, &result, &err);
+                             : wf_gasp_admit(b->gasp, ask->command, &err);
+    if (rc == WF_OK)
+        rc = wf_gasp_take(b->gasp, ask->command, &result, &err);
     if (rc != WF_OK) {
         wf_ask_set_err(ask, &err);
         wf_hub_answer(ask);
@@ -238,6 +241,7 @@ static void turn(void *ctx)
         b->unread_status = wf_gasp_has_unread_status(b->gasp);
     wf_handover_turn(&b->handover);
     b->holds = wf_gasp_holds(b->gasp);
+    wf_gasp_note_written(b->gasp, b->stored, wf_spool_file_synced(b->file));
     answer(b);
     if (b->thread.begun != WF_STEP_CLOSE) {
         merge(b);

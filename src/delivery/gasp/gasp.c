@@ -630,7 +630,8 @@ static void set_paging(struct wf_gasp *g, const char *why)
         wf_log(WF_LOG_ERROR, "degraded mode: this node pages without a quorum", "why", why,
                "stagger_ms", wf_log_u((uint64_t)g->alone.stagger_ms), NULL);
     } else if (!why && g->pages) {
-        wf_log(WF_LOG_WARN, "degraded mode ended: the quorum is back", NULL);
+        wf_log(WF_LOG_WARN, "degraded mode ended", "why",
+               g->quorum ? "the quorum is back" : "another server has a quorum", NULL);
     }
     g->pages = why != NULL;
 }
