@@ -95,6 +95,13 @@ static void put_sitrep(const struct wf_cli *cli, const Wf__GetBriefResponse *b)
 static void put_status(const struct wf_cli *cli, const Wf__GetBriefResponse *b)
 {
     wf_print_heading(&cli->printer, "What customers were told");
+    if (!b->status && b->status_entry) {
+        put_filled(cli,
+                   "  The status page shows \"{status_entry.title}\", from an incident that was "
+                   "merged into this one.\n",
+                   &b->base);
+        return;
+    }
     if (!b->status) {
         fputs("  nothing yet\n", cli->out);
         return;

@@ -22,6 +22,8 @@ static const struct {
      "{user:user} is taking over the {detail:duty} role in {id} from {to_users:user}"},
     {WF__ALERT_KIND__TAKEOVER, "{user:user} is taking over command of {id} from {to_users:user}"},
     {WF__ALERT_KIND__COMMAND_CHANGE,
+     "{?number=1}{id} was merged into {other_id} while {user:user} {text} without a quorum"},
+    {WF__ALERT_KIND__COMMAND_CHANGE,
      "{?number=1}{id} is resolved. Superseded: {user:user} {text} without a quorum"},
     {WF__ALERT_KIND__COMMAND_CHANGE,
      "{to_users:user} commands {id}. Superseded: {user:user} {text} without a quorum"},

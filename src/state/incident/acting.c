@@ -14,6 +14,7 @@
 #include "state/core/events/events.h"
 #include "state/core/hooks.h"
 #include "state/core/incident_ids.h"
+#include "state/core/private_texts.h"
 #include "state/core/refuse.h"
 #include "state/incident/handoff.h"
 #include "state/incident/incident.h"
@@ -237,6 +238,26 @@ static bool still_applies(struct wf_op *op, const Wf__Incident *inc, const Wf__S
     return change->kind == KIND(WITHDRAW) || may_change_role(op, inc, change);
 }
 
+// The stakeholders of the higher severity were told, and must hear the end too. If the incident has become a
+// duplicate, the severity goes to the incident that was kept.
+static void pass_on_severity(struct wf_op *op, const Wf__Incident *inc, Wf__Severity severity)
+{
+    const Wf__Incident *survivor = wf_incident_survivor(&op->s->db, op->arena, inc);
+    Wf__NoQuorumPost *mark = op->no_quorum;
+    Wf__Incident raised = *inc;
+
+    raised.severity = severity;
+    if (severity < inc->severity)
+        op->s->hooks->audience_pass_on(op, &raised, survivor);
+    if (survivor->resolved_at || survivor->severity <= severity || wf_is_private(survivor))
+        return;
+    op->no_quorum = NULL; // the post's own event is the note in the duplicate
+    raise_severity(op,
+                   wf_incident_read(&op->s->db, op->arena, wf_incident_number(survivor->id), false),
+                   severity);
+    op->no_quorum = mark;
+}
+
 static void supersede(struct wf_op *op, const Wf__Incident *inc, const Wf__CommandChange *change)
 {
     bool agrees = is_about_role(change)         ? wf_acting_is_fulfilled(inc, change)
@@ -251,12 +272,8 @@ static void supersede(struct wf_op *op, const Wf__Incident *inc, const Wf__Comma
                                           : "That does not apply: the incident had changed.",
                                    *change->reason ? " Reason given: " : "",
                                    wf_arena_cut(op->arena, change->reason, WF_REASON_MAX)));
-    if (change->kind == KIND(SEVERITY) && change->severity < inc->severity) {
-        Wf__Incident raised = *inc; // its stakeholders were told, and must hear the end too
-        raised.severity = change->severity;
-        op->s->hooks->audience_pass_on(op, &raised,
-                                       wf_incident_survivor(&op->s->db, op->arena, inc));
-    }
+    if (change->kind == KIND(SEVERITY))
+        pass_on_severity(op, inc, change->severity);
     if (!agrees) // chat and stakeholders may have been told of the change
         wf_resend_later(op, WF_DUE_RESEND, inc->id, WF_RESEND_ALWAYS);
 }

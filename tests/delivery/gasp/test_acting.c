@@ -264,6 +264,19 @@ static void a_higher_severity_elsewhere_is_sent_again(void **state)
     assert_int_equal(open_calls(), 0);
 }
 
+static void a_duplicates_higher_severity_goes_to_the_kept_incident(void **state)
+{
+    (void)state;
+    declare_and_isolate();
+    ok("ricardo", "declare_incident", "'title':'Kept','severity':3");
+    ok("ricardo", "merge_incident", "'incident_id':'INC-1','into':'INC-2'");
+    post("ricardo", "update_incident", SEVERITY, 1);
+    run(15);
+    merge();
+    assert_int_equal(wf_incident_read(DB, ARENA, 2, false)->severity, 1);
+    assert_true(occurrences("incident.updated") > 0);
+}
+
 static void a_resolution_elsewhere_supersedes_and_pages_both(void **state)
 {
     (void)state;
@@ -339,6 +352,7 @@ int main(void)
         CASE(of_two_takeovers_the_first_to_be_merged_wins),
         CASE(the_same_result_on_both_sides_pages_nobody),
         CASE(a_higher_severity_elsewhere_is_sent_again),
+        CASE(a_duplicates_higher_severity_goes_to_the_kept_incident),
         CASE(a_resolution_elsewhere_supersedes_and_pages_both),
         CASE(a_removed_user_does_not_get_command),
         CASE(chat_needs_a_confirmation_and_keeps_its_meaning),
