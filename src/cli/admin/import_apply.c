@@ -114,8 +114,11 @@ static int overwrite(struct wf_cli *cli, const struct wf_import_merge *m)
 static void skip(struct wf_apply_plan *plan, const Wf__ImportedResource *r)
 {
     struct wf_section *contacts = wf_setup_section(plan->files, &wf__user_contacts__descriptor);
-    const char *why = strcmp(r->kind, "key") == 0
-                          ? "was removed here, or is still in its former service"
+    bool is_key = strcmp(r->kind, "key") == 0;
+    const char *why = is_key && r->exists
+                          ? "was not imported: the existing key with this name may have another "
+                            "secret, and then the sender is refused"
+                      : is_key ? "was removed here, or is still in its former service"
                       : r->status == WF__IMPORT_STATUS__REMOVED_HERE ? "was removed here"
                       : r->status == WF__IMPORT_STATUS__CHANGED_HERE ? "was changed here"
                       : r->live ? "differs, but its service is live"
@@ -127,22 +130,35 @@ static void skip(struct wf_apply_plan *plan, const Wf__ImportedResource *r)
         g_ptr_array_remove(contacts->items, g_hash_table_lookup(contacts->named, r->name));
 }
 
+// A service can be deleted only after the routes from and to it.
+static json_t *offer_service_removal(const struct wf_import_merge *m, const char *service)
+{
+    const GPtrArray *routes = wf_setup_section(m->cluster, &wf__route__descriptor)->items;
+    g_autoptr(GString) commands = g_string_new("");
+
+    for (unsigned i = 0; i < routes->len; i++) {
+        const Wf__Route *r = (void *)((struct wf_item *)routes->pdata[i])->m;
+        if (strcmp(r->service, service) == 0 || strcmp(r->to_service, service) == 0)
+            g_string_append_printf(commands, "watchfire route delete %s; ", r->name);
+    }
+    return json_sprintf(
+        "service %s is no longer part of the import. To delete it: %swatchfire service delete %s",
+        service, commands->str, service);
+}
+
 // The import removes no access by itself.
-static json_t *offer_removal(const Wf__ImportLeftover *l)
+static json_t *offer_removal(const struct wf_import_merge *m, const Wf__ImportLeftover *l)
 {
     if (strcmp(l->kind, "user") == 0)
-        return json_sprintf("user %s is no longer in the old pager, but still has access here. To "
-                            "offboard them: watchfire user remove %s --successor USER",
+        return json_sprintf("user %s is no longer active in the old pager, but still has access "
+                            "here. To offboard them: watchfire user remove %s --successor USER",
                             l->name, l->name);
     if (strcmp(l->kind, "key") == 0)
         return json_sprintf("integration \"%s\" of %s was disabled, removed or renamed in the old "
                             "pager, but its key still works here. To revoke it: watchfire key "
                             "delete %s",
                             l->name, l->service, l->key_id);
-    return json_sprintf(
-        "service %s is no longer part of the import. To delete it: watchfire service "
-        "delete %s",
-        l->name, l->name);
+    return offer_service_removal(m, l->name);
 }
 
 static void add_change(struct wf_diff *d, const Wf__ImportedResource *r, struct wf_item *item)
@@ -198,7 +214,7 @@ static int apply_merge(struct wf_cli *cli, struct wf_import_merge *m, void *unus
             add_change(&plan.diff, r, m->items->pdata[i]);
     }
     for (unsigned i = 0; i < m->leftovers->len; i++)
-        json_array_append_new(plan.kept, offer_removal(m->leftovers->pdata[i]));
+        json_array_append_new(plan.kept, offer_removal(m, m->leftovers->pdata[i]));
     if (wf_cli_for_people(cli)) {
         wf_cli_put_notes(cli->out, m->dump, cli->printer.width);
         wf_cli_put_schedule_comparison(cli, m);

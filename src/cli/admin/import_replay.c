@@ -27,7 +27,7 @@ struct tally {
     json_t *services; // see replay_evidence.h
 };
 
-static void count(struct tally *t, const Wf__ReplayedAlert *r)
+static void count(struct tally *t, const Wf__PastAlert *alert, const Wf__ReplayedAlert *r)
 {
     g_autoptr(GString) rules = g_string_new("");
 
@@ -43,6 +43,8 @@ static void count(struct tally *t, const Wf__ReplayedAlert *r)
     }
     if (*r->unimported_rule)
         g_string_append_printf(rules, ", %s in the old pager", r->unimported_rule);
+    if (!*alert->service && *alert->integration)
+        g_string_append_printf(rules, "the ID %s in the old pager", alert->integration);
     char *key = wf_arena_printf(t->a, "%s %s", r->cause, rules->str);
     struct group *g = g_hash_table_lookup(t->by_cause, key);
     if (!g) {
@@ -161,8 +163,8 @@ static int replay(struct wf_cli *cli, struct wf_import_merge *m, void *history)
         code = wf_cli_call(cli, &q.base, &response);
         const Wf__ReplayAlertsResponse *r = (void *)response;
         for (size_t i = 0; r && i < MIN(r->n_alerts, q.n_alerts); i++) {
-            count(&t, r->alerts[i]);
-            wf_cli_add_evidence(services, m->dump->report, q.alerts[i], r->alerts[i]);
+            count(&t, q.alerts[i], r->alerts[i]);
+            wf_cli_add_evidence(services, m, q.alerts[i], r->alerts[i]);
         }
         if (r && csv)
             fprintf(cli->out, "%s%s", sent == 0 ? r->csv_header : "", r->csv_rows);

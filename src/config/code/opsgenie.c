@@ -436,6 +436,14 @@ static char *tidied(struct wf_importer *im, const char *text)
     return g_strstrip(copy);
 }
 
+// A name in the file of keys may be a key, by mistake. No more than its beginning is shown.
+static const char *shown_name(struct wf_importer *im, const char *name)
+{
+    if (g_regex_match_simple("[0-9A-Fa-f-]{20}", name, 0, 0))
+        return wf_arena_printf(im->a, "%s...", wf_arena_cut(im->a, name, 4));
+    return wf_arena_cut(im->a, name, 20);
+}
+
 static void tidy_keys(struct wf_importer *im)
 {
     json_t *keys = given_keys(im);
@@ -446,21 +454,31 @@ static void tidy_keys(struct wf_importer *im)
         im->about = "integration keys";
         if (json_object_get(keys, name))
             wf_import_to_do(im, "\"%s\" is listed twice, and only its last key is imported",
-                            wf_arena_cut(im->a, name, 20));
+                            shown_name(im, name));
         json_object_set(keys, name, json_object_iter_value(i));
     }
 }
 
 // Takes an integration's key from those that were given: the API shows it only to who makes it.
+// Returns "" if there is none, and NULL after a note about an unusable one.
 static const char *key_of(struct wf_importer *im, json_t *v, json_t *details)
 {
     const char *id = wf_dump_text(v, "id");
     const char *by = json_object_get(given_keys(im), id) ? id : tidied(im, wf_dump_text(v, "name"));
-    const char *key = json_string_value(json_object_get(given_keys(im), by));
-    if (!key)
+    json_t *given = json_object_get(given_keys(im), by);
+    if (!given)
         return wf_dump_text(details, "apiKey");
-    key = tidied(im, key);
+    const char *key = json_is_string(given) ? tidied(im, json_string_value(given)) : NULL;
     json_object_del(given_keys(im), by);
+    if (!key) {
+        wf_import_to_do(im, "its key in the file of integration keys must be a string in quotes");
+        return *wf_dump_text(details, "apiKey") ? wf_dump_text(details, "apiKey") : NULL;
+    }
+    char *slot = wf_arena_printf(im->a, "given key/%s", key);
+    const char *other = g_hash_table_lookup(im->things, slot);
+    if (other && *key)
+        wf_import_to_do(im, "%s has the same key: correct the file of integration keys", other);
+    g_hash_table_insert(im->things, slot, wf_arena_text(im->a, im->about));
     return key;
 }
 
@@ -469,8 +487,10 @@ static void remark_on_keys_left(struct wf_importer *im)
     json_t *keys = given_keys(im);
     im->about = "integration keys";
     for (void *i = json_object_iter(keys); i; i = json_object_iter_next(keys, i))
-        wf_import_to_do(im, "\"%s\" is left out: no such integration was imported",
-                        wf_arena_cut(im->a, json_object_iter_key(i), 20)); // it may be a key
+        wf_import_to_do(im,
+                        "\"%s\" is left out: no such integration was imported. Each entry has the "
+                        "integration's name first, and then its key",
+                        shown_name(im, json_object_iter_key(i)));
 }
 
 // An integration with suppressNotifications records alerts and notifies nobody, as a service without
@@ -529,12 +549,12 @@ static void read_integration(const struct wf_opsgenie_changes *changes, json_t *
         owner = suppressed_service(im, owner);
     wf_import_sender(im, id, owner->name, wf_dump_is(v, "type", "Heartbeat") ? "" : name);
     const char *secret = key_of(im, v, details);
-    Wf__HashedKey *key = *secret ? wf_import_key(im, owner->name, name, secret) : NULL;
+    Wf__HashedKey *key = secret && *secret ? wf_import_key(im, owner->name, name, secret) : NULL;
     if (key && !team) {
         key->scopes = any_heartbeat;
         key->n_scopes = 1;
     }
-    if (!*secret)
+    if (secret && !*secret)
         wf_import_to_do(im,
                         "Opsgenie does not show its key: add it to the file of integration keys");
     if (!wf_opsgenie_takes_alert_api(v))

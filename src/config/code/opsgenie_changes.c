@@ -3,19 +3,23 @@
 // the changed alerts, so the replay cannot compare an alert that one of them may have changed.
 #include <string.h>
 
+#include "base/text/words.h"
 #include "config/code/opsgenie_changes.h"
+
+#define CUT_MESSAGE ".{125,}" // Opsgenie cuts a message after 130 characters
 
 // One change that a rule makes.
 struct effect {
     const char *label;                   // as in UnimportedRule
     struct wf_import_condition evidence; // holds for the alert afterwards
     bool only_adds;                      // what the label contained, it still contains
+    bool drops;                          // it removes the values that the sender sent
 };
 
 static void add_effect(GArray *effects, const char *label, struct wf_import_condition evidence,
                        bool only_adds)
 {
-    struct effect e = {label, evidence, only_adds};
+    struct effect e = {label, evidence, only_adds, false};
     g_array_append_val(effects, e);
 }
 
@@ -70,7 +74,7 @@ static void read_effects(struct wf_importer *im, json_t *v, const Wf__Service *s
     }
     for (size_t i = 0; i < G_N_ELEMENTS(drops); i++)
         if (wf_dump_is(v, drops[i][0], "true"))
-            add_effect(out, drops[i][1], none, false);
+            g_array_append_vals(out, &(struct effect){drops[i][1], none, .drops = true}, 1);
     const char *priority = *custom ? custom : wf_dump_text(v, "priority");
     if (*priority && strcmp(priority, "{{priority}}") != 0) {
         json_auto_t *test = json_pack("{ss ss ss}", "field", "priority", "operation", "equals",
@@ -91,23 +95,57 @@ static void read_effects(struct wf_importer *im, json_t *v, const Wf__Service *s
                 add_effect(out, "responder", has_responder(im, responder), true);
 }
 
-// True if the condition may have held before these changes, and no longer does.
-static bool is_spoiled(json_t *condition, const GArray *effects)
+// True if the condition may have held before these changes, and no longer does. With survives_additions,
+// changes that only add to a label do not count.
+static bool is_spoiled(json_t *condition, const GArray *effects, bool survives_additions)
 {
     const char *label =
         wf_dump_is(condition, "field", "priority") ? "severity" : wf_opsgenie_label(condition);
-    bool contains =
-        wf_dump_is(condition, "operation", "contains") && !wf_dump_is(condition, "not", "true");
     bool is_detail = wf_dump_is(condition, "field", "extra-properties") ||
                      wf_dump_is(condition, "field", "details");
 
     for (unsigned i = 0; i < effects->len; i++) {
         const struct effect *e = &g_array_index(effects, struct effect, i);
-        if ((*e->label ? strcmp(e->label, label) == 0 : is_detail) && !(e->only_adds && contains))
+        if ((*e->label ? strcmp(e->label, label) == 0 : is_detail) &&
+            !(e->only_adds && survives_additions))
             return true;
     }
     return strcmp(label, "responder") == 0 || strcmp(label, "source") == 0 ||
            wf_dump_is(condition, "isNot", "true");
+}
+
+// Matches at least the alerts in the history that met the condition when its rule ran.
+static struct wf_import_condition condition_afterwards(const struct wf_opsgenie_changes *c,
+                                                       json_t *v, const GArray *effects)
+{
+    const char *operation = wf_dump_text(v, "operation");
+    bool is_message = wf_dump_is(v, "field", "message");
+    bool finds_text =
+        !wf_dump_is(v, "not", "true") &&
+        wf_word_among(operation, is_message ? "contains equals starts-with ends-with" : "contains");
+
+    if (is_spoiled(v, effects, finds_text) || is_spoiled(v, c->of_policies, finds_text))
+        return wf_when_constant(true);
+    if (!is_message || !(is_spoiled(v, effects, false) || is_spoiled(v, c->of_policies, false)))
+        return wf_opsgenie_widest_condition(c->im, v);
+    // The message has grown, so the text is anywhere in it, or was cut off.
+    struct wf_label_test anywhere = {"summary", wf_dump_text(v, "expectedValue"),
+                                     WF_COMPARE_CONTAINS, .any_case = true};
+    struct wf_label_test cut = {"summary", CUT_MESSAGE, .how = WF_COMPARE_REGEX};
+    return wf_when_widest(
+        wf_when_combine(c->im, false, wf_when_label(c->im, anywhere), wf_when_label(c->im, cut)));
+}
+
+// True if the rule replaces a label's values with its own, which then show where it has applied. A later
+// rule that drops those values again leaves its own doubt.
+static bool is_replacement(const struct effect *e, const GArray *effects)
+{
+    for (unsigned i = 0; e->drops && i < effects->len; i++) {
+        const struct effect *other = &g_array_index(effects, struct effect, i);
+        if (other->only_adds && strcmp(other->label, e->label) == 0)
+            return true;
+    }
+    return false;
 }
 
 // Records the effects of a rule that applies to the alerts within its scope and its filter.
@@ -121,13 +159,12 @@ static void add_rule(const struct wf_opsgenie_changes *c, Wf__UnimportedRule rul
     struct wf_import_condition when = wf_when_constant(all);
 
     WF_DUMP_EACH (v, effects->len > 0 && strcmp(type, "match-all") != 0 ? conditions : NULL)
-        when = wf_when_combine(c->im, all, when,
-                               is_spoiled(v, effects) || is_spoiled(v, c->of_policies)
-                                   ? wf_when_constant(true)
-                                   : wf_opsgenie_widest_condition(c->im, v));
+        when = wf_when_combine(c->im, all, when, condition_afterwards(c, v, effects));
     when = wf_when_combine(c->im, true, scope, wf_when_widest(when));
     for (unsigned i = 0; i < effects->len; i++) {
         const struct effect *e = &g_array_index(effects, struct effect, i);
+        if (is_replacement(e, effects))
+            continue;
         rule.label = e->label;
         rule.changes_responders = strcmp(e->label, "responder") == 0;
         wf_import_unimported_rule(c->im, rule, when, e->evidence);

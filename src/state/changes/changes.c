@@ -383,7 +383,9 @@ static void change_resource(struct part *p)
 
 static void change(struct part *p)
 {
-    if (p->key || p->contacts || p->action)
+    bool has_key = p->key && p->record && wf_import_has_key(&p->op, p->key);
+
+    if (!has_key && (p->key || p->contacts || p->action))
         change_resource(p);
     if (p->record && wf_fits(&p->op))
         wf_import_record_store(&p->op, p->record);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/changes/import_records.h"
 
+#include <string.h>
+
 #include "state/core/db/rows.h"
 #include "state/core/queries/page.h"
 #include "state/core/queries/reader.h"
@@ -17,6 +19,23 @@ void wf_import_record_store(struct wf_op *op, const Wf__ImportRecord *record)
 {
     wf_marks_drop(&op->s->db, WF_MARK_IMPORTED, record->source);
     wf_mark_set(&op->s->db, WF_MARK_IMPORTED, record->source, record->name, record->fingerprint);
+}
+
+bool wf_import_has_key(struct wf_op *op, const Wf__HashedKey *key)
+{
+    struct wf_db *db = &op->s->db;
+    bool found = false;
+
+    if (!wf_has_schema(op, WF_SCHEMA_7))
+        return false;
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT doc FROM routing_keys WHERE secret_hash = ? AND service = ?", "bs",
+                    key->sha256.data, key->sha256.len, key->service);
+    while (wf_db_next(db, q)) {
+        const Wf__RoutingKey *stored = wf_row_doc(db, op->arena, &wf__routing_key__descriptor, q);
+        found = stored && strcmp(stored->name, key->name) == 0;
+    }
+    return found;
 }
 
 int wf_query_import_records(struct wf_state_reader *r, const Wf__ListImportRecordsRequest *q,

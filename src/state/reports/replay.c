@@ -32,7 +32,7 @@ static const wf_unix_ms LAST = INT64_MAX - 1; // for a doubt that any difference
     X(MORE_URGENT, OTHER_TIME, "The alert had low urgency, and would now wake somebody.") \
     X(LESS_URGENT, OTHER_TIME, "The alert was urgent, and would now wake nobody.") \
     X(INCOMPLETE, UNKNOWN, "The history lacks the alert's content or whom it paged.") \
-    X(NO_SERVICE, UNKNOWN, "The alert did not come from an integration whose service exists here.") \
+    X(NO_SERVICE, UNKNOWN, "The alert has no integration, its integration was disabled or removed in the old pager, or its service does not exist here.") \
     X(NO_TIMELINE, UNKNOWN, "The history does not say who was on call in this schedule.") \
     X(UNKNOWN_PERSON, UNKNOWN, "Somebody who was paged or on call is not in the dump.") \
     X(TOO_SHORT, UNKNOWN, "The alert ended just as its first page was due.") \

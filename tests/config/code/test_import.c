@@ -241,7 +241,7 @@ static void rules_that_change_alerts_are_recorded(void **state)
         {ALERT_POLICY("'field':'priority','operation':'equals','expectedValue':'P3'",
                       "'priority':'P1'"),
          "changes [severity] if severity='critical';"},
-        {ALERT_POLICY(MESSAGE("equals"), "'message':'! {{message}}'"), "changes [summary] if;"},
+        {ALERT_POLICY(MESSAGE("equals"), "'message':'down'"), "changes [summary] if;"},
         {ALERT_POLICY(MESSAGE("contains"), "'message':'! {{message}}'"), "[summary] if summary=~"},
         {ALERT_POLICY(MESSAGE("sounds-like"), "'tags':['a']"), "[tags] if tags=~'(?i)a';"},
         {OG_TEAM OG("policies/alert", "'enabled':true"), "changes [responder] if;"},
@@ -258,6 +258,60 @@ static void rules_that_change_alerts_are_recorded(void **state)
         assert_has(imported(cases[i][0]), cases[i][1]);
     assert_lacks(imported(OG_TEAM OG("policies/alert", "'enabled':false")), "changes [");
     assert_lacks(imported(ALERT_POLICY(MESSAGE("equals"), "'message':'{{message}}'")), "changes [");
+}
+
+static void a_replacement_leaves_doubt_only_where_it_shows(void **state)
+{
+#define ALIAS "'field':'alias','operation':'starts-with','expectedValue':'pg'"
+    const char *text = imported(ALERT_POLICY(
+        ALIAS, "'ignoreOriginalResponders':true,'responders':[{'type':'team','id':'x'}]"));
+    (void)state;
+    assert_has(text, "changes [responder] if responder=~");
+    assert_lacks(text, "changes [responder] if;");
+    assert_lacks(imported(ALERT_POLICY(ALIAS, "'ignoreOriginalTags':true,'tags':['a']")),
+                 "changes [tags] if;");
+    // Without a known replacement, any alert may have lost its responders.
+    assert_has(imported(ALERT_POLICY(ALIAS, "'ignoreOriginalResponders':true,'tags':['a']")),
+               "changes [responder] if;");
+    assert_has(imported(ALERT_POLICY(
+                   ALIAS, "'ignoreOriginalResponders':true,'responders':[{'id':'unknown'}]")),
+               "changes [responder] if;");
+}
+
+static void a_prefix_does_not_hide_the_message(void **state)
+{
+#define WITH_TEAM_POLICY(condition, message)                                                       \
+    ALERT_POLICY(condition, "'priority':'P1'")                                                     \
+    OG("policies/alert?teamId=x", "'enabled':true")                                                \
+    OG("policies/x?teamId=x", "'message':'" message "'")
+    static const char *const any_message = "changes [severity] if severity='critical';";
+    const char *text = imported(WITH_TEAM_POLICY(MESSAGE("starts-with"), "[a] {{message}}"));
+    (void)state;
+    assert_lacks(text, any_message);
+    assert_has(text, "changes [severity] if summary=~'(?i).*db.*' severity='critical';");
+    assert_has(text, "changes [severity] if summary=~'.{125,}' severity='critical';");
+    assert_has(imported(WITH_TEAM_POLICY(MESSAGE("starts-with"), "down")), any_message);
+    assert_has(imported(WITH_TEAM_POLICY(MESSAGE("matches"), "[a] {{message}}")), any_message);
+    assert_has(imported(WITH_TEAM_POLICY(MESSAGE("contains") ",'not':true", "[a] {{message}}")),
+               any_message);
+}
+
+static void mistakes_in_the_file_of_keys_are_explained(void **state)
+{
+#define SECRET "01234567-89ab-cdef-0123-456789abcdef"
+#define KEYS(entries)                                                                              \
+    OG_TEAM LINE(                                                                                  \
+        "/v2/integrations", "data",                                                                \
+        "[{'id':'1','name':'a','teamId':'x'},{'id':'2','name':'b','teamId':'x'}]") "{'path':'/"    \
+                                                                                   "keys','"       \
+                                                                                   "answer':"      \
+                                                                                   "{" entries     \
+                                                                                   "}}\n"
+    (void)state;
+    assert_has(imported(KEYS("'" SECRET "':'a'")), "'0123...' is left out");
+    assert_has(imported(KEYS("'a':5")), "must be a string in quotes");
+    assert_lacks(imported(KEYS("'a':5")), "no such integration");
+    assert_has(imported(KEYS("'a':'" SECRET "','b':'" SECRET "'")), "'a' has the same key");
 }
 
 static void the_phone_replaces_the_app_of_oncall(void **state)
@@ -402,6 +456,9 @@ int main(void)
         cmocka_unit_test(a_dump_of_error_responses_fails),
         cmocka_unit_test(a_narrowed_rule_is_followed_by_no_suppression),
         cmocka_unit_test(rules_that_change_alerts_are_recorded),
+        cmocka_unit_test(a_replacement_leaves_doubt_only_where_it_shows),
+        cmocka_unit_test(a_prefix_does_not_hide_the_message),
+        cmocka_unit_test(mistakes_in_the_file_of_keys_are_explained),
         cmocka_unit_test(the_phone_replaces_the_app_of_oncall),
         cmocka_unit_test(steps_after_a_repeat_keep_their_time),
         cmocka_unit_test(layers_keep_their_time_zones),

@@ -15,6 +15,7 @@ import time
 from harness.lib import Cli, Cluster, check, step
 from harness.opsgenie_account import DAY, NOW, Account, id_of, key_of
 from harness.pages import Pager
+from harness.waiting import wait_for
 
 
 def to(*teams):
@@ -100,8 +101,45 @@ def missing_key(account):
     failing = {name for name, service in services.items() if service["missingKeys"]}
     check(failing == {"inbox-of-app-and-db", "app", "db", "web"} and not services["db"]["passed"], str(services))
     check('the integration "Shared" has no key here' in " ".join(replay().split()), replay())
-    imports(*account.integrations)
     cli.ok("route", "create", "by-name", "--service", "inbox", "--match", "responder=Databases", "--to", "db")
+
+
+def import_key(integration, secret, *flags):
+    keys.write_text(json.dumps({integration: secret}))
+    return cli.ok("import", "apply", "opsgenie", str(dump), "--keys", str(keys), "-y", *flags)
+
+
+def keys_named(name):
+    return [key["id"] for key in pager.call("ServiceService/ListRoutingKeys")["keys"] if key["name"] == name]
+
+
+def namesake_key():
+    step("a new key with the integration's name is no evidence until it is used")
+    secret = pager.call("ServiceService/CreateRoutingKey", service="inbox-of-app-and-db", name="Shared")["secret"]
+    said = " ".join(replay().split())
+    check('the key "Shared" was never used' in said and "--import" in said, said)
+    pager.post("/v2/alerts?apiKey=" + secret, {"message": "hello"})
+    wait_for("the key to count", lambda: "never used" not in " ".join(replay().split()), 60)
+    step("an import does not take that key for the one in its file")
+    check("key/Shared was not imported" in import_key("Shared", key_of("Shared")), "the import is silent")
+    import_key("Shared", secret, "--overwrite", "key/Shared")
+    check(len(keys_named("Shared")) == 1, "the service has the same key twice")
+
+
+def corrected_key():
+    step("a corrected key is added")
+    said = import_key("Shared", key_of("Shared"))
+    check("+ key Shared" in said and "stays valid" in said, said)
+    pager.post("/v2/alerts?apiKey=" + key_of("Shared"), {"message": "hello"})
+    check("Nothing to change" in import_key("Shared", key_of("Shared")), "it is added again")
+
+
+def repeated_alerts(account):
+    step("an alert that the history has twice counts once")
+    *lines, last = history.read_text().splitlines()
+    lines += [line for line in lines if "alert" in json.loads(line)]
+    history.write_text("\n".join([*lines, json.dumps(json.loads(last) | {"lines": len(lines)})]) + "\n")
+    check(json.loads(replay("--json"))["alerts"] == len(account.past), "alerts count twice")
 
 
 def evidence():
@@ -166,6 +204,9 @@ with Cluster(1) as c, Account() as account:
     fill(account)
     export(account, "dash")
     missing_key(account)
+    namesake_key()
+    corrected_key()
+    repeated_alerts(account)
     for name in sum(account.teams.values(), []):
         pager.person(name)
     step("no alert is the same untruly, and none differs falsely")

@@ -43,40 +43,48 @@ static void find_departed(struct wf_import_merge *m, const GList *records,
     }
 }
 
-// True if an import has created the key. Before 0.6.0, records did not identify a key's name.
-static bool is_imported(struct wf_import_merge *m, const GList *records, const Wf__RoutingKey *key)
+// Before 0.6.0, records did not identify a key's name.
+bool wf_import_merge_imported_key(struct wf_import_merge *m, const char *service, const char *name)
 {
+    g_autoptr(GList) records = g_hash_table_get_values(m->records);
     Wf__HashedKey hashed = WF__HASHED_KEY__INIT;
 
-    hashed.name = key->name;
+    hashed.name = name;
     int64_t fingerprint = wf_imported_fingerprint(m->dump, &hashed.base, m->now);
     for (const GList *l = records; l; l = l->next) {
         const Wf__ImportRecord *r = l->data;
         if (r->fingerprint == fingerprint && is_of_kind(m, r, "key") &&
-            (strcmp(r->name, key->service) == 0 ||
+            (strcmp(r->name, service) == 0 ||
              !wf_setup_find(m->cluster, &wf__service__descriptor, r->name)))
             return true;
     }
     return false;
 }
 
-static void match_key(struct wf_import_merge *m, const GList *records, const Wf__RoutingKey *key)
+static void match_key(struct wf_import_merge *m, const Wf__RoutingKey *key)
 {
     const Wf__ImportReport *report = m->dump->report;
     g_autofree char *item = g_strdup_printf("%s of %s", key->name, key->service);
     bool in_use = wf_setup_find(m->dump, &wf__hashed_key__descriptor, item), disabled = false;
+    bool imported = wf_import_merge_imported_key(m, key->service, key->name);
 
     for (size_t i = 0; i < report->n_names; i++) {
         Wf__ImportedName *n = report->names[i];
         if (!*n->old_name || strcmp(n->name, key->service) != 0 ||
             g_ascii_strcasecmp(n->old_name, key->name) != 0)
             continue;
-        n->key_id = key->id;
         in_use = true;
+        if (*n->key_id && !key->last_used_at) // of several keys with the name, a used one counts
+            continue;
+        n->key_id = key->id;
+        if (imported || key->last_used_at)
+            g_hash_table_remove(m->with_unused_key, n);
+        else
+            g_hash_table_add(m->with_unused_key, n);
     }
     for (size_t i = 0; i < report->n_disabled_integrations; i++)
         disabled |= g_ascii_strcasecmp(report->disabled_integrations[i], key->name) == 0;
-    if (!in_use && (disabled || is_imported(m, records, key)))
+    if (!in_use && (disabled || imported))
         add_leftover(m, "key", key->name, key);
 }
 
@@ -86,6 +94,6 @@ void wf_import_merge_leftovers(struct wf_import_merge *m)
 
     find_departed(m, records, &wf__user__descriptor);
     for (unsigned i = 0; i < m->keys->len; i++)
-        match_key(m, records, m->keys->pdata[i]);
+        match_key(m, m->keys->pdata[i]);
     find_departed(m, records, &wf__service__descriptor);
 }

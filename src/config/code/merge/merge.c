@@ -78,6 +78,21 @@ static void set_config(struct wf_import_merge *m, Wf__Change *c, const struct wf
     *(ProtobufCMessage **)wf_field_at(&c->config->base, item->section->word) = item->m;
 }
 
+// The service has a key with this name, but no import has stored this secret, and the cluster shows no
+// secrets. The change adds the key, unless the service turns out to have it. It revokes nothing.
+static void offer_key(struct wf_import_merge *m, Wf__ImportedResource *r, const Wf__HashedKey *key)
+{
+    bool corrected = wf_import_merge_imported_key(m, key->service, key->name);
+
+    r->status = corrected ? STATUS(CHANGED_THERE) : STATUS(DIFFERS);
+    r->recommended = corrected;
+    r->exists = !corrected;
+    r->diff = corrected ? "    An earlier import had another key with this name, which stays valid "
+                          "until you delete it.\n"
+                        : "    This key is added, unless the existing key with this name is the "
+                          "same.\n";
+}
+
 // c creates the item, and becomes the change that it needs.
 static void compare(struct wf_import_merge *m, struct wf_item *item, Wf__Change *c)
 {
@@ -91,6 +106,10 @@ static void compare(struct wf_import_merge *m, struct wf_item *item, Wf__Change 
     if (!stored) {
         r->status = record ? STATUS(REMOVED_HERE) : STATUS(NEW);
         r->recommended = !record;
+        return;
+    }
+    if (c->key && !record) {
+        offer_key(m, r, c->key);
         return;
     }
     if (*wf_field_text(stored, "owner_team") && !*wf_field_text(item->m, "owner_team"))
@@ -222,6 +241,7 @@ bool wf_import_merge(struct wf_import_merge *m)
     m->items = g_ptr_array_new();
     m->schedules = g_ptr_array_new();
     m->leftovers = g_ptr_array_new();
+    m->with_unused_key = g_hash_table_new(NULL, NULL);
     m->keys = g_ptr_array_new();
     m->accounts = g_hash_table_new(g_str_hash, g_str_equal);
     m->records = g_hash_table_new(g_str_hash, g_str_equal);
@@ -256,6 +276,7 @@ void wf_import_merge_free(struct wf_import_merge *m)
     g_hash_table_unref(m->records);
     g_hash_table_unref(m->accounts);
     g_ptr_array_unref(m->keys);
+    g_hash_table_unref(m->with_unused_key);
     g_ptr_array_unref(m->leftovers);
     g_ptr_array_unref(m->schedules);
     g_ptr_array_unref(m->items);

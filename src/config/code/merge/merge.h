@@ -27,6 +27,8 @@ struct wf_import_merge {
     // Of the schedules, without the derived ones, which come last and have no timeline in the old pager.
     unsigned compared, agreeing;
     GPtrArray *leftovers; // Wf__ImportLeftover
+    // The report's Wf__ImportedName whose key was neither imported nor ever used. Only its name fits.
+    GHashTable *with_unused_key;
 
     // For this folder.
     GPtrArray *keys;      // Wf__RoutingKey
@@ -55,7 +57,9 @@ bool wf_import_merge_read_cluster(struct wf_import_merge *m);
 bool wf_import_merge_read_schedules(struct wf_import_merge *m);
 // names.c: renames the dump's resources, and drops the contacts of accounts that are in use.
 void wf_import_merge_names(struct wf_import_merge *m);
-// leftovers.c: fills leftovers, and sets key_id in the report's names.
+// leftovers.c: true if an import has created a key with that name in that service.
+bool wf_import_merge_imported_key(struct wf_import_merge *m, const char *service, const char *name);
+// leftovers.c: fills leftovers and with_unused_key, and sets key_id in the report's names.
 void wf_import_merge_leftovers(struct wf_import_merge *m);
 
 #endif
