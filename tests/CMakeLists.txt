@@ -83,6 +83,12 @@ foreach(story ${stories})
   add_test(NAME api.company_${name} COMMAND $<TARGET_FILE:test_api_company> --story ${story})
   set_tests_properties(api.company_${name} PROPERTIES LABELS unit)
 endforeach()
+file(GLOB stories CONFIGURE_DEPENDS api/company/incidents/stories/*.txt)
+foreach(story ${stories})
+  get_filename_component(name ${story} NAME_WE)
+  add_test(NAME api.company_${name} COMMAND $<TARGET_FILE:test_api_company> --stories incidents --story ${story})
+  set_tests_properties(api.company_${name} PROPERTIES LABELS unit)
+endforeach()
 
 # The pager's behaviours stand side by side, also those that need the senders or the front.
 target_link_libraries(test_state_paging_faults PRIVATE wf_notify)

@@ -152,6 +152,30 @@ static void merge_superseded(struct wf_op *op, const Wf__Incident *inc, Wf__Stat
     post->url = wf_story_url(op, current);
 }
 
+// True if subscribers may have got an older post after this one, because of another server's spool.
+static bool was_resent_meanwhile(struct wf_op *op, uint64_t story)
+{
+    enum { READ_MAX = 64 };
+    struct wf_db *db = &op->s->db;
+    int recent = 0;
+
+    if (!wf_has_schema(op, WF_SCHEMA_7))
+        return false;
+    sqlite3_stmt *q = wf_db_query( // the rows that resend() adds
+        db,
+        "SELECT doc FROM bulletins WHERE story = -1 AND length(doc) > 0 ORDER BY id DESC LIMIT ?",
+        "i", (int64_t)READ_MAX);
+    bool found = false;
+    while (wf_db_next(db, q)) {
+        const Wf__Bulletin *row = wf_row_doc(db, op->arena, &wf__bulletin__descriptor, q);
+        if (!row || row->at_ms < wf_when(op))
+            continue;
+        recent++;
+        found |= row->resends && row->story == story;
+    }
+    return found || recent == READ_MAX; // when in doubt, send a repeat
+}
+
 void wf_story_post_spooled(struct wf_op *op, const Wf__Incident *inc, Wf__StatusPost *post)
 {
     struct wf_db *db = &op->s->db;
@@ -173,7 +197,8 @@ void wf_story_post_spooled(struct wf_op *op, const Wf__Incident *inc, Wf__Status
         op->result.post->view = b->view;
         op->result.post->component_groups = b->groups;
         op->result.post->n_component_groups = b->view ? b->n_groups : 0;
-    } else if (b->story != given || wf_mark(db, WF_MARK_RESEND, inc->id, "") == WF_RESEND_ALWAYS) {
+    } else if (b->story != given || wf_mark(db, WF_MARK_RESEND, inc->id, "") == WF_RESEND_ALWAYS ||
+               was_resent_meanwhile(op, given)) {
         lead_to(op, given, b);
     }
 }

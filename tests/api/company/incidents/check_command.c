@@ -74,6 +74,19 @@ static void check_severity(const struct action *a, Wf__Severity raised)
             inc->severity);
 }
 
+// Watchfire never pages a viewer, who could not respond.
+static bool is_viewer(const char *user)
+{
+    bool viewer = false;
+
+    EACH_ACTION (a) {
+        const Wf__GrantRoleRequest *grant = AS(a, GrantRole, grant_role);
+        if (grant && !a->lost && g_str_equal(grant->name, user))
+            viewer = grant->role == WF__ROLE__VIEWER;
+    }
+    return viewer;
+}
+
 void check_merged_change(const struct action *a, const Wf__Event *e,
                          const Wf__ListEventsResponse *events)
 {
@@ -101,7 +114,8 @@ void check_merged_change(const struct action *a, const Wf__Event *e,
     if (same_result || may_be_rejected(a))
         return;
     expect_page("command/superseded-unnoticed", a->author, a->incident);
-    expect_page("command/superseded-unnoticed", inc->commander, a->incident);
+    if (!is_viewer(inc->commander))
+        expect_page("command/superseded-unnoticed", inc->commander, a->incident);
 }
 
 void check_raised_severities(void)
