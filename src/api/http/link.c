@@ -245,6 +245,7 @@ static int put_page(struct wf_visit *v, const struct wf_err *err)
     view.clock.zone = wf_zone_named(held ? beside.time_zone : NULL);
     view.delivery = d;
     view.console = console_url(v);
+    view.no_quorum = v->spooled || !v->current;
     set_notice(v, err, &view);
     if (!acts(v) && v->head.query && strcmp(v->head.query, WF_LINK_RUNBOOK) == 0 &&
         wf_link_shows_runbook(&view))

@@ -635,8 +635,18 @@ static void put_command_button(struct page *p)
 {
     const Wf__Incident *inc = p->b->incident;
     const Wf__RoleOffer *offer = inc ? inc->roles[0]->offer : NULL;
+    bool is_next = !inc || (offer && strcmp(offer->to, p->page->user) == 0);
 
-    if (!inc || (offer && strcmp(offer->to, p->page->user) == 0)) {
+    if (is_next && p->v->no_quorum) {
+        open_console_link(p, "go huge");
+        wf_buf_printf(p->out,
+                      "%s in the console</a><p class=\"dim\">This server has no quorum, so this "
+                      "page cannot %s. The console can.</p>",
+                      inc ? "Take command" : "Declare",
+                      inc ? "give you command" : "declare an incident");
+        return;
+    }
+    if (is_next) {
         open_button(p, WF_LINK_TAKE_COMMAND, "go huge");
         put(p, inc ? "Take command of " : "Declare incident", inc ? inc->id : "", NAME,
             "</button>");

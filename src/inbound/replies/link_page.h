@@ -16,6 +16,7 @@ struct wf_link_view {
     const char *notice;  // stands above the alert, unless it is NULL or ""
     bool warning;        // the notice is bad news
     bool tapped;         // the page is the response to a button
+    bool no_quorum;      // this server cannot reach a majority
 };
 
 // Appends the page. Buttons post "do=WORD" to the page's own address.

@@ -15,6 +15,7 @@ static Wf__Alert alert;
 static Wf__Page page;
 static struct wf_beside beside;
 static struct wf_buf out;
+static bool no_quorum;
 
 static int make(void **state)
 {
@@ -23,6 +24,7 @@ static int make(void **state)
     wf__alert__init(&alert);
     wf__page__init(&page);
     beside = (struct wf_beside){0};
+    no_quorum = false;
     alert.signal = &says;
     alert.service = "runtime";
     page.kind = WF__PAGE_KIND__ALERT;
@@ -49,7 +51,8 @@ static bool shows(const char *words)
                                               .beside = &beside,
                                               .clock.now = 420000,
                                               .console = page.text,
-                                              .notice = page.text});
+                                              .notice = page.text,
+                                              .no_quorum = no_quorum});
     const char *html = wf_buf_cstr(&out);
     assert_non_null(html);
     return html && strstr(html, words);
@@ -222,12 +225,32 @@ static void the_worst_alert_is_escaped_and_fits(void **state)
     assert_true(shows("Runbook<dd>&lt;x") && shows(">Acknowledge all<") && shows("</html>"));
 }
 
+static void without_a_quorum_a_commander_is_sent_to_the_console(void **state)
+{
+    Wf__PagedPerson you = WF__PAGED_PERSON__INIT, *people = &you;
+
+    (void)state;
+    you.answer = WF__ANSWER__ACKNOWLEDGE;
+    alert.people = &people;
+    alert.n_people = 1;
+    alert.id = "ALT-2";
+    alert.service = "";
+    alert.for_commander = true;
+    alert.requested_by = "sam";
+    assert_true(shows(">Declare incident</button>"));
+    no_quorum = true;
+    assert_false(shows("value=\"take\""));
+    assert_true(shows("no quorum") && shows("href=\"/alerts/ALT-2\">Declare in the console<"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(buttons_follow_the_alert, make, end),
         cmocka_unit_test_setup_teardown(alerts_that_the_buttons_leave_out_are_listed, make, end),
         cmocka_unit_test_setup_teardown(a_reminder_has_one_button, make, end),
+        cmocka_unit_test_setup_teardown(without_a_quorum_a_commander_is_sent_to_the_console, make,
+                                        end),
         cmocka_unit_test_setup_teardown(a_call_by_hand_has_its_own_answers, make, end),
         cmocka_unit_test_setup_teardown(watchfires_own_pages_look_like_what_they_are, make, end),
         cmocka_unit_test_setup_teardown(a_large_but_usual_alert_is_shown_whole, make, end),

@@ -113,22 +113,46 @@ bool wf_commander_has_declared(struct wf_op *op, const Wf__Alert *request, const
            wf_timestamp_ms(inc->declared_at) >= wf_timestamp_ms(request->triggered_at);
 }
 
+// Returns why the user's link to an open request gives no command, or NULL.
+static const char *why_no_command(struct wf_op *op, const Wf__Alert *request,
+                                  const Wf__Alert *subject, const char *user)
+{
+    const Wf__PagedPerson *p = wf_alert_person(request, user);
+    Wf__Answer answer = p ? p->answer : WF__ANSWER__UNSPECIFIED;
+    // The request learns of its alert's incident a moment later.
+    const Wf__Incident *inc = incident_of(op, *request->incident_id ? request : subject);
+
+    if (inc && inc->resolved_at &&
+        (*request->incident_id ||
+         wf_timestamp_ms(inc->resolved_at) >= wf_timestamp_ms(request->triggered_at)))
+        return wf_arena_printf(op->arena, "%s is already %s", inc->id,
+                               *inc->duplicate_of ? "merged" : "resolved");
+    if (answer == WF__ANSWER__ESCALATE)
+        return "you have declined this request";
+    if (answer != WF__ANSWER__ACKNOWLEDGE && *request->acknowledged_by &&
+        strcmp(request->acknowledged_by, user) != 0)
+        return wf_arena_printf(op->arena, "%s has accepted this request",
+                               wf_display_name(op, request->acknowledged_by));
+    return NULL;
+}
+
 void wf_commander_take_command(struct wf_op *op, int64_t request, const Wf__Contact *contact)
 {
     const Wf__Alert *m = wf_alert_read(&op->s->db, op->arena, request);
     const Wf__Alert *subject = m ? wf_commander_subject(&op->s->db, op->arena, m) : NULL;
     Wf__Command *cmd;
 
-    if (op->spooled || !subject || m->resolved_at) {
-        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_PAGE_EXPIRED, "%s: use the console",
-                  op->spooled ? "a link cannot take command without a quorum"
-                              : "this is not an open request for a commander");
+    const char *why = op->spooled                  ? "a link cannot take command without a quorum"
+                      : !subject || m->resolved_at ? "this is not an open request for a commander"
+                                                   : why_no_command(op, m, subject, contact->user);
+    if (why) {
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_PAGE_EXPIRED, "%s: use the console", why);
         return;
     }
     if (!(cmd = wf_act_for_contact(op, contact)))
         return;
     const Wf__Incident *inc = incident_of(op, m);
-    if (inc && !inc->resolved_at) {
+    if (inc) {
         cmd->request_case = WF__COMMAND__REQUEST_ACCEPT_ROLE;
         cmd->accept_role = WF_NEW(op->arena, Wf__AcceptRoleRequest, wf__accept_role_request__init);
         cmd->accept_role->incident_id = inc->id;

@@ -205,12 +205,47 @@ static void chat_leads_from_an_alert_to_its_commander(void **state)
     assert_true(told);
 }
 
+static void expect_link_refused(unsigned page)
+{
+    assert_int_equal(ask(NULL, "answer", "'page':%u,'take_command':true", page),
+                     WF_FAILED_PRECONDITION);
+}
+
+static void the_link_declares_nothing_after_a_resolution(void **state)
+{
+    (void)state;
+    unsigned page = commander_accepted();
+    ok("sam", "declare_incident", "'alert_id':'ALT-1'");
+    ok("sam", "change_incident_state", "'incident_id':'INC-1','to':'INCIDENT_STATE_RESOLVED'");
+    expect_link_refused(page);
+}
+
+static void the_link_gives_no_command_after_declining(void **state)
+{
+    (void)state;
+    unsigned page = commander_called();
+    act("chris", "escalate", 2);
+    expect_link_refused(page);
+    got("10 ricardo NTFY ALT-2");
+}
+
+static void the_link_gives_no_command_after_a_colleague_has_accepted(void **state)
+{
+    (void)state;
+    unsigned page = commander_called();
+    act("ricardo", "acknowledge", 2);
+    expect_link_refused(page);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(the_commander_declares_by_the_link),
         PAGING_TEST(chat_leads_from_an_alert_to_its_commander),
         PAGING_TEST(only_the_link_of_a_commander_request_takes_command),
+        PAGING_TEST(the_link_declares_nothing_after_a_resolution),
+        PAGING_TEST(the_link_gives_no_command_after_declining),
+        PAGING_TEST(the_link_gives_no_command_after_a_colleague_has_accepted),
         PAGING_TEST(a_responder_who_declares_first_offers_command),
         PAGING_TEST(a_persons_offer_replaces_the_automatic_one),
         PAGING_TEST(a_declined_offer_ends_the_request),
