@@ -237,6 +237,17 @@ static bool still_applies(struct wf_op *op, const Wf__Incident *inc, const Wf__S
     return change->kind == KIND(WITHDRAW) || may_change_role(op, inc, change);
 }
 
+void wf_acting_keep_audience(struct wf_op *op, const Wf__Incident *inc,
+                             const Wf__CommandChange *change)
+{
+    if (change->kind == KIND(SEVERITY) && change->severity < inc->severity) {
+        Wf__Incident raised = *inc; // its stakeholders were told, and must hear the end too
+        raised.severity = change->severity;
+        op->s->hooks->audience_pass_on(op, &raised,
+                                       wf_incident_survivor(&op->s->db, op->arena, inc));
+    }
+}
+
 static void supersede(struct wf_op *op, const Wf__Incident *inc, const Wf__CommandChange *change)
 {
     bool agrees = is_about_role(change)         ? wf_acting_is_fulfilled(inc, change)
@@ -251,12 +262,7 @@ static void supersede(struct wf_op *op, const Wf__Incident *inc, const Wf__Comma
                                           : "That does not apply: the incident had changed.",
                                    *change->reason ? " Reason given: " : "",
                                    wf_arena_cut(op->arena, change->reason, WF_REASON_MAX)));
-    if (change->kind == KIND(SEVERITY) && change->severity < inc->severity) {
-        Wf__Incident raised = *inc; // its stakeholders were told, and must hear the end too
-        raised.severity = change->severity;
-        op->s->hooks->audience_pass_on(op, &raised,
-                                       wf_incident_survivor(&op->s->db, op->arena, inc));
-    }
+    wf_acting_keep_audience(op, inc, change);
     if (!agrees) // chat and stakeholders may have been told of the change
         wf_resend_later(op, WF_DUE_RESEND, inc->id, WF_RESEND_ALWAYS);
 }

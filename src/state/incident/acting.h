@@ -27,5 +27,8 @@ bool wf_acting_is_valid(const Wf__CommandChange *change);
 bool wf_acting_is_fulfilled(const Wf__Incident *inc, const Wf__CommandChange *change);
 // Returns what its author did, such as "took IC from ada".
 const char *wf_acting_describe(struct wf_arena *a, const Wf__CommandChange *change);
+// For a change that does not apply: whoever was told of its higher severity follows the incident to its end.
+void wf_acting_keep_audience(struct wf_op *op, const Wf__Incident *inc,
+                             const Wf__CommandChange *change);
 
 #endif

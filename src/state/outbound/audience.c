@@ -136,6 +136,21 @@ static const Wf__Incident *planned_incident(struct audience *to,
     return inc;
 }
 
+// Adds the stakeholders, webhooks and channels that hear of a change. inc is the changed incident.
+static void add_followers(struct audience *to, const Wf__Incident *inc, Wf__PostKind kind)
+{
+    bool severity = kind == WF__POST_KIND__SEVERITY;
+
+    if (kind == WF__POST_KIND__ROLE_OFFER)
+        return;
+    if (kind != WF__POST_KIND__ROLE) {
+        add_stakeholders(to, inc);
+        add_webhooks(to, inc, severity ? "incident.updated" : "incident.state_changed");
+    }
+    if (!severity && !inc->visibility)
+        add_chat(to, wf_incident_number(inc->id));
+}
+
 // For a change of a role, the state or the severity. False if it needs a quorum.
 static bool add_for_change(struct audience *to, Wf__Incident inc,
                            const Wf__GetRecipientsRequest *req)
@@ -147,15 +162,10 @@ static bool add_for_change(struct audience *to, Wf__Incident inc,
         (severity && (req->severity == 0 || req->severity >= inc.severity)) ||
         (kind == WF__POST_KIND__CONFIRMATION && inc.state >= WF__INCIDENT_STATE__CONFIRMED))
         return false;
-    if (kind == WF__POST_KIND__ROLE_OFFER) {
+    if (kind == WF__POST_KIND__ROLE_OFFER)
         to->lines[to->n_lines++] = "The person to whom you offer the role, by a page";
-    } else if (kind != WF__POST_KIND__ROLE) {
-        inc.severity = severity ? req->severity : inc.severity;
-        add_stakeholders(to, &inc);
-        add_webhooks(to, &inc, severity ? "incident.updated" : "incident.state_changed");
-    }
-    if (!severity && kind != WF__POST_KIND__ROLE_OFFER && !inc.visibility)
-        add_chat(to, wf_incident_number(inc.id));
+    inc.severity = severity ? req->severity : inc.severity;
+    add_followers(to, &inc, kind);
     return true;
 }
 
@@ -200,11 +210,44 @@ static Wf__PostKind kind_of(const Wf__Event *e)
     case WF__EVENT__WHAT_STATUS:
         return WF__POST_KIND__STATUS;
     case WF__EVENT__WHAT_NOTE:
-    case WF__EVENT__WHAT_ROLE: // nobody outside the response is told
         return WF__POST_KIND__NOTE;
-    default: // a change of the state or the severity goes to the same stakeholders
+    case WF__EVENT__WHAT_ROLE:
+        return e->role->action == WF__ROLE_ACTION__OFFERED ? WF__POST_KIND__ROLE_OFFER
+                                                           : WF__POST_KIND__ROLE;
+    case WF__EVENT__WHAT_STATE_CHANGED:
+        return WF__POST_KIND__CONFIRMATION;
+    case WF__EVENT__WHAT_UPDATED:
+        return WF__POST_KIND__SEVERITY;
+    default:
         return WF__POST_KIND__SITREP;
     }
+}
+
+static const char *join_lines(struct wf_arena *a, const char **lines, size_t n)
+{
+    const char *all = "";
+
+    for (size_t i = 0; i < n; i++)
+        all = wf_arena_printf(a, "%s%s%s", all, i > 0 ? "; " : "", lines[i]);
+    return *all ? wf_signal_line(a, all, WF_POST_LINE_MAX) : "";
+}
+
+// For a change that has been applied to inc. Never empty, because responders act on what the incident shows.
+static const char *audience_of_change(struct wf_op *op, const Wf__Incident *inc, Wf__PostKind kind,
+                                      const Wf__CommandChange *change)
+{
+    const char *lines[LINES_MAX];
+    struct audience to = {.db = &op->s->db, .a = op->arena, .lines = lines};
+    const char *paged = change->kind == WF__COMMAND_CHANGE_KIND__OFFER  ? change->to
+                        : change->kind == WF__COMMAND_CHANGE_KIND__TAKE ? change->holder
+                                                                        : "";
+
+    if (*paged)
+        lines[to.n_lines++] = wf_arena_printf(op->arena, "%s, by a page", paged);
+    add_followers(&to, inc, kind);
+    if (to.n_lines == 0)
+        lines[to.n_lines++] = "People who opened the incident on that server";
+    return join_lines(op->arena, lines, to.n_lines);
 }
 
 void wf_audience_record(struct wf_op *op, uint64_t seq, Wf__SpooledPost *post)
@@ -218,19 +261,23 @@ void wf_audience_record(struct wf_op *op, uint64_t seq, Wf__SpooledPost *post)
         return;
     const Wf__Incident *inc = wf_incident_of_event(db, op->arena, e);
     bool declares = e->what_case == WF__EVENT__WHAT_DECLARED; // its incident is not stored yet
-    const char *text = !inc || wf_is_private(inc) ? "the text is private" : e->text;
+    bool is_public = e->what_case == WF__EVENT__WHAT_STATUS || (inc && !wf_is_private(inc));
+    const char *text = is_public ? e->text : "the text is private";
     post->summary = wf_signal_line(
         op->arena, declares ? text : wf_arena_printf(op->arena, "%s: %s", e->incident_id, text),
         WF_POST_LINE_MAX);
+    if (inc && post->change) {
+        post->audience = audience_of_change(op, inc, kind_of(e), post->change);
+        return;
+    }
     req.incident_id = declares ? "" : e->incident_id;
     req.severity = inc ? inc->severity : WF__SEVERITY__UNSPECIFIED;
     req.services = post->services;
     req.n_services = post->n_services;
     req.post_kind = kind_of(e);
-    const char **lines = wf_audience_of_post(db, op->arena, &req, &n), *all = "";
-    for (size_t i = 0; i + 1 < n; i++) // the last line is about the console
-        all = wf_arena_printf(op->arena, "%s%s%s", all, i > 0 ? "; " : "", lines[i]);
-    post->audience = *all ? wf_signal_line(op->arena, all, WF_POST_LINE_MAX) : "";
+    const char **lines = wf_audience_of_post(db, op->arena, &req, &n);
+    post->audience =
+        join_lines(op->arena, lines, n > 0 ? n - 1 : 0); // the last line is about the console
 }
 
 void wf_audience_pass_on(struct wf_op *op, const Wf__Incident *from, const Wf__Incident *to)

@@ -3,11 +3,14 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "domain/wording/alerts.h"
 #include "gasp_rig.h"
+#include "state/core/events/events.h"
 #include "state/core/queries/reader.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
 #include "state/incident/sitrep.h"
+#include "state/paging/alerts/alerts.h"
 
 #define IC       "'incident_id':'INC-1','role':1"
 #define COMMS    "'incident_id':'INC-1','role':3"
@@ -63,7 +66,7 @@ static int sent_alone(const char *text)
     return n;
 }
 
-static void declare_and_isolate(void)
+static void declare_outage(void)
 {
     rig.sends_outbound = true;
     contact("chris", "NTFY", AFTER(0));
@@ -71,6 +74,10 @@ static void declare_and_isolate(void)
     ok("ada", "create_webhook",
        "'webhook':{'name':'w','url':'https://w.example','events':['incident.*'],'min_severity':1}");
     ok("ricardo", "declare_incident", "'title':'Outage','severity':3");
+}
+
+static void isolate(void)
+{
     until(1);
     collect();
     *by_cluster = '\0';
@@ -79,6 +86,12 @@ static void declare_and_isolate(void)
         nodes[i].survivors = 1;
     }
     run(10);
+}
+
+static void declare_and_isolate(void)
+{
+    declare_outage();
+    isolate();
 }
 
 static void merge(void)
@@ -292,6 +305,74 @@ static void a_removed_user_does_not_get_command(void **state)
     recorded("ALT-1"); // the rig's admin has no contact method
 }
 
+static void expect_rejection(const char *author, const char *noted, const char *audience)
+{
+    run(15);
+    ok("ada", "revoke_role", "'name':'%s'", author);
+    merge();
+    run((int)((rig.w.now - rig.began) / 1000) + 60); // a contact method gets one page a minute
+    collect();
+    int64_t seq = wf_db_int(DB, 0, "SELECT max(seq) FROM events WHERE incident = 1 AND kind = ?",
+                            "i", (int64_t)WF__EVENT__WHAT_NOTE);
+    assert_int_not_equal(seq, 0);
+    assert_non_null(strstr(wf_event_read(DB, ARENA, (uint64_t)seq)->note->text, noted));
+    assert_non_null(strstr(alert(1)->signal->summary, "INC-1"));
+    assert_non_null(strstr(alert(1)->signal->summary, audience));
+    recorded("was rejected");
+    recorded("ALT-"); // the rig's admin has no contact method
+}
+
+static void a_rejected_takeover_pages_the_commander(void **state)
+{
+    (void)state;
+    declare_and_isolate();
+    post("chris", "claim_role", TAKE);
+    expect_rejection("chris", "took IC from ricardo", "ricardo, by a page");
+    assert_int_equal(occurrences("ricardo NTFY ALT-2"), 1);
+    Wf__Alert *call = wf_alert_read(DB, ARENA, 2);
+    wf_describe_alert(&(struct wf_audience){.arena = ARENA}, call);
+    assert_non_null(strstr(call->title, "commands INC-1. Rejected:"));
+}
+
+static void a_rejected_acceptance_pages_the_commander(void **state)
+{
+    (void)state;
+    declare_outage();
+    ok("ricardo", "offer_role", IC ",'to':'chris'");
+    isolate();
+    post("chris", "accept_role", IC);
+    run(15);
+    ok("ada", "revoke_role", "'name':'chris'");
+    merge();
+    assert_string_equal(merged()->commander, "ricardo");
+    assert_non_null(strstr(alert(2)->signal->summary, "INC-1"));
+    assert_non_null(strstr(alert(3)->signal->summary, "Rejected: chris accepted IC"));
+    assert_int_equal(occurrences("ricardo NTFY ALT-3"), 1);
+    recorded("was rejected");
+    recorded("ALT-");
+}
+
+static void a_rejected_offer_pages_its_recipient(void **state)
+{
+    (void)state;
+    declare_and_isolate();
+    post("ricardo", "offer_role", COMMS ",'to':'chris'");
+    expect_rejection("ricardo", "to chris", "chris, by a page");
+    assert_int_equal(occurrences("chris NTFY ALT"), 1);
+}
+
+static void whoever_heard_of_a_rejected_severity_hears_the_end(void **state)
+{
+    (void)state;
+    declare_and_isolate();
+    post("ricardo", "update_incident", SEVERITY, 1);
+    expect_rejection("ricardo", "raised the severity to SEV1", "Outgoing webhooks: w");
+    ok("ada", "change_incident_state", STATE, RESOLVED);
+    run((int)((rig.w.now - rig.began) / 1000) + 5);
+    collect();
+    assert_int_equal(occurrences("incident.resolved"), 1);
+}
+
 static void chat_needs_a_confirmation_and_keeps_its_meaning(void **state)
 {
     static const char chat[] = "'provider':'slack','member':'Us','id':'%d','text':'%s'";
@@ -341,6 +422,10 @@ int main(void)
         CASE(a_higher_severity_elsewhere_is_sent_again),
         CASE(a_resolution_elsewhere_supersedes_and_pages_both),
         CASE(a_removed_user_does_not_get_command),
+        CASE(a_rejected_takeover_pages_the_commander),
+        CASE(a_rejected_acceptance_pages_the_commander),
+        CASE(a_rejected_offer_pages_its_recipient),
+        CASE(whoever_heard_of_a_rejected_severity_hears_the_end),
         CASE(chat_needs_a_confirmation_and_keeps_its_meaning),
         cmocka_unit_test_setup_teardown(nothing_is_accepted_before_the_migration, set_up_schema_6,
                                         tear_down),

@@ -315,6 +315,22 @@ static void each_rejected_post_is_reported_with_its_recipients(void **state)
     recorded("ALT-"); // the rig's admin has no contact method
 }
 
+static void a_rejected_status_post_of_a_private_incident_is_quoted(void **state)
+{
+    (void)state;
+    prepare();
+    ok("ricardo", "declare_restricted", "'request':{'title':'Breach'},'visibility':%d,'salt':" KEY,
+       WF__INCIDENT_VISIBILITY__PRIVATE);
+    cut_off();
+    POST_ALONE(2, STATE("major_outage", "API"));
+    ok("ada", "revoke_role", "'name':'ricardo'");
+    reunite();
+    assert_non_null(strstr(alert(1)->signal->summary, "At 11"));
+    assert_null(strstr(alert(1)->signal->summary, "Breach"));
+    recorded("was rejected");
+    recorded("ALT-");
+}
+
 static void a_restarted_node_knows_that_it_has_not_read_its_posts(void **state)
 {
     (void)state;
@@ -347,6 +363,7 @@ int main(void)
         CASE(an_outage_that_returns_within_its_incident_pages),
         CASE(stakeholders_of_a_joined_declaration_hear_the_end),
         CASE(each_rejected_post_is_reported_with_its_recipients),
+        CASE(a_rejected_status_post_of_a_private_incident_is_quoted),
         CASE(a_restarted_node_knows_that_it_has_not_read_its_posts),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

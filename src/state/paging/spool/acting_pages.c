@@ -4,12 +4,15 @@
 #include <string.h>
 
 #include "base/limits/alerts.h"
+#include "base/limits/posts.h"
+#include "domain/pager/match/signal.h"
 #include "proto/time.h"
 #include "state/core/db/rows.h"
 #include "state/core/events/events.h"
 #include "state/core/hooks.h"
 #include "state/incident/acting.h"
 #include "state/incident/incident.h"
+#include "state/incident/notes.h"
 #include "state/incident/roles.h"
 #include "state/incident/spooled_post.h"
 #include "state/paging/alerts/alerts.h"
@@ -24,6 +27,7 @@ struct merged {
     const Wf__CommandChange *change;
     const Wf__NoQuorumPost *mark;
     const char *author;
+    bool rejected;
 };
 
 static bool may_call(const struct merged *m, const char *user)
@@ -134,7 +138,7 @@ static void choose_for_conflict(const struct merged *m, struct wf_chosen *people
         return;
     if (may_call(m, user))
         wf_choose(op->arena, people, &user, 1, why);
-    else // they get a notice instead
+    else if (!m->rejected) // they get a notice instead
         wf_post_report_superseded(op, m->inc, user);
 }
 
@@ -145,20 +149,25 @@ static void call_both_sides(const struct merged *m)
     const Wf__Incident *inc = m->inc;
     const Wf__RoleAssignment *role = wf_role_find(inc, (int)m->change->role, m->change->group);
     const Wf__PageReason *why = WF_PAGE_REASON(a, NAMED);
-    const char *did = wf_acting_describe(a, m->change);
+    const char *did = wf_signal_line(a, wf_acting_describe(a, m->change), WF_POST_LINE_MAX);
+    // Selects the title in domain/wording/alerts.c.
+    int outcome = (m->rejected ? 2 : 0) + (inc->resolved_at != NULL);
     struct wf_chosen people = {0};
 
     choose_for_conflict(m, &people, inc->commander, WF_PAGE_REASON(a, COMMANDER));
     choose_for_conflict(m, &people, m->author, why);
     if (role)
         choose_for_conflict(m, &people, role->holder, why);
+    if (m->rejected && m->change->kind == WF__COMMAND_CHANGE_KIND__OFFER)
+        choose_for_conflict(m, &people, m->change->to, why);
     if (people.n == 0)
         return;
-    int64_t number = call(
-        m, &people, inc->commander, *WF_FACTS(.text = did, .number = inc->resolved_at != NULL),
-        wf_arena_printf(a, "Superseded: %s %s without a quorum. %s %s %s",
-                        wf_display_name(op, m->author), did, wf_display_name(op, inc->commander),
-                        inc->resolved_at ? "has resolved" : "commands", inc->id));
+    int64_t number = call(m, &people, inc->commander, *WF_FACTS(.text = did, .number = outcome),
+                          wf_arena_printf(a, "%s: %s %s without a quorum. %s %s %s",
+                                          m->rejected ? "Rejected" : "Superseded",
+                                          wf_display_name(op, m->author), did,
+                                          wf_display_name(op, inc->commander),
+                                          inc->resolved_at ? "has resolved" : "commands", inc->id));
     for (size_t i = 0; i < people.n; i++)
         wf_mark_set(&op->s->db, WF_MARK_COMMAND_CONFLICT, inc->id, people.user[i], number);
 }
@@ -174,8 +183,12 @@ void wf_acting_page(struct wf_op *op, const Wf__CommandChange *change)
     if (!e || !e->no_quorum || e->no_quorum->id != item->id || !e->actor)
         return;
     const struct merged m = {
-        op, wf_incident_read(db, op->arena, wf_incident_number(e->incident_id), false), change,
-        e->no_quorum, e->actor->name};
+        op,
+        wf_incident_read(db, op->arena, wf_incident_number(e->incident_id), false),
+        change,
+        e->no_quorum,
+        e->actor->name,
+        false};
     if (!m.inc)
         return;
     if (change->kind == WF__COMMAND_CHANGE_KIND__OFFER)
@@ -188,4 +201,23 @@ void wf_acting_page(struct wf_op *op, const Wf__CommandChange *change)
     op->spooled = NULL; // this call is the cluster's own
     call_both_sides(&m);
     op->spooled = item;
+}
+
+void wf_acting_reject(struct wf_op *op, const Wf__Incident *inc, const Wf__SpoolItem *item,
+                      const char *reason)
+{
+    struct wf_arena *a = op->arena;
+    const Wf__CommandChange *change = item->post->change;
+    Wf__NoQuorumPost mark = WF__NO_QUORUM_POST__INIT;
+    const struct merged m = {op, inc, change, &mark, item->person, true};
+
+    mark.accepted_at = wf_arena_time(a, item->at_ms < op->time ? item->at_ms : op->time);
+    wf_note_append(op, wf_incident_number(inc->id),
+                   wf_arena_printf(
+                       a, "Without a quorum, %s %s. That was rejected (%s), and does not apply.",
+                       wf_display_name(op, item->person),
+                       wf_signal_line(a, wf_acting_describe(a, change), WF_POST_LINE_MAX), reason));
+    wf_acting_keep_audience(op, inc, change);
+    if (!wf_acting_is_fulfilled(inc, change))
+        call_both_sides(&m);
 }

@@ -3,7 +3,8 @@
 //
 // - the recipient of an offer, and the former holder of a role that was taken over. Every merge opens these calls,
 //   so that the pages and answers that follow in the spool find them;
-// - when the cluster supersedes the change: its author, the commander, and the holder of the role.
+// - when the cluster supersedes the change: its author, the commander, and the holder of the role;
+// - when the cluster rejects the change: the same people, and the recipient of an offer.
 #ifndef WF_STATE_PAGING_SPOOL_ACTING_PAGES_H
 #define WF_STATE_PAGING_SPOOL_ACTING_PAGES_H
 
@@ -11,5 +12,8 @@
 
 // Call when op->spooled, which has this change, has been applied or superseded.
 void wf_acting_page(struct wf_op *op, const Wf__CommandChange *change);
+// Notes in the incident that the item's valid change was rejected, and pages. op->spooled must be NULL.
+void wf_acting_reject(struct wf_op *op, const Wf__Incident *inc, const Wf__SpoolItem *item,
+                      const char *reason);
 
 #endif

@@ -112,8 +112,8 @@ void wf_post_reject(struct wf_op *op, const Wf__Command *c, const char *reason)
     if (op->s->alone)
         return;
     const Wf__CommandChange *change = item->post->change;
-    const char *text = change && wf_acting_is_valid(change) ? wf_acting_describe(a, change)
-                                                            : text_of(item->post, c);
+    bool changes = change && wf_acting_is_valid(change);
+    const char *text = changes ? wf_acting_describe(a, change) : text_of(item->post, c);
     wf_ledger_put(op, &wf_the_pager, 0, wf_ledger_record(op, WF__PAGER_ACTION__NOBODY, 0),
                   wf_arena_printf(a, "A post by %s to INC-%llu was rejected (%s): %s", item->person,
                                   (unsigned long long)item->post->incident, reason,
@@ -124,6 +124,10 @@ void wf_post_reject(struct wf_op *op, const Wf__Command *c, const char *reason)
         op, item->person,
         WF_NOTICE(POST_REJECTED, "Your post without a quorum was rejected", .starts_at = at));
     page_operators(op, item, reason);
+    const Wf__Incident *inc =
+        changes && wf_has_schema(op, WF_SCHEMA_7) ? incident_of(op, item->post) : NULL;
+    if (inc)
+        wf_acting_reject(op, inc, item, reason);
 }
 
 // An earlier attempt with the same request ID has reached the log. The node's numbers name that post.
