@@ -238,17 +238,23 @@ static bool still_applies(struct wf_op *op, const Wf__Incident *inc, const Wf__S
     return change->kind == KIND(WITHDRAW) || may_change_role(op, inc, change);
 }
 
-// The stakeholders of the higher severity were told, and must hear the end too. If the incident has become a
-// duplicate, the severity goes to the incident that was kept.
+void wf_acting_keep_audience(struct wf_op *op, const Wf__Incident *inc,
+                             const Wf__CommandChange *change)
+{
+    if (change->kind == KIND(SEVERITY) && change->severity < inc->severity) {
+        Wf__Incident raised = *inc; // its stakeholders were told, and must hear the end too
+        raised.severity = change->severity;
+        op->s->hooks->audience_pass_on(op, &raised,
+                                       wf_incident_survivor(&op->s->db, op->arena, inc));
+    }
+}
+
+// If the incident has become a duplicate, its higher severity goes to the incident that was kept.
 static void pass_on_severity(struct wf_op *op, const Wf__Incident *inc, Wf__Severity severity)
 {
     const Wf__Incident *survivor = wf_incident_survivor(&op->s->db, op->arena, inc);
     Wf__NoQuorumPost *mark = op->no_quorum;
-    Wf__Incident raised = *inc;
 
-    raised.severity = severity;
-    if (severity < inc->severity)
-        op->s->hooks->audience_pass_on(op, &raised, survivor);
     if (survivor->resolved_at || survivor->severity <= severity || wf_is_private(survivor))
         return;
     op->no_quorum = NULL; // the post's own event is the note in the duplicate
@@ -272,6 +278,7 @@ static void supersede(struct wf_op *op, const Wf__Incident *inc, const Wf__Comma
                                           : "That does not apply: the incident had changed.",
                                    *change->reason ? " Reason given: " : "",
                                    wf_arena_cut(op->arena, change->reason, WF_REASON_MAX)));
+    wf_acting_keep_audience(op, inc, change);
     if (change->kind == KIND(SEVERITY))
         pass_on_severity(op, inc, change->severity);
     if (!agrees) // chat and stakeholders may have been told of the change
