@@ -57,6 +57,23 @@ static void update(struct wf_call *call)
     wf_call_reply(call, &a.base);
 }
 
+static bool in_step; // an update of "sec" conflicts with "ops" again and again
+
+static void update_in_step(struct wf_call *call)
+{
+    Wf__UpdateScheduleResponse a = WF__UPDATE_SCHEDULE_RESPONSE__INIT;
+    Wf__ShiftReport report = WF__SHIFT_REPORT__INIT;
+    Wf__Conflict c = WF__CONFLICT__INIT, *conflicts[] = {&c, &c, &c};
+    c.kind = WF__CONFLICT_KIND__OWN_BACKUP;
+    c.schedule = "sec";
+    c.other_schedule = "ops";
+    report.conflicts = conflicts;
+    report.n_conflicts = 3;
+    a.schedule = ((const Wf__UpdateScheduleRequest *)wf_call_request(call))->schedule;
+    a.shift_report = &report;
+    wf_call_reply(call, &a.base);
+}
+
 static void on_call(void *ctx, struct wf_call *call)
 {
     Wf__GetOnCallResponse nobody = WF__GET_ON_CALL_RESPONSE__INIT;
@@ -69,7 +86,7 @@ static void on_call(void *ctx, struct wf_call *call)
     if (strcmp(method, "GetSchedule") == 0)
         get(call);
     else if (strcmp(method, "UpdateSchedule") == 0)
-        update(call);
+        (in_step ? update_in_step : update)(call);
     else
         wf_call_reply(call, &nobody.base);
 }
@@ -98,6 +115,23 @@ static void more_layers_are_not_thrown_away(void **state)
     assert_string_equal(updated, "");
 }
 
+static void advancing_is_suggested_only_where_it_helps(void **state)
+{
+    (void)state;
+    layers = 1;
+    in_step = true;
+    fake_node_meet();
+    assert_int_equal(RUN(NULL, "schedule", "update", "sec", "-u", "chris,ada"), WF_CLI_EXIT_OK);
+    assert_non_null(strstr(errors, "To separate the two rotations"));
+    assert_int_equal(RUN(NULL, "schedule", "update", "sec", "-u", "chris,ada,sam"), WF_CLI_EXIT_OK);
+    assert_null(strstr(errors, "To separate the two rotations"));
+    assert_non_null(strstr(errors, "watchfire schedule update ops -u ada,sam,chris"));
+    assert_int_equal(RUN(NULL, "schedule", "update", "sec", "-u", "chris,ada,ada"), WF_CLI_EXIT_OK);
+    assert_null(strstr(errors, "To separate the two rotations"));
+    fake_node_meet();
+    in_step = false;
+}
+
 static void the_noun_alone_tells_who_is_on_call(void **state)
 {
     (void)state;
@@ -116,6 +150,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_is_not_said_stays),
         cmocka_unit_test(more_layers_are_not_thrown_away),
+        cmocka_unit_test(advancing_is_suggested_only_where_it_helps),
         cmocka_unit_test(the_noun_alone_tells_who_is_on_call),
     };
     run_cli_begin(on_call);

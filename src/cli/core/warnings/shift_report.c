@@ -2,6 +2,7 @@
 #include "cli/core/warnings/shift_report.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/limits.h"
 #include "base/limits/schedules.h"
@@ -194,19 +195,100 @@ bool wf_cli_is_dry_run(const struct wf_cli *cli)
     return wf_cli_args_get(&cli->args, "dry-run") != NULL;
 }
 
-// Two rotations of the same people that have fallen into step conflict again and again.
-static void suggest_advancing(struct output *o, const Wf__ShiftReport *r)
+static bool includes_users(const Wf__Layer *all, const Wf__Layer *some)
 {
-    enum { RECURRING = 3 };
-    size_t found = 0;
+    for (size_t i = 0; i < some->n_users; i++) {
+        size_t k = 0;
+        while (k < all->n_users && strcmp(all->users[k], some->users[i]) != 0)
+            k++;
+        if (k == all->n_users)
+            return false;
+    }
+    return true;
+}
 
-    for (size_t i = 0; i < r->n_conflicts; i++) {
-        const Wf__Conflict *c = r->conflicts[i];
-        if (!*c->other_schedule || ++found != RECURRING)
-            continue;
-        wf_buf_printf(o->line, "watchfire schedule advance %s", c->schedule);
+// True if nobody has the same turn in both rotations when b is so many places ahead.
+static bool are_separate(const Wf__Layer *a, const Wf__Layer *b, size_t ahead)
+{
+    for (size_t i = 0; i < a->n_users; i++)
+        if (*a->users[i] && strcmp(a->users[i], b->users[(i + ahead) % b->n_users]) == 0)
+            return false;
+    return true;
+}
+
+// Rotations with cycles of different lengths drift, and meet again wherever they start. If their handoffs differ,
+// each shift overlaps two shifts of the other rotation.
+static bool can_advance(const Wf__Layer *a, const Wf__Layer *b)
+{
+    size_t overlap = strcmp(a->first_handover, b->first_handover) != 0;
+
+    if (a->n_users != b->n_users || a->unit != b->unit || MAX(a->length, 1) != MAX(b->length, 1))
+        return false;
+    for (size_t ahead = 0; ahead < b->n_users; ahead++)
+        if (are_separate(a, b, ahead) && are_separate(a, b, ahead + overlap))
+            return true;
+    return false;
+}
+
+// edited: the schedule whose people the other schedule should get.
+static void print_repair(struct output *o, const Wf__Schedule *edited, const Wf__Schedule *other,
+                         const char *backup)
+{
+    const Wf__Layer *a = edited->layers[0], *b = other->layers[0];
+
+    if (!includes_users(a, b) || !includes_users(b, a)) {
+        wf_buf_printf(o->line,
+                      "%s and %s have different people. Make the same change in %s:", edited->name,
+                      other->name, other->name);
+        end_line(o, "");
+        wf_buf_printf(o->line, "watchfire schedule update %s -u ", other->name);
+        for (size_t i = 1; i <= a->n_users; i++)
+            wf_buf_printf(o->line, "%s%s", i > 1 ? "," : "", a->users[i % a->n_users]);
+        end_line(o, "  ");
+    } else if (can_advance(a, b)) {
+        wf_buf_printf(o->line, "watchfire schedule advance %s", backup);
         end_line(o, "To separate the two rotations: ");
     }
+}
+
+// Returns the schedule if it is a single rotation, or NULL. The caller frees *found.
+static const Wf__Schedule *rotation_named(struct wf_cli *cli, const char *name,
+                                          const Wf__Schedule *edited, ProtobufCMessage **found)
+{
+    Wf__GetScheduleRequest get = WF__GET_SCHEDULE_REQUEST__INIT;
+    const Wf__Schedule *s = edited && strcmp(edited->name, name) == 0 ? edited : NULL;
+
+    get.name = name;
+    if (!s && wf_cli_look(cli, "/watchfire.v1.ScheduleService/GetSchedule", &get.base, found,
+                          NULL) == WF_CLIENT_OK)
+        s = ((const Wf__GetScheduleResponse *)*found)->schedule;
+    return s && s->n_layers == 1 ? s : NULL;
+}
+
+// Two rotations that have fallen into step conflict again and again.
+static void suggest_repair(struct wf_cli *cli, struct output *o, const ProtobufCMessage *response,
+                           const Wf__ShiftReport *r)
+{
+    enum { RECURRING = 3 };
+    const Wf__Schedule *edited = response->descriptor == &wf__update_schedule_response__descriptor
+                                     ? ((const Wf__UpdateScheduleResponse *)response)->schedule
+                                     : NULL;
+    const Wf__Conflict *c = NULL;
+    ProtobufCMessage *found[2] = {0};
+
+    for (size_t i = 0, n = 0; i < r->n_conflicts && !c; i++)
+        if (*r->conflicts[i]->other_schedule && ++n == RECURRING)
+            c = r->conflicts[i];
+    if (!c || (!edited && wf_cli_is_dry_run(cli))) // the stored schedules lack the change
+        return;
+    const Wf__Schedule *primary = rotation_named(cli, c->other_schedule, edited, &found[0]);
+    const Wf__Schedule *backup = rotation_named(cli, c->schedule, edited, &found[1]);
+    if (primary && backup && backup == edited && strcmp(cli->args.command->verb, "advance") != 0)
+        print_repair(o, backup, primary, backup->name);
+    else if (primary && backup)
+        print_repair(o, primary, backup, backup->name);
+    protobuf_c_message_free_unpacked(found[0], NULL);
+    protobuf_c_message_free_unpacked(found[1], NULL);
 }
 
 void wf_cli_tell_if_no_shift_changes(struct wf_cli *cli, const ProtobufCMessage *response,
@@ -241,7 +323,7 @@ void wf_cli_print_shift_report(struct wf_cli *cli, const ProtobufCMessage *respo
         if (r->schedules[i]->compared)
             print_schedule(&o, r->schedules[i]);
     print_conflicts(&o, r->conflicts, r->n_conflicts, has_risks(response));
-    suggest_advancing(&o, r);
+    suggest_repair(cli, &o, response, r);
     if (r->conflicts_incomplete && r->omitted_count == 0) {
         wf_buf_puts(&line, "the change is too large to check for all conflicts");
         end_line(&o, "Warning: ");

@@ -88,7 +88,8 @@ static wf_unix_ms report_news(struct wf_op *op, const Wf__Alert *m)
                               .id = m->for_commander && m->worded_from ? m->worded_from->id : m->id,
                               .other_id = m->incident_id,
                               .from_users = awaited,
-                              .number = *m->acknowledged_by != '\0',
+                              .number =
+                                  *m->acknowledged_by || m->escalates_at, // help may still come
                               .drill = m->drill};
     wf_unix_ms next = INT64_MAX;
 
@@ -130,6 +131,48 @@ void wf_request_fall_due(struct wf_op *op, const char *id)
         wf_due_set(op, WF_DUE_REQUEST, id, report_news(op, m));
     if (!m || m->resolved_at)
         wf_marks_drop(db, WF_MARK_REQUEST, id);
+}
+
+// An offer that a person has made stays open.
+static void withdraw_automatic_offer(struct wf_op *op, const Wf__Alert *request, const char *user)
+{
+    struct wf_db *db = &op->s->db;
+    const char *part = wf_arena_printf(op->arena, "offered %s", user), *caller = op->display;
+    wf_unix_ms expires = wf_mark(db, WF_MARK_REQUEST, request->id, part);
+    Wf__Incident *inc =
+        wf_incident_read(db, op->arena, wf_incident_number(request->incident_id), false);
+    const Wf__RoleOffer *offer = inc ? inc->roles[0]->offer : NULL;
+
+    wf_mark_set(db, WF_MARK_REQUEST, request->id, part, 0);
+    if (!offer || op->s->alone || strcmp(offer->to, user) != 0 ||
+        wf_timestamp_ms(offer->expires_at) != expires)
+        return;
+    inc->roles[0]->offer = NULL;
+    op->display = "Watchfire";
+    wf_role_event(op, inc, inc->roles[0], WF__ROLE_ACTION__WITHDRAWN, "", user, "");
+    op->display = caller;
+    wf_incident_store(op, inc);
+}
+
+void wf_request_back_out(struct wf_op *op, Wf__Alert *request, const char *user)
+{
+    wf_unix_ms next_page = op->time;
+
+    withdraw_automatic_offer(op, request, user);
+    if (strcmp(request->acknowledged_by, user) != 0)
+        return;
+    for (size_t i = 0; i < request->n_people; i++) {
+        const Wf__PagedPerson *p = request->people[i];
+        if (p->answer == WF__ANSWER__ACKNOWLEDGE) { // somebody else is coming too
+            request->acknowledged_by = p->user;
+            return;
+        }
+        next_page = MAX(next_page, wf_timestamp_ms(p->paged_at) + ANSWER_MS);
+    }
+    request->state = WF__ALERT_STATE__TRIGGERED;
+    request->acknowledged_by = "";
+    if (!*request->commander_call_id) // otherwise the whole rotation has been paged
+        request->escalates_at = wf_arena_time(op->arena, next_page);
 }
 
 // --- roles --------------------------------------------------------------------------------------

@@ -10,6 +10,10 @@
 // Reports the news of the request with that alert ID. Storing a request makes this due.
 void wf_request_fall_due(struct wf_op *op, const char *id);
 
+// Call when the user declines a request for a commander, or will join later, before the request is stored. If the user
+// had accepted, the request continues as if they had not, and Watchfire withdraws its offer of command.
+void wf_request_back_out(struct wf_op *op, Wf__Alert *request, const char *user);
+
 // Call before the incident is stored. Reports on the offers that it no longer has.
 void wf_requests_follow_offers(struct wf_op *op, const Wf__Incident *inc);
 

@@ -9,6 +9,7 @@
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/alerts/primary_step.h"
+#include "state/paging/alerts/requests.h"
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/ingest/episodes.h"
 #include "state/paging/ingest/late.h"
@@ -55,6 +56,12 @@ void wf_alert_end(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, con
     finish(op, a, by, sentence);
 }
 
+// Only requests that were made at schema 7 or later know who asked.
+static bool is_commander_request(const Wf__Alert *m)
+{
+    return m->for_commander && *m->requested_by;
+}
+
 static void acknowledge(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,
                         int64_t snooze_ms)
 {
@@ -66,7 +73,8 @@ static void acknowledge(struct wf_op *op, struct wf_alert *a, const Wf__Actor *b
     const char *sentence = wf_alert_note_by(op, a, by, WF__PAGER_ACTION__ACKNOWLEDGED,
                                             words[a->service != NULL][snooze_ms > 0]);
 
-    if (!a->service && m->escalates_at && snooze_ms > 0) { // a commander is needed now
+    // A commander is needed now.
+    if (!a->service && (m->escalates_at || is_commander_request(m)) && snooze_ms > 0) {
         wf_alert_stop_person(op, a, wf_alert_person(m, by->name));
         return;
     }
@@ -144,6 +152,8 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
         wf_alert_resolve_by(op, a, by);
         return true;
     }
+    if (answer != WF__ANSWER__ACKNOWLEDGE && is_commander_request(m))
+        wf_request_back_out(op, m, by->name);
     if (answer == WF__ANSWER__ESCALATE)
         pass_on(op, a, by, p);
     else if (answer == WF__ANSWER__SNOOZE)

@@ -44,6 +44,9 @@ static void notify(const struct need *need, const char *to, Wf__NoticeKind kind,
     struct wf_notice notice = {kind, "Shifts still need cover", {.id = need->schedule->name}};
 
     notice.facts.user = strcmp(to, need->user) != 0 ? need->user : "";
+    if (need->n_requests > 0 && need->requests[0]->in_return &&
+        strcmp(need->id, need->requests[0]->id) == 0) // time off needs cover of any kind
+        notice.facts.other_starts_at = need->requests[0]->in_return->starts_at;
     wf_facts_set_shifts(&notice.facts, shifts);
     wf_notices_tell_of_shifts(need->op, to, need->schedule->name, &notice);
 }
@@ -222,24 +225,28 @@ void wf_cover_reminders_fall_due(struct wf_op *op, const char *schedule)
 
 // --- everybody has declined ---------------------------------------------------------------------
 
-// Colleagues who are away themselves need not answer.
+// True if the caller's refusal was the last one missing. Colleagues who are away themselves need not answer.
 static bool all_declined(struct wf_op *op, const Wf__Schedule *s, const Wf__Override *o)
 {
     struct wf_period p = WF_PERIOD_OF(o);
     struct wf_chosen members = {0};
     Wf__TimeOff **away;
+    bool is_news = o->n_declined_by == 1;
 
     if (*o->user)
         return *wf_time_off_of(&op->s->db, op->arena, o);
     wf_schedule_members(op->arena, s, p.from, &members);
     for (size_t i = 0; i < members.n; i++) {
         const char *user = members.user[i];
-        if (strcmp(user, o->instead_of) != 0 && !wf_cover_declined_by(o, user) &&
-            wf_may_hold(op, user, WF__INCIDENT_ROLE__UNSPECIFIED) &&
-            wf_time_off_between(&op->s->db, op->arena, user, p.from, p.until, &away) == 0)
+        if (strcmp(user, o->instead_of) == 0 ||
+            !wf_may_hold(op, user, WF__INCIDENT_ROLE__UNSPECIFIED) ||
+            wf_time_off_between(&op->s->db, op->arena, user, p.from, p.until, &away) > 0)
+            continue;
+        if (!wf_cover_declined_by(o, user))
             return false;
+        is_news |= wf_is(op, user);
     }
-    return true;
+    return is_news;
 }
 
 void wf_cover_declined(struct wf_op *op, const Wf__Schedule *s, Wf__Override *const *list, size_t n)

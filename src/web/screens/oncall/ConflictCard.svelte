@@ -8,14 +8,16 @@
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { me } from '../../shell/who.svelte';
-  import { availability, conflictKey, conflictNote, conflictTitle, foldUnreachable, scheduleInStep, scheduleTitle } from './availability';
+  import { availability, conflictKey, conflictNote, conflictTitle, foldUnreachable, recurringConflict, repairOf, scheduleTitle } from './availability';
+  import { Preview } from './preview.svelte';
   import { overlaps, turnOf } from './shifts';
 
   const { conflicts, note }: { conflicts: Conflict[]; note?: string } = $props();
   let limit = $state(3),
     chosen = $state.raw<Conflict>();
   const sorted = $derived(foldUnreachable(conflicts.toSorted((a, b) => moment(a.startsAt) - moment(b.startsAt))));
-  const inStep = $derived(scheduleInStep(conflicts));
+  const inStep = $derived(recurringConflict(conflicts));
+  const repair = new Preview(() => inStep, repairOf);
   let advancing = $state<string>();
   const onclose = () => (chosen = undefined);
 
@@ -51,10 +53,17 @@
       {#if note}<small>{note}</small>{/if}
     </header>
     <ul class="list">
-      {#if inStep && me.responds}
+      {#if inStep && me.responds && repair.result === 'advance'}
         <li class="wrap">
           <p class="grow">Two rotations have fallen into step, so the same person keeps being on call in both.</p>
-          <button class="compact" onclick={() => (advancing = inStep)}>Advance {scheduleTitle(inStep)}</button>
+          <button class="compact" onclick={() => (advancing = inStep.schedule)}>
+            Advance {scheduleTitle(inStep.schedule)}
+          </button>
+        </li>
+      {:else if inStep && me.responds && repair.result === 'people'}
+        <li>
+          {scheduleTitle(inStep.otherSchedule)} and {scheduleTitle(inStep.schedule)} have different people. If you added
+          or removed somebody in one schedule, make the same change in the other.
         </li>
       {/if}
       {#each sorted.slice(0, limit) as conflict, i (i)}

@@ -3,7 +3,7 @@
   import { ConflictKind } from '$proto/availability_pb';
   import { count } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
-  import { conflictNote, conflictsIn, conflictTitle, foldUnreachable, scheduleInStep, scheduleTitle } from './availability';
+  import { conflictNote, conflictsIn, conflictTitle, foldUnreachable, recurringConflict, scheduleTitle } from './availability';
 
   interface Props {
     of?: { conflicts: Uint8Array[]; conflictCount?: number; conflictsIncomplete?: boolean }; // a response or a shift report
@@ -20,7 +20,7 @@
       .sort((a, b) => a.kind - b.kind),
   );
   const unlisted = $derived((of?.conflictCount ?? 0) - all.length);
-  const inStep = $derived(editor ? scheduleInStep(all) : undefined);
+  const inStep = $derived(editor ? recurringConflict(all) : undefined);
   const uncovered = $derived(conflicts.some((one) => one.kind === ConflictKind.TIME_OFF && !one.coverRequested));
   let limit = $state(3),
     inView = $state(true),
@@ -48,7 +48,12 @@
       {:else if unlisted > 0}
         <p>And {count(unlisted, 'more conflict')}.</p>
       {/if}
-      {#if inStep}<p>After you save, choose Advance {scheduleTitle(inStep)} under the conflicts to separate the two rotations.</p>{/if}
+      {#if inStep}
+        <p>
+          To separate the two rotations, give {scheduleTitle(inStep.otherSchedule)} and {scheduleTitle(inStep.schedule)}
+          the same people in the same order. If conflicts remain, the schedule's page offers to advance a rotation.
+        </p>
+      {/if}
       {#if asksForCover && uncovered}<p>If you save, Watchfire requests cover for the shifts during time off.</p>{/if}
     </div>
   </div>

@@ -8,7 +8,7 @@ import { clock, isoDate, localDate, moment, startOfDay } from '../../api/time';
 import { changes, count, isolate } from '../../api/words';
 import { resourceName } from '../../shell/names.svelte';
 import { me } from '../../shell/who.svelte';
-import { concernsShifts, names, periodOf } from './shifts';
+import { concernsShifts, names, periodOf, schedules } from './shifts';
 
 export const availability = client(AvailabilityService);
 
@@ -73,9 +73,21 @@ export function daysOf(timeOff: Pick<TimeOff, 'startsAt' | 'endsAt'>) {
   return `${start.slice(0, 7) === end.slice(0, 7) ? first.split(' ')[0] : first} to ${last}${year}`;
 }
 
-// Returns the later of two schedules whose rotations have fallen into step, so that the conflict recurs. Or undefined.
-export function scheduleInStep(conflicts: Conflict[]) {
+// Returns a conflict of two schedules whose rotations have fallen into step, so that it recurs. Or undefined.
+export function recurringConflict(conflicts: Conflict[]) {
   const pairs = conflicts.filter(({ otherSchedule }) => otherSchedule);
-  return pairs.find((one) => pairs.some((other) => other.schedule === one.schedule && other.user !== one.user))
-    ?.schedule;
+  return pairs.find((one) => pairs.some((other) => other.schedule === one.schedule && other.user !== one.user));
+}
+
+// Returns what separates the two rotations: giving them the same people, advancing one, or nothing that is known.
+export async function repairOf({ schedule, otherSchedule }: Conflict) {
+  const layersOf = async (name: string) => (await schedules.getSchedule({ name })).schedule?.layers ?? [];
+  const [[a, ...moreA], [b, ...moreB]] = await Promise.all([layersOf(otherSchedule), layersOf(schedule)]);
+  if (!a || !b || moreA.length || moreB.length) return undefined;
+  if (a.users.some((user) => !b.users.includes(user)) || b.users.some((user) => !a.users.includes(user)))
+    return 'people';
+  if (a.users.length !== b.users.length || a.unit !== b.unit || (a.length || 1) !== (b.length || 1)) return undefined;
+  const separate = (by: number) => a.users.every((user, i) => !user || user !== b.users[(i + by) % b.users.length]);
+  const overlap = a.firstHandover === b.firstHandover ? 0 : 1; // a shift then overlaps two of the other rotation
+  return b.users.some((_, by) => separate(by) && separate(by + overlap)) ? 'advance' : undefined;
 }

@@ -211,8 +211,10 @@ void answers_see_cover_request(const Wf__Override *o)
         g_hash_table_insert(g.times, key, asked = g_memdup2(&seen.now, sizeof seen.now));
     if (o->shifts->count > 0 &&
         seen.now >= MAX(time_of(o->shifts->starts_at), *asked + ANSWER_WITHIN))
-        add_news(key, o->instead_of, "you", "Nobody has agreed to cover", "in ops",
-                 *asked - SECOND);
+        add_news(key, o->instead_of, "you",
+                 o->in_return && !*o->time_off ? "Nobody has agreed to swap with"
+                                               : "Nobody has agreed to cover",
+                 "in ops", *asked - SECOND);
 }
 
 void answers_note_call(const char *user, const char *method, const ProtobufCMessage *request,

@@ -144,6 +144,77 @@ static void silence_and_refusal_say_what_comes_next(void **state)
         "and command it yourself.");
 }
 
+// Takes all new messages. True if they contain both texts, in any order.
+static bool sent(const char *first, const char *second)
+{
+    bool has_first = false, has_second = false;
+
+    for (const struct message *m; (m = next_message());) {
+        has_first |= strstr(m->line, first) != NULL;
+        has_second |= strstr(m->line, second) != NULL;
+    }
+    return has_first && has_second;
+}
+
+static void a_commander_who_backs_out_is_replaced(void **state)
+{
+    (void)state;
+    unsigned page = commander_accepted();
+    ok(NULL, "answer", "'page':%u,'answer':%d", page, WF__ANSWER__ESCALATE);
+    until(30);
+    assert_string_equal(alert(2)->acknowledged_by, "");
+    assert_true(sent(" ricardo NTFY ALT-2", "Chris Stolt declined your request for a commander for "
+                                            "ALT-1. Still waiting for Ricardo."));
+    ok("sam", "declare_incident", "'alert_id':'ALT-1'");
+    until(40);
+    assert_null(incident(&rig.w, "INC-1")->roles[0]->offer);
+}
+
+static void a_commander_who_joins_later_after_all_is_replaced(void **state)
+{
+    (void)state;
+    ok(NULL, "answer", "'page':%u,'answer':%d", commander_accepted(), WF__ANSWER__SNOOZE);
+    until(30);
+    assert_string_equal(
+        alert(1)->commander_status,
+        "Chris Stolt will join later. Watchfire keeps paging the commander rotation.");
+    assert_string_equal(next_message()->line,
+                        "20 sam NTFY Chris Stolt will join later, in reply to "
+                        "your request for a commander for ALT-1.");
+    until(310);
+    got("300 ricardo NTFY ALT-2");
+}
+
+static void backing_out_withdraws_the_offer_of_command(void **state)
+{
+    (void)state;
+    commander_accepted();
+    ok("sam", "declare_incident", "'alert_id':'ALT-1'");
+    until(30);
+    got("20 chris NTFY ALT-3");
+    act("chris", "escalate", 2);
+    until(40);
+    assert_null(incident(&rig.w, "INC-1")->roles[0]->offer);
+    assert_non_null(alert(3)->resolved_at);
+    assert_true(sent(" ricardo NTFY ALT-2", "Still waiting for Ricardo."));
+    act("ricardo", "acknowledge", 2);
+    until(50);
+    assert_true(sent(" ricardo NTFY ALT-4", "Ricardo accepted your request"));
+    assert_string_equal(incident(&rig.w, "INC-1")->roles[0]->offer->to, "ricardo");
+}
+
+static void an_earlier_acceptance_stands_when_another_commander_backs_out(void **state)
+{
+    (void)state;
+    commander_accepted();
+    act("ricardo", "acknowledge", 2);
+    act("ricardo", "escalate", 2);
+    until(30);
+    assert_true(sent("Ricardo declined", "Ricardo declined"));
+    assert_string_equal(alert(1)->commander_status, "Chris Stolt is coming.");
+    assert_null(alert(2)->escalates_at);
+}
+
 static const char *push_refuses(const char *node, const char *provider)
 {
     (void)node;
@@ -216,6 +287,10 @@ int main(void)
         PAGING_TEST(a_declined_offer_ends_the_request),
         PAGING_TEST(nobody_is_offered_the_command_of_an_established_commander),
         PAGING_TEST(silence_and_refusal_say_what_comes_next),
+        PAGING_TEST(a_commander_who_backs_out_is_replaced),
+        PAGING_TEST(a_commander_who_joins_later_after_all_is_replaced),
+        PAGING_TEST(backing_out_withdraws_the_offer_of_command),
+        PAGING_TEST(an_earlier_acceptance_stands_when_another_commander_backs_out),
         PAGING_TEST(a_teams_answers_share_notices_and_outlast_a_provider),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

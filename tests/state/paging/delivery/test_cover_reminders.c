@@ -84,6 +84,8 @@ static void the_last_refusal_is_reported_at_once(void **state)
     told(0, "sam", "Chris Stolt declined");
     told(0, "sam", "Everybody who was asked has declined to cover you for " WEEK);
     told(0, "ada", "Everybody who was asked has declined to cover sam");
+    ok("ada", "decline_shift", "'id':'%s'", id); // the owner's own answer does not repeat that
+    told(0, "sam", " declined your ");
     until(JULY(9, 9)); // tia is away, and is not reminded
     told(JULY(6, 10), "sam", "Nobody has agreed");
     told(JULY(6, 10), "ada", "Nobody has agreed");
@@ -111,6 +113,25 @@ static void a_request_at_short_notice_is_chased_before_its_shift(void **state)
     told(JULY(1, 8), "tia", "still needs cover");
 }
 
+static void reminders_call_a_swap_a_swap(void **state)
+{
+    (void)state;
+    day_shifts();
+    ok("ada", "create_override",
+       "'override':{'schedule':'ops','user':'tia','starts_at':'2012-07-05T09:00:00Z',"
+       "'ends_at':'2012-07-05T18:00:00Z'}");
+    ok("sam", "offer_shift",
+       "'schedule':'ops','to':'tia','starts_at':'2012-07-01T00:00:00Z',"
+       "'ends_at':'2012-07-02T00:00:00Z','in_return':{'starts_at':'2012-07-05T09:00:00Z',"
+       "'ends_at':'2012-07-05T18:00:00Z'}");
+    until(JULY(1, 0));
+    while (next_message())
+        continue;
+    until(JULY(1, 9));
+    told(JULY(1, 8), "sam", "Nobody has agreed to swap with you for a shift");
+    told(JULY(1, 8), "tia", "sam still asks you to swap a shift");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -118,6 +139,7 @@ int main(void)
         PAGING_TEST(the_last_refusal_is_reported_at_once),
         PAGING_TEST(covered_time_off_is_left_alone),
         PAGING_TEST(a_request_at_short_notice_is_chased_before_its_shift),
+        PAGING_TEST(reminders_call_a_swap_a_swap),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
