@@ -28,6 +28,8 @@ struct form {
 #define OTHER_PERIOD "{other_starts_at:moment} to {other_ends_at:moment}"
 #define RETURN       "{!other_shifts}take " OTHER_PERIOD
 #define SWAP         "<{?other_starts_at}swap><{!other_starts_at}cover>"
+#define SWAP_WITH    "<{?other_starts_at}swap with><{!other_starts_at}cover>"
+#define STILL_ASKS   " still <{?other_starts_at}asks you to swap><{!other_starts_at}needs cover for> "
 #define SHIFTS       "<{number} shifts><{!number}a shift>"
 #define NEEDED                                                                                     \
     "<{shifts}><{!shifts}{number} shifts><{!number}a shift> in " SCHEDULES                         \
@@ -94,12 +96,10 @@ static const struct form notices[] = {
     NOTICE(COMMANDER_DECLARED, "Accepted",
            ANSWER(THEY " declared {other_id} for {id}, and is its commander", "")),
     NOTICE(COVER_REMINDER, "Reminder",
-           .text = WHO " still needs cover for " NEEDED
-                       " Accept or decline under On-call in the console.",
-           .subject = "Reminder: can you cover for " WHO ", {days}?",
-           .heading = WHO " still needs cover for " SHIFTS, .sender = "Watchfire",
-           SHIFT("Review request")),
-    NOTICE(COVER_UNANSWERED, "Not covered", UNCOVERED("Nobody has agreed to cover")),
+           .text = WHO STILL_ASKS NEEDED " Accept or decline under On-call in the console.",
+           .subject = "Reminder: can you " SWAP_WITH "<{!other_starts_at} for> " WHO ", {days}?",
+           .heading = WHO STILL_ASKS SHIFTS, .sender = "Watchfire", SHIFT("Review request")),
+    NOTICE(COVER_UNANSWERED, "Not covered", UNCOVERED("Nobody has agreed to " SWAP_WITH)),
     NOTICE(COVER_ALL_DECLINED, "Not covered",
            UNCOVERED("Everybody who was asked has declined to cover")),
     NOTICE(VERIFICATION_CODE, "Verification",

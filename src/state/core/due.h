@@ -80,7 +80,7 @@ enum wf_due {
 
     WF_DUE_RESEND = 145,       // an incident's recipients get its current state after a merge
     WF_DUE_RESEND_STORY = 146, // likewise, the subscribers of a story on the status page
-    WF_DUE_RETURNED = 3200, // an incident's merged posts may have brought an outage back
+    WF_DUE_RETURNED = 3200,    // an incident's merged posts may have brought an outage back
 
     WF_DUE_DISCLOSURE = 147, // more events of an incident that was private get their texts
 

@@ -551,8 +551,8 @@ static Wf__Incident *merge_into(struct wf_op *op, const Wf__Incident *inc, const
         return wf_need_open(op, other, "merge another into it") ? other : NULL;
     if (*other->duplicate_of) {
         wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_INCIDENT_RESOLVED,
-                  "%s is resolved as a duplicate of %s: choose the incident that was kept", other->id,
-                  other->duplicate_of);
+                  "%s is resolved as a duplicate of %s: choose the incident that was kept",
+                  other->id, other->duplicate_of);
         return NULL;
     }
     return other;

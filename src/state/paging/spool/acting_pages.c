@@ -162,12 +162,16 @@ static void call_both_sides(const struct merged *m)
         choose_for_conflict(m, &people, m->change->to, why);
     if (people.n == 0)
         return;
-    int64_t number = call(m, &people, inc->commander, *WF_FACTS(.text = did, .number = outcome, .other_id = inc->duplicate_of),
+    int64_t number = call(m, &people, inc->commander,
+                          *WF_FACTS(.text = did, .number = outcome, .other_id = inc->duplicate_of),
                           wf_arena_printf(a, "%s: %s %s without a quorum. %s %s %s",
                                           m->rejected ? "Rejected" : "Superseded",
                                           wf_display_name(op, m->author), did,
                                           wf_display_name(op, inc->commander),
-                                          *inc->duplicate_of ? "has merged" : inc->resolved_at ? "has resolved" : "commands", inc->id));
+                                          *inc->duplicate_of ? "has merged"
+                                          : inc->resolved_at ? "has resolved"
+                                                             : "commands",
+                                          inc->id));
     for (size_t i = 0; i < people.n; i++)
         wf_mark_set(&op->s->db, WF_MARK_COMMAND_CONFLICT, inc->id, people.user[i], number);
 }

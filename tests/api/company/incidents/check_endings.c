@@ -122,9 +122,11 @@ void forget_statements(int64_t since)
         }
 }
 
+// A page for several alerts names only one of them, and leads to the others.
 static bool is_page_about_posts(const struct message *m)
 {
-    return m->urgent && g_str_equal(m->to, OPERATOR) && strstr(m->text, " post");
+    return m->urgent && g_str_equal(m->to, OPERATOR) &&
+           (strstr(m->text, " post") || strstr(m->text, " unacknowledged"));
 }
 
 static bool quotes_lost_post(const char *text, int incident)
