@@ -230,7 +230,7 @@ static void hand_over(void)
     }
     call("commander", "IncidentService/OfferRole", drawn_text("%s,'to':'%s'", role, user));
     if (below(8))
-        call(user, below(8) ? "IncidentService/AcceptRole" : "IncidentService/DeclineRole", role);
+        call(user, below(4) ? "IncidentService/AcceptRole" : "IncidentService/DeclineRole", role);
 }
 
 static void edit_post(void)
