@@ -163,7 +163,9 @@ void answers_see_alert(const Wf__Alert *m)
 
 static void end_offer(const Wf__Incident *inc, const struct offer *o, const char *holder)
 {
+    // Declining a request for a commander also declines the command that was offered for it.
     bool declined = g_str_equal(g.last_user, o->to) && (strstr(g.last_method, "/DeclineRole") ||
+                                                        strstr(g.last_method, "/EscalateAlert") ||
                                                         strstr(g.last_method, "/WithdrawOffer"));
     bool expired = seen.now >= o->expires_at;
     const char *outcome = g_str_equal(holder, o->to) ? " accepted "
