@@ -224,7 +224,7 @@ static bool doubt_user(struct wf_cli *cli, const ProtobufCMessage *response, con
 enum finding {
     USUAL,
     NEEDED,  // all certificates of a node are revoked that the quorum needs
-    UNKNOWN, // the cluster has no such user, service or member
+    UNKNOWN, // the cluster has no such user or service
 };
 
 // Returns NULL if there is no answer at once. The revocation then fails, too, and reports the reason.
@@ -293,11 +293,10 @@ static enum finding look_first(struct wf_cli *cli, const request *r)
     bool needed = status && node && warn_of_quorum(cli, status, r);
     if (status && all)
         warn_of_clocks(cli, status, r);
-    bool former = status && all && node && !is_member(status, r->name);
-    if (former)
+    if (status && all && node && !is_member(status, r->name))
         wf_cli_aside(cli, "there is no member %s: the name is misspelt or was removed", r->name);
     protobuf_c_message_free_unpacked(status, NULL);
-    return former || (!node && is_unknown_user(cli, r)) ? UNKNOWN : needed && all ? NEEDED : USUAL;
+    return !node && is_unknown_user(cli, r) ? UNKNOWN : needed && all ? NEEDED : USUAL;
 }
 
 // A revocation by name goes by the cluster's time. This machine's clock is a second opinion.
