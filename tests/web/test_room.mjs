@@ -25,6 +25,7 @@ await withCluster(async (cluster) => {
   await ricardo.keyboard.type('role offer');
   await ricardo.keyboard.press('Enter');
   await ricardo.getByRole('combobox', { name: 'To' }).selectOption('Blake');
+  await ricardo.getByRole('combobox', { name: 'Role' }).selectOption('1');
   await click(ricardo, /^Offer$/);
   await sees(ricardo, 'Yours until accepted');
   await look(ricardo, 'room');
