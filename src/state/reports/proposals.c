@@ -209,7 +209,9 @@ static void gather(struct search *s, const struct wf_past_alert *p, struct wf_ev
 struct wf_evidence wf_propose(struct wf_what_if *w, struct wf_disturbances *all,
                               const struct wf_noisy_alert *noisy)
 {
-    g_autofree wf_unix_ms *starts = g_new(wf_unix_ms, w->alerts->len + 1);
+    g_autoptr(GArray) times =
+        g_array_sized_new(FALSE, FALSE, sizeof(wf_unix_ms), w->alerts->len + 1);
+    wf_unix_ms *starts = (wf_unix_ms *)g_array_set_size(times, w->alerts->len + 1)->data;
     struct search s = {w, all, noisy, .worst = WF__ALERT_SEVERITY__INFO, .starts = starts};
     struct wf_evidence e = {0};
 

@@ -2,6 +2,7 @@
 // A merge passes on the duplicate's components, their states and its audience.
 #include <string.h>
 
+#include "base/version.h"
 #include "public_states.h"
 #include "site_rig.h"
 

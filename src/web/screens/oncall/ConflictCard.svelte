@@ -8,7 +8,16 @@
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { me } from '../../shell/who.svelte';
-  import { availability, conflictKey, conflictNote, conflictTitle, foldUnreachable, recurringConflict, repairOf, scheduleTitle } from './availability';
+  import {
+    availability,
+    conflictKey,
+    conflictNote,
+    conflictTitle,
+    foldUnreachable,
+    recurringConflict,
+    repairOf,
+    scheduleTitle,
+  } from './availability';
   import { Preview } from './preview.svelte';
   import { overlaps, turnOf } from './shifts';
 
@@ -62,8 +71,8 @@
         </li>
       {:else if inStep && me.responds && repair.result === 'people'}
         <li>
-          {scheduleTitle(inStep.otherSchedule)} and {scheduleTitle(inStep.schedule)} have different people. If you added
-          or removed somebody in one schedule, make the same change in the other.
+          {scheduleTitle(inStep.otherSchedule)} and {scheduleTitle(inStep.schedule)} have different people. If you added or
+          removed somebody in one schedule, make the same change in the other.
         </li>
       {/if}
       {#each sorted.slice(0, limit) as conflict, i (i)}

@@ -3,7 +3,14 @@
   import { ConflictKind } from '$proto/availability_pb';
   import { count } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
-  import { conflictNote, conflictsIn, conflictTitle, foldUnreachable, recurringConflict, scheduleTitle } from './availability';
+  import {
+    conflictNote,
+    conflictsIn,
+    conflictTitle,
+    foldUnreachable,
+    recurringConflict,
+    scheduleTitle,
+  } from './availability';
 
   interface Props {
     of?: { conflicts: Uint8Array[]; conflictCount?: number; conflictsIncomplete?: boolean }; // a response or a shift report

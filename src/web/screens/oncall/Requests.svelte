@@ -62,7 +62,7 @@
               {#if many}{shiftCount(group)} shifts during time off{:else}<bdi>{titleOf(schedule)}</bdi>{/if}
             </b>
             {#each new Set(group.map((part) => part.schedule)) as name (name)}
-{const parts = $derived(group.filter((part) => part.schedule === name))}
+              {const parts = $derived(group.filter((part) => part.schedule === name))}
               <small>
                 {#if many}<bdi>{titleOf(name)}</bdi>&nbsp;·&#32;{/if}{inReturn && user
                   ? `${user === me.name ? 'You take' : `${names([user])} takes`} `

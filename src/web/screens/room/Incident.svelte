@@ -122,7 +122,12 @@
         asksToPost('Hand off command', `ic offer ${n} NAME`, (q) => q.offerRole(incident, incident.roles[0])),
       works &&
         (leads || own) &&
-        asksToPost('Offer a role', `role offer ${n} ROLE NAME`, (q) => q.offerRole(incident, leads ? undefined : own), 'o'),
+        asksToPost(
+          'Offer a role',
+          `role offer ${n} ROLE NAME`,
+          (q) => q.offerRole(incident, leads ? undefined : own),
+          'o',
+        ),
       works &&
         alone &&
         me.commands &&
@@ -133,7 +138,13 @@
   );
   const forWriting = $derived(
     some(
-      reports && { label: 'Write a sitrep', key: 's', cli: `sitrep post ${n}`, run: () => write('sitrep'), disabled: postNeedsQuorum },
+      reports && {
+        label: 'Write a sitrep',
+        key: 's',
+        cli: `sitrep post ${n}`,
+        run: () => write('sitrep'),
+        disabled: postNeedsQuorum,
+      },
       posts && { label: 'Post a status update', key: 'p', cli: `status post ${n} KIND TEXT`, run: () => write('post') },
     ),
   );

@@ -54,8 +54,11 @@
             <small>
               Offered: <bdi>{roleTitle(post)}</bdi>, {countdown(moment(post.offer.expiresAt) - $now)} left
               {#if (post.holder || incident.commander) === me.name}· Yours until accepted{/if}
-              {@render change(leads || post.offer.by === me.name, 'Withdraw', () =>
-                incidents.withdrawOffer(which(post)), true,
+              {@render change(
+                leads || post.offer.by === me.name,
+                'Withdraw',
+                () => incidents.withdrawOffer(which(post)),
+                true,
               )}
             </small>
           {/if}

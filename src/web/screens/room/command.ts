@@ -39,5 +39,7 @@ export const edges: [IncidentState, string, string][][] = [
 
 // The incidents into which this one can be merged: the open ones, and those that were resolved last.
 export const others = (one: Incident) =>
-  [...(overview.value.data?.open ?? []).map(({ incident }) => incident!), ...(overview.value.data?.resolved ?? [])]
-    .filter((other) => other.id !== one.id && !other.duplicateOf && !isPrivate(one) && !isPrivate(other));
+  [
+    ...(overview.value.data?.open ?? []).map(({ incident }) => incident!),
+    ...(overview.value.data?.resolved ?? []),
+  ].filter((other) => other.id !== one.id && !other.duplicateOf && !isPrivate(one) && !isPrivate(other));

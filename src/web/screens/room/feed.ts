@@ -13,16 +13,15 @@ export const isEvent = (row: Row): row is Event => 'what' in row;
 export const postKinds = ['', 'Investigating', 'Identified', 'Update', 'Resolved'];
 
 function contentOf(what: PendingPost['what']): MessageInitShape<typeof EventSchema> {
-  if (what.case === 'change') return { announcement: what.value, description: what.value, shortDescription: what.value };
+  if (what.case === 'change')
+    return { announcement: what.value, description: what.value, shortDescription: what.value };
   return { what: what.case === 'note' ? { case: 'note', value: { text: what.value } } : what };
 }
 
 // The brief is read again every few seconds. A post stays the same object, so that its row stays as it is.
 const pendingEvents = new Map<bigint, Event>();
 function eventOf({ noQuorum, actor, what }: PendingPost): Event {
-  const event =
-    pendingEvents.get(noQuorum!.id) ??
-    create(EventSchema, { noQuorum, actor, ...contentOf(what) });
+  const event = pendingEvents.get(noQuorum!.id) ?? create(EventSchema, { noQuorum, actor, ...contentOf(what) });
   pendingEvents.set(noQuorum!.id, event);
   return event;
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "history.h"
+#include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/stakeholder.pb-c.h"
 
 static bool changes_holder(const Wf__Event *e)
