@@ -35,24 +35,10 @@ static int by_time(const void *a, const void *b)
     return (x > y) - (x < y);
 }
 
-// An alert that is listed twice counts once. A complete copy replaces an incomplete one.
-static void add_alert(struct wf_old_history *h, GHashTable *by_id, Wf__PastAlert *alert)
-{
-    Wf__PastAlert *known = *alert->id ? g_hash_table_lookup(by_id, alert->id) : NULL;
-
-    if (!known) {
-        g_hash_table_insert(by_id, wf_arena_text(&h->arena, alert->id), alert);
-        g_ptr_array_add(h->alerts, alert);
-    } else if (known->incomplete) {
-        *known = *alert;
-    }
-}
-
 int wf_old_history_read(struct wf_old_history *h, const struct wf_schema *schema,
                         struct wf_bytes text, struct wf_err *err)
 {
     struct wf_lines lines = wf_lines_of(text);
-    g_autoptr(GHashTable) by_id = g_hash_table_new(g_str_hash, g_str_equal);
     size_t read = 0;
     bool complete = false;
 
@@ -71,7 +57,7 @@ int wf_old_history_read(struct wf_old_history *h, const struct wf_schema *schema
         if (read == 0)
             h->pager = line->pager;
         if (line->alert)
-            add_alert(h, by_id, line->alert);
+            g_ptr_array_add(h->alerts, line->alert);
         if (line->timeline)
             g_ptr_array_add(h->timelines, line->timeline);
         complete = read > 0 && line->lines == read;

@@ -134,14 +134,6 @@ def corrected_key():
     check("Nothing to change" in import_key("Shared", key_of("Shared")), "it is added again")
 
 
-def repeated_alerts(account):
-    step("an alert that the history has twice counts once")
-    *lines, last = history.read_text().splitlines()
-    lines += [line for line in lines if "alert" in json.loads(line)]
-    history.write_text("\n".join([*lines, json.dumps(json.loads(last) | {"lines": len(lines)})]) + "\n")
-    check(json.loads(replay("--json"))["alerts"] == len(account.past), "alerts count twice")
-
-
 def evidence():
     step("a service passes only with enough alerts, and none that an unknown rule may have changed")
     services = json.loads(replay("--json"))["services"]
@@ -206,7 +198,6 @@ with Cluster(1) as c, Account() as account:
     missing_key(account)
     namesake_key()
     corrected_key()
-    repeated_alerts(account)
     for name in sum(account.teams.values(), []):
         pager.person(name)
     step("no alert is the same untruly, and none differs falsely")
