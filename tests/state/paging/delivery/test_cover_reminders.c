@@ -3,6 +3,7 @@
 #include "paging_rig.h"
 
 #include <glib.h>
+#include <stdio.h>
 
 // Seconds from the beginning until that hour of a day in July.
 #define JULY(day, hour) ((day)*86400 + (hour)*3600 - (3 * 60 + 18) * 60)
