@@ -120,7 +120,9 @@ async function requests(server, dana, admin) {
   await sees(admin, 'No open alerts');
   await look(admin, 'alerts-requests');
   await region(admin, 'Requests and tests').getByRole('link', { name: 'We need the database team' }).click();
-  await region(admin, 'Alert details').getByRole('button', { name: 'Resolve' }).waitFor();
+  await region(admin, 'Alert details').getByRole('button', { name: 'More actions' }).click();
+  await sees(admin, 'Close the request');
+  await admin.keyboard.press('Escape');
   assert.equal(await admin.getByRole('button', { name: /^(Accept|Decline)/ }).count(), 0);
   assert.doesNotMatch(await region(admin, 'Alert details').innerText(), /named directly/);
   await look(admin, 'alerts-request');

@@ -200,7 +200,7 @@ async function exportMonth(server, page) {
 }
 
 async function repeatMonthly(server, page) {
-  const { field, pick, submit } = formSteps(page);
+  const { field, pick, press, submit } = formSteps(page);
   async function secondTuesday() {
     await field('Repeat monthly').selectOption('second');
     await field('Day of the month').selectOption('tuesday');
@@ -212,7 +212,9 @@ async function repeatMonthly(server, page) {
   await pick('Service', 'Checkout');
   await secondTuesday();
   await look(page, 'monthly-silence');
-  await submit('Create silence', '/silences');
+  await press('Create silence');
+  await sees(page.getByRole('dialog'), 'will wake nobody');
+  await submit('Save anyway', '/silences');
   await sees(page, 'Second Tuesday of each month');
   const { silence } = await server.call('ricardo', 'SilenceService/GetSilence', { name: 'patches' });
   assert.deepEqual(

@@ -83,7 +83,7 @@ await withServer(async (server) => {
   await page.getByRole('combobox', { name: 'Search' }).fill('opsgenie');
   await page.getByRole('option', { name: 'Import from Opsgenie' }).click();
   const script = await page.getByRole('link', { name: 'export script' }).getAttribute('href');
-  assert.match(await (await page.request.get(script)).text(), /^#!\/usr\/bin\/env bash/);
+  assert.match(await (await page.request.get(script)).text(), /^#!\/bin\/sh\n/);
 
   step('wrong files are refused with a reason');
   for (const [text, keys, reason] of [
