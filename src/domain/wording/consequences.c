@@ -22,6 +22,7 @@ static const struct wf_phrase phrases[] = {
            "<{?fields=s3_url}The backup bucket will be removed: backups will no longer be uploaded>"
            "<{?fields=heartbeat_url}The external heartbeat will stop: nobody will be told if all of Watchfire is down>."},
     {"*", "{?resource_kind=route}Alerts with the label {label}, even critical ones, will wake nobody" PERIOD ": a route by label sends them to a service that wakes nobody."},
+    {"*", "{?resource_kind=integration}Alerts of {1} with the label {label}, even critical ones, will wake nobody" PERIOD ": a route by label sends them to a service that wakes nobody."},
     {"*", "{?added}Alerts with the label {label}, even critical ones, will wake nobody" PERIOD ": a route by label sends them to the new {1}."},
     {"*", "Alerts with the label {label}, even critical ones, will wake nobody" PERIOD ": a route by label no longer gets them to the responders of {1}."},
     {"*", "{?kind=URGENCY_LOST}{?cause=DISABLED}The {1} will wake nobody any more: its failures will open no alert."},

@@ -12,8 +12,10 @@
 struct wf_survey_diff {
     struct wf_op *op;
     struct wf_survey *before, *after;
+    const struct wf_state_limit *limit;
     const struct wf_surveyed *was, *is; // the item being compared; one of them may be NULL
     GHashTable *losing;                 // the names of the schedules in policies that lose pages
+    GHashTable *routed_losses;          // see wf_find_routed_losses()
     GPtrArray *found;
 };
 
@@ -31,18 +33,18 @@ struct wf_destination {
 const struct wf_surveyed *wf_policy_at(const struct wf_survey *s, struct wf_destination d,
                                        Wf__ConsequenceCause *cause);
 
-// Each reports if alerts reach or wake nobody at some time, although they did: because of their escalation policy,
-// their urgency or suppression. True if that makes other entries about them needless.
-// For alerts that went to the service `from`, and now pass the routes of `to`.
-bool wf_find_lost_pages(struct wf_survey_diff *c, const char *from, const char *to);
-// For the alerts of the route that is being compared. Sets where they went, and where they go.
-bool wf_find_lost_routed_pages(struct wf_survey_diff *c, struct wf_destination *from,
-                               struct wf_destination *to);
-// For the alerts of the monitor, mailbox or hotline that is being compared. It must exist before and after.
+// Finds the alerts that reach or wake nobody at some time, although they did: because of their routes, their escalation
+// policy, their urgency or suppression. Sets c->routed_losses, which the caller frees.
+void wf_find_routed_losses(struct wf_survey_diff *c);
+
+// Each reports such alerts for the item that is being compared. True if that makes other entries about them needless.
+// For a service or a route: what wf_find_routed_losses() has found.
+bool wf_report_routed_losses(struct wf_survey_diff *c);
+// For an integration key that has moved between these services.
+bool wf_find_lost_key_pages(struct wf_survey_diff *c, const char *from, const char *to);
+// For a monitor, mailbox or hotline. It must exist before and after.
 bool wf_find_lost_source_pages(struct wf_survey_diff *c);
-// For the services that the silence that is being compared suppresses entirely.
+// For the services that a silence suppresses entirely.
 bool wf_find_silenced_pages(struct wf_survey_diff *c);
-// For alerts that a route by label sent to the service that is being compared, by a name that it loses.
-void wf_find_lost_names(struct wf_survey_diff *c);
 
 #endif

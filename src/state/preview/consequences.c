@@ -391,8 +391,7 @@ static void compare_service(struct wf_survey_diff *c)
 {
     struct wf_destination own = {c->is ? c->is->name : c->was->name, ""};
 
-    wf_find_lost_names(c);
-    if (wf_find_lost_pages(c, own.service, own.service) ||
+    if (wf_report_routed_losses(c) ||
         (!c->was && !c->after->routes_by_label && strcmp(own.service, WF_OWNERS_SERVICE) != 0))
         return;
     Wf__Consequence *m = compare_destinations(c, own, own);
@@ -440,12 +439,37 @@ static void compare_settings(struct wf_survey_diff *c)
     m->unpageable = true;
 }
 
+// Returns where the route sends its alerts. Without a route, where those go that match no other route of the service.
+static struct wf_destination destination_of(const struct wf_survey *s, const char *service,
+                                            const struct wf_surveyed *route)
+{
+    const struct wf_surveyed *item = wf_survey_find(s, "service", service);
+    const Wf__Route *r = route ? (Wf__Route *)route->thing : NULL;
+
+    for (size_t i = 0; !r && item && i < item->n_routes; i++)
+        if (wf_route_takes_all(item->routes[i]) && item->routes[i]->n_hours == 0)
+            r = item->routes[i];
+    if (!r)
+        return (struct wf_destination){service, ""};
+    return (struct wf_destination){*r->to_service ? r->to_service : r->service, r->policy};
+}
+
+static bool routes_by_label(const struct wf_surveyed *route)
+{
+    return route && *((Wf__Route *)route->thing)->to_label;
+}
+
 static void compare_route(struct wf_survey_diff *c)
 {
-    struct wf_destination from, to;
+    const char *service = ((Wf__Route *)(c->was ? c->was : c->is)->thing)->service;
 
-    if (!wf_find_lost_routed_pages(c, &from, &to))
-        compare_destinations(c, from, to);
+    if (wf_report_routed_losses(c))
+        return;
+    if (routes_by_label(c->was) || routes_by_label(c->is))
+        find_rule_change(c); // the people of one service would mislead
+    else
+        compare_destinations(c, destination_of(c->before, service, c->was),
+                             destination_of(c->after, service, c->is));
 }
 
 // --- ways in and out ---
@@ -496,7 +520,7 @@ static void compare_key(struct wf_survey_diff *c)
     else if (loses_scope(was, is))
         add_field(c, wf_consequence_add(c, KIND(KEY_STOPS), used), "scopes");
     if (is && strcmp(was->service, is->service) != 0 &&
-        !wf_find_lost_pages(c, was->service, is->service))
+        !wf_find_lost_key_pages(c, was->service, is->service))
         add_field(c, wf_consequence_add(c, KIND(RULES_CHANGED), false), "service");
     for (unsigned i = first; i < c->found->len; i++) {
         Wf__Consequence *m = c->found->pdata[i];
@@ -550,9 +574,11 @@ GPtrArray *wf_consequences_find(struct wf_op *op, struct wf_survey *before, stru
                                 const struct wf_state_limit *limit)
 {
     g_autoptr(GHashTable) losing = g_hash_table_new(g_str_hash, g_str_equal);
-    struct wf_survey_diff c = {op, before, after, .losing = losing, .found = g_ptr_array_new()};
+    struct wf_survey_diff c = {op,    before,           after,
+                               limit, .losing = losing, .found = g_ptr_array_new()};
     GTreeNode *n;
 
+    wf_find_routed_losses(&c);
     for (n = g_tree_node_first(before->items); n && !limit->over(limit->ctx);
          n = g_tree_node_next(n)) {
         c.was = g_tree_node_value(n);
@@ -571,6 +597,7 @@ GPtrArray *wf_consequences_find(struct wf_op *op, struct wf_survey *before, stru
         if (m->kind == KIND(GAP) && m->severity == WF__CONSEQUENCE_SEVERITY__WARNING)
             m->unpageable = g_hash_table_contains(losing, m->resource);
     }
+    g_hash_table_unref(c.routed_losses);
     g_ptr_array_sort(c.found, by_importance);
     return c.found;
 }

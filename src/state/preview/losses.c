@@ -6,8 +6,8 @@
 #include "base/assert.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/rules/restriction.h"
-#include "state/paging/rules/route.h"
 #include "state/paging/rules/service_names.h"
+#include "state/preview/route_chains.h"
 
 const Wf__Service *wf_service_in(const struct wf_survey *s, const char *name)
 {
@@ -38,53 +38,26 @@ const void *wf_unchanged_thing(const struct wf_survey_diff *c, const char *kind,
     return was && is && was->thing == is->thing ? is->thing : NULL;
 }
 
-// Moves p->to to where the alerts go at that time. False if a route's own entry covers them.
-static bool follow_routes(struct wf_survey_diff *c, struct wf_alert_path *p, wf_unix_ms at,
+bool wf_destination_is_unchanged(const struct wf_survey_diff *c, struct wf_destination d)
+{
+    Wf__ConsequenceCause unused;
+    const struct wf_surveyed *was = wf_policy_at(c->before, d, &unused),
+                             *is = wf_policy_at(c->after, d, &unused);
+
+    if (wf_service_in(c->before, d.service) != wf_service_in(c->after, d.service))
+        return false;
+    if (!was || !is)
+        return was == is;
+    return wf_timelines_equal(was->levels, is->levels) &&
+           wf_timelines_equal(was->best_levels, is->best_levels);
+}
+
+// Moves p->to to where the alerts go at that time.
+static void follow_routes(struct wf_survey_diff *c, struct wf_alert_path *p, wf_unix_ms at,
                           wf_unix_ms *until)
 {
-    const struct wf_surveyed *router = p->router;
-    wf_unix_ms changes = INT64_MAX;
-    bool taken = false;
-
-    for (size_t i = 0; router && i < router->n_routes; i++)
-        taken |=
-            wf_value_at(wf_outlook_route(&c->after->outlook, router->routes[i]), at, &changes) &&
-            wf_route_takes_all(router->routes[i]);
-    *until = MIN(*until, changes);
-    if (!router || !p->sample)
-        return !taken;
-    if (at < p->routed_until)
-        return true;
-    struct wf_arena_mark mark = wf_arena_here(c->op->arena);
-    struct wf_case routed = {&c->op->s->db, c->op->arena, (Wf__Service *)router->thing,
-                             p->sample,     at,           .steps = wf_route_steps(p->sample)};
-    const Wf__Route *last = wf_route_find(&routed);
-    p->route = last ? wf_unchanged_thing(c, "route", last->name) : NULL;
-    const Wf__Service *service = wf_service_in(c->after, routed.service->name);
-    const struct wf_surveyed *policy = wf_survey_find(c->after, "policy", routed.service->policy);
-    // The service's own policy may have been another one before the changes.
-    bool chosen = service && policy && strcmp(service->policy, policy->name) != 0;
-    p->to = (struct wf_destination){service ? service->name : "", chosen ? policy->name : ""};
-    p->routed_until = changes;
-    wf_arena_back(c->op->arena, mark);
-    return true;
-}
-
-bool wf_route_precedes(const Wf__Route *a, const Wf__Route *b)
-{
-    return strcmp(a->service, b->service) == 0 &&
-           (a->position != b->position ? a->position < b->position : strcmp(a->name, b->name) < 0);
-}
-
-// True if an unchanged route takes the sample, and took it before: ahead of the alerts' route, or at its target.
-static bool went_there_before(const struct wf_compared_alerts *alerts)
-{
-    const Wf__Route *r = alerts->is.route, *own = alerts->during;
-
-    return r && own &&
-           (wf_route_precedes(r, own) ||
-            (own->use_target_routes && strcmp(r->service, own->service) != 0 &&
-             strcmp(r->service, alerts->was.to.service) == 0));
+    if (p->chains)
+        p->to = wf_route_chain_at(&c->after->outlook, p->chains, at, until)->to;
 }
 
 static bool is_urgent(struct wf_survey_diff *c, const Wf__Service *s, wf_unix_ms at,
@@ -162,7 +135,9 @@ static struct loss reach_lost_at(struct wf_survey_diff *c, struct wf_compared_al
     if (was && l.policy && wf_value_at(was->best_levels, at, until) == WF_REACH_WOKEN &&
         wf_value_at(l.policy->best_levels, at, until) < WF_REACH_WOKEN)
         before = WF_REACH_WOKEN; // the last round-robin turn that woke somebody is lost
-    if (!l.policy || l.level >= WF_REACH_WOKEN || (l.level >= before && old == service)) {
+    // Without steps, an alert's urgency makes no difference.
+    bool no_steps = !l.policy || (l.policy->n_steps == 0 && old != service);
+    if (no_steps || l.level >= WF_REACH_WOKEN || (l.level >= before && old == service)) {
         l.found = l.level < before;
         return l;
     }
@@ -238,17 +213,15 @@ static struct loss find_losses(struct wf_survey_diff *c, struct wf_compared_aler
                                loss_finder *find, struct wf_timeline *times)
 {
     wf_unix_ms end = c->after->outlook.period.until;
-    const struct wf_timeline *hours =
-        alerts->during ? wf_outlook_route(&c->after->outlook, alerts->during) : NULL;
     struct loss worst = {0};
 
-    alerts->was.routed_until = alerts->is.routed_until = 0;
     for (wf_unix_ms at = c->op->time, until = end; at < end; at = until, until = end) {
         struct loss l = {0};
-        if ((!hours || wf_value_at(hours, at, &until)) &&
-            follow_routes(c, &alerts->is, at, &until) &&
-            follow_routes(c, &alerts->was, at, &until) && !went_there_before(alerts))
+        if (!alerts->during || wf_value_at(alerts->during, at, &until)) {
+            follow_routes(c, &alerts->was, at, &until);
+            follow_routes(c, &alerts->is, at, &until);
             l = find(c, alerts, at, &until);
+        }
         // A new service does not answer for a distant gap that its policy has already.
         if (l.unknown || (l.added && !worst.found && at >= c->after->horizon))
             break;
@@ -260,7 +233,8 @@ static struct loss find_losses(struct wf_survey_diff *c, struct wf_compared_aler
     return worst;
 }
 
-bool wf_report_lost_reach(struct wf_survey_diff *c, struct wf_compared_alerts *alerts)
+// Reports times at which the escalation policy reaches or wakes nobody any more. True if that is all the time.
+static bool report_lost_reach(struct wf_survey_diff *c, struct wf_compared_alerts *alerts)
 {
     WF_SCOPED_TIMELINE(times);
     struct loss l = find_losses(c, alerts, reach_lost_at, &times);
@@ -272,7 +246,7 @@ bool wf_report_lost_reach(struct wf_survey_diff *c, struct wf_compared_alerts *a
     m->cause = l.level >= WF_REACH_EMAIL_LEFT ? CAUSE(ONLY_EMAIL) : l.cause;
     // A new service that only routes alerts needs no policy.
     m->unpageable =
-        l.level < WF_REACH_QUIET && !(l.added && !l.policy && c->is && c->is->has_routes);
+        l.level < WF_REACH_QUIET && !(l.added && !l.policy && c->is && c->is->n_routes > 0);
     // Without a policy, the description has no period, so one entry is enough.
     periods.longest = l.policy ? periods.longest : periods.first;
     wf_consequence_set_periods(c, m, periods);
@@ -302,26 +276,20 @@ Wf__Consequence *wf_report_lasting_loss(struct wf_survey_diff *c, struct wf_comp
     return m;
 }
 
+static bool depends_on_time(const struct wf_alert_path *p)
+{
+    return p->chains && p->chains->len > 1;
+}
+
 bool wf_report_losses(struct wf_survey_diff *c, struct wf_compared_alerts *alerts)
 {
-    if (wf_report_lost_reach(c, alerts))
+    if (report_lost_reach(c, alerts))
         return true;
-    if (!alerts->is.sample && wf_service_in(c->before, alerts->was.to.service) ==
-                                  wf_service_in(c->after, alerts->is.to.service))
-        return false;
+    if (!alerts->is.sample && !depends_on_time(&alerts->was) && !depends_on_time(&alerts->is) &&
+        wf_service_in(c->before, alerts->was.to.service) ==
+            wf_service_in(c->after, alerts->is.to.service))
+        return false; // critical alerts keep their urgency and their silences
     wf_report_lasting_loss(c, alerts, KIND(URGENCY_LOST));
     const Wf__Consequence *m = wf_report_lasting_loss(c, alerts, KIND(LONG_SUPPRESSION));
     return m && m->unpageable;
-}
-
-bool wf_has_losses(struct wf_survey_diff *c, struct wf_compared_alerts *alerts)
-{
-    loss_finder *const finders[] = {reach_lost_at, urgency_lost_at, suppressed_at};
-    bool found = false;
-
-    for (size_t i = 0; i < G_N_ELEMENTS(finders) && !found; i++) {
-        WF_SCOPED_TIMELINE(times);
-        found = find_losses(c, alerts, finders[i], &times).found;
-    }
-    return found;
 }

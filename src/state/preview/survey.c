@@ -159,10 +159,12 @@ static void survey_route(struct surveyor *v, struct wf_surveyed *item)
     v->s->routes_by_label |= *r->to_label != '\0';
     if (!service)
         return;
-    service->has_routes = true;
-    if (r->n_hours > 0 || wf_route_takes_all(r))
-        service->routes =
-            wf_arena_grow(&v->s->arena, service->routes, service->n_routes++, item->thing);
+    // Routes are surveyed by name, which decides between equal positions.
+    size_t i = service->n_routes++;
+    service->routes = wf_arena_grow(&v->s->arena, service->routes, i, item->thing);
+    for (; i > 0 && service->routes[i - 1]->position > r->position; i--)
+        service->routes[i] = service->routes[i - 1];
+    service->routes[i] = r;
 }
 
 static void survey_hotline(struct surveyor *v, struct wf_surveyed *item)
@@ -272,9 +274,13 @@ static void set_last_resort(struct wf_survey *s, struct wf_surveyed *item, const
 
 static void survey_service(struct surveyor *v, struct wf_surveyed *item)
 {
+    const Wf__Service *service = (Wf__Service *)item->thing;
     const char *owner = wf_owner_person(&v->op->s->db, v->op->arena, item->thing);
 
     set_last_resort(v->s, item, &owner, 1);
+    g_hash_table_insert(v->s->services, (void *)service->name, item);
+    for (size_t i = 0; i < service->n_former_names; i++)
+        g_hash_table_insert(v->s->services, (void *)service->former_names[i], item);
 }
 
 static void survey_settings(struct surveyor *v)
@@ -440,6 +446,7 @@ int wf_survey_take(struct wf_survey *s, const struct wf_survey *earlier, struct 
 
     wf_arena_init_sure(&s->arena);
     s->items = g_tree_new(by_kind_and_name);
+    s->services = g_hash_table_new(g_str_hash, g_str_equal);
     s->horizon = op->time + WF_PREVIEW_DAYS * (24 * 3600 * 1000LL);
     wf_outlook_open(&s->outlook, db, op->time, WF_SHIFTS_DAYS);
     survey_kind(&v, &providers);
@@ -462,6 +469,7 @@ void wf_survey_free(struct wf_survey *s)
     if (!s->items)
         return;
     g_tree_destroy(s->items);
+    g_hash_table_unref(s->services);
     wf_outlook_close(&s->outlook);
     wf_arena_free(&s->arena);
 }

@@ -31,10 +31,11 @@ struct wf_surveyed {
     bool fails;
     struct wf_bytes sealed;
 
-    // Of a service: its routes that have hours or take every alert, in any order.
+    // Of a service, in the order in which they are tried.
     const Wf__Route **routes;
     size_t n_routes;
-    bool has_routes;
+    bool
+        keeps_alerts; // some critical alerts never take a route; set if the changes may affect the service
 
     // Of a user, and of the settings for their admins.
     const struct wf_reachability *reach;
@@ -58,6 +59,7 @@ struct wf_survey {
     struct wf_arena arena;
     struct wf_outlook outlook; // after a change of the state, only its earlier results are valid
     GTree *items;              // of struct wf_surveyed, by kind and name
+    GHashTable *services;      // their items by name, and by each former name
     wf_unix_ms horizon;        // WF_PREVIEW_DAYS ahead
     bool routes_by_label;      // so a new service can get existing senders' alerts
 };

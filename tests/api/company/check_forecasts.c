@@ -447,10 +447,8 @@ static void check_loss(const char *change, const Wf__PreviewChangesResponse *sai
         EACH (service, seen.config.services, services)
             if (c->kind == WF__CONSEQUENCE_KIND__URGENCY_LOST && service->n_support_hours > 0)
                 unheard = 0;
-    // A route's warning names one kind of its alerts, which need not be the worst.
-    REQUIRE(lost == 0 || by_labels || (*s->labels && g_str_has_prefix(change, "Route")) ||
-                silenced_by_label || unheard < SAMPLE_TIMES || said->unpageable ||
-                !warns_about(said, s) || is_taken_in_turns(s->before),
+    REQUIRE(lost == 0 || by_labels || silenced_by_label || unheard < SAMPLE_TIMES ||
+                said->unpageable || !warns_about(said, s) || is_taken_in_turns(s->before),
             "C/dry-run-passes", "after %s, nobody hears of a critical alert of %s", change,
             s->service);
 }

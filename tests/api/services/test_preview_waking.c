@@ -323,6 +323,52 @@ static void a_new_service_takes_alerts_by_its_name(void **state)
                                                 "route by label sends them to the new service");
 }
 
+static void the_worst_loss_of_a_route_is_reported(void **state)
+{
+    (void)state;
+    add_quiet_service();
+    add_service("unstaffed", "'displayName':'Unstaffed'");
+    add_service("inbox", "'policy':'ops'");
+    must("Route/CreateRoute", route("a", "inbox", "'matchers':['team=web'],'toService':'shop'"));
+    must("Route/CreateRoute", route("b", "inbox", "'matchers':['env=test'],'toService':'quiet'"));
+    must("Route/CreateRoute",
+         route("c", "inbox", "'detailMatchers':['tier=gold'],'toService':'unstaffed'"));
+    assert_true(preview_call("Route/DeleteRoute", "'name':'a'")->unpageable);
+}
+
+static void patterns_of_routes(void **state)
+{
+    (void)state;
+    add_service("inbox", "'displayName':'Inbox'");
+    must("Route/CreateRoute", route("r", "inbox", "'matchers':['app=~db|web'],'toService':'shop'"));
+    expect(preview_call("Route/UpdateRoute", route("r", "inbox", "'matchers':['app=~web|db|api']")),
+           "RULES_CHANGED r");
+    expect(preview_call("Route/UpdateRoute", route("r", "inbox", "'matchers':['app=~db']")),
+           "SERVICE_UNPAGEABLE r!*");
+
+    // No example of this pattern is known.
+    must("Route/UpdateRoute", route("r", "inbox", "'matchers':['app=~db-[0-9]+']"));
+    expect(
+        preview_call("Route/UpdateRoute", route("r", "inbox", "'matchers':['app=~db-[0-9a-f]+']")),
+        "RULES_CHANGED r");
+    expect(preview_call("Route/DeleteRoute", "'name':'r'"), "SERVICE_UNPAGEABLE r!*");
+}
+
+static void a_key_that_moves_past_its_routes(void **state)
+{
+    const char *secret = "'secret':'kkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkk'";
+
+    (void)state;
+    add_service("inbox", "'displayName':'Inbox'");
+    add_service("unstaffed", "'displayName':'Unstaffed'");
+    must("Route/CreateRoute", route("r", "inbox", "'matchers':['env=prod'],'toService':'shop'"));
+    const Wf__CreateRoutingKeyResponse *r =
+        must("Service/CreateRoutingKey", TEXT("'service':'inbox',%s", secret));
+    expect(preview_both(call("Service/DeleteRoutingKey", TEXT("'id':'%s'", r->key->id)),
+                        call("Service/CreateRoutingKey", TEXT("'service':'unstaffed',%s", secret))),
+           TEXT("SERVICE_UNPAGEABLE %s!*", r->key->id));
+}
+
 static void a_silence_of_a_service_that_pages_only_through_a_route(void **state)
 {
     (void)state;
@@ -368,6 +414,9 @@ int main(void)
         TEST(a_silence_of_a_service_that_pages_only_through_a_route),
         TEST(a_route_by_label_skips_its_targets_routes),
         TEST(a_new_route_by_label_leads_to_a_quiet_service),
+        TEST(the_worst_loss_of_a_route_is_reported),
+        TEST(patterns_of_routes),
+        TEST(a_key_that_moves_past_its_routes),
         TEST(a_simulation_explains_delays),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -220,18 +220,25 @@ static enum wf_match test_detail(struct wf_case *c, const char *matcher)
     return match;
 }
 
-// Tests the route's matchers and hours.
-static enum wf_match test_route(struct wf_case *c, const Wf__Route *r)
+enum wf_match wf_route_test_matchers(struct wf_case *c, const Wf__Route *r)
 {
     enum wf_match match = wf_service_matchers_test(c->arena, r->matchers, r->n_matchers, c->service,
                                                    c->signal, WF_ANY_RECIPIENT, &c->steps);
-    struct wf_zone zone;
-    wf_unix_ms until;
 
     for (size_t i = 0; i < r->n_detail_matchers && match != WF_MATCH_NO; i++) {
         enum wf_match detail = test_detail(c, r->detail_matchers[i]);
         match = detail == WF_MATCH_YES ? match : detail;
     }
+    return match;
+}
+
+// Tests the route's matchers and hours.
+static enum wf_match test_route(struct wf_case *c, const Wf__Route *r)
+{
+    enum wf_match match = wf_route_test_matchers(c, r);
+    struct wf_zone zone;
+    wf_unix_ms until;
+
     if (match == WF_MATCH_NO || r->n_hours == 0)
         return match;
     if (c->time_in_doubt || !wf_clock_find(c->db, c->arena, r->time_zone, &zone))

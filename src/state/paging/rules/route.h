@@ -7,6 +7,7 @@
 #define WF_STATE_ROUTE_H
 
 #include "base/limits/alerts.h"
+#include "domain/pager/match/matcher.h"
 #include "state/paging/rules/holds.h"
 
 enum { WF_ROUTE_HOPS_MAX = 5 }; // routes that one alert takes
@@ -21,6 +22,9 @@ bool wf_route_same_target(const Wf__Service *a, const Wf__Service *b);
 
 // True if the alert is suppressed, and routes have now chosen a shorter wait in its service.
 bool wf_route_shortens_wait(const struct wf_alert *a, const Wf__Service *to);
+
+// Tests the route's matchers on labels and details, but not its hours. Does not use c->db.
+enum wf_match wf_route_test_matchers(struct wf_case *c, const Wf__Route *r);
 
 // Takes the first route that matches, and the routes that follow by use_target_routes. Returns the
 // last one, and makes c->service its target, with the chosen policy and wait. NULL: none matches.
