@@ -143,9 +143,11 @@ static void check_long_limit(const struct track *t, const Wf__PagedPerson *p)
     const Wf__Alert *a = t->alert;
     int64_t until = time_of(p->not_notified->until);
     int64_t latest = a->escalates_at ? time_of(a->escalates_at) : time_of(p->paged_at) + 5 * MINUTE;
+    // Before the person's first rule is due, the message that waits is one of an earlier round.
+    bool is_due = rules_begin(p) + first_delay_of(p->user) <= seen.now;
 
     EACH_WAY (c, p->user)
-        REQUIRE(until <= seen.now + MINUTE + SECOND || !wakes(c->channel) ||
+        REQUIRE(!is_due || until <= seen.now + MINUTE + SECOND || !wakes(c->channel) ||
                     !has_provider(c->channel, true) || limit_ends(c, false) > seen.since ||
                     time_of(p->paged_at) < seen.ways_changed_at,
                 "A/held-page-stays", "%s waits until %s, although %s is free", t->name,

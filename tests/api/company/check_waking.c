@@ -267,6 +267,13 @@ static void check_steps_taken(struct track *t, const Wf__Policy *policy)
             clock_of(time_of(a->escalates_at)));
 }
 
+// True if the alert has only tried people again whose pages had failed, in the same ways as before.
+static bool only_retries(const struct track *t)
+{
+    return newly_paged(t) && !(newly_paged(t) & ~t->was.failing) &&
+           seen.ways_changed_at < time_of(t->alert->triggered_at);
+}
+
 static void check_end_of_step(const struct track *t, const Wf__Policy *policy)
 {
     const Wf__Alert *a = t->alert;
@@ -277,6 +284,10 @@ static void check_end_of_step(const struct track *t, const Wf__Policy *policy)
                 (t->was.step >= policy->n_steps && may_be_undeliverable(t)),
             "C/escalates-early", "%s was to escalate at %s, and its step has not failed", t->name,
             clock_of(t->was.escalates_at));
+    REQUIRE(on_time || t->was.step < policy->n_steps || !only_retries(t) ||
+                a->round != t->was.round || time_of(a->escalates_at) <= t->was.escalates_at,
+            "C/retry-postpones", "%s was to escalate at %s, and a retry has moved that to %s",
+            t->name, clock_of(t->was.escalates_at), clock_of(time_of(a->escalates_at)));
     REQUIRE(!on_time || !t->step_is_silent || t->was.step >= policy->n_steps ||
                 has_reached(t, t->step_people, t->was.until, true) || was_overtaken(t),
             "A/step-passes-in-silence", "a rate limit held %s for all of step %u", t->name,

@@ -66,10 +66,13 @@ static void remember(struct track *t)
     t->was.step = a->step;
     t->was.round = a->round;
     t->was.escalates_at = time_of(a->escalates_at);
-    t->was.quiet_until = !a->hold             ? time_of(a->ack_ends_at)
-                         : *a->hold->alert_id ? 0
-                                              : time_of(a->hold->ends_at);
+    // Behind another alert, it stays quiet only as long as that one lasts.
+    bool follows_other = *a->merged_into || (a->hold && *a->hold->alert_id);
+    t->was.quiet_until = follows_other ? 0 : time_of(a->hold ? a->hold->ends_at : a->ack_ends_at);
     t->was.until = seen.now;
+    t->was.failing = 0;
+    EACH (p, a, people)
+        t->was.failing |= p->failing ? user_bit(p->user) : 0;
     t->may_vanish = !s || a->kind || a->signal->test || *a->merged_into || s->idle_timeout ||
                     g_str_has_prefix(t->key, "provider/") || // a provider's test has passed again
                     (a->hold && a->hold->kind == WF__HOLD_KIND__GROUP) ||

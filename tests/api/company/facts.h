@@ -17,6 +17,7 @@ struct track {
         Wf__AlertState state;
         uint32_t step, round;
         int64_t escalates_at, quiet_until, until;
+        user_set failing;
     } was;                // in the period before
     user_set step_people; // whom its present step has paged
     bool step_holds;      // they had been woken, or were still to be

@@ -48,8 +48,10 @@ size_t wf_alert_come_to(struct wf_op *op, struct wf_alert *a, const struct wf_ch
         p->unreachable = !wf_contacts_have_rule(own->all, own->n, a->m->urgency);
         p->needed = needed && !p->unreachable;
         p->pending = !a->m->shadow && !p->unreachable;
-        // Starting the rules again would postpone the person's page with each step and repeat.
-        if (old && wf_has_schema(op, WF_SCHEMA_7) && awaits_first_rule(a, old, own)) {
+        // Starting the rules again would postpone the person's page with each step and repeat. A step from a spool
+        // can be the earlier one.
+        if (old && wf_has_schema(op, WF_SCHEMA_7) && wf_person_rules_from(old) <= meant &&
+            awaits_first_rule(a, old, own)) {
             p->rules_from = old->rules_from ? old->rules_from : old->paged_at;
             p->rules_done_at = old->rules_done_at;
         }

@@ -182,18 +182,24 @@ static wf_unix_ms keep_due(struct wf_op *op, const struct wf_alert *a, struct wf
     return next;
 }
 
+bool wf_deserted_only_retries(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
+                              const struct wf_chosen *c, wf_unix_ms now)
+{
+    for (size_t k = 0; k < c->n; k++) {
+        const Wf__PagedPerson *p = wf_alert_person(m, c->user[k]);
+        if (!p || !p->failing || has_new_contact(db, a, p, now))
+            return false;
+    }
+    return wf_schema_version(db) >= WF_SCHEMA_7;
+}
+
 static void go_to_step(struct wf_op *op, Wf__Alert *m, const Wf__Policy *policy, size_t i,
                        struct wf_chosen *c)
 {
     if (policy->steps[i]->round_robin)
         c->n = 1;
     wf_step_mark_reasons(op->arena, c, i, false);
-    bool only_retries = m->step == i + 1 && m->escalates_at && wf_has_schema(op, WF_SCHEMA_7);
-    for (size_t k = 0; k < c->n && only_retries; k++) {
-        const Wf__PagedPerson *p = wf_alert_person(m, c->user[k]);
-        only_retries = p && p->failing;
-    }
-    if (only_retries) // they must not postpone the repeat, or the page to the owner
+    if (m->escalates_at && wf_deserted_only_retries(&op->s->db, op->arena, m, c, op->time))
         return;
     m->step = (uint32_t)i + 1;
     m->escalates_at = wf_arena_time(op->arena, op->time + wf_step_wait_ms(policy->steps[i]));
@@ -233,8 +239,10 @@ static void mark(struct wf_op *op, const struct wf_alert *a)
     wf_due_by(op, WF_DUE_DESERTED, a->owner, op->time + LOOK_MS);
 }
 
-wf_unix_ms wf_deserted_look(struct wf_op *op, struct wf_alert *a, struct wf_chosen *next)
+wf_unix_ms wf_deserted_look(struct wf_op *op, struct wf_alert *a, struct wf_chosen *next,
+                            bool *everybody)
 {
+    *everybody = true;
     if (!a->service)
         return look_for_admins(op, a, next);
     const Wf__Policy *policy = wf_memo_policy(op, a->service)->m;
@@ -248,6 +256,7 @@ wf_unix_ms wf_deserted_look(struct wf_op *op, struct wf_alert *a, struct wf_chos
         again = keep_due(op, a, next, again);
         if (next->n > 0) {
             go_to_step(op, m, policy, i, next);
+            *everybody = policy->steps[i]->everybody;
             return again;
         }
     }

@@ -25,13 +25,19 @@ bool wf_deserted_recover(struct wf_op *op, struct wf_alert *a);
 
 bool wf_deserted(struct wf_op *op, const struct wf_alert *a);
 
-// Looks for people for a deserted alert, and adds them to an empty next. The alert is then at their
-// step, and the caller pages them. Returns when to look again.
-wf_unix_ms wf_deserted_look(struct wf_op *op, struct wf_alert *a, struct wf_chosen *next);
+// Looks for people for a deserted alert, and adds them to an empty next. The caller pages them. *everybody: each of
+// them has to acknowledge. Returns when to look again.
+wf_unix_ms wf_deserted_look(struct wf_op *op, struct wf_alert *a, struct wf_chosen *next,
+                            bool *everybody);
 
 // Returns from when a deserted alert may come to the user: 0 for at once, INT64_MAX for never.
 wf_unix_ms wf_deserted_turn(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
                             const char *user, wf_unix_ms now);
+
+// True if the people are only tried again after failed pages. While a repeat or the page to the owner is still to come,
+// that does not move the alert to their step, because it would postpone those.
+bool wf_deserted_only_retries(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
+                              const struct wf_chosen *c, wf_unix_ms now);
 
 // The alert begins again. If it is deserted then, that is news.
 void wf_deserted_forget(struct wf_op *op, const struct wf_alert *a);

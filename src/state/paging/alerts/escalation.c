@@ -146,6 +146,14 @@ static bool is_unheard(const Wf__Alert *m)
     return m->hold && m->hold->kind != WF__HOLD_KIND__GROUP && !wf_stays_in_primary(m->hold);
 }
 
+// Returns when the hold has ended. After a lost quorum that is long ago, and delayed rules must not start again.
+static wf_unix_ms released_at(const struct wf_op *op, const Wf__Alert *m, const Wf__Hold *hold)
+{
+    if (m->state != WF__ALERT_STATE__SILENCED || !wf_has_schema(op, WF_SCHEMA_7))
+        return op->time;
+    return wf_earlier(op->time, time_or_never(hold->ends_at));
+}
+
 // Holds an alert back or lets it go, and returns when the hold ends.
 static wf_unix_ms follow_holds(struct wf_op *op, struct wf_alert *a)
 {
@@ -159,7 +167,7 @@ static wf_unix_ms follow_holds(struct wf_op *op, struct wf_alert *a)
     if (!(m->hold = wf_holds_find(op, a))) {
         if (was) {
             m->held_at = wf_arena_time(op->arena, op->time);
-            begin_again(op, a, op->time,
+            begin_again(op, a, released_at(op, m, was),
                         wf_arena_printf(op->arena, "%s holds it back no longer", was->cause));
         }
         return INT64_MAX;
@@ -217,14 +225,12 @@ static void follow_commanders(struct wf_op *op, struct wf_alert *a)
 static wf_unix_ms follow_deserted(struct wf_op *op, struct wf_alert *a)
 {
     struct wf_chosen c = {0};
-    wf_unix_ms again = wf_deserted_look(op, a, &c);
+    bool everybody;
+    wf_unix_ms again = wf_deserted_look(op, a, &c, &everybody);
 
     if (c.n == 0)
         return again;
-    wf_alert_come_to(op, a, &c,
-                     !a->service ||
-                         wf_memo_policy(op, a->service)->m->steps[a->m->step - 1]->everybody,
-                     op->time);
+    wf_alert_come_to(op, a, &c, everybody, op->time);
     return wf_earlier(again, wf_alert_follow_rules(op, a));
 }
 

@@ -28,6 +28,7 @@
 #include "state/paging/delivery/low_urgency.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/provider.h"
+#include "state/paging/delivery/reroute.h"
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/delivery/waking.h"
 #include "state/paging/forecast/reach.h"
@@ -196,7 +197,7 @@ static void changed(struct wf_op *op, Wf__Contact *c, const char *what)
     put(op, WF__CONFIG_ACTION__UPDATED, c, what);
     wf_alerts_look_for(op, c->user);
     if (c->disabled)
-        wf_waiting_pass_on_held(op, c);
+        wf_reroute_lost_contact(op, c);
     wf_outbox_look_at_contact(op, wf_contact_number(c->id));
 }
 
@@ -615,7 +616,7 @@ void wf_contact_delete(struct wf_op *op, const Wf__DeleteContactRequest *r)
     if (!c)
         return;
     put(op, WF__CONFIG_ACTION__DELETED, c, caller_has(op, "deleted"));
-    wf_waiting_pass_on_held(op, c);
+    wf_reroute_lost_contact(op, c);
     erase(op, c);
     Wf__DeleteContactResponse *answer =
         WF_ANSWER(op, Wf__DeleteContactResponse, wf__delete_contact_response__init);

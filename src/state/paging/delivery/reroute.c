@@ -55,6 +55,17 @@ size_t wf_reroute_urgent(Wf__Contact *const *all, size_t n, int64_t contact,
     return found;
 }
 
+void wf_reroute_lost_contact(struct wf_op *op, const Wf__Contact *c)
+{
+    // An alert that a rate limit has passed on before may have gone to a contact method that is lost too.
+    if (wf_has_schema(op, WF_SCHEMA_7) && !op->dry)
+        wf_db_run(&op->s->db,
+                  "UPDATE waiting SET may_pass = 1 WHERE contact = ? AND kind = 1 AND may_pass = 0"
+                  " AND rank < ?" WF_UNCLAIMED,
+                  "ii", wf_contact_number(c->id), (int64_t)WF_RANK_LOW);
+    wf_waiting_pass_on_held(op, c);
+}
+
 // True if the contact method's latest page for the same alert has failed too.
 static bool has_failed(struct wf_op *op, const Wf__Page *page, int64_t contact)
 {

@@ -32,6 +32,9 @@ bool wf_reroute_at_once(struct wf_op *op, const Wf__Page *page);
 size_t wf_reroute_urgent(Wf__Contact *const *all, size_t n, int64_t contact,
                          size_t out[WF_CONTACTS_MAX]);
 
+// Passes on the urgent alerts that wait for a contact method which is disabled or deleted.
+void wf_reroute_lost_contact(struct wf_op *op, const Wf__Contact *c);
+
 // Returns the contact method that takes over the page's low-urgency alerts, or 0.
 int64_t wf_reroute_low_urgency(struct wf_op *op, const Wf__Page *page, bool last_resort);
 

@@ -45,7 +45,7 @@ void wf_waiting_drop_updates(struct wf_op *op, const struct wf_alert *a);
 
 // Gives the urgent alerts of a page that has failed to the person's next contact, and reroutes the others.
 void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page);
-// The same for urgent alerts that wait for a contact, which is held back, disabled or deleted.
+// The same for urgent alerts that wait for a contact, which is held back. See also wf_reroute_lost_contact().
 void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c);
 
 // The page cannot have arrived so far. What waits behind it may leave.

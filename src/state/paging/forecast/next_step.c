@@ -17,6 +17,7 @@ struct preview {
     const Wf__Alert *alert;
     const char *user; // who escalates, or NULL
     struct wf_next_step next;
+    bool goes_on; // a further step, a repeat or the page to the owner is still to come
     bool delayed; // a step fails only after a notification rule's delay, and waits until then
 };
 
@@ -114,6 +115,8 @@ static bool has_turn(void *ctx, const char *user)
 // (state/paging/alerts/deserted.h). False if there is no such step.
 static bool return_to_step(struct wf_step_walk *w)
 {
+    struct preview *p = w->ctx;
+
     for (uint32_t i = 0; i < w->policy->n_steps; i++) {
         const Wf__PolicyStep *step = w->policy->steps[i];
         struct wf_chosen people = {0};
@@ -122,7 +125,9 @@ static bool return_to_step(struct wf_step_walk *w)
         if (people.n == 0)
             continue;
         people.n = step->round_robin ? 1 : people.n;
-        w->step = i + 1;
+        if (!p->goes_on || !wf_deserted_only_retries(w->db, w->arena, p->alert, &people, w->at))
+            w->step = i + 1;
+        p->goes_on = true;
         w->escalated_by = NULL;
         if (preview_step(w, step, &people) != WF_STEP_WAITS && w->step < w->policy->n_steps)
             wf_step_walk_next(w);
@@ -170,7 +175,7 @@ struct wf_next_step wf_forecast_next_step(struct wf_db *db, struct wf_arena *a, 
                              .round = m->round};
     p.user = user;
     restart_if_outdated(&w, m);
-    wf_step_walk_next(&w);
+    p.goes_on = wf_step_walk_next(&w);
     for (int turns = 0; turns < WF_PAGED_MAX && is_undeliverable(&w, &p); turns++)
         if (!return_to_step(&w))
             break;
