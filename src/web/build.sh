@@ -55,7 +55,8 @@ generate_for() { # [SOURCES]: see slim.js
   mkdir gen
   cp -r "$root/proto" proto
   node "$here/slim.js" proto/watchfire/v1 "$@"
-  protoc -I proto -I /usr/include --es_out=gen --es_opt=target=ts proto/watchfire/v1/*.proto
+  # The JavaScript target builds each enum from its descriptor. TypeScript enums would repeat all names in the bundle.
+  protoc -I proto -I /usr/include --es_out=gen --es_opt=target=js+dts proto/watchfire/v1/*.proto
   node "$here/kinds.js" "$here" proto/watchfire/v1 gen/watchfire/v1
 }
 generate() { generate_for "$here"; }
