@@ -47,6 +47,9 @@ rewrite(/^ {2}rpc (\w)(\w+)\([^;{]*(;|\{[^}]*\})\n/gm, (_, rpc, first, rest) => 
 const isNamed = (field) => named.has(field.replace(/_(\w)/g, (_, letter) => letter.toUpperCase()));
 rewrite(/^message (?:Event|PagerRecord|Alert|PagedPerson|GetClusterStatusResponse|Member) \{[^]*?^\}\n/gm, (_, type) =>
   type.replace(/^ {2}\w[\w. ]* (\w+) = \d+;\n/gm, (line, field) => (isNamed(field) ? line : '')));
+// The console only reads events, so an enum of log.proto that no source names can be a number.
+for (const { kind, name } of typesOf('log'))
+  if (kind === 'enum' && !named.has(name)) files.log = files.log.replace(new RegExp(`\\b${name}(?= \\w+ = \\d+;)`, 'g'), 'int32');
 for (let before, now; (now = Object.values(files).join('')) !== before; before = now) {
   const count = {};
   for (const word of now.match(/\w+/g)) count[word] = (count[word] ?? 0) + 1;

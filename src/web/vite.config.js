@@ -11,7 +11,7 @@ import { packFile } from './descriptors.js';
 const plainDescriptors = {
   name: 'plain-descriptors',
   transform: {
-    filter: { id: /_pb\.[jt]s$/ },
+    filter: { id: /_pb\.js$/ },
     handler(code) {
       const [call, base64] = /fileDesc\("([^"]+)"/.exec(code) ?? [];
       if (!call) return;
@@ -59,6 +59,28 @@ const proto3Only = {
   },
 };
 
+// Protobuf's own enums are compiled to statements with side effects, so the bundle would keep the unused ones, too.
+const removableEnums = {
+  name: 'removable-enums',
+  transform: {
+    filter: { id: /@bufbuild\/protobuf\/.*\/descriptor_pb\.js$/ },
+    handler: (code) =>
+      code.replace(
+        /^export var (\w+);\n\(function \(\1\) \{([^]*?)^\}\)\(\1 \|\| \(\1 = \{\}\)\);$/gm,
+        'export const $1 = /*@__PURE__*/ (function ($1) {$2 return $1; })({});',
+      ),
+  },
+};
+
+// Every supported browser has BigInt, so the fallback that keeps 64-bit integers in strings never runs.
+const alwaysBigInt = {
+  name: 'always-bigint',
+  transform: {
+    filter: { id: /@bufbuild\/protobuf\/.*\/proto-int64\.js$/ },
+    handler: (code) => code.replace(/const ok = typeof BigInt[^;]*;/, 'const ok = true;'),
+  },
+};
+
 // The transport is binary and always posts (api/client.ts), but imports the codec of JSON and GET, too: 4 kB that never run.
 const binaryOnly = {
   name: 'binary-only',
@@ -67,7 +89,17 @@ const binaryOnly = {
     handler: (code) =>
       code
         .replace(/^import .*"@bufbuild\/protobuf";$/gm, (line) => line.replace(/\b(from|to)Json(String)?\b,?/g, ''))
-        .replace('if (useGet) {', 'if (false) {'),
+        .replace('if (useGet) {', 'if (false) {')
+        .replace(/(const (?:in|out)put = )useBinaryFormat\b/g, '$1true'),
+  },
+};
+
+// A browser cannot stream requests, and the API has no such method.
+const noClientStreams = {
+  name: 'no-client-streams',
+  transform: {
+    filter: { id: /@connectrpc\/connect\/.*\/promise-client\.js$/ },
+    handler: (code) => code.replace(/case "(client|bidi)_streaming":\s+return .*;/g, ''),
   },
 };
 
@@ -137,6 +169,9 @@ const groups = [
   { name: 'asking', test: /parts\/Questions\.svelte$/ },
 ];
 
+// The libraries' index files import these modules, which would put them into the entry point. Only editors and charts use them.
+const LATE_LIBRARY_MODULES = /protobuf\/dist\/esm\/equals\.js$|svelte\/.*\/(shared\/clone|bindings\/size)\.js$/;
+
 // A group takes its modules and their imports, unless the entry point or an earlier group has them.
 let chunks;
 function manualChunks(module, { getModuleIds, getModuleInfo }) {
@@ -148,6 +183,7 @@ function manualChunks(module, { getModuleIds, getModuleInfo }) {
       for (const imported of getModuleInfo(id).importedIds) assign(imported, name);
     };
     const ids = [...getModuleIds()];
+    for (const id of ids) if (LATE_LIBRARY_MODULES.test(id)) chunks.set(id, 'libraries');
     for (const id of ids) if (getModuleInfo(id).isEntry) assign(id, 'console');
     for (const { name, test } of groups) for (const id of ids) if (test.test(id)) assign(id, name);
   }
@@ -172,7 +208,10 @@ export default {
     compileSvelte(),
     plainDescriptors,
     proto3Only,
+    removableEnums,
+    alwaysBigInt,
     binaryOnly,
+    noClientStreams,
     neverHydrates,
     rememberOutputs,
     installable,
