@@ -14,51 +14,55 @@
 
 // --- silences ---
 
-// Reports that the silence suppresses a service's alerts, under its own policy or that of one of its routes.
-static Wf__Consequence *report_silenced(struct wf_survey_diff *c, const struct wf_surveyed *service)
-{
-    struct wf_destination d = {service->name, ""};
-    Wf__Consequence *m = wf_report_lasting_loss(
-        c, &(struct wf_compared_alerts){.was.to = d, .is.to = d}, KIND(LONG_SUPPRESSION));
+enum { SERVICES_SHOWN = 5 };
 
-    for (struct wf_survey_iter it = wf_survey_items(c->after, "route", "");
-         !m && service->n_routes > 0 && wf_survey_next(&it);) {
-        const Wf__Route *r = (Wf__Route *)it.item->thing;
-        d.policy = r->policy;
-        if (*r->policy && strcmp(wf_text_or(r->to_service, r->service), service->name) == 0)
-            m = wf_report_lasting_loss(
-                c,
-                &(struct wf_compared_alerts){
-                    .was.to = d, .is.to = d, .during = wf_outlook_route(&c->after->outlook, r)},
-                KIND(LONG_SUPPRESSION));
-    }
-    return m;
+// Reports it if the silence suppresses the alerts of that destination, which a route may choose. One entry stands for all
+// services. *entry is NULL until there is one.
+static void report_silenced(struct wf_survey_diff *c, struct wf_destination d,
+                            const Wf__Route *route, Wf__Consequence **entry)
+{
+    const Wf__Service *service = wf_service_in(c->after, d.service);
+    unsigned found = c->found->len;
+
+    for (size_t i = 0; *entry && i < (*entry)->n_services; i++)
+        if (i + 1 == SERVICES_SHOWN || strcmp((*entry)->services[i], d.service) == 0)
+            return;
+    if (!service || !wf_silence_covers(c, (Wf__Silence *)c->is->thing, service, d.service))
+        return;
+    struct wf_compared_alerts alerts = {
+        .was.to = d,
+        .is.to = d,
+        .during = route ? wf_outlook_route(&c->after->outlook, route) : NULL};
+    Wf__Consequence *m = wf_report_lasting_loss(c, &alerts, KIND(LONG_SUPPRESSION));
+    if (!m)
+        return;
+    if (*entry)
+        g_ptr_array_set_size(c->found, (int)found);
+    m = *entry = *entry ? *entry : m;
+    m->services = wf_arena_grow(c->op->arena, m->services, m->n_services++, (void *)d.service);
 }
 
 bool wf_find_silenced_pages(struct wf_survey_diff *c)
 {
-    enum { SERVICES_SHOWN = 5 };
     const Wf__Silence *silence = c->is ? (Wf__Silence *)c->is->thing : NULL;
-    Wf__Consequence *m = NULL;
+    Wf__Consequence *entry = NULL;
 
     if (!silence || wf_unchanged_thing(c, "silence", silence->name))
         return false;
-    for (struct wf_survey_iter it = wf_survey_items(c->after, "service", silence->service);
-         wf_survey_next(&it);) {
-        if (!wf_silence_covers(c, silence, (Wf__Service *)it.item->thing, it.item->name))
-            continue;
-        unsigned found = c->found->len;
-        Wf__Consequence *own = report_silenced(c, it.item);
-        if (m) // the first service's entry stands for all
-            g_ptr_array_set_size(c->found, (int)found);
-        m = m ? m : own;
-        if (own)
-            m->services =
-                wf_arena_grow(c->op->arena, m->services, m->n_services++, (void *)it.item->name);
-        if (*silence->service || (m && m->n_services == SERVICES_SHOWN))
-            break;
+    if (*silence->service)
+        report_silenced(c, (struct wf_destination){silence->service, ""}, NULL, &entry);
+    else
+        for (struct wf_survey_iter it = wf_survey_items(c->after, "service", "");
+             wf_survey_next(&it);)
+            report_silenced(c, (struct wf_destination){it.item->name, ""}, NULL, &entry);
+    // A service may wake somebody only under the policy of a route, which can be another service's.
+    for (struct wf_survey_iter it = wf_survey_items(c->after, "route", ""); wf_survey_next(&it);) {
+        const Wf__Route *r = (Wf__Route *)it.item->thing;
+        const char *service = wf_text_or(r->to_service, r->service);
+        if (*r->policy && (!*silence->service || strcmp(silence->service, service) == 0))
+            report_silenced(c, (struct wf_destination){service, r->policy}, r, &entry);
     }
-    return m != NULL;
+    return entry != NULL;
 }
 
 // --- sources ---
