@@ -219,14 +219,18 @@ static void trigger_storm(void)
     }
 }
 
-static void send_event(void)
+static void tell_source_event(const char *action, const char *key)
 {
-    const char *action = one_of("trigger|trigger|trigger|acknowledge|resolve");
-    const char *key = *action == 't' && below(4) ? new_key() : recent_alert();
-
     TELL("source sends {'routing_key':'0123456789abcdef0123456789abcdef','event_action':'%s',"
          "'dedup_key':'%s','payload':{'summary':'%s','source':'db1','severity':'%s'}}",
          action, key, key, one_of("critical|error|warning"));
+}
+
+static void send_event(void)
+{
+    const char *action = one_of("trigger|trigger|trigger|acknowledge|resolve");
+
+    tell_source_event(action, *action == 't' && below(4) ? new_key() : recent_alert());
 }
 
 // --- answers ---
@@ -463,6 +467,66 @@ static void pile_up_edits(void)
     generator.focus = NULL;
 }
 
+// A few alerts of one service follow each other closely, with any urgency and from any sender. Then the first ends.
+static void trigger_burst(void)
+{
+    bool has_source = has_feature(WITH_INTEGRATIONS) && below(2);
+    const char *service = has_source ? generator.keyed_service : some_service();
+    const char *first = drawn_text("a%d", generator.alerts + 1);
+
+    for (int n = 2 + below(3); n > 0; n--) {
+        if (has_source && below(4))
+            tell_source_event("trigger", new_key());
+        else if (has_feature(WITH_LOW_URGENCY) && n > 1 && below(3))
+            trigger(service, new_key(), "WARNING", ",'ticket':true");
+        else
+            trigger(service, new_key(), one_of("CRITICAL|ERROR"), "");
+        pass(1 + below(15));
+    }
+    pass_seconds();
+    if (has_source)
+        tell_source_event(one_of("resolve|resolve|acknowledge"), first);
+    else
+        TELL("ricardo calls AlertService/%sAlert {'alertId':'$%s'}", one_of("Resolve|Acknowledge"),
+             first);
+    pass_seconds();
+}
+
+static void calm_down_and_burst(void)
+{
+    calm_down();
+    trigger_burst();
+}
+
+// Something suppresses a service's alerts. It ends in its own time, perhaps in other support hours, or it is removed.
+static void pause_service(void)
+{
+    static const enum company_feature needs[COMPANY_PAUSES] = {[PAUSE_BY_SILENCE] = WITH_SILENCES,
+                                                               [PAUSE_BY_MAINTENANCE] =
+                                                                   WITH_MAINTENANCE,
+                                                               [PAUSE_BY_WAIT] = WITH_WAITS,
+                                                               [PAUSE_BY_GROUP] = WITH_GROUPS};
+    enum company_pause pause = below(COMPANY_PAUSES);
+    int minutes = 3 + below(12);
+
+    if (!has_feature(needs[pause]))
+        return;
+    calm_down();
+    generator.focus = below(2) ? generator.keyed_service : some_service();
+    if (has_feature(WITH_SUPPORT_HOURS) && below(2))
+        tell_support_hours_in(1 + below(minutes + 2));
+    tell_pause(pause, 60 * minutes);
+    if (pause == PAUSE_BY_GROUP || below(4) == 0) {
+        trigger_burst();
+    } else {
+        trigger(generator.focus, new_key(), "CRITICAL", "");
+        pass(below(2) ? 1 + below(120) : 60 * minutes + 500);
+    }
+    tell_pause(pause, 0);
+    generator.focus = NULL;
+    pass_seconds();
+}
+
 static void lose_phones(void)
 {
     const char *user = some_user();
@@ -487,6 +551,8 @@ static void tell_event(void)
                                             {ALWAYS, 6, pass_seconds},
                                             {ALWAYS, 5, pass_minutes},
                                             {ALWAYS, 4, pass_hours},
+                                            {ALWAYS, 3, calm_down_and_burst},
+                                            {ALWAYS, 5, pause_service},
                                             {WITH_STORMS, 3, trigger_storm},
                                             {WITH_LOW_URGENCY, 5, trigger_ticket},
                                             {WITH_INTEGRATIONS, 5, send_event},

@@ -75,6 +75,7 @@ extern struct generator {
     GPtrArray *story;
     const char *providers, *services; // as choices for one_of()
     const char *focus;                // if not NULL, some_service() returns it
+    const char *keyed_service;        // the one with the integration key
     const char *contact_owners[COMPANY_CONTACTS_MAX];
     bool is_email[COMPANY_CONTACTS_MAX];
     int contacts, alerts, overrides, incidents; // labels and keys given out
@@ -118,6 +119,17 @@ void tell_setup(void);
 void tell_edit(void);
 // An edit of when a service's alerts page, or of their urgency.
 void tell_timing_edit(void);
+// Gives a service support hours that begin in so many minutes.
+void tell_support_hours_in(int minutes);
+// Suppresses a service's alerts for so long, or ends that if seconds is 0. A group has no time of its own.
+enum company_pause {
+    PAUSE_BY_SILENCE,
+    PAUSE_BY_MAINTENANCE,
+    PAUSE_BY_WAIT,
+    PAUSE_BY_GROUP,
+    COMPANY_PAUSES
+};
+void tell_pause(enum company_pause pause, int seconds);
 // Takes away all of a user's contact methods but email, or gives back those that were only disabled.
 void tell_lost_phones(const char *user, bool lost);
 

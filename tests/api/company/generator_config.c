@@ -622,6 +622,35 @@ void tell_timing_edit(void)
     tell_one_of(options, G_N_ELEMENTS(options));
 }
 
+void tell_support_hours_in(int minutes)
+{
+    enum { DATE = sizeof "2027-03-01" };
+
+    update("Service", some_service(), "timeZone,supportHours",
+           drawn_text(ZONE ",'supportHours':[{'starts':'%s','ends':'%s'}]",
+                      minute_in(minutes) + DATE, minute_in(minutes + 20 * 60) + DATE));
+}
+
+void tell_pause(enum company_pause pause, int seconds)
+{
+    const char *service = some_service();
+
+    if (pause == PAUSE_BY_MAINTENANCE)
+        update("Service", service, "maintenanceStartsAt,maintenanceEndsAt",
+               seconds > 0 ? drawn_text("'maintenanceEndsAt':'@%d'", seconds) : "");
+    else if (pause == PAUSE_BY_WAIT)
+        update("Service", service, "waitBeforePaging",
+               seconds > 0 ? drawn_text("'waitBeforePaging':'%ds'", seconds) : "");
+    else if (pause == PAUSE_BY_GROUP)
+        update("Service", service, "groupBy", seconds > 0 ? "'groupBy':['service']" : "");
+    else if (seconds > 0)
+        WRITE("SilenceService/CreateSilence", "'silence':{'name':'pause','endsAt':'@%d',%s}",
+              seconds,
+              below(2) ? drawn_text("'service':'%s'", service) : "'matchers':['env=prod']");
+    else
+        WRITE("SilenceService/DeleteSilence", "'name':'%s'", "pause");
+}
+
 static void for_each_of(const char *choices, void (*tell)(const char *name))
 {
     g_auto(GStrv) names = g_strsplit(choices, "|", 0);
@@ -658,9 +687,11 @@ void tell_setup(void)
         WRITE("RouteService/CreateRoute",
               "'route':{'name':'by-label','service':'%s','toLabel':'to'}", "inbox");
     }
+    generator.keyed_service = some_service();
     if (has_feature(WITH_INTEGRATIONS))
         WRITE("ServiceService/CreateRoutingKey",
-              "'service':'%s','secret':'0123456789abcdef0123456789abcdef'", some_service());
+              "'service':'%s','secret':'0123456789abcdef0123456789abcdef'",
+              generator.keyed_service);
     for (int n = below(9); n > 0; n--)
         tell_one_of(edits, SETTINGS);
     verb = "changes";
