@@ -7,8 +7,10 @@
 
 #define WF_CONSEQUENCES_SHOWN 1000
 #define WF_PREVIEW_DAYS       28 // in which a service must reach somebody
-// Kinds of alerts that are routed for one service. A route by label needs one for each service.
-#define WF_PREVIEW_SAMPLES_MAX 50000
+// The examples of alerts that are routed for one service, and the routes that are tested for them in all. A route by
+// label needs an example for each service.
+#define WF_PREVIEW_SAMPLES_MAX     50000
+#define WF_PREVIEW_ROUTE_TESTS_MAX 2000000
 
 // Larger requests wait with the reports, so that they delay nobody's confirmation dialog.
 #define WF_PREVIEW_SMALL_BYTES ((size_t)64 * 1024)

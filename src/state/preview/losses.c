@@ -57,7 +57,7 @@ static void follow_routes(struct wf_survey_diff *c, struct wf_alert_path *p, wf_
                           wf_unix_ms *until)
 {
     if (p->chains)
-        p->to = wf_route_chain_at(&c->after->outlook, p->chains, at, until)->to;
+        p->to = wf_route_chain_at(c->after, p->chains, at, until)->to;
 }
 
 static bool is_urgent(struct wf_survey_diff *c, const Wf__Service *s, wf_unix_ms at,

@@ -4,9 +4,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-
-// Routes by use_target_routes can branch in each service. Further chains with hours are left out.
-enum { CHAINS_MAX = 4 * WF_ROUTES_MAX };
+#include "state/preview/losses.h"
 
 struct router {
     struct wf_arena *arena;
@@ -53,7 +51,8 @@ static void continue_chain(struct router *router, const struct wf_route_chain *c
         const Wf__Route *r = service->routes[i];
         if (router->tested)
             g_ptr_array_add(router->tested, (void *)r);
-        if ((r->n_hours > 0 && router->chains->len >= CHAINS_MAX) ||
+        // Routes with hours could multiply the chains in each service that the alert passes.
+        if ((r->n_hours > 0 && router->chains->len >= WF_ROUTES_MAX) ||
             !wf_sample_matches(router->arena, router->alert, (Wf__Service *)service->thing, r))
             continue;
         const struct wf_surveyed *target = target_of(router, r);
@@ -86,7 +85,27 @@ GArray *wf_route_chains(struct wf_arena *a, const struct wf_survey *s, const cha
     return router.chains;
 }
 
-const struct wf_route_chain *wf_route_chain_at(struct wf_outlook *o, const GArray *chains,
+const Wf__Route *wf_first_changed_route(const struct wf_survey_diff *c,
+                                        const struct wf_route_chain *chain)
+{
+    for (size_t i = 0; i < chain->n_routes; i++)
+        if (!wf_unchanged_thing(c, "route", chain->routes[i]->name))
+            return chain->routes[i];
+    return NULL;
+}
+
+static const struct wf_timeline *hours_of(struct wf_survey *s, const Wf__Route *r)
+{
+    const struct wf_timeline *hours = g_hash_table_lookup(s->route_hours, r);
+
+    if (!hours) {
+        hours = wf_outlook_route(&s->outlook, r);
+        g_hash_table_insert(s->route_hours, (void *)r, (void *)hours);
+    }
+    return hours;
+}
+
+const struct wf_route_chain *wf_route_chain_at(struct wf_survey *after, const GArray *chains,
                                                wf_unix_ms at, wf_unix_ms *until)
 {
     const struct wf_route_chain *chain = (struct wf_route_chain *)(void *)chains->data;
@@ -94,7 +113,7 @@ const struct wf_route_chain *wf_route_chain_at(struct wf_outlook *o, const GArra
     WF_ASSERT(chains->len > 0);
     for (unsigned left = chains->len; left > 1; left--, chain++) {
         size_t i = 0;
-        while (i < chain->n_routes && wf_value_at(wf_outlook_route(o, chain->routes[i]), at, until))
+        while (i < chain->n_routes && wf_value_at(hours_of(after, chain->routes[i]), at, until))
             i++;
         if (i == chain->n_routes)
             break;

@@ -33,8 +33,13 @@ bool wf_sample_matches(struct wf_arena *a, const struct wf_sample_alert *alert,
 GArray *wf_route_chains(struct wf_arena *a, const struct wf_survey *s, const char *service,
                         const struct wf_sample_alert *alert, GPtrArray *tested);
 
-// Returns the chain that applies at that time, and lowers *until to when that may change.
-const struct wf_route_chain *wf_route_chain_at(struct wf_outlook *o, const GArray *chains,
+// Returns the chain's first route that the changes add, edit or delete; or NULL.
+const Wf__Route *wf_first_changed_route(const struct wf_survey_diff *c,
+                                        const struct wf_route_chain *chain);
+
+// Returns the chain that applies at that time, and lowers *until to when that may change. The chains may be from either
+// survey.
+const struct wf_route_chain *wf_route_chain_at(struct wf_survey *after, const GArray *chains,
                                                wf_unix_ms at, wf_unix_ms *until);
 
 #endif

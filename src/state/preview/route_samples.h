@@ -7,9 +7,15 @@
 
 #include "state/preview/route_chains.h"
 
+// The routes of an alert before and after the changes.
+struct wf_chain_pair {
+    const struct wf_route_chain *was, *is;
+};
+
 struct wf_routed_sample {
     const struct wf_sample_alert *alert;
     const GArray *was, *is; // see wf_route_chains()
+    const GArray *pairs;    // of struct wf_chain_pair: those that may apply at the same time
     bool minor;             // its label "severity" is not critical
 };
 
@@ -20,7 +26,7 @@ struct wf_sample_search {
     void *ctx;
 };
 
-// Tries at most WF_PREVIEW_SAMPLES_MAX alerts, those with the fewest labels first.
+// Tries the alerts with the fewest labels first, within the limits of base/limits/previews.h.
 void wf_search_samples(struct wf_survey_diff *c, const struct wf_sample_search *search);
 
 #endif

@@ -10,8 +10,8 @@
 
 struct routed_search {
     struct wf_survey_diff *c;
-    const struct wf_surveyed
-        *key; // that has moved to another service, and so causes every loss; or NULL
+    // An integration key that has moved to another service, and so causes every loss; or NULL.
+    const struct wf_surveyed *key;
 };
 
 // --- who causes a loss ---
@@ -23,15 +23,6 @@ static const struct wf_surveyed *item_of(const struct wf_survey_diff *c, const c
     const struct wf_surveyed *is = wf_survey_find(c->after, kind, name);
 
     return is ? is : wf_survey_find(c->before, kind, name);
-}
-
-static const Wf__Route *first_changed_route(const struct wf_survey_diff *c,
-                                            const struct wf_route_chain *chain)
-{
-    for (size_t i = 0; i < chain->n_routes; i++)
-        if (!wf_unchanged_thing(c, "route", chain->routes[i]->name))
-            return chain->routes[i];
-    return NULL;
 }
 
 static bool is_tried_first(const Wf__Route *a, const Wf__Route *b)
@@ -91,7 +82,7 @@ static const struct wf_surveyed *cause_of(const struct routed_search *search,
         return NULL;
     if (search->key)
         return search->key;
-    const Wf__Route *left = first_changed_route(c, was), *taken = first_changed_route(c, is);
+    const Wf__Route *left = wf_first_changed_route(c, was), *taken = wf_first_changed_route(c, is);
     if (!left && !taken)
         return cause_by_name(c, alert, was, is);
     if (left && !wf_survey_find(c->after, "route", left->name) &&
@@ -181,15 +172,14 @@ static void report_cause(const struct routed_search *search, const struct wf_rou
 {
     g_autoptr(GPtrArray) found = g_ptr_array_new();
     struct wf_survey_diff c = *search->c;
-    struct wf_outlook *o = &c.after->outlook;
     struct wf_arena_mark mark = wf_arena_here(c.op->arena);
     const char *label = NULL;
     WF_SCOPED_TIMELINE(during);
 
-    for (wf_unix_ms at = c.op->time, until = INT64_MAX; at < o->period.until;
+    for (wf_unix_ms at = c.op->time, until = INT64_MAX; at < c.after->outlook.period.until;
          at = until, until = INT64_MAX) {
-        const struct wf_route_chain *was = wf_route_chain_at(o, sample->was, at, &until),
-                                    *is = wf_route_chain_at(o, sample->is, at, &until);
+        const struct wf_route_chain *was = wf_route_chain_at(c.after, sample->was, at, &until),
+                                    *is = wf_route_chain_at(c.after, sample->is, at, &until);
         bool applies = cause_of(search, sample->alert, was, is) == cause;
         wf_timeline_set(&during, at, applies);
         if (applies && !label)
@@ -212,20 +202,18 @@ static void report_cause(const struct routed_search *search, const struct wf_rou
 static void compare_sample(void *ctx, const struct wf_routed_sample *sample)
 {
     const struct routed_search *search = ctx;
-    const struct wf_route_chain *first_was = &g_array_index(sample->was, struct wf_route_chain, 0),
-                                *first_is = &g_array_index(sample->is, struct wf_route_chain, 0);
+    const struct wf_state_limit *limit = search->c->limit;
+    const struct wf_chain_pair *pairs = &g_array_index(sample->pairs, struct wf_chain_pair, 0);
     g_autoptr(GHashTable) causes = g_hash_table_new(NULL, NULL);
 
-    if (!search->key && !sample->minor && first_was->n_routes + first_is->n_routes == 0)
-        wf_survey_find(search->c->after, "service", first_is->to.service)->keeps_alerts = true;
-    for (unsigned i = 0; i < sample->was->len; i++)
-        for (unsigned k = 0; k < sample->is->len; k++) {
-            const struct wf_surveyed *cause = cause_of(
-                search, sample->alert, &g_array_index(sample->was, struct wf_route_chain, i),
-                &g_array_index(sample->is, struct wf_route_chain, k));
-            if (cause && g_hash_table_add(causes, (void *)cause))
-                report_cause(search, sample, cause);
-        }
+    if (!search->key && !sample->minor && pairs->was->n_routes + pairs->is->n_routes == 0)
+        wf_survey_find(search->c->after, "service", pairs->is->to.service)->keeps_alerts = true;
+    for (unsigned i = 0; i < sample->pairs->len; i++) {
+        const struct wf_surveyed *cause =
+            cause_of(search, sample->alert, pairs[i].was, pairs[i].is);
+        if (cause && g_hash_table_add(causes, (void *)cause) && !limit->over(limit->ctx))
+            report_cause(search, sample, cause);
+    }
 }
 
 // --- the services to look at ---
@@ -269,12 +257,15 @@ static GHashTable *find_affected(struct wf_survey_diff *c)
     return affected;
 }
 
-// Returns the names and former names, before and after, of all services or of those in the set.
+// Returns what a route by label may find: the names and former names, before and after, of all services or of those
+// in the set.
 static GPtrArray *list_names(struct wf_survey_diff *c, GHashTable *only)
 {
     const struct wf_survey *const surveys[] = {c->after, c->before};
     GPtrArray *names = g_ptr_array_new();
 
+    if (!c->before->routes_by_label && !c->after->routes_by_label)
+        return names;
     for (size_t side = 0; side < G_N_ELEMENTS(surveys); side++)
         for (struct wf_survey_iter it = wf_survey_items(surveys[side], "service", "");
              wf_survey_next(&it);) {

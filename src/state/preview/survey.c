@@ -447,6 +447,7 @@ int wf_survey_take(struct wf_survey *s, const struct wf_survey *earlier, struct 
     wf_arena_init_sure(&s->arena);
     s->items = g_tree_new(by_kind_and_name);
     s->services = g_hash_table_new(g_str_hash, g_str_equal);
+    s->route_hours = g_hash_table_new(NULL, NULL);
     s->horizon = op->time + WF_PREVIEW_DAYS * (24 * 3600 * 1000LL);
     wf_outlook_open(&s->outlook, db, op->time, WF_SHIFTS_DAYS);
     survey_kind(&v, &providers);
@@ -470,6 +471,7 @@ void wf_survey_free(struct wf_survey *s)
         return;
     g_tree_destroy(s->items);
     g_hash_table_unref(s->services);
+    g_hash_table_unref(s->route_hours);
     wf_outlook_close(&s->outlook);
     wf_arena_free(&s->arena);
 }

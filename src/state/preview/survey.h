@@ -60,6 +60,7 @@ struct wf_survey {
     struct wf_outlook outlook; // after a change of the state, only its earlier results are valid
     GTree *items;              // of struct wf_surveyed, by kind and name
     GHashTable *services;      // their items by name, and by each former name
+    GHashTable *route_hours;   // a cache of wf_outlook_route(), by route
     wf_unix_ms horizon;        // WF_PREVIEW_DAYS ahead
     bool routes_by_label;      // so a new service can get existing senders' alerts
 };

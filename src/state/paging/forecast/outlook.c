@@ -81,8 +81,8 @@ static const struct wf_timeline *either(struct wf_outlook *o, const struct wf_ti
         return a;
     if (a == &never || b == &always)
         return b;
-    const void **known =
-        slot(o, "either", wf_arena_printf(&o->arena, "%p %p", (void *)a, (void *)b));
+    g_autofree char *key = g_strdup_printf("%p %p", (void *)a, (void *)b);
+    const void **known = slot(o, "either", key);
     if (*known)
         return *known;
     struct wf_timeline *t = new_timeline(o);
@@ -237,6 +237,7 @@ static const struct wf_timeline *within(struct wf_outlook *o, Wf__Hours **hours,
                                         const char *team, bool inside)
 {
     g_autoptr(GString) key = g_string_new(time_zone);
+    struct wf_arena_mark mark = wf_arena_here(&o->arena);
     struct wf_zone zone;
 
     g_string_append_printf(key, " %d %s", inside, team ? team : "-");
@@ -247,6 +248,7 @@ static const struct wf_timeline *within(struct wf_outlook *o, Wf__Hours **hours,
         g_autofree char *text = g_base64_encode(packed.data, packed.len);
         g_string_append_printf(key, " %s", text);
     }
+    wf_arena_back(&o->arena, mark);
     const void **known = slot(o, "hours", key->str);
     if (*known || !wf_clock_find(o->forecaster.db, &o->arena, time_zone, &zone))
         return *known ? *known : &always;
@@ -276,9 +278,11 @@ const struct wf_timeline *wf_outlook_urgent(struct wf_outlook *o, const Wf__Serv
     // Other settings can overrule the hours, inside or outside.
     critical.severity = WF__ALERT_SEVERITY__CRITICAL;
     for (size_t i = 0; i < hours->n && i < 2; i++) {
+        struct wf_arena_mark mark = wf_arena_here(&o->arena);
         bool urgent = wf_service_urgency(
                           o->forecaster.db, &o->arena, service, signal ? signal : &critical,
                           MAX(hours->steps[i].at, o->period.from), &rises) == WF__URGENCY__HIGH;
+        wf_arena_back(&o->arena, mark);
         if (urgent != (hours->steps[i].who != 0))
             return urgent ? &always : &never;
     }
@@ -319,7 +323,8 @@ const struct wf_timeline *wf_outlook_maintenance(struct wf_outlook *o, const Wf_
 const struct wf_timeline *wf_outlook_add_silence(struct wf_outlook *o, const struct wf_timeline *to,
                                                  const Wf__Silence *silence)
 {
-    const void **known = slot(o, "silence", wf_arena_printf(&o->arena, "%p", (void *)silence));
+    g_autofree char *key = g_strdup_printf("%p", (void *)silence);
+    const void **known = slot(o, "silence", key);
 
     if (!*known) {
         struct wf_timeline *t = new_timeline(o);
