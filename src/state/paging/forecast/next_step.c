@@ -17,8 +17,9 @@ struct preview {
     const Wf__Alert *alert;
     const char *user; // who escalates, or NULL
     struct wf_next_step next;
-    bool goes_on; // a further step, a repeat or the page to the owner is still to come
-    bool delayed; // a step fails only after a notification rule's delay, and waits until then
+    bool is_retrying; // the alert is undeliverable now, and the step is in the future
+    bool goes_on;     // a further step, a repeat or the page to the owner is still to come
+    bool delayed;     // a step fails only after a notification rule's delay, and waits until then
 };
 
 static enum wf_step_result preview_step(struct wf_step_walk *w, const Wf__PolicyStep *step,
@@ -93,6 +94,9 @@ static bool is_undeliverable(const struct wf_step_walk *w, const struct preview 
         for (size_t i = 0; i < lists[k]->n; i++) {
             Wf__PagedPerson *person = wf_arena_message(w->arena, &wf__paged_person__descriptor);
             person->user = lists[k]->user[i];
+            Wf__PagedPerson *old = wf_alert_person(p->alert, person->user);
+            // Whoever has failed counts again only once a page has arrived.
+            person->failing = old && !old->earlier && after_retry(w, p, old)->failing;
             person->reason = (Wf__PageReason *)lists[k]->why[i];
             person->rules_done_at = wf_arena_time(w->arena, w->at);
             person->unreachable = lists[k] == &p->next.skipped;
@@ -105,9 +109,11 @@ static bool has_turn(void *ctx, const char *user)
 {
     const struct wf_step_walk *w = ctx;
     struct preview *p = w->ctx;
+    wf_unix_ms turn = wf_deserted_turn(w->db, w->arena, p->alert, user, w->at);
+    // An alert that is undeliverable already does not keep a retry for its next step.
+    bool comes_earlier = p->is_retrying && turn > 0 && turn < w->at;
 
-    return is_unaffected(p, user) &&
-           wf_deserted_turn(w->db, w->arena, p->alert, user, w->at) <= w->at &&
+    return is_unaffected(p, user) && turn <= w->at && !comes_earlier &&
            wf_has_contact(wf_reach_of(p->f, user, WF__URGENCY__HIGH));
 }
 
@@ -174,6 +180,7 @@ struct wf_next_step wf_forecast_next_step(struct wf_db *db, struct wf_arena *a, 
                              .step = m->step,
                              .round = m->round};
     p.user = user;
+    p.is_retrying = !user && m->step >= policy->n_steps && !wf_alert_reaches_somebody(db, a, m);
     restart_if_outdated(&w, m);
     p.goes_on = wf_step_walk_next(&w);
     for (int turns = 0; turns < WF_PAGED_MAX && is_undeliverable(&w, &p); turns++)
