@@ -453,6 +453,18 @@ static void check_loss(const char *change, const Wf__PreviewChangesResponse *sai
             s->service);
 }
 
+// True if the change may put a broken provider into use. A dry run contacts no provider, so it cannot know that.
+static bool may_add_broken_provider(const char *change)
+{
+    EACH (p, seen.config.providers, providers) {
+        g_autofree char *name = g_strdup_printf("'name':'%s'", p->name);
+        if (g_str_has_prefix(change, "Provider") && strstr(change, name) && !p->disabled &&
+            health_of(p->name) != WORKING)
+            return true;
+    }
+    return false;
+}
+
 void check_dry_run(const char *change, const Wf__PreviewChangesResponse *said,
                    struct sample *samples, size_t n)
 {
@@ -475,7 +487,7 @@ void check_dry_run(const char *change, const Wf__PreviewChangesResponse *said,
         EACH (c, said, consequences)
             REQUIRE(c->kind != WF__CONSEQUENCE_KIND__SERVICE_UNPAGEABLE || c->starts_at ||
                         !g_str_equal(c->resource, s->service) || s->may_be_routed || takes_turns ||
-                        time_to_wake(s->after[0], s->at[0]) > 0,
+                        may_add_broken_provider(change) || time_to_wake(s->after[0], s->at[0]) > 0,
                     "C/dry-run-false-alarm", "%s still wakes somebody at once after: %s",
                     s->service, c->description);
     }
