@@ -22,6 +22,8 @@ struct escalation {
     GPtrArray *people;
     struct wf_forecast_round round;
     wf_unix_ms last_failure; // when the last of the people so far turns out to be unreachable
+    wf_unix_ms
+        ended_early; // when a failure last ended a step. At the end of its wait, the next step comes first
 };
 
 static const char *schedule_of(struct escalation *e, const Wf__PolicyStep *step, const char *user)
@@ -55,7 +57,7 @@ static wf_unix_ms page(struct escalation *e, size_t step, const char *user,
         wf_unix_ms due = earlier->rules_from + delay;
         if (earlier->reach != p->reach || due < e->at)
             continue;
-        just_failed |= due == e->at && !wf_can_be_paged(p->reach) &&
+        just_failed |= due == e->at && e->ended_early == e->at && !wf_can_be_paged(p->reach) &&
                        wf_schema_version(e->f->db) >= WF_SCHEMA_7;
         p->rules_from = just_failed ? e->at : earlier->rules_from;
     }
@@ -146,8 +148,12 @@ static enum wf_step_result take_step(struct wf_step_walk *w, const Wf__PolicySte
     if (e->f->rules_only && people->n > 0)
         return WF_STEP_WAITS;
     enum wf_step_result result = wf_forecast_step(e->f, people, e->urgency);
-    if (result == WF_STEP_FAILS && fails_at > w->at && wf_schema_version(w->db) >= WF_SCHEMA_7)
-        w->at = MIN(fails_at, w->at + wf_step_wait_ms(step));
+    if (result != WF_STEP_FAILS || wf_schema_version(w->db) < WF_SCHEMA_7)
+        return result;
+    wf_unix_ms wait_ends = w->at + wf_step_wait_ms(step);
+    if (fails_at < wait_ends)
+        e->ended_early = fails_at;
+    w->at = MIN(fails_at, wait_ends);
     return result;
 }
 
@@ -173,7 +179,7 @@ static void take_other_turns(struct escalation *e, size_t step)
         if (wf_reach_of(e->f, c.user[i], e->urgency)->level <= e->round.best->level)
             continue;
         if (wf_schema_version(e->f->db) >= WF_SCHEMA_7)
-            e->at = MAX(e->at, e->last_failure);
+            e->at = e->ended_early = MAX(e->at, e->last_failure);
         page(e, step, c.user[i], c.why[i]);
         if (is_settled(e))
             return;
@@ -187,7 +193,7 @@ struct wf_forecast_round wf_forecast_policy(struct wf_forecaster *f, struct wf_a
     g_autoptr(GPtrArray) people = g_ptr_array_new();
     struct escalation e = {
         f, a, policy, urgency, at, people, {.first = &wf_reach_nobody, .best = &wf_reach_nobody},
-        0};
+        0, 0};
     struct wf_step_walk w = {.db = f->db,
                              .arena = a,
                              .on_call = f->on_call,
