@@ -122,7 +122,6 @@ async function requests(server, dana, admin) {
   await region(admin, 'Requests and tests').getByRole('link', { name: 'We need the database team' }).click();
   await region(admin, 'Alert details').getByRole('button', { name: 'More actions' }).click();
   await sees(admin, 'Close the request');
-  await admin.keyboard.press('Escape');
   assert.equal(await admin.getByRole('button', { name: /^(Accept|Decline)/ }).count(), 0);
   assert.doesNotMatch(await region(admin, 'Alert details').innerText(), /named directly/);
   await look(admin, 'alerts-request');
