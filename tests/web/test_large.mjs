@@ -11,6 +11,7 @@ const MANY = 1050,
   SERVICES = 5100; // one call searches 5,000 rows
 const CALLS_MAX = 40,
   ELEMENTS_MAX = 6000;
+const POLLED = ['GetClusterStatus', 'WhoAmI']; // every 15 seconds, whichever screen is open
 const distinct = (text, pattern) => new Set(text.match(pattern)).size;
 
 async function checkCli(server) {
@@ -109,7 +110,8 @@ await withServer(async (server) => {
   for (const path of SCREENS) {
     calls.length = 0;
     await visit(path);
-    assert.ok(calls.length <= CALLS_MAX, `${path} calls ${calls}`);
+    const own = calls.filter((call) => !POLLED.includes(call));
+    assert.ok(own.length <= CALLS_MAX, `${path} calls ${calls}`);
     assert.ok((await page.locator('*').count()) <= ELEMENTS_MAX, `${path} has too many elements`);
   }
 
