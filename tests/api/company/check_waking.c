@@ -444,7 +444,8 @@ static void check_steps(struct track *t, const Wf__Policy *policy)
     user_set asleep = 0; // whoever has answered is awake, even if only an email reached them
     EACH (p, a, people) {
         everybody |= p->paged_at ? user_bit(p->user) : 0;
-        asleep |= p->rules_done_at && !p->answer ? user_bit(p->user) : 0;
+        // Somebody who got the alert only before it started again, or became urgent, was not meant to be woken since.
+        asleep |= p->rules_done_at && !p->answer && !p->earlier ? user_bit(p->user) : 0;
         since = p->rules_done_at ? MIN(since, time_of(p->paged_at)) : since;
     }
     bool has_failed = a->step >= policy->n_steps && fails <= seen.now &&
