@@ -304,6 +304,9 @@ static void handle_incident(void)
         act("Attach", drawn_text(",'incidentId':'$i%d'", last));
         break;
     case 2:
+        if (below(2)) // without such a rotation, the request is refused
+            TELL("ricardo changes ScheduleService/UpdateSchedule "
+                 "{'schedule':{'name':'s0','commanders':true},'updateMask':'commanders'}");
         TELL("%s calls AlertService/CallCommander {'alertId':'$%s'}", user, alert);
         break;
     case 3:
