@@ -386,9 +386,10 @@ int64_t limit_ends(const Wf__Contact *c, bool count_all)
         bool may_have_rung = a->channel == WF__CHANNEL__VOICE;
         bool refused =
             a->health == REFUSING || (a->health == FILTERING && !may_have_rung && a->has_receipt);
-        if (a->health == FILTERING ||
-            (refused && a->created_at > seen.now - MINUTE && ++failed >= 10))
-            ends = MAX(ends, a->health == FILTERING ? a->ends_at : a->created_at + MINUTE);
+        if (a->health == FILTERING) // it counts until its receipt comes
+            ends = MAX(ends, a->ends_at);
+        if (refused && a->created_at > seen.now - MINUTE && ++failed >= 10)
+            ends = MAX(ends, a->created_at + MINUTE);
         if (!refused && g_hash_table_add(counted, (void *)a->message))
             g_array_append_val(times, a->created_at);
     }
