@@ -118,7 +118,8 @@ static const struct wf_problem_alert *alert_for(struct wf_diagnosis *d, const ch
 }
 
 // Gives one cause to the providers that fail from the same servers as health[0], and clears their
-// failing_nodes. An open alert keeps its key while providers fail and recover one after another.
+// failing_nodes. An open alert keeps its key while providers fail and recover one after another. Several
+// further providers get an alert of their own, because the open one may be about an earlier fault.
 static void share_cause(struct wf_diagnosis *d, struct provider_health *health, size_t n)
 {
     const char *nodes = health->failing_nodes, *open = NULL;
@@ -137,7 +138,7 @@ static void share_cause(struct wf_diagnosis *d, struct provider_health *health, 
     g_autoptr(GString) shared = g_string_new(NULL);
     g_string_printf(shared, "providers-failing-from/%.400s", nodes);
     g_string_replace(shared, ", ", "+", 0);
-    if (alert_for(d, shared->str) || (!open && count > 1))
+    if (alert_for(d, shared->str) || count > 1)
         open = wf_arena_text(&d->arena, shared->str);
     for (size_t i = 0; open && i < count; i++)
         group[i]->cause = open;

@@ -309,9 +309,33 @@ static void settings_that_cannot_work_are_refused(void **state)
        "'channel':'CHANNEL_SMS','messaging_profile_id':'4001-af'}");
 }
 
+static const char *only_fra_is_blocked(const char *node, const char *provider)
+{
+    (void)provider;
+    return strcmp(node, "fra") == 0 ? "UNREACHABLE" : "RECEIPT";
+}
+
+static void a_provider_that_another_server_reaches_is_not_failing(void **state)
+{
+    Wf__GetProviderRequest q = WF__GET_PROVIDER_REQUEST__INIT;
+
+    (void)state;
+    contact("sam", "SMS", "");
+    steps(STEP("sam", 86400));
+    rig.outcome = only_fra_is_blocked;
+    fire("a");
+    until(10);
+    assert_string_equal(got("0 sam SMS ALT-1")->way, "fra sms");
+    got("0 sam SMS ALT-1");
+    assert_int_equal(recorded("sms was not reached"), 1);
+    q.name = "sms";
+    assert_false(((Wf__GetProviderResponse *)query(&rig.w, &q.base))->condition->failing);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        PAGING_TEST(a_provider_that_another_server_reaches_is_not_failing),
         PAGING_TEST(a_rate_limit_is_tried_from_another_region),
         PAGING_TEST(a_relay_refusal_is_tried_once_from_each_region),
         PAGING_TEST(retry_after_delays_only_its_provider),

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "domain/pager/delivery/way.h"
 #include "state/core/due.h"
 #include "state/core/queries/reader.h"
 #include "state/core/resources/things.h"
@@ -28,6 +29,20 @@ void wf_condition_note(struct wf_op *op, const char *provider, const char *failu
         wf_db_run(&op->s->db,
                   "UPDATE conditions SET failing = 0, succeeded_at = ? WHERE provider = ?", "is",
                   op->time, provider);
+}
+
+void wf_condition_accepted(struct wf_op *op, const Wf__Page *p)
+{
+    const char *provider = p->attempts[p->n_attempts - 1]->provider;
+    bool disproves = wf_way_arrived(p);
+
+    // A carrier may still filter the message, so being accepted only makes up for not having been reached.
+    for (size_t i = 0; i + 1 < p->n_attempts; i++)
+        disproves |= p->attempts[i]->outcome == WF__OUTCOME__UNREACHABLE &&
+                     strcmp(p->attempts[i]->provider, provider) == 0;
+    if (disproves && wf_has_schema(op, WF_SCHEMA_7))
+        wf_db_run(&op->s->db, "UPDATE conditions SET failing = 0 WHERE provider = ? AND failing",
+                  "s", provider);
 }
 
 // --- synthetic pages ----------------------------------------------------------------------------

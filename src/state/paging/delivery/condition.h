@@ -11,6 +11,8 @@
 
 // Notes the end of an attempt. failure NULL: it was a success.
 void wf_condition_note(struct wf_op *op, const char *provider, const char *failure);
+// The provider has accepted the page's last attempt, whose receipt may never be asked for.
+void wf_condition_accepted(struct wf_op *op, const Wf__Page *p);
 // Does what follows from a change of a provider. One of the two may be NULL.
 void wf_condition_changed(struct wf_op *op, const Wf__Provider *old, const Wf__Provider *p);
 

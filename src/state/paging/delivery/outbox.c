@@ -678,6 +678,8 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
     } else if (!present) {
         wf_outbox_store(op, p);
     } else if (sent) {
+        if (!wf_is_bulk(p))
+            wf_condition_accepted(op, p);
         wait_for(op, p, WF_AWAITS_RECEIPT, t->ends_ms);
     } else if (blameless) {
         go_on(op, p, op->time, false);

@@ -197,6 +197,19 @@ static void a_later_provider_joins_the_open_alert_of_its_server(void **state)
     assert_string_equal(newest_self_alert(), "ALT-2 problem/provider-failing/email");
 }
 
+static void an_old_alert_of_one_provider_hides_no_blocked_server(void **state)
+{
+    (void)state;
+    report_health_checks("email", "FAILING", "its certificate has expired");
+    settle();
+    report_health_checks("email", "GOOD", "");
+    check_from("syd-1", "email", "FAILING");
+    check_from("syd-1", "sms", "FAILING");
+    check_from("syd-1", "voice", "FAILING");
+    settle();
+    assert_string_equal(newest_self_alert(), "ALT-2 problem/providers-failing-from/syd-1");
+}
+
 static int set_up(void **state)
 {
     (void)state;
@@ -219,6 +232,8 @@ int main(int argc, char **argv)
             cmocka_unit_test_setup_teardown(hung_work_is_found_by_its_age, set_up, tear_down),
         cmocka_unit_test_setup_teardown(providers_that_fail_from_one_server_share_an_alert, set_up,
                                         tear_down),
+        cmocka_unit_test_setup_teardown(an_old_alert_of_one_provider_hides_no_blocked_server,
+                                        set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_later_provider_joins_the_open_alert_of_its_server, set_up,
                                         tear_down)};
     for (size_t i = 0; i < WF_PROBLEM_CODES; i++) {
