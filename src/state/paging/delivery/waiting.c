@@ -284,9 +284,12 @@ static size_t next_contacts(struct wf_op *op, const char *user, int64_t contact,
     " AND NOT EXISTS(SELECT 1 FROM told t WHERE t.alert = x.alert AND t.contact = ?1"              \
     " AND t.at >= x.since AND t.live)"
 
-// The alert may still wait there with low urgency, from before it became urgent.
-#define NOW_URGENT                                                                                 \
-    " ON CONFLICT DO UPDATE SET may_pass = 1, rank = excluded.rank WHERE may_pass = 2"
+// The alert may still wait there with low urgency, from before it became urgent. From schema 7, a row that an earlier
+// step has left there may be passed on again.
+#define RENEW(schema_7)                                                                            \
+    " ON CONFLICT DO UPDATE SET may_pass = 1, rank = excluded.rank,"                               \
+    " since = iif(may_pass = 0, excluded.since, since) WHERE may_pass = 2"                         \
+    " OR (" schema_7 " AND may_pass = 0 AND since < excluded.since" WF_UNCLAIMED ")"
 
 static void pass_on_urgent(struct wf_op *op, const Wf__Page *page)
 {
@@ -297,8 +300,9 @@ static void pass_on_urgent(struct wf_op *op, const Wf__Page *page)
         wf_db_run(&op->s->db,
                   "INSERT OR IGNORE INTO " WF_WAITING_ROW
                   " SELECT ?1, 1, 1, owner, alert, rank, since, ?2, ?3"
-                  " FROM told x WHERE page = ?4 AND live AND rank < ?5" NEWS NOW_URGENT,
-                  "iisii", next[i], op->time, page->text, (int64_t)page->number, (int64_t)LOW);
+                  " FROM told x WHERE page = ?4 AND live AND rank < ?5" NEWS RENEW("?6"),
+                  "iisiii", next[i], op->time, page->text, (int64_t)page->number, (int64_t)LOW,
+                  (int64_t)wf_has_schema(op, WF_SCHEMA_7));
         if (wf_due_count_rows(op) > 0)
             look(op, next[i]);
         if (!wf_has_schema(op, WF_SCHEMA_4))
@@ -358,8 +362,8 @@ void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c)
             "INSERT OR IGNORE INTO " WF_WAITING_ROW
             " SELECT ?1, 1, 1, owner, alert, rank, since, ?2, text"
             " FROM waiting x WHERE contact = ?3 AND kind = 1 AND may_pass = 1" WF_UNCLAIMED NEWS
-                NOW_URGENT,
-            "iii", next[i], op->time, contact);
+                RENEW("?4"),
+            "iiii", next[i], op->time, contact, (int64_t)wf_has_schema(op, WF_SCHEMA_7));
         if (wf_due_count_rows(op) > 0)
             look(op, next[i]);
     }
