@@ -553,6 +553,17 @@ static void edit_silence(void)
         WRITE("SilenceService/CreateSilence", "'silence':{'name':'q%d',%s}", number, fields);
 }
 
+static void delete_schedule(void)
+{
+    int number = below(COMPANY_SCHEDULES);
+
+    if (below(2)) // or else a policy nearly always uses it, and it is refused
+        for (int i = 0; i < 3; i++)
+            update("Policy", drawn_text("p%d", i), "steps",
+                   drawn_text("'steps':[{'users':['%s']}]", some_user()));
+    WRITE("ScheduleService/DeleteSchedule", "'name':'s%d'", number);
+}
+
 static void delete_resource(void)
 {
     switch (below(8)) {
@@ -560,7 +571,7 @@ static void delete_resource(void)
         WRITE("PolicyService/DeletePolicy", "'name':'%s'", some_policy_name());
         break;
     case 1:
-        WRITE("ScheduleService/DeleteSchedule", "'name':'%s'", one_of("s0|s1"));
+        delete_schedule();
         break;
     case 2:
         WRITE("TeamService/DeleteTeam", "'name':'%s'", "t");
