@@ -12,6 +12,7 @@ FAILOVER_S = 45 - ON_TIME_S  # docs/reference/degraded-mode.md: a page leaves wi
 RECOVERY_S = 15  # a fault still counts for this long after its repair
 ALERT_LAG_S = 180  # docs/operate/monitoring.md: a problem becomes an alert within three minutes
 FLAPPING_ABSENCES, FLAPPING_GAP_S = 3, 1800  # docs/runbooks/network.md
+KILLS = ("kill", "kill_others")
 LONG_RUN_S = 1200  # a shorter run neither warms up nor uses every feature
 MAX_GROWTH = dict(memory_mib=8, descriptors=8, threads=2, children=0)  # 8 MiB is the state's page cache
 
@@ -93,9 +94,20 @@ def flapping_since(journal: Journal, alert: Arrival) -> float | None:
     return series[0].start if len(series) >= FLAPPING_ABSENCES and alert.at <= series[-1].end + ALERT_LAG_S else None
 
 
+def killed_since(journal: Journal, alert: Arrival) -> float | None:
+    """If the alert is right about how often a server was killed, returns the time of the first kill."""
+    match = re.search(r"Server (\S+) has restarted (\d+) times without a clean shutdown", alert.text)
+    kills = [fault for fault in journal.faults
+             if match and fault.name.split()[0] in KILLS and match[1] in fault.absent and fault.end <= alert.at]
+    is_right = match and kills and len(kills) == int(match[2]) and alert.at <= kills[-1].end + ALERT_LAG_S
+    return kills[0].start if is_right else None
+
+
 def causes_of(journal: Journal, alert: Arrival) -> Iterator[Cause]:
     if (since := flapping_since(journal, alert)) is not None:
         yield since, "flapping"
+    if (since := killed_since(journal, alert)) is not None:
+        yield since, "restarts"
     for fault in journal.faults:
         if fault.start <= alert.at <= fault.end + ALERT_LAG_S:
             for pattern in filter(None, (*fault.other_alerts, fault.alert)):

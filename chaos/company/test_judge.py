@@ -111,6 +111,16 @@ class JudgeTest(unittest.TestCase):
                               for at in alerts]
             self.finds(kind)
 
+    def test_restarts(self) -> None:
+        for fault, count, at, kind in (("kill", 4, 450, ""), ("freeze", 4, 450, "false alarm"),
+                                       ("kill", 5, 450, "false alarm"), ("kill", 4, 900, "false alarm")):
+            self.setUp()
+            self.journal.faults += [Fault(f"{fault} a", start, start + 10, absent=["a"])
+                                    for start in (100, 200, 300, 400)]
+            self.arrivals.append(
+                Arrival("ALT-2", OPERATOR, at, f"Server a has restarted {count} times without a clean shutdown"))
+            self.finds(kind)
+
     def test_growth(self) -> None:
         for resource, allowed in judge.MAX_GROWTH.items():
             self.setUp()
