@@ -63,7 +63,7 @@ static unsigned find_chain(const GArray *chains, const struct wf_route_chain *ch
 // A chain that applies on one side has its hours on the other side too, so no chain behind it applies there.
 static void list_pairs(struct outcome *o)
 {
-    g_autofree unsigned *in_was = g_new(unsigned, o->is->len);
+    unsigned *in_was = g_new(unsigned, o->is->len);
 
     for (unsigned k = 0; k < o->is->len; k++)
         in_was[k] = find_chain(o->was, chain_at(o->is, k));
@@ -77,6 +77,7 @@ static void list_pairs(struct outcome *o)
             o->differs |= k != in_is;
         }
     }
+    g_free(in_was);
     WF_ASSERT(o->pairs->len > 0);
 }
 
