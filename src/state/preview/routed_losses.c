@@ -74,7 +74,7 @@ static const struct wf_surveyed *cause_of(const struct routed_search *search,
     const Wf__Service *old = wf_service_in(c->before, was->to.service);
 
     // These alerts were not meant to page, and a route by label could pair them with every service.
-    if ((!old && is->by_label) || (was->by_label && old->shadow))
+    if ((!old && is->by_label) || (old && old->shadow && was->by_label))
         return NULL;
     if (strcmp(was->to.service, is->to.service) == 0 && strcmp(was->to.policy, is->to.policy) == 0)
         return search->key || names_trial(c->before, was) ? NULL : cause_at_destination(c, is);
@@ -173,7 +173,7 @@ static void report_cause(const struct routed_search *search, const struct wf_rou
     g_autoptr(GPtrArray) found = g_ptr_array_new();
     struct wf_survey_diff c = *search->c;
     struct wf_arena_mark mark = wf_arena_here(c.op->arena);
-    const char *label = NULL;
+    const char *label = "";
     WF_SCOPED_TIMELINE(during);
 
     for (wf_unix_ms at = c.op->time, until = INT64_MAX; at < c.after->outlook.period.until;
@@ -182,7 +182,7 @@ static void report_cause(const struct routed_search *search, const struct wf_rou
                                     *is = wf_route_chain_at(c.after, sample->is, at, &until);
         bool applies = cause_of(search, sample->alert, was, is) == cause;
         wf_timeline_set(&during, at, applies);
-        if (applies && !label)
+        if (applies && !*label)
             label = label_of(&c, cause, sample->alert, was, is);
     }
     WF_ASSERT(!during.failed);
