@@ -382,6 +382,26 @@ static bool names_alert(const struct track *t)
     return false;
 }
 
+// True if the last step has failed, the alert has returned to an earlier step in that moment, and the operators have been
+// paged since. Their alert may name another one of the service.
+static bool was_reported_on_return(const struct track *t, const Wf__Policy *policy)
+{
+    g_autofree char *key = g_strconcat("deserted/", t->alert->service, NULL);
+    int64_t failed = 0, returned = 0;
+    bool reported = false;
+
+    EACH (p, t->alert, people) {
+        if (p->reason && p->unreachable && (size_t)p->reason->step == policy->n_steps)
+            failed = MAX(failed, time_of(p->paged_at));
+        if (t->step_people & user_bit(p->user))
+            returned = MAX(returned, time_of(p->paged_at));
+    }
+    EACH (a, seen.alerts, alerts)
+        reported |= g_str_equal(a->signal->key, key) && a->urgency == WF__URGENCY__HIGH &&
+                    time_of(a->triggered_at) >= failed;
+    return t->alert->step < policy->n_steps && failed != 0 && failed == returned && reported;
+}
+
 static void check_operators(struct track *t)
 {
     g_autofree char *key = g_strconcat("deserted/", t->alert->service, NULL);
@@ -454,7 +474,8 @@ static void check_steps(struct track *t, const Wf__Policy *policy)
         has_failed &=
             !p->rules_done_at || person_fails_at(t, p, are_email_only(asleep)) <= seen.now;
     if (!has_failed) {
-        t->operators_told |= names_alert(t); // it may be undeliverable while an email's step waits
+        // It may be undeliverable while an email's step waits.
+        t->operators_told |= names_alert(t) || was_reported_on_return(t, policy);
         t->failed_at = 0;
         return;
     }
