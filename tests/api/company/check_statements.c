@@ -170,6 +170,17 @@ static bool has_rule_at(const Wf__PagedPerson *p, int64_t at)
     return false;
 }
 
+// True if a provider has yet to answer about a message for the alert, which may be from the step before.
+static bool is_under_way(const struct track *t, const char *user)
+{
+    const GPtrArray *attempts = attempts_for(t);
+
+    EACH_ATTEMPT (a, attempts)
+        if (g_str_equal(a->user, user) && a->ends_at > seen.since)
+            return true;
+    return false;
+}
+
 static void check_not_notified(struct track *t, const Wf__PagedPerson *p)
 {
     const Wf__NotNotified *n = p->not_notified;
@@ -192,7 +203,7 @@ static void check_not_notified(struct track *t, const Wf__PagedPerson *p)
     else if (n->reason == WF__NOT_NOTIFIED_REASON__NO_CONTACT_METHOD)
         is_right = first_delay_of(p->user) == NEVER;
     else if (n->reason == WF__NOT_NOTIFIED_REASON__SENDING)
-        is_right = attempted;
+        is_right = attempted || is_under_way(t, p->user);
     else if (n->reason == WF__NOT_NOTIFIED_REASON__RATE_LIMIT) {
         if (t->urgent_since != 0 && !attempted) // nobody is held while a message is under way
             check_long_limit(t, p);
