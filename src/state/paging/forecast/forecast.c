@@ -101,7 +101,8 @@ enum wf_step_result wf_forecast_step(struct wf_forecaster *f, const struct wf_ch
 
     for (size_t i = 0; i < people->n; i++) {
         const struct wf_reachability *r = wf_reach_of(f, people->user[i], urgency);
-        if (r->level == WF_REACH_WOKEN)
+        // The step does not wait for somebody with only email left, even if that fails over to their phone.
+        if (r->level == WF_REACH_WOKEN && r->waking != WF_WAKING_LOST)
             return WF_STEP_WAITS;
         tried |= wf_has_contact(r);
         emailed |= wf_is_reached(r);
