@@ -8,6 +8,7 @@
 struct forecasts {
     Wf__SimulateAlertResponse *simulation;
     int64_t simulated_at, round_ended;
+    user_set unlisted;      // whom it does not name, and about whose providers it may be wrong
     bool was_undeliverable; // simulate shows one round, and no retries
     char *link_names;       // "bo and 2 more"
     int64_t link_read_at, link_escalates_at;
@@ -104,6 +105,7 @@ void checker_note_simulation(const Wf__Alert *opened, const Wf__SimulateAlertRes
     f->simulation = wf__simulate_alert_response__unpack(
         NULL, protobuf_c_message_pack(&before->base, packed), packed);
     f->simulated_at = seen.now;
+    f->unlisted = unpredictable;
     f->round_ended = NEVER;
 }
 
@@ -155,6 +157,11 @@ static void check_simulation(const struct track *t, struct forecasts *f)
     const Wf__Alert *a = t->alert;
     const GPtrArray *attempts = attempts_for(t);
 
+    // A round-robin step's other people are named only if they seem to be reachable.
+    if (newly_paged(t) & f->unlisted) {
+        drop_simulation(f);
+        return;
+    }
     // The end of another alert, or the beginning of the support hours, is a change.
     if (!nothing_changed(t, f->simulated_at) || is_limited(t) || (a->hold && *a->hold->alert_id) ||
         (t->was.step > 0 && t->urgent_since > t->was.until - SECOND) ||
