@@ -270,6 +270,10 @@ static void check_steps_taken(struct track *t, const Wf__Policy *policy)
 // True if the alert has only tried people again whose pages had failed, in the same ways as before.
 static bool only_retries(const struct track *t)
 {
+    EACH (p, t->alert, people) // paging the owner is the escalation that was due
+        if ((newly_paged(t) & user_bit(p->user)) && p->reason &&
+            p->reason->kind == WF__PAGE_REASON_KIND__SERVICE_OWNER)
+            return false;
     return newly_paged(t) && !(newly_paged(t) & ~t->was.failing) &&
            seen.ways_changed_at < time_of(t->alert->triggered_at);
 }
