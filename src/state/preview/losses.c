@@ -228,6 +228,8 @@ static struct loss find_losses(struct wf_survey_diff *c, struct wf_compared_aler
         wf_timeline_set(times, at, l.found);
         if (l.found && (!worst.found || l.level < worst.level))
             worst = l;
+        if (c->limit->over(c->limit->ctx)) // routes can change every minute of the year
+            break;
     }
     WF_ASSERT(!times->failed);
     return worst;

@@ -184,6 +184,8 @@ static void report_cause(const struct routed_search *search, const struct wf_rou
         wf_timeline_set(&during, at, applies);
         if (applies && !*label)
             label = label_of(&c, cause, sample->alert, was, is);
+        if (c.limit->over(c.limit->ctx)) // routes can change every minute of the year
+            break;
     }
     WF_ASSERT(!during.failed);
     c.was = wf_survey_find(c.before, cause->kind, cause->name);
