@@ -393,6 +393,33 @@ static void a_simulation_explains_delays(void **state)
                      1800);
 }
 
+static void a_simulation_says_why_the_urgency_is_low(void **state)
+{
+    (void)state;
+    add_quiet_service();
+    must("Alert/SimulateAlert", "'service':'quiet'");
+    assert_has(rig.answer, "The alert has low urgency, because its service is never urgent.");
+    must("Alert/SimulateAlert", "'service':'shop','signal':{'ticket':true}");
+    assert_has(rig.answer, "The alert has low urgency, because it is a ticket.");
+    add_service("picky", "'policy':'ops','urgentFrom':'ALERT_SEVERITY_CRITICAL'");
+    must("Alert/SimulateAlert", "'service':'picky','signal':{'severity':'ALERT_SEVERITY_ERROR'}");
+    assert_has(rig.answer, "The alert has low urgency by its severity.");
+}
+
+static void a_simulation_says_when_a_grouped_alert_pages(void **state)
+{
+    const char *labels =
+        "'severity':'ALERT_SEVERITY_CRITICAL','labels':[{'name':'host','value':'db1'}]";
+
+    (void)state;
+    add_service("grouped", "'policy':'ops','groupBy':['host']");
+    must("Alert/TriggerAlert", TEXT("'service':'grouped','signal':{'summary':'Down',%s}", labels));
+    const Wf__SimulateAlertResponse *r =
+        must("Alert/SimulateAlert", TEXT("'service':'grouped','signal':{%s}", labels));
+    assert_int_equal(r->n_people, 0);
+    assert_has(rig.answer, "The alert pages later if ALT-1 runs out of escalation steps");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, rig_open, rig_close)
 
 int main(void)
@@ -418,6 +445,8 @@ int main(void)
         TEST(patterns_of_routes),
         TEST(a_key_that_moves_past_its_routes),
         TEST(a_simulation_explains_delays),
+        TEST(a_simulation_says_why_the_urgency_is_low),
+        TEST(a_simulation_says_when_a_grouped_alert_pages),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

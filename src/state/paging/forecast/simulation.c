@@ -56,6 +56,15 @@ static void note_routing(struct simulation *s, const struct wf_forecast *x)
         add_note(s, "is not routed: the routes take too long to match");
 }
 
+static const char *why_low(struct simulation *s, const struct wf_forecast *x)
+{
+    if (x->service->never_urgent)
+        return "has low urgency, because its service is never urgent";
+    if (x->signal->ticket)
+        return "has low urgency, because it is a ticket";
+    return wf_service_why_low(s->arena, x->rises);
+}
+
 static void note_delays(struct simulation *s, const struct wf_forecast *x)
 {
     const Wf__PrimaryPager *p = wf_rows_doc(
@@ -77,9 +86,12 @@ static void note_delays(struct simulation *s, const struct wf_forecast *x)
         add_note(
             s, wf_hold_words(s->arena, wf_hold_new(&c, h->kind, name, wf_alert_number(h->alert_id),
                                                    wf_timestamp_ms(h->ends_at))));
+        if (*h->alert_id && !h->ends_at)
+            NOTE(s, "pages later if %s runs out of escalation steps without a response",
+                 h->alert_id);
     }
     if (x->urgency == WF__URGENCY__LOW)
-        add_note(s, wf_service_why_low(s->arena, x->rises));
+        add_note(s, why_low(s, x));
     if (x->urgency && p && !p->disabled && !x->service->shadow)
         NOTE(s,
              "first waits for the primary pager %s, and takes these steps only if the backup is "
