@@ -179,8 +179,9 @@ static int64_t person_fails_at(const struct track *t, const Wf__PagedPerson *p, 
         int64_t gives_up = failures_of(t, p, c).gives_up_at;
         if (!wakes(c->channel) && !email_counts)
             continue;
-        if (gives_up ==
-            paged) // that may have been the step before, and this step's message is held
+        // What failed may have been a message of the step before, or of a server without a quorum.
+        // The step's own message can then still be held.
+        if (gives_up == paged || near_outage(paged))
             gives_up = MAX(gives_up, limit_ends(c, false));
         if (!has_provider(c->channel, false) && gives_up == NEVER)
             fails = MAX(fails, first_delay(c) == NEVER
