@@ -553,15 +553,32 @@ static void edit_silence(void)
         WRITE("SilenceService/CreateSilence", "'silence':{'name':'q%d',%s}", number, fields);
 }
 
+// A schedule or team is nearly always in use, and then cannot be deleted.
+static void let_policies_name_only_people(void)
+{
+    for (int i = 0; i < 3; i++)
+        update("Policy", drawn_text("p%d", i), "steps",
+               drawn_text("'steps':[{'users':['%s']}]", some_user()));
+}
+
 static void delete_schedule(void)
 {
     int number = below(COMPANY_SCHEDULES);
 
-    if (below(2)) // or else a policy nearly always uses it, and it is refused
-        for (int i = 0; i < 3; i++)
-            update("Policy", drawn_text("p%d", i), "steps",
-                   drawn_text("'steps':[{'users':['%s']}]", some_user()));
+    if (below(2))
+        let_policies_name_only_people();
     WRITE("ScheduleService/DeleteSchedule", "'name':'s%d'", number);
+}
+
+static void delete_team(void)
+{
+    if (below(4)) {
+        g_auto(GStrv) services = g_strsplit(generator.services, "|", 0);
+        let_policies_name_only_people();
+        for (char **name = services; *name; name++)
+            update("Service", *name, "team,ownerTeam,teamHolidays", "");
+    }
+    WRITE("TeamService/DeleteTeam", "'name':'%s'", "t");
 }
 
 static void delete_resource(void)
@@ -574,9 +591,8 @@ static void delete_resource(void)
         delete_schedule();
         break;
     case 2:
-        WRITE("TeamService/DeleteTeam", "'name':'%s'", "t");
+        delete_team();
         break;
-
     default:
         resolve_all_but(0); // or else it is refused
         const char *name = one_of(generator.services);
