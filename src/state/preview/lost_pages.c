@@ -120,10 +120,11 @@ bool wf_find_lost_source_pages(struct wf_survey_diff *c)
     g_autoptr(GArray) chains = chains_of_source(c, c->after, source, signal);
     const struct wf_destination from = {wf_field_text(old, "service"), ""},
                                 to = {wf_field_text(source, "service"), ""};
-    struct wf_compared_alerts alerts = {.was = {from, old_chains, old_signal},
-                                        .is = {to, chains, signal},
-                                        .minor = c->was->fault,
-                                        .unopened = opens_no_alerts(source)};
+    struct wf_compared_alerts alerts = {
+        .was = {.to = from, .chains = old_chains, .sample = old_signal},
+        .is = {.to = to, .chains = chains, .sample = signal},
+        .minor = c->was->fault,
+        .unopened = opens_no_alerts(source)};
     const struct wf_surveyed *service = wf_survey_find(c->after, "service", to.service);
     bool works = !c->was->fault && !c->is->fault;
     bool differs =
