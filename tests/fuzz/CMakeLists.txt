@@ -33,8 +33,8 @@ foreach(source ${targets})
     file(MAKE_DIRECTORY ${found})
     # What is found goes into the build tree; the corpus of the source tree is only read.
     add_test(NAME fuzz.${short}
-      COMMAND ${target} -max_total_time=${WF_FUZZ_SECONDS} -timeout=10 -rss_limit_mb=2048
-              -print_final_stats=1 -artifact_prefix=${found} ${found} ${corpus})
+      COMMAND ${yielding} $<TARGET_FILE:${target}> -max_total_time=${WF_FUZZ_SECONDS} -timeout=10
+              -rss_limit_mb=2048 -print_final_stats=1 -artifact_prefix=${found} ${found} ${corpus})
   else()
     target_sources(${target} PRIVATE replay.c)
     target_compile_options(${target} PRIVATE ${quick_compile})
