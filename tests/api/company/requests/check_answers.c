@@ -20,6 +20,8 @@ struct news {
     bool owed;      // false: it is true, but it was told or is outdated
     bool disturbed; // since then, the quorum or one of the asker's providers has failed
     int64_t working[WRITTEN_CHANNELS], failing[WRITTEN_CHANNELS]; // for so long, since then
+    struct news *replaced;
+    bool replaced_was_owed;
 };
 
 struct message {
@@ -104,7 +106,18 @@ void answers_note_contact(const char *user, Wf__Channel channel)
 
 // --- news ---
 
-// Newer news of the same request and person replaces what was not told yet. The same news counts once.
+static bool says(const struct message *m, const struct news *n);
+
+static bool was_sent(const struct news *n)
+{
+    for (guint i = 0; i < g.messages->len; i++)
+        if (says(&g_array_index(g.messages, struct message, i), n))
+            return true;
+    return false;
+}
+
+// Newer news of the same request and person replaces what was not told yet. The same news counts once, also if the
+// person has said something else in between that the asker never heard.
 static struct news *add_news(const char *request, const char *asker, const char *name,
                              const char *outcome, const char *subject, int64_t at)
 {
@@ -113,11 +126,24 @@ static struct news *add_news(const char *request, const char *asker, const char 
 
     if (n && g_str_equal(n->outcome, outcome))
         return n;
+    struct news *replaced = n;
+    bool was_owed = n && n->owed;
     if (n)
         n->owed = false;
+    if (n && n->replaced && g_str_equal(n->replaced->outcome, outcome) && !was_sent(n)) {
+        n->replaced->owed = n->replaced_was_owed;
+        g_hash_table_insert(g.latest, key, n->replaced);
+        return n->replaced;
+    }
     n = g_new0(struct news, 1);
-    *n = (struct news){text_of("%s", asker), text_of("%s", name), outcome, subject,
-                       .happened_at = at,    .owed = true};
+    *n = (struct news){text_of("%s", asker),
+                       text_of("%s", name),
+                       outcome,
+                       subject,
+                       .happened_at = at,
+                       .owed = true,
+                       .replaced = replaced,
+                       .replaced_was_owed = was_owed};
     for (int i = 0; i < WRITTEN_CHANNELS; i++) // its message may have left before it was seen
         n->failing[i] = g.failed_at[i] > at && at < seen.now - SECOND ? RETRIED_FOR : 0;
     g_hash_table_insert(g.latest, key, n);
