@@ -75,7 +75,7 @@ foreach(function wf_clock_unix_ms wf_clock_mono_ns uv_now wf_exchange_peer
 endforeach()
 target_link_libraries(test_api_company PRIVATE wf_daemon) # for status pages, and a removed server's last pages
 add_test(NAME api.company_fresh COMMAND ${yielding} $<TARGET_FILE:test_api_company> --seconds 600)
-set_tests_properties(api.company_fresh PROPERTIES LABELS full TIMEOUT 1800 COST 600)
+set_tests_properties(api.company_fresh PROPERTIES LABELS full TIMEOUT 2700 COST 600)
 # Shrunk stories that once failed.
 file(GLOB stories CONFIGURE_DEPENDS api/company/stories/*.txt)
 foreach(story ${stories})

@@ -301,6 +301,8 @@ static void handle_incident(void)
              ++generator.incidents, user, alert, one_of("|,'firstResponder':'cy'"));
         break;
     case 1:
+        if (below(2)) // recent alerts are often resolved
+            trigger_alert();
         act("Attach", drawn_text(",'incidentId':'$i%d'", last));
         break;
     case 2:
@@ -602,6 +604,8 @@ GPtrArray *generate_story(unsigned seed)
     for (int f = 0; f < COMPANY_FEATURES; f++)
         if (below(100) < (is_common(f) ? 80 : percent))
             generator.features |= FEATURE(f);
+    if (has_feature(WITH_OVERRIDES))
+        generator.features |= FEATURE(WITH_SCHEDULES);
     pass(below(7) * 86400 + 36000 + below(7200));
     tell_slices(seed);
     tell_setup();

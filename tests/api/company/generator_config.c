@@ -287,6 +287,15 @@ static void edit_schedule(void)
               maybe(WITH_NOTICES, 2, ",'notify':true"));
 }
 
+// Returns the number of the override.
+static int put_on_call(const char *user, const char *schedule)
+{
+    TELL("o%d=ricardo calls ScheduleService/CreateOverride {'override':{'schedule':'%s','startsAt':"
+         "'@0','endsAt':'@3600','user':'%s'}}",
+         ++generator.overrides, schedule, user);
+    return generator.overrides;
+}
+
 static void edit_shifts(void)
 {
     const char *user = some_user(), *other = some_user(), *schedule = one_of("s0|s1");
@@ -298,12 +307,16 @@ static void edit_shifts(void)
              schedule);
         break;
     case 1:
+        if (below(4)) // people can offer only their own shifts
+            put_on_call(user, schedule);
         TELL("o%d=%s calls ScheduleService/OfferShift {'schedule':'%s','startsAt':'@120','endsAt':"
              "'@3600','to':'%s'}",
              ++generator.overrides, user, schedule, other);
         TELL("%s calls ScheduleService/AcceptShift {'id':'$o%d'}", other, generator.overrides);
         break;
     case 2:
+        if (below(4)) // the latest override has often ended
+            last = put_on_call(user, schedule);
         WRITE("ScheduleService/DeleteOverride", "'id':'$o%d'", last);
         break;
     default:
@@ -565,7 +578,7 @@ static void delete_schedule(void)
 {
     int number = below(COMPANY_SCHEDULES);
 
-    if (below(2))
+    if (below(4))
         let_policies_name_only_people();
     WRITE("ScheduleService/DeleteSchedule", "'name':'s%d'", number);
 }

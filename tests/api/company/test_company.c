@@ -91,7 +91,7 @@ static gboolean print_kind(void *kind, void *list, void *unused)
 }
 
 // A generator whose calls are always refused would test nothing.
-static bool all_methods_were_accepted(void)
+static bool all_methods_were_accepted(bool print)
 {
     GHashTableIter methods;
     void *method, *accepted;
@@ -100,7 +100,8 @@ static bool all_methods_were_accepted(void)
     g_hash_table_iter_init(&methods, played_methods());
     while (g_hash_table_iter_next(&methods, &method, &accepted))
         if (!accepted) {
-            printf("every call of %s was refused: fix the generator\n", (char *)method);
+            if (print)
+                printf("every call of %s was refused: fix the generator\n", (char *)method);
             all = false;
         }
     return all;
@@ -133,17 +134,26 @@ static void note_seed(int seed)
         (void)signal(fatal[i], name_crashing_seed);
 }
 
+// Some methods are drawn only a few times, and may all be refused by chance. Then the seeds get more time.
+static bool has_time_left(int64_t began, int64_t microseconds)
+{
+    enum { EXTENDED = 4 };
+
+    return g_get_monotonic_time() - began <
+           microseconds * (all_methods_were_accepted(false) ? 1 : EXTENDED);
+}
+
 static bool play_seeds(const char *program, int first_seed, int64_t microseconds)
 {
     g_autoptr(GTree) survey =
         g_tree_new_full(compare_kinds, NULL, NULL, (GDestroyNotify)g_array_unref);
-    int64_t ends = g_get_monotonic_time() + microseconds;
+    int64_t began = g_get_monotonic_time();
     int usual_count = options.seed != 0 ? 1 : MAX(1, playing->fixed_seeds / SLOWDOWN);
     int played = 0, count = options.count != 0 ? options.count : usual_count;
 
     printf("%s: seeds from %d\n", playing->name, first_seed);
     g_hash_table_remove_all(played_methods());
-    for (; microseconds > 0 ? g_get_monotonic_time() < ends : played < count; played++) {
+    for (; microseconds > 0 ? has_time_left(began, microseconds) : played < count; played++) {
         int seed = first_seed + played;
         note_seed(seed);
         g_autoptr(GPtrArray) story = playing->generate((unsigned)seed);
@@ -162,7 +172,7 @@ static bool play_seeds(const char *program, int first_seed, int64_t microseconds
     }
     g_tree_foreach(survey, print_kind, NULL);
     printf("played %d seeds\n", played);
-    return g_tree_nnodes(survey) == 0 && (played < 50 || all_methods_were_accepted());
+    return g_tree_nnodes(survey) == 0 && (played < 50 || all_methods_were_accepted(true));
 }
 
 static bool play_file(void)
