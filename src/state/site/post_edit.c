@@ -149,6 +149,16 @@ static void refresh(struct wf_op *op, uint64_t story)
     wf_news_look(op);
 }
 
+// Returns the other story that shows the components of a duplicate's post since the merge, or 0.
+static uint64_t story_of_survivor(struct wf_op *op, const Wf__Incident *inc, const Wf__Bulletin *b)
+{
+    const Wf__Incident *kept = wf_incident_survivor(&op->s->db, op->arena, inc);
+    const Wf__Bulletin *last =
+        kept != inc ? wf_story_newest(&op->s->db, op->arena, kept->id) : NULL;
+
+    return last && last->story != b->story ? last->story : 0;
+}
+
 void wf_story_edit_post(struct wf_op *op, const Wf__Incident *inc, const Wf__StatusPost *post,
                         const Wf__EditStatusPostRequest *edit)
 {
@@ -157,6 +167,7 @@ void wf_story_edit_post(struct wf_op *op, const Wf__Incident *inc, const Wf__Sta
     if (!b)
         return;
     const struct wf_story shown = wf_returned_before_change(op, b->story);
+    const struct wf_story merged = wf_returned_before_change(op, story_of_survivor(op, inc, b));
     wf_story_revised(op, (int64_t)b->story);
     bool generated = strcmp(b->title, wf_story_title(&op->s->db, op->arena, b)) == 0 &&
                      !bulletin_before(op, b->story, b->number);
@@ -181,6 +192,7 @@ void wf_story_edit_post(struct wf_op *op, const Wf__Incident *inc, const Wf__Sta
         replace_title(op, b, first->number, title);
     refresh(op, b->story);
     wf_returned_after_change(op, &shown);
+    wf_returned_after_change(op, &merged);
 }
 
 // If only the automatic post is left, it resolves by itself again.
@@ -205,6 +217,7 @@ void wf_story_withdraw_post(struct wf_op *op, const Wf__Incident *inc, const Wf_
     const Wf__Bulletin *before = bulletin_before(op, b->story, b->number);
     Wf__Bulletin *after = bulletin_after(op, b->story, b->number);
     const struct wf_story shown = wf_returned_before_change(op, b->story);
+    const struct wf_story merged = wf_returned_before_change(op, story_of_survivor(op, inc, b));
     wf_story_revised(op, (int64_t)b->story);
     wf_db_run(db, "UPDATE bulletins SET story = -1, doc = x'' WHERE id = ?", "i",
               (int64_t)b->number);
@@ -215,5 +228,6 @@ void wf_story_withdraw_post(struct wf_op *op, const Wf__Incident *inc, const Wf_
         return_to_automatic(op, before);
     refresh(op, b->story);
     wf_returned_after_change(op, &shown);
+    wf_returned_after_change(op, &merged);
     wf_story_follow_merges(op, b->story);
 }
