@@ -183,6 +183,8 @@ static int64_t person_fails_at(const struct track *t, const Wf__PagedPerson *p, 
         // The step's own message can then still be held.
         if (gives_up == paged || near_outage(paged))
             gives_up = MAX(gives_up, limit_ends(c, false));
+        if (near_outage(paged) && first_delay(c) != NEVER) // or its rule is not due yet
+            gives_up = MAX(gives_up, paged + first_delay(c));
         if (!has_provider(c->channel, false) && gives_up == NEVER)
             fails = MAX(fails, first_delay(c) == NEVER
                                    ? 0

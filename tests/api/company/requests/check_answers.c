@@ -168,6 +168,10 @@ static void see_person(const Wf__Alert *m, const Wf__PagedPerson *p, const char 
     struct news *known = g_hash_table_lookup(g.latest, text_of("%s %s", m->id, p->user));
     if (outcome)
         add_news(m->id, asker, p->user, outcome, subject, time_of(p->answered_at));
+    else if (known && m->resolved_at &&
+             g_str_equal(known->outcome, " did not answer ")) // both are true
+        add_news(m->id, asker, p->user, " had not accepted ", subject, time_of(m->resolved_at))
+            ->owed = false;
     else if (known && moot)
         known->owed = false;
     else if (m->resolved_at && p->paged_at && !(m->for_commander && *m->acknowledged_by))
