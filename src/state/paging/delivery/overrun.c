@@ -250,7 +250,8 @@ void wf_overrun_step_taken(struct wf_op *op, const struct wf_alert *a)
 {
     if (wf_has_schema(op, WF_SCHEMA_7) &&
         wf_db_int(&op->s->db, 0,
-                  "SELECT 1 FROM waiting INDEXED BY waiting_alert WHERE alert = ? AND ends_at > ?",
+                  "SELECT 1 FROM waiting INDEXED BY waiting_alert"
+                  " WHERE alert = ? AND kind = 1 AND (ends_at > ? OR ends_at = 0)",
                   "ii", a->number, MAX(op->time, wf_timestamp_ms(a->m->escalates_at))))
         wf_due_by(op, WF_DUE_OVERRUN, wf_due_id(op, a->number), op->time);
 }

@@ -16,7 +16,7 @@
 // Returns the first value of `ends_at` for a page to that user.
 wf_unix_ms wf_overrun_deadline(const struct wf_op *op, const struct wf_alert *a, const char *user);
 
-// Call after an alert has left a step. If that was early, its held pages may have less time than they were told.
+// Call after an alert has left a step. Pages that a limit still holds are then judged by the end of the new step.
 void wf_overrun_step_taken(struct wf_op *op, const struct wf_alert *a);
 
 // A rate limit holds the contact method until then. Returns true if its next page exceeds the limit.
