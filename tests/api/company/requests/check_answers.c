@@ -8,9 +8,8 @@
 #define ANSWER_WITHIN (5 * MINUTE)
 #define PROMPTLY      MINUTE        // if nothing fails
 #define EVENTUALLY    (10 * MINUTE) // while one of the asker's contact methods works
-#define RETRIED_FOR   (20 * MINUTE)
 
-enum { WRITTEN_CHANNELS = 3 };
+enum { WRITTEN_CHANNELS = 3, ATTEMPTS = 24 }; // docs/reference/delivery.md
 static const char *const providers[WRITTEN_CHANNELS] = {"ntfy", "sms", "email"};
 
 struct news {
@@ -19,15 +18,15 @@ struct news {
     int64_t happened_at;
     bool owed;      // false: it is true, but it was told or is outdated
     bool disturbed; // since then, the quorum or one of the asker's providers has failed
-    int64_t working[WRITTEN_CHANNELS], failing[WRITTEN_CHANNELS]; // for so long, since then
+    int64_t working[WRITTEN_CHANNELS]; // for so long
     struct news *replaced;
     bool replaced_was_owed;
 };
 
 struct message {
-    const char *user, *text;
+    const char *user, *text, *provider;
     int64_t created_at;
-    bool arrived;
+    enum health health;
 };
 
 // An offer of a role, as it was last seen.
@@ -46,7 +45,6 @@ static struct {
     GHashTable *times;    // by cover request: when it was first seen
     GStringChunk *strings;
     const char *last_user, *last_method;
-    int64_t failed_at[WRITTEN_CHANNELS]; // when each provider last failed
 } g;
 
 static const char *G_GNUC_PRINTF(1, 2) text_of(const char *format, ...)
@@ -144,8 +142,6 @@ static struct news *add_news(const char *request, const char *asker, const char 
                        .owed = true,
                        .replaced = replaced,
                        .replaced_was_owed = was_owed};
-    for (int i = 0; i < WRITTEN_CHANNELS; i++) // its message may have left before it was seen
-        n->failing[i] = g.failed_at[i] > at && at < seen.now - SECOND ? RETRIED_FOR : 0;
     g_hash_table_insert(g.latest, key, n);
     g_ptr_array_add(g.news, n);
     return n;
@@ -193,10 +189,11 @@ void answers_see_alert(const Wf__Alert *m)
 
 static void end_offer(const Wf__Incident *inc, const struct offer *o, const char *holder)
 {
-    // Declining a request for a commander also declines the command that was offered for it.
-    bool declined = g_str_equal(g.last_user, o->to) && (strstr(g.last_method, "/DeclineRole") ||
-                                                        strstr(g.last_method, "/EscalateAlert") ||
-                                                        strstr(g.last_method, "/WithdrawOffer"));
+    // Declining or postponing a request for a commander also declines the command that was offered for it.
+    bool declined =
+        g_str_equal(g.last_user, o->to) &&
+        (strstr(g.last_method, "/DeclineRole") || strstr(g.last_method, "/EscalateAlert") ||
+         strstr(g.last_method, "/SnoozeAlert") || strstr(g.last_method, "/WithdrawOffer"));
     bool expired = seen.now >= o->expires_at;
     const char *outcome = g_str_equal(holder, o->to) ? " accepted "
                           : declined                 ? " declined "
@@ -233,15 +230,23 @@ void answers_see_incident(const Wf__Incident *inc)
     }
 }
 
-// The requester must know by the time that the first shift begins.
-void answers_see_cover_request(const Wf__Override *o)
+static bool is_on_call(const char *user, const Wf__OnCall *now)
+{
+    for (size_t i = 0; i < now->n_users; i++)
+        if (g_str_equal(now->users[i], user))
+            return true;
+    return false;
+}
+
+// The requester must know by the time that a shift begins, or five minutes after asking if it is still running then.
+void answers_see_cover_request(const Wf__Override *o, const Wf__OnCall *now)
 {
     void *key = (void *)text_of("%s", *o->time_off ? o->time_off : o->id);
     int64_t *asked = g_hash_table_lookup(g.times, key);
 
     if (!asked)
         g_hash_table_insert(g.times, key, asked = g_memdup2(&seen.now, sizeof seen.now));
-    if (o->shifts->count > 0 &&
+    if (o->shifts->count > 0 && is_on_call(o->instead_of, now) &&
         seen.now >= MAX(time_of(o->shifts->starts_at), *asked + ANSWER_WITHIN))
         add_news(key, o->instead_of, "you",
                  o->in_return && !*o->time_off ? "Nobody has agreed to swap with"
@@ -289,8 +294,8 @@ static bool is_answer(const char *text)
 
 void answers_note_message(const struct attempt *a, const char *text)
 {
-    const struct message m = {text_of("%s", a->user), text_of("%s", text), a->created_at,
-                              a->health == WORKING};
+    const struct message m = {text_of("%s", a->user), text_of("%s", text),
+                              text_of("%s", a->provider), a->created_at, a->health};
 
     if (a->channel == WF__CHANNEL__VOICE && (is_answer(text) || strstr(text, " cover")))
         violate("G/call", text_of("%s is called to hear: %s", a->user, text));
@@ -316,14 +321,26 @@ static bool has_arrived(const struct news *n)
 {
     for (guint i = g.messages->len; i-- > 0;) {
         const struct message *m = &g_array_index(g.messages, struct message, i);
-        if (m->arrived && says(m, n))
+        if (m->health == WORKING && says(m, n))
             return true;
     }
     return false;
 }
 
-// Returns for how long the best of the asker's contact methods has worked. One that has refused a message, or has
-// failed for longer than messages are retried, does not count any more.
+// Returns how many of a message's attempts the provider has used up. A refusal uses up all.
+static int failed_attempts(const struct news *n, const char *provider)
+{
+    int failed = 0;
+
+    for (guint i = 0; i < g.messages->len; i++) {
+        const struct message *m = &g_array_index(g.messages, struct message, i);
+        if (m->health != WORKING && g_str_equal(m->provider, provider) && says(m, n))
+            failed += m->health < UNREACHABLE ? ATTEMPTS : 1;
+    }
+    return failed;
+}
+
+// Returns for how long the best of the asker's contact methods has worked. One without attempts left does not count.
 static int64_t add_time(struct news *n, int64_t ms, bool quorum)
 {
     int channels = GPOINTER_TO_INT(g_hash_table_lookup(g.channels, n->asker));
@@ -333,10 +350,10 @@ static int64_t add_time(struct news *n, int64_t ms, bool quorum)
         enum health health = health_of(providers[i]);
         if (!(channels & 1 << i))
             continue;
-        n->disturbed |= !quorum || health != WORKING || n->failing[i] > 0;
-        n->failing[i] += health == WORKING ? 0 : health < UNREACHABLE ? RETRIED_FOR : ms;
+        int failed = failed_attempts(n, providers[i]);
+        n->disturbed |= !quorum || health != WORKING || failed > 0;
         n->working[i] = quorum && health == WORKING ? n->working[i] + ms : 0;
-        best = MAX(best, n->failing[i] < RETRIED_FOR ? n->working[i] : 0);
+        best = MAX(best, failed < ATTEMPTS ? n->working[i] : 0);
     }
     return best;
 }
@@ -345,8 +362,6 @@ void answers_check_until(int64_t until, bool quorum)
 {
     if (quorum)
         check_truth();
-    for (int i = 0; i < WRITTEN_CHANNELS; i++)
-        g.failed_at[i] = health_of(providers[i]) == WORKING ? g.failed_at[i] : until;
     for (guint i = 0; i < g.news->len; i++) {
         struct news *n = g.news->pdata[i];
         if (!n->owed || !(n->owed = !has_arrived(n)))

@@ -92,8 +92,12 @@ static void show_requests(void)
     const Wf__ListCoverRequestsResponse *covers =
         READ(&stage.scratch, list_cover_requests, "{'schedule':'ops','user':'ricardo','at':'%s'}",
              wf_rfc3339(stage.now, now));
-    for (size_t i = 0; covers && i < covers->n_requests; i++)
-        answers_see_cover_request(covers->requests[i]);
+    if (!covers || covers->n_requests == 0)
+        return;
+    const Wf__GetOnCallResponse *shift =
+        READ(&stage.scratch, get_on_call, "{'schedule':'ops','at':'%s'}", now);
+    EACH (request, covers, requests)
+        answers_see_cover_request(request, shift->on_call[0]);
 }
 
 // --- time ---

@@ -23,7 +23,7 @@ void answers_note_call(const char *user, const char *method, const ProtobufCMess
 // The cluster's state at seen.now.
 void answers_see_alert(const Wf__Alert *alert);
 void answers_see_incident(const Wf__Incident *incident);
-void answers_see_cover_request(const Wf__Override *request);
+void answers_see_cover_request(const Wf__Override *request, const Wf__OnCall *now);
 // A message has left.
 void answers_note_message(const struct attempt *attempt, const char *text);
 // Nothing happens from seen.now until that time.
