@@ -25,8 +25,7 @@ static int delete_route(struct counted_limit *counted)
     const struct wf_dry_run_options options = {.who = &admin, .now = rig.began, .limit = &limit};
     const ProtobufCMessage *command = parse(
         &wf__command__descriptor,
-        object(
-            "'caller':{'name':'ricardo','kind':'ACTOR_KIND_USER'},'deleteRoute':{'name':'r'}"));
+        object("'caller':{'name':'ricardo','kind':'ACTOR_KIND_USER'},'deleteRoute':{'name':'r'}"));
     Wf__PreviewChangesResponse response = WF__PREVIEW_CHANGES_RESPONSE__INIT;
     struct wf_dry_run *run = NULL;
     const Wf__Result *result = NULL;
