@@ -384,8 +384,11 @@ int64_t limit_ends(const Wf__Contact *c, bool count_all)
         if (a->created_at < seen.now - 3 * HOUR - MINUTE || !(a->urgent || count_all))
             continue;
         bool may_have_rung = a->channel == WF__CHANNEL__VOICE;
+        // A receipt that waits for a quorum starts an attempt, which a spooled answer may cancel. Its outcome is unknown.
+        bool is_known =
+            a->has_receipt && !(a->ends_at >= seen.outage_began && near_outage(a->ends_at));
         bool refused =
-            a->health == REFUSING || (a->health == FILTERING && !may_have_rung && a->has_receipt);
+            a->health == REFUSING || (a->health == FILTERING && !may_have_rung && is_known);
         if (a->health == FILTERING) // it counts until its receipt comes
             ends = MAX(ends, a->ends_at);
         if (refused && a->created_at > seen.now - MINUTE && ++failed >= 10)

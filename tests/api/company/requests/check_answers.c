@@ -39,12 +39,13 @@ static struct {
     GPtrArray *violations, *news;
     GArray *messages;
     guint n_judged;
-    GHashTable *channels; // by user: a bit for each of providers[]
-    GHashTable *latest;   // by request and person: their newest news
-    GHashTable *offers;   // by incident and role
-    GHashTable *times;    // by cover request: when it was first seen
+    GHashTable *channels;  // by user: a bit for each of providers[]
+    GHashTable *latest;    // by request and person: their newest news
+    GHashTable *offers;    // by incident and role
+    GHashTable *times;     // by cover request: when it was first seen
+    GHashTable *declining; // users whose calls since the last look can have declined an offer
     GStringChunk *strings;
-    const char *last_user, *last_method;
+    const char *last_user;
 } g;
 
 static const char *G_GNUC_PRINTF(1, 2) text_of(const char *format, ...)
@@ -76,8 +77,8 @@ void answers_open(GPtrArray *violations)
                         .offers = g_hash_table_new_full(NULL, NULL, NULL, g_free),
                         .times = g_hash_table_new_full(NULL, NULL, NULL, g_free),
                         .strings = g_string_chunk_new(4096),
-                        .last_user = "",
-                        .last_method = ""};
+                        .declining = g_hash_table_new(g_str_hash, g_str_equal),
+                        .last_user = ""};
 }
 
 void answers_close(void)
@@ -88,6 +89,7 @@ void answers_close(void)
     g_hash_table_unref(g.latest);
     g_hash_table_unref(g.offers);
     g_hash_table_unref(g.times);
+    g_hash_table_unref(g.declining);
     g_string_chunk_free(g.strings);
 }
 
@@ -189,15 +191,11 @@ void answers_see_alert(const Wf__Alert *m)
 
 static void end_offer(const Wf__Incident *inc, const struct offer *o, const char *holder)
 {
-    // Declining or postponing a request for a commander also declines the command that was offered for it.
-    bool declined =
-        g_str_equal(g.last_user, o->to) &&
-        (strstr(g.last_method, "/DeclineRole") || strstr(g.last_method, "/EscalateAlert") ||
-         strstr(g.last_method, "/SnoozeAlert") || strstr(g.last_method, "/WithdrawOffer"));
+    bool declined = g_hash_table_contains(g.declining, o->to);
     bool expired = seen.now >= o->expires_at;
     const char *outcome = g_str_equal(holder, o->to) ? " accepted "
-                          : declined                 ? " declined "
                           : expired                  ? " did not answer "
+                          : declined                 ? " declined "
                                                      : " had not accepted ";
     struct news *n =
         add_news(text_of("offer %" G_GINT64_FORMAT, o->expires_at), o->by, o->to, outcome,
@@ -259,9 +257,16 @@ void answers_note_call(const char *user, const char *method, const ProtobufCMess
 {
     const Wf__AcceptShiftResponse *accepted = (const void *)response;
     const Wf__DeclineShiftResponse *declined = (const void *)response;
+    const Wf__RequestTimeOffResponse *away = (const void *)response;
 
     g.last_user = text_of("%s", user);
-    g.last_method = text_of("%s", method);
+    // Declining or postponing a request for a commander also declines the command that was offered for it.
+    if (strstr(method, "/DeclineRole") || strstr(method, "/WithdrawOffer") ||
+        strstr(method, "/EscalateAlert") || strstr(method, "/SnoozeAlert"))
+        g_hash_table_add(g.declining, (void *)g.last_user);
+    // Time off that grows is a new request, and colleagues get their five minutes again.
+    if (request->descriptor == &wf__request_time_off_request__descriptor && away->time_off)
+        g_hash_table_remove(g.times, text_of("%s", away->time_off->id));
     if (request->descriptor == &wf__accept_shift_request__descriptor)
         add_news(text_of("%s accepted", accepted->override->id), accepted->override->instead_of,
                  user, " accepted your ", " request in ", seen.now);
@@ -360,8 +365,10 @@ static int64_t add_time(struct news *n, int64_t ms, bool quorum)
 
 void answers_check_until(int64_t until, bool quorum)
 {
-    if (quorum)
+    if (quorum) {
         check_truth();
+        g_hash_table_remove_all(g.declining);
+    }
     for (guint i = 0; i < g.news->len; i++) {
         struct news *n = g.news->pdata[i];
         if (!n->owed || !(n->owed = !has_arrived(n)))
