@@ -4,6 +4,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/limits/spool.h"
 #include "proto/time.h"
 #include "state/core/actors.h"
 #include "state/core/db/rows.h"
@@ -78,7 +79,16 @@ static bool report(struct wf_op *op, const Wf__Alert *m, const Wf__NoticeKind *n
     return facts.n_to_users > 0;
 }
 
-// Returns when the next answer is overdue, or 0.
+// Returns when to look at an answer that is not overdue yet. If a quorum returns just at the deadline, the answer may
+// still be in a spool. The earlier look is then late, which makes the cluster wait for spools.
+static wf_unix_ms next_look(const struct wf_op *op, const Wf__PagedPerson *p)
+{
+    wf_unix_ms deadline = wf_timestamp_ms(p->paged_at) + ANSWER_MS;
+
+    return op->time < deadline - WF_MERGE_WAIT_MS ? deadline - WF_MERGE_WAIT_MS : deadline;
+}
+
+// Returns when to look again, or 0.
 static wf_unix_ms report_news(struct wf_op *op, const Wf__Alert *m)
 {
     struct wf_db *db = &op->s->db;
@@ -104,7 +114,7 @@ static wf_unix_ms report_news(struct wf_op *op, const Wf__Alert *m)
             wf_mark_set(db, WF_MARK_REQUEST, m->id, part, news[i] = outcome);
         if (outcome || !is_awaited(m, p) || m->resolved_at)
             continue;
-        next = MIN(next, wf_timestamp_ms(p->paged_at) + ANSWER_MS);
+        next = MIN(next, next_look(op, p));
         if (facts.n_from_users < NAMES_SHOWN)
             awaited[facts.n_from_users++] = p->user;
     }
@@ -131,6 +141,12 @@ void wf_request_fall_due(struct wf_op *op, const char *id)
         wf_due_set(op, WF_DUE_REQUEST, id, report_news(op, m));
     if (!m || m->resolved_at)
         wf_marks_drop(db, WF_MARK_REQUEST, id);
+}
+
+void wf_request_report_now(struct wf_op *op, const Wf__Alert *m)
+{
+    if (*m->requested_by && !op->s->alone)
+        report_news(op, m);
 }
 
 // An offer that a person has made stays open.

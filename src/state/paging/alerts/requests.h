@@ -10,6 +10,9 @@
 // Reports the news of the request with that alert ID. Storing a request makes this due.
 void wf_request_fall_due(struct wf_op *op, const char *id);
 
+// Call before a person closes an alert that they have answered, because closing it replaces their answer.
+void wf_request_report_now(struct wf_op *op, const Wf__Alert *m);
+
 // Call when the user declines a request for a commander, or will join later, before the request is stored. If the user
 // had accepted, the request continues as if they had not, and Watchfire withdraws its offer of command.
 void wf_request_back_out(struct wf_op *op, Wf__Alert *request, const char *user);

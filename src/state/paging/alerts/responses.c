@@ -143,6 +143,8 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
     }
     if (person && !p && m->n_people < wf_alert_people_max(op->s->schema))
         p = wf_alert_add_person(op, m, by->name);
+    if (p && p->answer && answer == WF__ANSWER__RESOLVE)
+        wf_request_report_now(op, m);
     if (p) {
         p->answer = answer;
         p->answered_at = wf_arena_time(op->arena, wf_quieted_at(op, m));

@@ -216,7 +216,10 @@ void answers_see_incident(const Wf__Incident *inc)
                 is = r->offer;
                 holder = r->holder;
             }
-        if (was && (!is || !g_str_equal(is->to, was->to)))
+        // A spool can bring a decline together with an acceptance, which is followed by a new offer.
+        if (was && (!is || !g_str_equal(is->to, was->to) ||
+                    (time_of(is->expires_at) != was->expires_at &&
+                     g_hash_table_contains(g.declining, was->to))))
             end_offer(inc, was, holder);
         g_hash_table_remove(g.offers, key);
         if (is)
