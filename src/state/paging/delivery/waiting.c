@@ -154,7 +154,7 @@ static void drop(struct wf_op *op, const struct wf_alert *a, const char *user)
     struct wf_db *db = &op->s->db;
     int64_t page = 0;
 
-    wf_held_keep(op, a->number);
+    wf_held_leave(op, a->number);
     wf_db_run(db, "DELETE FROM waiting WHERE alert = ?1 AND kind = 1" OF_USER, "is", a->number,
               user);
     while ((page = wf_db_int(db, 0,

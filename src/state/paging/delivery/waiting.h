@@ -72,7 +72,7 @@ void wf_held_until(struct wf_op *op, const Wf__Contact *c, wf_unix_ms until);
 // The wait is over: that page leaves, or, with 0, nothing waits any more.
 void wf_held_end(struct wf_op *op, int64_t contact, int64_t page);
 // Call before an alert stops waiting without a page.
-void wf_held_keep(struct wf_op *op, int64_t alert);
+void wf_held_leave(struct wf_op *op, int64_t alert);
 
 // Selects the events that hold back the alert ?1 now.
 #define WF_HELD_EVENTS                                                                             \
