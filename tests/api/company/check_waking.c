@@ -191,6 +191,8 @@ static int64_t person_fails_at(const struct track *t, const Wf__PagedPerson *p, 
                                    : MAX(paged + first_delay(c), limit_ends(c, false)));
         else if (first_delay(c) != NEVER || fails_over)
             fails = MAX(fails, gives_up);
+        else // a limit may have passed a page of the step before on to it
+            fails = MAX(fails, limit_ends(c, false));
     }
     return fails;
 }

@@ -3,6 +3,7 @@
 // The checker reads messages as that person does: it looks for the name, the outcome and the subject.
 #include <string.h>
 
+#include "proto/fields.h"
 #include "requests.h"
 
 #define ANSWER_WITHIN (5 * MINUTE)
@@ -44,6 +45,7 @@ static struct {
     GHashTable *offers;    // by incident and role
     GHashTable *times;     // by cover request: when it was first seen
     GHashTable *declining; // users whose calls since the last look can have declined an offer
+    GHashTable *answers;   // by request and person: the last one that a call has returned
     GStringChunk *strings;
     const char *last_user;
 } g;
@@ -78,6 +80,7 @@ void answers_open(GPtrArray *violations)
                         .times = g_hash_table_new_full(NULL, NULL, NULL, g_free),
                         .strings = g_string_chunk_new(4096),
                         .declining = g_hash_table_new(g_str_hash, g_str_equal),
+                        .answers = g_hash_table_new(NULL, NULL),
                         .last_user = ""};
 }
 
@@ -89,6 +92,7 @@ void answers_close(void)
     g_hash_table_unref(g.latest);
     g_hash_table_unref(g.offers);
     g_hash_table_unref(g.times);
+    g_hash_table_unref(g.answers);
     g_hash_table_unref(g.declining);
     g_string_chunk_free(g.strings);
 }
@@ -149,12 +153,33 @@ static struct news *add_news(const char *request, const char *asker, const char 
     return n;
 }
 
+static void *answer_key(const Wf__Alert *m, const Wf__PagedPerson *p)
+{
+    return (void *)text_of("%s %s", alert_name(m), p->user);
+}
+
+static void keep_answers(const ProtobufCMessage *response)
+{
+    for (struct wf_field_iter it = wf_fields_of(response); wf_field_next(&it);) {
+        const Wf__Alert *m = (const void *)it.nested;
+        if (!m || m->base.descriptor != &wf__alert__descriptor)
+            continue;
+        EACH (p, m, people)
+            if (p->answer != WF__ANSWER__RESOLVE)
+                g_hash_table_insert(g.answers, answer_key(m, p), GINT_TO_POINTER(p->answer));
+    }
+}
+
 static void see_person(const Wf__Alert *m, const Wf__PagedPerson *p, const char *subject)
 {
     static const char *const outcomes[] = {[WF__ANSWER__ACKNOWLEDGE] = " accepted ",
                                            [WF__ANSWER__ESCALATE] = " declined ",
                                            [WF__ANSWER__SNOOZE] = " will join later"};
-    const char *asker = m->signal->source, *outcome = outcomes[p->answer];
+    // Closing a request replaces the person's answer. A spool brings both at once.
+    int answer = p->answer == WF__ANSWER__RESOLVE
+                     ? GPOINTER_TO_INT(g_hash_table_lookup(g.answers, answer_key(m, p)))
+                     : (int)p->answer;
+    const char *asker = m->signal->source, *outcome = outcomes[answer];
     int64_t deadline = p->paged_at ? time_of(p->paged_at) + ANSWER_WITHIN : NEVER;
     int64_t waited_until = outcome ? time_of(p->answered_at) : seen.now;
     // One commander is enough. A request ends with its alert or incident.
@@ -263,12 +288,14 @@ void answers_note_call(const char *user, const char *method, const ProtobufCMess
     const Wf__RequestTimeOffResponse *away = (const void *)response;
 
     g.last_user = text_of("%s", user);
+    keep_answers(response);
     // Declining or postponing a request for a commander also declines the command that was offered for it.
     if (strstr(method, "/DeclineRole") || strstr(method, "/WithdrawOffer") ||
         strstr(method, "/EscalateAlert") || strstr(method, "/SnoozeAlert"))
         g_hash_table_add(g.declining, (void *)g.last_user);
     // Time off that grows is a new request, and colleagues get their five minutes again.
-    if (request->descriptor == &wf__request_time_off_request__descriptor && away->time_off)
+    if (request->descriptor == &wf__request_time_off_request__descriptor && away->time_off &&
+        time_of(away->time_off->updated_at) >= seen.now)
         g_hash_table_remove(g.times, text_of("%s", away->time_off->id));
     if (request->descriptor == &wf__accept_shift_request__descriptor)
         add_news(text_of("%s accepted", accepted->override->id), accepted->override->instead_of,
