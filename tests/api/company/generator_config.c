@@ -236,12 +236,12 @@ static void edit_role(void)
 
 static void edit_team(void)
 {
-    if (below(3))
+    if (below(2))
         set_field("Team", "t", "members", "['bo','cy']|['di']|['ricardo','bo','di']|");
-    else if (below(3))
+    else if (below(2))
         set_field("Team", "t", "manager", "'bo'|'cy'|'ricardo'");
     else
-        set_field("Team", "t", "restricted", "true|false");
+        set_field("Team", "t", "restricted", "true|true|false");
 }
 
 // --- schedules ---
