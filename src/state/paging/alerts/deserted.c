@@ -148,7 +148,9 @@ wf_unix_ms wf_deserted_turn(struct wf_db *db, struct wf_arena *a, const Wf__Aler
     if (p && (p->earlier || (p->answer != WF__ANSWER__ESCALATE &&
                              (!p->failing || has_new_contact(db, a, p, now)))))
         return 0;
-    if (p && p->rules_done_at && !p->unreachable) // a page is still tried
+    // While one page is still tried, the person's other contact methods get only the slow retries.
+    bool still_tried = p && p->rules_done_at && !p->unreachable;
+    if (still_tried && wf_schema_version(db) < WF_SCHEMA_7)
         return INT64_MAX;
     if (!p && m->n_people < wf_alert_people_max(wf_schema_version(db)))
         return 0;
@@ -158,7 +160,7 @@ wf_unix_ms wf_deserted_turn(struct wf_db *db, struct wf_arena *a, const Wf__Aler
     if (answered > last && answered <= now) // it stays ahead if the time is set back
         last = answered;
     int64_t age = last - wf_timestamp_ms(m->triggered_at), pause = RETRY_MS;
-    if (p->answer != WF__ANSWER__ESCALATE && age >= 0 && age < RETRY_MS)
+    if (p->answer != WF__ANSWER__ESCALATE && !still_tried && age >= 0 && age < RETRY_MS)
         pause = age > FIRST_RETRY_MS ? age : FIRST_RETRY_MS;
     return last < wf_timestamp_ms(m->repeated_at) + RETRIES_MS ? last + pause : INT64_MAX;
 }

@@ -39,7 +39,7 @@ wf_unix_ms wf_deserted_turn(struct wf_db *db, struct wf_arena *a, const Wf__Aler
 bool wf_deserted_only_retries(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
                               const struct wf_chosen *c, wf_unix_ms now);
 
-// The alert begins again. If it is deserted then, that is news.
+// The alert begins again, or is acknowledged. If it is deserted after that, that is news.
 void wf_deserted_forget(struct wf_op *op, const struct wf_alert *a);
 
 // A page of the alert was given up, was cancelled or keeps failing, or one of its people has no contact any more.

@@ -5,6 +5,7 @@
 #include "state/core/hooks.h"
 #include "state/paging/alerts/commanders.h"
 #include "state/paging/alerts/decoys.h"
+#include "state/paging/alerts/deserted.h"
 #include "state/paging/alerts/escalation_parts.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/muster.h"
@@ -88,6 +89,8 @@ static void acknowledge(struct wf_op *op, struct wf_alert *a, const Wf__Actor *b
         op->s->hooks->drill_acknowledged(op, a);
     if (!a->service)
         return;
+    if (wf_has_schema(op, WF_SCHEMA_7))
+        wf_deserted_forget(op, a);
     if (!m->shadow)
         wf_five_minutes_begin(op, a);
     m->snoozed = snooze_ms > 0 && wf_has_schema(op, WF_SCHEMA_4);
