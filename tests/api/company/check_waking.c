@@ -461,7 +461,11 @@ static void check_steps(struct track *t, const Wf__Policy *policy)
     if (a->step >= policy->n_steps && t->last_step_since == 0)
         t->last_step_since = seen.since;
     int64_t fails = judge_step(t);
-    REQUIRE(a->escalates_at || (a->step >= policy->n_steps && a->round >= policy->repeats) ||
+    // Repeats that are added after the last one start nothing again.
+    bool had_ended =
+        t->was.state == WF__ALERT_STATE__TRIGGERED && t->was.escalates_at == 0 && !has_moved(t);
+    REQUIRE(a->escalates_at ||
+                (a->step >= policy->n_steps && (a->round >= policy->repeats || had_ended)) ||
                 !is_overdue(t->urgent_since),
             "A/escalation-stops", "%s stays at step %u of round %u", t->name, a->step,
             a->round + 1);

@@ -134,11 +134,12 @@ static struct news *add_news(const char *request, const char *asker, const char 
     bool was_owed = n && n->owed;
     if (n)
         n->owed = false;
-    if (n && n->replaced && g_str_equal(n->replaced->outcome, outcome) && !was_sent(n)) {
-        n->replaced->owed = n->replaced_was_owed;
-        g_hash_table_insert(g.latest, key, n->replaced);
-        return n->replaced;
-    }
+    for (; n && n->replaced && !was_sent(n); n = n->replaced)
+        if (g_str_equal(n->replaced->outcome, outcome)) {
+            n->replaced->owed = n->replaced_was_owed;
+            g_hash_table_insert(g.latest, key, n->replaced);
+            return n->replaced;
+        }
     n = g_new0(struct news, 1);
     *n = (struct news){text_of("%s", asker),
                        text_of("%s", name),
