@@ -412,6 +412,18 @@ static bool is_short_pause(const char *change)
     return ends && !strstr(change, "@900000");
 }
 
+// True if the change lists that day, in any time zone. One holiday is a short pause too.
+static bool is_holiday(const char *change, int64_t at)
+{
+    for (int64_t t = at - 12 * HOUR; t <= at + 12 * HOUR; t += 12 * HOUR) {
+        g_autoptr(GDateTime) date = g_date_time_new_from_unix_utc(t / SECOND);
+        g_autofree char *day = g_date_time_format(date, "%m-%d'");
+        if (strstr(change, day))
+            return true;
+    }
+    return false;
+}
+
 static void check_loss(const char *change, const Wf__PreviewChangesResponse *said,
                        const struct sample *s)
 {
@@ -426,6 +438,8 @@ static void check_loss(const char *change, const Wf__PreviewChangesResponse *sai
     for (int i = 0; i < SAMPLE_TIMES; i++) {
         int64_t before = time_to_wake(s->before[i], s->at[i]);
         int64_t after = time_to_wake(s->after[i], s->at[i]);
+        if (is_holiday(change, s->at[i]))
+            continue;
         lost += before < 3 * HOUR && after == NEVER;
         if (before < 3 * HOUR && after == NEVER) // an email's step waits too
             waits |= has_later_step(s->before[i], s->at[i]) || notifies_anybody(s->after[i]);

@@ -314,8 +314,12 @@ static void find_step_people(struct track *t, const Wf__Policy *policy)
 {
     const Wf__PagedPerson *last = NULL;
 
-    EACH (p, t->alert, people)
+    EACH (p, t->alert, people) {
+        // A merge passes through the step of somebody who has escalated, and dates that step by the merge.
+        if (p->answer == WF__ANSWER__ESCALATE && near_outage(seen.since))
+            continue;
         last = p->reason && (!last || time_of(p->paged_at) >= time_of(last->paged_at)) ? p : last;
+    }
     t->step_people = last ? user_bit(last->user) : 0;
     size_t step = last ? (size_t)last->reason->step : 0;
     if (!last || (step > 0 && step <= policy->n_steps && policy->steps[step - 1]->round_robin))

@@ -52,6 +52,9 @@ static void check_vanished(struct track *t)
 {
     bool replaced = commands_on(t->key)->last_at > t->was.until; // by a worse repeat, or resolved
 
+    EACH (s, seen.config.services,
+          services) // a new timeout also ends the alerts that are idle already
+        t->may_vanish |= s->idle_timeout && seen.changed_at > t->was.until;
     REQUIRE(t->may_vanish || replaced, "A/alert-vanishes", "%s is gone, and nobody resolved it",
             t->name);
     t->was.state = WF__ALERT_STATE__UNSPECIFIED;
