@@ -161,14 +161,18 @@ static const struct wf_surveyed *look_at_services(struct wf_survey_diff *c,
     return policy;
 }
 
-// True if the alerts were urgent in a live service, and its policy woke somebody.
+// True if the alerts were urgent and woke somebody, and belong to a live service or move to one.
 static bool woke_somebody(struct wf_survey_diff *c, const struct wf_compared_alerts *alerts,
                           wf_unix_ms at, wf_unix_ms *until)
 {
     Wf__ConsequenceCause unused;
     const struct wf_surveyed *policy = wf_policy_at(c->before, alerts->was.to, &unused);
 
-    return policy && !alerts->minor && wf_service_is_live(alerts->was.service) &&
+    if (!policy || alerts->minor)
+        return false;
+    bool moves = strcmp(alerts->was.to.service, alerts->is.to.service) != 0;
+    return (wf_service_is_live(alerts->was.service) ||
+            (moves && wf_service_is_live(alerts->is.service))) &&
            wf_value_at(alerts->was.urgent, at, until) &&
            wf_value_at(policy->best_levels, at, until) >= WF_REACH_WOKEN;
 }

@@ -314,12 +314,14 @@ static void find_step_people(struct track *t, const Wf__Policy *policy)
 {
     const Wf__PagedPerson *last = NULL;
 
-    EACH (p, t->alert, people) {
-        // A merge passes through the step of somebody who has escalated, and dates that step by the merge.
-        if (p->answer == WF__ANSWER__ESCALATE && near_outage(seen.since))
-            continue;
+    EACH (p, t->alert, people)
         last = p->reason && (!last || time_of(p->paged_at) >= time_of(last->paged_at)) ? p : last;
-    }
+    // A merge may date the steps that it passes through later than the page of the present step.
+    EACH (p, t->alert, people)
+        if (near_outage(seen.since) && p->reason && p->rules_done_at && !p->unreachable &&
+            (uint32_t)p->reason->step == t->alert->step && last->reason->step < p->reason->step &&
+            time_of(p->paged_at) >= seen.outage_began)
+            last = p;
     t->step_people = last ? user_bit(last->user) : 0;
     size_t step = last ? (size_t)last->reason->step : 0;
     if (!last || (step > 0 && step <= policy->n_steps && policy->steps[step - 1]->round_robin))

@@ -20,6 +20,7 @@ struct preview {
     bool is_retrying; // the alert is undeliverable now, and the step is in the future
     bool goes_on;     // a further step, a repeat or the page to the owner is still to come
     bool delayed;     // a step fails only after a notification rule's delay, and waits until then
+    bool awaits_first_failure; // so far, the person with that rule counts as reached
 };
 
 static enum wf_step_result preview_step(struct wf_step_walk *w, const Wf__PolicyStep *step,
@@ -40,8 +41,11 @@ static enum wf_step_result preview_step(struct wf_step_walk *w, const Wf__Policy
                           people->why[i]);
         if (paged && i >= judged.n)
             result = WF_STEP_WAITS;
-        if (i < judged.n && wf_forecast_awaits_failure(p->f, &judged, i, w->urgency))
+        if (i < judged.n && wf_forecast_awaits_failure(p->f, &judged, i, w->urgency)) {
+            const Wf__PagedPerson *old = wf_alert_person(p->alert, *user);
             p->delayed = true;
+            p->awaits_first_failure |= !old || old->earlier || !old->failing;
+        }
     }
     return p->delayed ? WF_STEP_WAITS : result;
 }
@@ -80,7 +84,7 @@ static bool is_undeliverable(const struct wf_step_walk *w, const struct preview 
     Wf__Alert after = *p->alert;
     const struct wf_chosen *lists[] = {&p->next.paged, &p->next.skipped};
 
-    if (w->urgency != WF__URGENCY__HIGH || after.signal->test || p->delayed ||
+    if (w->urgency != WF__URGENCY__HIGH || after.signal->test || p->awaits_first_failure ||
         w->step < w->policy->n_steps)
         return false;
     after.urgency = w->urgency;
