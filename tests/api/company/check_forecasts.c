@@ -149,6 +149,10 @@ static bool is_limited(const struct track *t)
     EACH (p, t->alert, people)
         limited |= p->rate_limited || (p->not_notified && p->not_notified->reason ==
                                                               WF__NOT_NOTIFIED_REASON__RATE_LIMIT);
+    // Somebody who was held in one step may be assigned again by the next, in the same moment.
+    EACH (p, t->alert, people)
+        EACH_WAY (c, p->user)
+            limited |= t->alert->step > t->was.step + 1 && limit_ends(c, false) > seen.now + MINUTE;
     return limited;
 }
 
@@ -438,7 +442,8 @@ static void check_loss(const char *change, const Wf__PreviewChangesResponse *sai
     for (int i = 0; i < SAMPLE_TIMES; i++) {
         int64_t before = time_to_wake(s->before[i], s->at[i]);
         int64_t after = time_to_wake(s->after[i], s->at[i]);
-        if (is_holiday(change, s->at[i]))
+        bool may_be_silenced = silenced_by_label && s->after[i] && s->after[i]->n_people == 0;
+        if (is_holiday(change, s->at[i]) || (may_be_silenced && *s->labels))
             continue;
         lost += before < 3 * HOUR && after == NEVER;
         if (before < 3 * HOUR && after == NEVER) // an email's step waits too
