@@ -26,7 +26,6 @@
 #include "daemon/run.h"
 #include "daemon/runtime/config.h"
 #include "daemon/runtime/exit.h"
-#include "daemon/runtime/idle_libraries.h"
 #include "daemon/runtime/privileges.h"
 #include "daemon/runtime/settings.h"
 #include "daemon/serve/node_config.h"
@@ -267,7 +266,6 @@ static void prepare_process(void)
     // limits, each one would be mapped and faulted in again.
     mallopt(M_MMAP_THRESHOLD, 4 * 1024 * 1024);
     mallopt(M_TRIM_THRESHOLD, 4 * 1024 * 1024);
-    wf_idle_libraries_release();
 }
 
 static int load_serve_config(void *ctx, struct wf_config **config, struct wf_err *err)

@@ -30,6 +30,7 @@
 #include "daemon/runtime/credentials.h"
 #include "daemon/runtime/crew.h"
 #include "daemon/runtime/disk_space.h"
+#include "daemon/runtime/idle_libraries.h"
 #include "daemon/runtime/node_dir.h"
 #include "daemon/runtime/pause.h"
 #include "daemon/runtime/privileges.h"
@@ -758,6 +759,7 @@ int wf_run(const struct wf_config *config, const struct wf_run_options *options,
     if (wf_crew_start(&r->crew, &r->word, r->metrics, err) != WF_OK ||
         wf_renewer_start(r->renewer, r->tls, err) != WF_OK)
         on_fatal(r, err); // some threads may run, so an orderly end is not possible
+    wf_idle_libraries_release();
     sd_notify(0, "READY=1");
     r->gossips = true;
     uv_run(&r->loop, UV_RUN_DEFAULT);

@@ -23,17 +23,17 @@ static bool is_idle(const char *path)
 static int release(struct dl_phdr_info *library, size_t size, void *unused)
 {
     const uintptr_t page = (uintptr_t)sysconf(_SC_PAGESIZE);
+    // Of the others, only read-only data goes. It includes the relocations, which are read once.
+    const ElfW(Word) kept = is_idle(library->dlpi_name) ? PF_W : PF_W | PF_X;
 
     (void)size;
     (void)unused;
-    if (!is_idle(library->dlpi_name))
-        return 0;
     for (size_t i = 0; i < library->dlpi_phnum; i++) {
         const ElfW(Phdr) *segment = &library->dlpi_phdr[i];
         uintptr_t start = library->dlpi_addr + segment->p_vaddr;
         uintptr_t end = (start + segment->p_filesz) / page * page;
         start = (start + page - 1) / page * page;
-        if (segment->p_type == PT_LOAD && !(segment->p_flags & PF_W) && start < end)
+        if (segment->p_type == PT_LOAD && !(segment->p_flags & kept) && start < end)
             (void)madvise((void *)start, end - start, MADV_DONTNEED);
     }
     return 0;

@@ -4,7 +4,9 @@
 #ifndef WF_DAEMON_IDLE_LIBRARIES_H
 #define WF_DAEMON_IDLE_LIBRARIES_H
 
-// Takes their read-only pages out of the resident set. The kernel maps a page again when it is used.
+// Call once the node has started.
+// Takes their read-only pages out of the resident set, and the read-only data of the program and its other
+// libraries. The kernel maps a page again when it is used.
 void wf_idle_libraries_release(void);
 
 #endif
