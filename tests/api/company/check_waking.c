@@ -371,9 +371,11 @@ static int64_t judge_step(struct track *t)
         bool can = can_be_woken(p->user, email_counts);
         fails = MAX(fails, person_fails_at(t, p, email_counts));
         EACH_ATTEMPT (a, attempts) // a late message of an earlier round need not hold the step
-            t->step_holds |= can && p->rules_done_at && g_str_equal(a->user, p->user) &&
-                             a->health == WORKING && a->created_at >= time_of(p->paged_at) &&
-                             (email_counts || wakes(a->channel));
+            t->step_holds |=
+                can && p->rules_done_at && g_str_equal(a->user, p->user) && a->health == WORKING &&
+                a->created_at >= time_of(p->paged_at) && (email_counts || wakes(a->channel)) &&
+                // one that has failed for two minutes counts again only with its receipt
+                (a->ends_at <= seen.now || a->sent_at < a->created_at + 2 * MINUTE);
         held |= can && first_delay_of(p->user) == 0 && rules_begin(p) > seen.ways_changed_at;
         attempted |= first_delay_of(p->user) != NEVER && !due; // it fails only when it is tried
         EACH_ATTEMPT (a, attempts)
