@@ -174,14 +174,28 @@ static bool operators_were_told(const struct message *last, int incident)
     return paged && quoted;
 }
 
-// A withdrawal sends nothing.
-static bool was_withdrawn(const struct message *m)
+// True if the post is in the message, or in a later one to the same receiver about the same incident.
+static bool follows_post(const struct message *last, int incident, const struct action *post)
+{
+    bool follows = strstr(last->text, post->marker);
+
+    EACH_IN (struct message, m, history.messages)
+        follows |=
+            m->at > last->at && g_str_equal(m->to, last->to) && strstr(m->text, post->marker) &&
+            g_strcmp0(history.incidents[incident].id, history.incidents[post->incident].id) == 0;
+    return follows;
+}
+
+// A withdrawal sends nothing. Declarations for one alert on both sides of a partition have become one incident by then.
+static bool was_withdrawn(const struct message *m, int incident)
 {
     EACH_ACTION (a) {
         const Wf__WithdrawStatusPostRequest *r = AS(a, WithdrawStatusPost, withdraw_status_post);
         EACH_ACTION (post)
-            if (r && post->incident == a->incident && post->number == r->number &&
-                strstr(m->text, post->marker))
+            if (r && post->incident >= 0 && post->number == r->number &&
+                g_strcmp0(history.incidents[post->incident].id,
+                          history.incidents[a->incident].id) == 0 &&
+                follows_post(m, incident, post))
                 return m->audience == SUBSCRIBER;
     }
     return false;
@@ -196,7 +210,8 @@ void check_endings(void)
 
     EACH_IN (struct message, m, history.messages)
         for (int i = 0; i < history.n_incidents && g_hash_table_contains(receivers, m->to); i++)
-            if (beliefs_of(m->to)->open[i] == m && !was_withdrawn(m) && !operators_were_told(m, i))
+            if (beliefs_of(m->to)->open[i] == m && !was_withdrawn(m, i) &&
+                !operators_were_told(m, i))
                 violate(history.incidents[i].now ? kinds[m->audience] : "E/lost-unreported",
                         "the last that %s heard of %s was at %s: %s", m->to,
                         history.incidents[i].label, clock_of(m->at), m->headline);
