@@ -138,6 +138,16 @@ static bool has_new_contact(struct wf_db *db, struct wf_arena *a, const Wf__Page
     return found;
 }
 
+static bool has_several_contacts(struct wf_db *db, struct wf_arena *a, const char *user)
+{
+    struct wf_arena_mark mark = wf_arena_here(a);
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    size_t n = wf_contacts_of(db, a, user, all);
+
+    wf_arena_back(a, mark);
+    return n > 1;
+}
+
 wf_unix_ms wf_deserted_turn(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
                             const char *user, wf_unix_ms now)
 {
@@ -150,7 +160,7 @@ wf_unix_ms wf_deserted_turn(struct wf_db *db, struct wf_arena *a, const Wf__Aler
         return 0;
     // While one page is still tried, the person's other contact methods get only the slow retries.
     bool still_tried = p && p->rules_done_at && !p->unreachable;
-    if (still_tried && wf_schema_version(db) < WF_SCHEMA_7)
+    if (still_tried && (wf_schema_version(db) < WF_SCHEMA_7 || !has_several_contacts(db, a, user)))
         return INT64_MAX;
     if (!p && m->n_people < wf_alert_people_max(wf_schema_version(db)))
         return 0;
