@@ -5,30 +5,40 @@
 #include "state/core/queries/reader.h"
 #include "state/core/db/schema.h"
 #include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/slices.h"
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/spool/alone.h"
 #include "state/paging/spool/cargo.h"
 
-// Nobody knows what has become of the pages that were under way. Their alerts wait again.
+// The pages that were sent without a quorum, and still await a receipt. Each has a cover of its own time.
+#define SENT_ALONE                                                                                 \
+    "(SELECT page FROM outbox CROSS JOIN told t USING(page) CROSS JOIN covers c"                   \
+    " ON c.alert = t.alert AND c.contact = t.contact AND c.at = t.at WHERE live AND awaits = ?1)"
+
+// Nobody knows what has become of the pages that were under way. Their alerts wait again, unless another
+// page covers them. A page of an earlier outage keeps waiting for its receipt instead, so that a quorum
+// that comes and goes does not repeat it each time.
 static void take_over(struct wf_db *db)
 {
+    const int64_t receipt = WF_AWAITS_RECEIPT;
+
     wf_slices_before_all(db, NULL);
     wf_db_run(db,
               "INSERT OR IGNORE INTO " WF_WAITING_ROW
               " SELECT t.contact, 1, 0, owner, alert, rank, since,"
               " since, 'its page was under way' FROM outbox CROSS JOIN told t USING(page)"
               " WHERE live AND NOT EXISTS(SELECT 1 FROM covers c WHERE c.alert = t.alert"
-              " AND c.contact = t.contact AND c.at >= since)",
-              "");
+              " AND c.contact = t.contact AND c.at >= since AND (c.at <> t.at OR awaits = ?1))",
+              "i", receipt);
     wf_db_run(db,
               "REPLACE INTO due(kind, id, at) SELECT DISTINCT ?, contact, time FROM waiting, meta",
               "i", (int64_t)WF_DUE_CONTACT);
     wf_db_run(db,
-              "UPDATE pages SET made_at = made_at - ? WHERE kind = 1"
-              " AND id IN (SELECT page FROM outbox)",
-              "i", (int64_t)WF_THROTTLE_MS);
-    wf_db_run(db, "DELETE FROM outbox", "");
+              "UPDATE pages SET made_at = made_at - ?2 WHERE kind = 1"
+              " AND id IN (SELECT page FROM outbox) AND id NOT IN " SENT_ALONE,
+              "ii", receipt, (int64_t)WF_THROTTLE_MS);
+    wf_db_run(db, "DELETE FROM outbox WHERE page NOT IN " SENT_ALONE, "i", receipt);
 }
 
 // Likewise, the updates that were queued or under way are due again.
