@@ -84,7 +84,7 @@ static void add_webhooks(struct audience *to, const Wf__Incident *inc, const cha
     end_line(to, "Outgoing webhooks");
 }
 
-static void add_chat(struct audience *to, uint64_t incident)
+static void add_chat(struct audience *to, uint64_t incident, bool announced)
 {
     struct wf_incident_channel created;
     bool own = wf_incident_channel_read(to->db, to->a, incident, &created) && *created.id;
@@ -96,7 +96,7 @@ static void add_chat(struct audience *to, uint64_t incident)
         own |= p && !p->disabled && p->n_incident_channels > 0;
         general |= p && !p->disabled && *p->chat_channel;
     }
-    if (general && incident == 0)
+    if (general && announced)
         add_name(to, "the announcement channel");
     if (own)
         add_name(to, "the incident's channel");
@@ -137,7 +137,8 @@ static const Wf__Incident *planned_incident(struct audience *to,
 }
 
 // Adds the stakeholders, webhooks and channels that hear of a change. inc is the changed incident.
-static void add_followers(struct audience *to, const Wf__Incident *inc, Wf__PostKind kind)
+static void add_followers(struct audience *to, const Wf__Incident *inc, Wf__PostKind kind,
+                          bool announced)
 {
     bool severity = kind == WF__POST_KIND__SEVERITY;
 
@@ -148,7 +149,7 @@ static void add_followers(struct audience *to, const Wf__Incident *inc, Wf__Post
         add_webhooks(to, inc, severity ? "incident.updated" : "incident.state_changed");
     }
     if (!severity && !inc->visibility)
-        add_chat(to, wf_incident_number(inc->id));
+        add_chat(to, wf_incident_number(inc->id), announced);
 }
 
 // For a change of a role, the state or the severity. False if it needs a quorum.
@@ -165,7 +166,8 @@ static bool add_for_change(struct audience *to, Wf__Incident inc,
     if (kind == WF__POST_KIND__ROLE_OFFER)
         to->lines[to->n_lines++] = "The person to whom you offer the role, by a page";
     inc.severity = severity ? req->severity : inc.severity;
-    add_followers(to, &inc, kind);
+    add_followers(to, &inc, kind,
+                  kind == WF__POST_KIND__ROLE || kind == WF__POST_KIND__CONFIRMATION);
     return true;
 }
 
@@ -196,7 +198,7 @@ const char **wf_audience_of_post(struct wf_db *db, struct wf_arena *a,
                      kind == WF__POST_KIND__SITREP ? "incident.sitrep" : "incident.declared");
     }
     if (kind != WF__POST_KIND__NOTE && !is_change && !inc->visibility)
-        add_chat(&to, number);
+        add_chat(&to, number, number == 0);
     to.lines[to.n_lines++] = "People who open the incident on this server";
     *n = to.n_lines;
     return to.lines;
@@ -233,7 +235,7 @@ static const char *join_lines(struct wf_arena *a, const char **lines, size_t n)
 }
 
 // For a change that has been applied to inc. Never empty, because responders act on what the incident shows.
-static const char *audience_of_change(struct wf_op *op, const Wf__Incident *inc, Wf__PostKind kind,
+static const char *audience_of_change(struct wf_op *op, const Wf__Incident *inc, const Wf__Event *e,
                                       const Wf__CommandChange *change)
 {
     const char *lines[LINES_MAX];
@@ -244,7 +246,7 @@ static const char *audience_of_change(struct wf_op *op, const Wf__Incident *inc,
 
     if (*paged)
         lines[to.n_lines++] = wf_arena_printf(op->arena, "%s, by a page", paged);
-    add_followers(&to, inc, kind);
+    add_followers(&to, inc, kind_of(e), *e->announcement != '\0');
     if (to.n_lines == 0)
         lines[to.n_lines++] = "People who opened the incident on that server";
     return join_lines(op->arena, lines, to.n_lines);
@@ -267,7 +269,7 @@ void wf_audience_record(struct wf_op *op, uint64_t seq, Wf__SpooledPost *post)
         op->arena, declares ? text : wf_arena_printf(op->arena, "%s: %s", e->incident_id, text),
         WF_POST_LINE_MAX);
     if (inc && post->change) {
-        post->audience = audience_of_change(op, inc, kind_of(e), post->change);
+        post->audience = audience_of_change(op, inc, e, post->change);
         return;
     }
     req.incident_id = declares ? "" : e->incident_id;
