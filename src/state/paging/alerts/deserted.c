@@ -158,7 +158,7 @@ wf_unix_ms wf_deserted_turn(struct wf_db *db, struct wf_arena *a, const Wf__Aler
     if (p && (p->earlier || (p->answer != WF__ANSWER__ESCALATE &&
                              (!p->failing || has_new_contact(db, a, p, now)))))
         return 0;
-    // While one page is still tried, the person's other contact methods get only the slow retries.
+    // While one page is still tried, starting the rules again helps only with another contact method.
     bool still_tried = p && p->rules_done_at && !p->unreachable;
     if (still_tried && (wf_schema_version(db) < WF_SCHEMA_7 || !has_several_contacts(db, a, user)))
         return INT64_MAX;
