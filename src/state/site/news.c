@@ -8,6 +8,7 @@
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/core/resources/things.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/outbox.h"
@@ -41,11 +42,16 @@ void wf_news_look(struct wf_op *op)
         wf_due_by(op, WF_DUE_NEWS, "", op->time + PAUSE_MS);
 }
 
+// An incident whose posts were all withdrawn goes on in a new story, and the old story's subscribers follow it.
 static bool has_named(struct wf_db *db, const Wf__Bulletin *b, const char *name)
 {
-    return wf_db_int(
-        db, 0, "SELECT 1 FROM story_groups WHERE story = ? AND name IN (?, '') AND since <= ?",
-        "isi", (int64_t)b->story, name, (int64_t)b->number);
+    return wf_db_int(db, 0,
+                     "SELECT 1 FROM story_groups WHERE story IN (SELECT ?1 UNION ALL SELECT old.id"
+                     " FROM stories s CROSS JOIN stories old USING(owner)"
+                     " WHERE ?4 AND s.id = ?1 AND old.newest = 0)"
+                     " AND name IN (?2, '') AND since <= ?3",
+                     "isii", (int64_t)b->story, name, (int64_t)b->number,
+                     (int64_t)(wf_schema_version(db) >= WF_SCHEMA_7));
 }
 
 // True if the story has named the component by this bulletin, under any of its names.

@@ -101,6 +101,25 @@ static void unsent_mail_has_the_edited_text_and_no_withdrawn_post(void **state)
     got("a@x.example: Three.");
 }
 
+static void subscribers_of_a_withdrawn_only_post_hear_the_end(void **state)
+{
+    (void)state;
+    open_to_subscribers();
+    ADD("dev@x.example", "'Dev'");
+    POST(1, "ISSUE", "Down.", ",'component_groups':['Dev']");
+    until(1);
+    got("dev@x.example: Down.");
+    assert_int_equal(WITHDRAW("ricardo", 1), WF_OK);
+    TURN(1, "RESOLVED");
+    POST(1, "RESOLVED", "Over.", ",'component_groups':['Prod']");
+    until(2);
+    got("dev@x.example: Over.");
+    DECLARE();
+    POST(2, "ISSUE", "Another.", ",'component_groups':['Prod']");
+    until(3);
+    got("nothing");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -109,6 +128,7 @@ int main(void)
         PAGING_TEST(an_edit_follows_merges),
         PAGING_TEST(the_automatic_post_resolves_after_a_withdrawal),
         PAGING_TEST(unsent_mail_has_the_edited_text_and_no_withdrawn_post),
+        PAGING_TEST(subscribers_of_a_withdrawn_only_post_hear_the_end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
