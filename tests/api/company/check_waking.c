@@ -506,6 +506,12 @@ static void check_steps(struct track *t, const Wf__Policy *policy)
     check_retries(t, policy);
 }
 
+// An alert that becomes urgent starts again at its first step, which need not include the person.
+static bool had_only_low_urgency(const struct track *t, const Wf__PagedPerson *p)
+{
+    return p->earlier && time_of(p->paged_at) <= t->low_urgency_until;
+}
+
 void check_waking(struct track *t)
 {
     const Wf__Alert *a = t->alert;
@@ -516,6 +522,7 @@ void check_waking(struct track *t)
         t->urgent_since = t->last_step_since = t->failed_at = 0;
         t->operators_told = t->operators_told && names_alert(t);
         t->step_holds = t->step_is_silent = false;
+        t->low_urgency_until = a->urgency == WF__URGENCY__LOW ? seen.now : t->low_urgency_until;
         return;
     }
     t->urgent_since = t->urgent_since != 0 ? t->urgent_since : seen.since - tolerance();
@@ -527,7 +534,7 @@ void check_waking(struct track *t)
             REQUIRE(u->role != WF__ROLE__ADMIN || (newly_paged(t) & user_bit(u->name)),
                     "A/admin-not-paged", "%s has not come to %s", t->name, u->name);
     EACH (p, a, people)
-        if (rules_begin(p) >= t->urgent_since &&
+        if (rules_begin(p) >= t->urgent_since && !had_only_low_urgency(t, p) &&
             (p->rules_done_at || ((t->step_people & user_bit(p->user)) && !p->answer && policy))) {
             check_rules(t, p);
             check_failover(t, p);

@@ -25,6 +25,7 @@ struct track {
     bool limited;         // a rate limit has held one of its messages
     bool operators_told;
     int64_t urgent_since, last_step_since, failed_at;
+    int64_t low_urgency_until;
     const char *key;
     bool may_vanish; // without a command
 };
