@@ -42,6 +42,9 @@ static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *po
     m->escalates_at = m->ack_ends_at = NULL;
     wf_alert_need_nobody(m);
     struct wf_chosen admins = {0};
+    bool has_paged = m->n_people > 0;
+    if (policy->n_steps == 0 && has_paged)
+        wf_overrun_step_taken(op, a);
     if (policy->n_steps == 0 && wf_deserted_unroutable(op, a, &admins)) {
         wf_alert_come_to(op, a, &admins, false, meant);
         return;
@@ -52,7 +55,6 @@ static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *po
                                                  : "pages nobody: its service has no policy");
         return;
     }
-    bool has_paged = m->n_people > 0;
     wf_steps_advance(op, a, policy, meant);
     if (has_paged)
         wf_overrun_step_taken(op, a);
