@@ -156,6 +156,20 @@ static bool is_limited(const struct track *t)
     return limited;
 }
 
+// True if the message went to a contact method without an urgent rule, while a rate limit held another one.
+static bool avoids_limit(const struct attempt *a)
+{
+    bool has_rule = false, other_is_held = false;
+
+    EACH_WAY (c, a->user) {
+        if (g_str_equal(c->id, a->contact))
+            has_rule = first_delay(c) != NEVER;
+        else
+            other_is_held |= first_delay(c) != NEVER && limit_ends(c, false) > a->sent_at;
+    }
+    return !has_rule && other_is_held;
+}
+
 static void check_simulation(const struct track *t, struct forecasts *f)
 {
     const Wf__Alert *a = t->alert;
@@ -199,7 +213,7 @@ static void check_simulation(const struct track *t, struct forecasts *f)
     EACH_ATTEMPT (attempt, attempts) {
         bool said = !attempt->urgent || attempt->health != WORKING || !wakes(attempt->channel) ||
                     a->round > 0 || !a->escalates_at || f->was_undeliverable ||
-                    attempt->sent_at >= f->round_ended;
+                    attempt->sent_at >= f->round_ended || avoids_limit(attempt);
         EACH (p, f->simulation, people)
             said |= g_str_equal(p->user, attempt->user) && p->expected->wakes &&
                     time_of(p->expected->sent_at) <= attempt->sent_at + SECOND;

@@ -46,7 +46,7 @@ static void read_configuration(void)
 
 static void read_shifts(void)
 {
-    if (stage.now < player.shifts_until || !has_quorum())
+    if (stage.now < player.shifts_until)
         return;
     wf_arena_reset(&player.shifts);
     seen.on_call = READ(&player.shifts, get_on_call, "{'at':'%s'}", time_text(stage.now));
