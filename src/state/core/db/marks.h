@@ -139,8 +139,8 @@
       "in the cluster or by a spooled post of that server") \
     X(LOGINS_ENDED, 3300, "<user>|", "", ALL, "the log index at which all sessions of the user, or all login links, " \
       "were last revoked") \
-    X(COMMAND_CONFLICT, 3301, "<incident>", "<user>", NONE, "the alert that paged the user about a superseded change " \
-      "of command") \
+    X(COMMAND_CONFLICT, 3301, "<incident>", "<user> <node>", NONE, "the alert that paged the user about a superseded " \
+      "change of command on that node") \
     X(REQUEST, 3500, "<alert>", "|told <user>|offered <user>", NONE, "when its sender was last told of answers; the " \
       "NoticeKind that told of that user; 1 if that user was offered command") \
     X(COVER_REMINDED, 3501, "<schedule>", "<request> <user>", NONE, "the end of the last uncovered shift of which the " \

@@ -123,14 +123,19 @@ static void end_settled_offers(const struct merged *m)
     }
 }
 
-// One superseded takeover supersedes the changes that followed it, and one call is enough for all.
+static const char *conflict_key(const struct merged *m, const char *user)
+{
+    return wf_arena_printf(m->op->arena, "%s %s", user, m->mark->node);
+}
+
+// One superseded takeover supersedes the changes that followed it on its node, and one call is enough for all.
 static void choose_for_conflict(const struct merged *m, struct wf_chosen *people, const char *user,
                                 const Wf__PageReason *why)
 {
     struct wf_op *op = m->op;
     struct wf_db *db = &op->s->db;
-    const Wf__Alert *earlier =
-        wf_alert_read(db, op->arena, wf_mark(db, WF_MARK_COMMAND_CONFLICT, m->inc->id, user));
+    const Wf__Alert *earlier = wf_alert_read(
+        db, op->arena, wf_mark(db, WF_MARK_COMMAND_CONFLICT, m->inc->id, conflict_key(m, user)));
     const Wf__PagedPerson *paged = earlier ? wf_alert_person(earlier, user) : NULL;
 
     if (!*user || (paged && !paged->answer && earlier->state != WF__ALERT_STATE__RESOLVED &&
@@ -173,7 +178,8 @@ static void call_both_sides(const struct merged *m)
                                                              : "commands",
                                           inc->id));
     for (size_t i = 0; i < people.n; i++)
-        wf_mark_set(&op->s->db, WF_MARK_COMMAND_CONFLICT, inc->id, people.user[i], number);
+        wf_mark_set(&op->s->db, WF_MARK_COMMAND_CONFLICT, inc->id, conflict_key(m, people.user[i]),
+                    number);
 }
 
 void wf_acting_page(struct wf_op *op, const Wf__CommandChange *change)
@@ -215,6 +221,7 @@ void wf_acting_reject(struct wf_op *op, const Wf__Incident *inc, const Wf__Spool
     Wf__NoQuorumPost mark = WF__NO_QUORUM_POST__INIT;
     const struct merged m = {op, inc, change, &mark, item->person, true};
 
+    mark.node = wf_arena_cut(a, item->post->node, WF_NODE_NAME_MAX);
     mark.accepted_at = wf_arena_time(a, item->at_ms < op->time ? item->at_ms : op->time);
     wf_note_append(op, wf_incident_number(inc->id),
                    wf_arena_printf(
