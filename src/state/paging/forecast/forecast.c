@@ -101,8 +101,8 @@ enum wf_step_result wf_forecast_step(struct wf_forecaster *f, const struct wf_ch
 
     for (size_t i = 0; i < people->n; i++) {
         const struct wf_reachability *r = wf_reach_of(f, people->user[i], urgency);
-        // The step does not wait for somebody with only email left, even if that fails over to their phone.
-        if (r->level == WF_REACH_WOKEN && r->waking != WF_WAKING_LOST)
+        // Somebody whose urgent rules have only email counts as emailed, even if that fails over to their phone.
+        if (r->level == WF_REACH_WOKEN && r->waking == WF_WAKING_PRESENT)
             return WF_STEP_WAITS;
         tried |= wf_has_contact(r);
         emailed |= wf_is_reached(r);
