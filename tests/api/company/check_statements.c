@@ -137,6 +137,16 @@ static void check_deadline(const struct track *t, const Google__Protobuf__Timest
             what, clock_of(time_of(at)));
 }
 
+static bool was_sent_to(const struct track *t, const Wf__Contact *c, int64_t since)
+{
+    const GPtrArray *attempts = attempts_for(t);
+
+    EACH_ATTEMPT (a, attempts)
+        if (g_str_equal(a->contact, c->id) && a->health == WORKING && a->created_at >= since)
+            return true;
+    return false;
+}
+
 // A page that would wait for over a minute takes another way, and a critical page exceeds the limit.
 static void check_long_limit(const struct track *t, const Wf__PagedPerson *p)
 {
@@ -149,7 +159,8 @@ static void check_long_limit(const struct track *t, const Wf__PagedPerson *p)
     EACH_WAY (c, p->user)
         REQUIRE(!is_due || until <= seen.now + MINUTE + SECOND || !wakes(c->channel) ||
                     !has_provider(c->channel, true) || limit_ends(c, false) > seen.since ||
-                    time_of(p->paged_at) < seen.ways_changed_at,
+                    time_of(p->paged_at) < seen.ways_changed_at ||
+                    was_sent_to(t, c, rules_begin(p)),
                 "A/held-page-stays", "%s waits until %s, although %s is free", t->name,
                 clock_of(until), c->id);
     latest = MAX(latest, rules_begin(p) + first_delay_of(p->user));

@@ -49,7 +49,10 @@ static void read_shifts(void)
     if (stage.now < player.shifts_until)
         return;
     wf_arena_reset(&player.shifts);
-    seen.on_call = READ(&player.shifts, get_on_call, "{'at':'%s'}", time_text(stage.now));
+    // The private copy cannot list schedules, and they do not change without a quorum.
+    seen.on_call = read_from(stage.world->api->reader, &player.shifts,
+                             message_from(&wf__get_on_call_request__descriptor,
+                                          SCRATCH("{'at':'%s'}", time_text(stage.now))));
     seen.shifts_changed_at = stage.now;
     player.shifts_until = NEVER;
     EACH (shift, seen.on_call, on_call)

@@ -115,9 +115,9 @@ void commit_command(struct wf_bytes command)
     world_commit(stage.world, command);
 }
 
-void *read_state(struct wf_arena *into, const ProtobufCMessage *request)
+void *read_from(struct wf_state_reader *reader, struct wf_arena *into,
+                const ProtobufCMessage *request)
 {
-    struct wf_state_reader *reader = current_reader();
     ProtobufCMessage *response;
     struct wf_err err;
 
@@ -125,6 +125,11 @@ void *read_state(struct wf_arena *into, const ProtobufCMessage *request)
     return wf_state_query(reader, request, &response, &err) == WF_OK
                ? wf_arena_clone(into, response)
                : NULL;
+}
+
+void *read_state(struct wf_arena *into, const ProtobufCMessage *request)
+{
+    return read_from(current_reader(), into, request);
 }
 
 static const ProtobufCMessageDescriptor *type_of(const char *method, const char *suffix)

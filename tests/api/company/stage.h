@@ -33,6 +33,8 @@ struct wf_bytes node_command(const char *node, const char *name, const char *jso
 void commit_command(struct wf_bytes command);
 // Runs a read on the cluster's state, or without a quorum on the private copy. NULL if it fails.
 void *read_state(struct wf_arena *into, const ProtobufCMessage *request);
+void *read_from(struct wf_state_reader *reader, struct wf_arena *into,
+                const ProtobufCMessage *request);
 #define READ(into, type, ...)                                                                      \
     read_state(into, message_from(&wf__##type##_request__descriptor, SCRATCH(__VA_ARGS__)))
 // Calls the API, and returns the response in the scratch arena. NULL if the call is refused.
