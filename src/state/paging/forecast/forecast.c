@@ -21,7 +21,8 @@ struct escalation {
     wf_unix_ms at;
     GPtrArray *people;
     struct wf_forecast_round round;
-    wf_unix_ms last_failure; // when the last of the people so far turns out to be unreachable
+    // When the last of the people so far turns out to be unreachable: of those with only email, and of the others.
+    wf_unix_ms last_email_failure, last_failure;
     wf_unix_ms
         ended_early; // when a failure last ended a step. At the end of its wait, the next step comes first
 };
@@ -66,8 +67,10 @@ static wf_unix_ms page(struct escalation *e, size_t step, const char *user,
         e->round.first = wf_reach_better(e->round.first, p->reach);
     e->round.best = wf_reach_better(e->round.best, p->reach);
     wf_unix_ms due = just_failed ? e->at : p->rules_from + p->reach->rule_ms;
+    wf_unix_ms *failure =
+        p->reach->waking == WF_WAKING_NEVER ? &e->last_email_failure : &e->last_failure;
     if (!wf_can_be_paged(p->reach))
-        e->last_failure = MAX(e->last_failure, due);
+        *failure = MAX(*failure, due);
     return due;
 }
 
@@ -179,8 +182,10 @@ static void take_other_turns(struct escalation *e, size_t step)
     for (size_t i = 0; i < c.n; i++) {
         if (wf_reach_of(e->f, c.user[i], e->urgency)->level <= e->round.best->level)
             continue;
+        // Once somebody who should have been woken has failed, the alert waits for no email.
+        wf_unix_ms failed = e->last_failure != 0 ? e->last_failure : e->last_email_failure;
         if (wf_schema_version(e->f->db) >= WF_SCHEMA_7)
-            e->at = e->ended_early = MAX(e->at, e->last_failure);
+            e->at = e->ended_early = MAX(e->at, failed);
         page(e, step, c.user[i], c.why[i]);
         if (is_settled(e))
             return;
@@ -192,9 +197,13 @@ struct wf_forecast_round wf_forecast_policy(struct wf_forecaster *f, struct wf_a
                                             wf_unix_ms at)
 {
     g_autoptr(GPtrArray) people = g_ptr_array_new();
-    struct escalation e = {
-        f, a, policy, urgency, at, people, {.first = &wf_reach_nobody, .best = &wf_reach_nobody},
-        0, 0};
+    struct escalation e = {.f = f,
+                           .arena = a,
+                           .policy = policy,
+                           .urgency = urgency,
+                           .at = at,
+                           .people = people,
+                           .round = {.first = &wf_reach_nobody, .best = &wf_reach_nobody}};
     struct wf_step_walk w = {.db = f->db,
                              .arena = a,
                              .on_call = f->on_call,
