@@ -246,7 +246,7 @@ static void decide(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPe
     wf_due_by(op, WF_DUE_CONTACT, wf_due_id(op, held->contact), op->time);
 }
 
-void wf_overrun_step_taken(struct wf_op *op, const struct wf_alert *a)
+void wf_overrun_deadline_moved(struct wf_op *op, const struct wf_alert *a)
 {
     if (wf_has_schema(op, WF_SCHEMA_7) &&
         wf_db_int(&op->s->db, 0,
@@ -254,6 +254,21 @@ void wf_overrun_step_taken(struct wf_op *op, const struct wf_alert *a)
                   " WHERE alert = ? AND kind = 1 AND (ends_at > ? OR ends_at = 0)",
                   "ii", a->number, MAX(op->time, wf_timestamp_ms(a->m->escalates_at))))
         wf_due_by(op, WF_DUE_OVERRUN, wf_due_id(op, a->number), op->time);
+}
+
+void wf_overrun_page_failed(struct wf_op *op, const Wf__Page *p)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_7))
+        return;
+    wf_db_run(
+        &op->s->db,
+        WF_DUE_INSERT
+        "SELECT ?, alert, ? FROM told t WHERE page = ? AND live AND rank < ? AND EXISTS(SELECT 1"
+        " FROM waiting w INDEXED BY waiting_alert CROSS JOIN contacts c ON c.id = w.contact"
+        " WHERE w.alert = t.alert AND w.kind = 1 AND ends_at = 0 AND user = ?)" WF_DUE_SOONER,
+        "iiiis", (int64_t)WF_DUE_OVERRUN, op->time, (int64_t)p->number, (int64_t)WF_RANK_LOW,
+        p->user);
+    wf_due_count_rows(op);
 }
 
 void wf_overrun_fall_due(struct wf_op *op, const char *number)

@@ -338,6 +338,7 @@ void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page)
 {
     wf_slices_before_page(op, page);
     pass_on_urgent(op, page);
+    wf_overrun_page_failed(op, page);
     if (!wf_has_schema(op, WF_SCHEMA_5) ||
         !wf_db_int(&op->s->db, 0, "SELECT 1 FROM told WHERE page = ? AND rank > ?", "ii",
                    (int64_t)page->number, (int64_t)LOW))
