@@ -364,15 +364,15 @@ static void note_routes(struct sample *s)
     }
 }
 
-// True if a single one of the alerts can be unlucky: a wait moves it past a handoff or into a gap of its schedule, or an
-// open alert stands in for it.
+// True if a single one of the alerts can be unlucky: a wait or the support hours move it past a handoff or into a gap of
+// its schedule, or an open alert stands in for it.
 static bool may_wait(const struct sample *s)
 {
     bool waits = s->may_have_waited;
 
     EACH (service, seen.config.services, services)
         if (s->may_be_routed || g_str_equal(service->name, s->service))
-            waits |= service->wait_before_paging ||
+            waits |= service->wait_before_paging || service->n_support_hours > 0 ||
                      (service->n_group_by + service->n_depends_on > 0 && seen.alerts->n_alerts > 0);
     EACH (r, seen.config.routes, routes)
         waits |= r->wait_before_paging && s->may_be_routed;

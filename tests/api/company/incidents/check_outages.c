@@ -155,7 +155,7 @@ static const char *ending_commanders(const struct action *last, int component, i
 }
 
 // Pages the commanders of the incidents whose posts were just merged. One of them has brought the outage back.
-static void expect_pages(int side, const struct action *ending, const char *enders)
+static void expect_pages(int side, int component, const struct action *ending, const char *enders)
 {
     g_autoptr(GString) commanders = g_string_new("");
     incident_set returning = 0;
@@ -163,7 +163,8 @@ static void expect_pages(int side, const struct action *ending, const char *ende
 
     EACH_ACTION (a)
         if (a->side == side && a->known_at[CLUSTER] == seen.now && !a->lost && *a->url) {
-            returning |= BIT(returned = a->incident);
+            returning |= BIT(a->incident);
+            returned = returned < 0 || posted_impact(a, component) ? a->incident : returned;
             g_string_append_printf(commanders, "%s ", survivor_of(a->incident)->commander);
         }
     if (returned < 0) {
@@ -180,16 +181,20 @@ void check_returned_outages(int side, int64_t cut_at, const struct status_page *
 {
     g_autoptr(GString) enders = g_string_new("");
     const struct action *last = NULL;
+    int component = 0;
 
     for (int c = 0; c < COMPONENTS; c++) {
         const struct action *ending = cluster.ended_by[c];
         if (before->impact[c] == OPERATIONAL && cluster.affected[c] && ending &&
             ending->side == CLUSTER && ending->incident >= 0 &&
-            ending->at > MAX(cut_at, history.restored_at))
-            g_string_append_printf(enders, "%s ", ending_commanders(last = ending, c, cut_at));
+            ending->at > MAX(cut_at, history.restored_at)) {
+            g_string_append_printf(enders, "%s ", ending_commanders(ending, c, cut_at));
+            last = ending;
+            component = c;
+        }
     }
     if (last)
-        expect_pages(side, last, g_strchomp(enders->str));
+        expect_pages(side, component, last, g_strchomp(enders->str));
 }
 
 bool take_returned_outage(int *returned, int *ended)
