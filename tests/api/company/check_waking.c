@@ -408,7 +408,8 @@ static bool was_reported_on_return(const struct track *t, const Wf__Policy *poli
     bool reported = false;
 
     EACH (p, t->alert, people) {
-        if (p->reason && p->unreachable && (size_t)p->reason->step == policy->n_steps)
+        // The steps after the person's may have nobody.
+        if (p->reason && p->unreachable && (uint32_t)p->reason->step > t->alert->step)
             failed = MAX(failed, time_of(p->paged_at));
         if (t->step_people & user_bit(p->user))
             returned = MAX(returned, time_of(p->paged_at));
