@@ -44,7 +44,7 @@ static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *po
     struct wf_chosen admins = {0};
     bool has_paged = m->n_people > 0;
     if (policy->n_steps == 0 && has_paged)
-        wf_overrun_deadline_moved(op, a);
+        wf_overrun_step_taken(op, a);
     if (policy->n_steps == 0 && wf_deserted_unroutable(op, a, &admins)) {
         wf_alert_come_to(op, a, &admins, false, meant);
         return;
@@ -57,7 +57,7 @@ static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *po
     }
     wf_steps_advance(op, a, policy, meant);
     if (has_paged)
-        wf_overrun_deadline_moved(op, a);
+        wf_overrun_step_taken(op, a);
     if (m->signal->test)
         m->escalates_at = NULL;
 }
@@ -233,7 +233,7 @@ static wf_unix_ms follow_deserted(struct wf_op *op, struct wf_alert *a)
     if (c.n == 0)
         return again;
     wf_alert_come_to(op, a, &c, everybody, op->time);
-    wf_overrun_deadline_moved(op, a);
+    wf_overrun_step_taken(op, a);
     return wf_earlier(again, wf_alert_follow_rules(op, a));
 }
 

@@ -246,7 +246,7 @@ static void decide(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPe
     wf_due_by(op, WF_DUE_CONTACT, wf_due_id(op, held->contact), op->time);
 }
 
-void wf_overrun_deadline_moved(struct wf_op *op, const struct wf_alert *a)
+void wf_overrun_step_taken(struct wf_op *op, const struct wf_alert *a)
 {
     if (wf_has_schema(op, WF_SCHEMA_7) &&
         wf_db_int(&op->s->db, 0,
@@ -254,6 +254,25 @@ void wf_overrun_deadline_moved(struct wf_op *op, const struct wf_alert *a)
                   " WHERE alert = ? AND kind = 1 AND (ends_at > ? OR ends_at = 0)",
                   "ii", a->number, MAX(op->time, wf_timestamp_ms(a->m->escalates_at))))
         wf_due_by(op, WF_DUE_OVERRUN, wf_due_id(op, a->number), op->time);
+}
+
+#define ENDING_LATER " WHERE alert = ?1 AND kind = 1 AND ends_at > ?2"
+
+void wf_overrun_step_shortened(struct wf_op *op, const struct wf_alert *a)
+{
+    struct wf_db *db = &op->s->db;
+    wf_unix_ms end = wf_timestamp_ms(a->m->escalates_at);
+
+    if (!wf_has_schema(op, WF_SCHEMA_7))
+        return;
+    wf_db_run(
+        db,
+        WF_DUE_INSERT
+        "SELECT ?3, contact, ?4 FROM waiting INDEXED BY waiting_alert" ENDING_LATER WF_DUE_SOONER,
+        "iiii", a->number, end, (int64_t)WF_DUE_CONTACT, op->time);
+    wf_due_count_rows(op);
+    wf_db_run(db, "UPDATE waiting INDEXED BY waiting_alert SET ends_at = ?2" ENDING_LATER, "ii",
+              a->number, end);
 }
 
 void wf_overrun_page_failed(struct wf_op *op, const Wf__Page *p)

@@ -16,8 +16,11 @@
 // Returns the first value of `ends_at` for a page to that user.
 wf_unix_ms wf_overrun_deadline(const struct wf_op *op, const struct wf_alert *a, const char *user);
 
-// Call after an alert has left a step, or its step ends earlier. Pages that a limit holds are then judged by the new end.
-void wf_overrun_deadline_moved(struct wf_op *op, const struct wf_alert *a);
+// Call after an alert has left a step. Pages that a limit still holds are then judged by the end of the new step.
+void wf_overrun_step_taken(struct wf_op *op, const struct wf_alert *a);
+// Call after a merge has moved the end of the step forward. This judges nobody yet, because the outcomes of spooled
+// pages may still follow: only a contact method that is really held asks the alert.
+void wf_overrun_step_shortened(struct wf_op *op, const struct wf_alert *a);
 // Call when the page fails over. Its person may now depend on what a limit holds for another contact method.
 void wf_overrun_page_failed(struct wf_op *op, const Wf__Page *p);
 
