@@ -38,7 +38,13 @@ async function operatorPolicy(server, page) {
   step('the operators can be an escalation policy');
   await openStep(page, /^\s*6\s*Monitoring/);
   await openStep(page, 'Choose who is paged about Watchfire');
-  await page.getByRole('radio', { name: 'An escalation policy' }).check();
+  const byPolicy = page.getByRole('radio', { name: 'An escalation policy' });
+  await byPolicy.check();
+
+  step('the unsaved choice survives a change that somebody else makes');
+  await server.call('ricardo', 'ServiceService/CreateRoutingKey', { service: 'checkout', name: 'Staging Prometheus' });
+  await sees(page, 'Staging Prometheus');
+  assert.ok(await byPolicy.isChecked());
   await button(page, 'Save operators').click();
   await sees(page, 'The escalation policy Checkout');
   assert.equal((await server.call('ricardo', 'SettingsService/GetSettings')).settings.selfMonitoringPolicy, 'checkout');

@@ -20,8 +20,11 @@
   const { saved, suggested = '', admins, unreachable, onsaved }: Props = $props();
   const id = $props.id(),
     sending = new Sending();
-  let byPolicy = $derived(!!saved),
-    policy = $derived(saved || suggested);
+  // Each reload of the checklist touches the props. Only another saved value may replace an unsaved choice.
+  const savedByPolicy = $derived(!!saved),
+    initialPolicy = $derived(saved || suggested);
+  let byPolicy = $derived(savedByPolicy),
+    policy = $derived(initialPolicy);
 
   async function save() {
     const selfMonitoringPolicy = byPolicy ? policy : '',
