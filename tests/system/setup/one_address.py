@@ -122,7 +122,7 @@ step("a status hostname that fails does not affect the main certificate")
 pebble.resolve(STATUS, ["127.0.0.9"])
 server.cli("site", "create", "status", "https://" + STATUS, "--group", "API")
 wait_for("a failed order", lambda: server.printed("order failed.*" + STATUS), 60)
-check("was not issued" in findings()["STATUS_PAGE_NOT_SERVED"]["problem"], str(findings()))
+wait_for("the stored failure", lambda: "was not issued" in findings()["STATUS_PAGE_NOT_SERVED"]["problem"])
 check("NO_PUBLIC_CERTIFICATE" not in findings() and pebble.ask("/healthz").status == 200, str(findings()))
 
 step("the status hostname gets a certificate, and serves no console")
