@@ -196,7 +196,8 @@ static const char *lines_of(struct wf_arena *a, const struct wf_facts *facts, un
 {
     const char *text = "";
 
-    for (const struct wf_fact *f = facts->at; f < facts->at + facts->n; f++) {
+    for (size_t i = 0; i < facts->n; i++) {
+        const struct wf_fact *f = &facts->at[i];
         if (f->kind & without)
             continue;
         if (f->kind & (WF_FACT_LISTED | WF_FACT_UNLISTED))

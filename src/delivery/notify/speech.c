@@ -173,7 +173,8 @@ static const char *spoken_page(struct wf_arena *a, const Wf__Delivery *d)
     char *text = wf_arena_printf(a, "%s: %s", wf_fact_find(&facts, WF_FACT_CONTEXT)->name, what);
     const char *all = text;
     *text = g_ascii_toupper(*text);
-    for (const struct wf_fact *f = facts.at; f < facts.at + facts.n; f++) {
+    for (size_t i = 0; i < facts.n; i++) {
+        const struct wf_fact *f = &facts.at[i];
         if (f->kind == WF_FACT_LISTED)
             say(a, &all,
                 wf_arena_printf(a, "%s%s",

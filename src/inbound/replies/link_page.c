@@ -100,7 +100,8 @@ static void put_what_is_broken(struct link_page *p)
     size_t end = p->out->len + room(p, 2 * (size_t)LIST);
     bool listed = wf_fact_find(&p->facts, WF_FACT_LISTED) != NULL, cut = false;
 
-    for (const struct wf_fact *f = p->facts.at; f < p->facts.at + p->facts.n; f++) {
+    for (size_t i = 0; i < p->facts.n; i++) {
+        const struct wf_fact *f = &p->facts.at[i];
         if (f->kind == WF_FACT_LISTED && p->out->len >= end) {
             cut = true;
         } else if (f->kind == WF_FACT_LISTED) {

@@ -126,7 +126,8 @@ static void add_facts(const struct wf_letter *l, const struct wf_facts *facts, s
 {
     size_t items = 0;
 
-    for (const struct wf_fact *f = facts->at; f < facts->at + facts->n; f++) {
+    for (size_t i = 0; i < facts->n; i++) {
+        const struct wf_fact *f = &facts->at[i];
         if (f->kind & (WF_FACT_LISTED | WF_FACT_UNLISTED))
             e->items[items++] = (struct wf_email_item){
                 .title = f->text,
