@@ -18,7 +18,7 @@ struct wf_send_lane {
     unsigned jobs, flying;
     unsigned limit;      // of flying
     uint64_t first_poll; // when its most overdue poll was due
-    unsigned waiting;    // counted anew in each round
+    unsigned waiting;    // counted again in each round
     LIST_ENTRY(wf_send_lane) others;
 };
 LIST_HEAD(wf_send_lanes, wf_send_lane);

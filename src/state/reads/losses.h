@@ -19,7 +19,7 @@ struct wf_loss_list {
 };
 
 struct wf_losses {
-    // Open and urgent. Drills and tests do not count, nor do alerts about Watchfire itself, which the new cluster raises anew.
+    // Open and urgent. Drills and tests do not count, nor do alerts about Watchfire itself, which the new cluster raises again.
     struct wf_loss_list alerts;
     struct wf_loss_list posts; // on the status page
 };

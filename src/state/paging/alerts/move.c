@@ -145,7 +145,7 @@ void wf_alert_move(struct wf_op *op, const Wf__MoveAlertRequest *r)
         if (!need_movable(op, &a, to))
             return;
         move(op, &a, to, op->actor);
-        wf_decoy_shaped(op, &a, op->actor); // after a revocation, the next firing is routed anew
+        wf_decoy_shaped(op, &a, op->actor); // after a revocation, the next firing is routed again
         wf_leaders_release(op, a.number);
         wf_alert_catch_up(op, &a);
     }

@@ -22,7 +22,7 @@ enum { WF_RECEIPTS_MAX = 500 }; // in one item of the spool
 struct wf_alone {
     const char *node, *region;
     wf_unix_ms from;              // when the node began to page by itself
-    wf_unix_ms news;              // when turns last began anew
+    wf_unix_ms news;              // when turns last restarted
     wf_unix_ms held_until;        // attempts have waited until then (delivery/gasp/recheck.h)
     int64_t stagger_ms;           // what is wanted waits so long for other nodes
     uint64_t next;                // provisional number
@@ -79,7 +79,7 @@ bool wf_alone_owns(struct wf_op *op, const Wf__Page *told);
 void wf_alone_page_changed(struct wf_op *op, const Wf__Page *p);
 // Returns when this node pages a contact whose own limits allow it at that time.
 wf_unix_ms wf_alone_turn(struct wf_op *op, int64_t contact, wf_unix_ms allowed);
-// True if the attempt has had to wait since it began. Then its time limit starts anew. False in the real state.
+// True if the attempt has had to wait since it began. Then its time limit restarts. False in the real state.
 bool wf_alone_restarts(const struct wf_op *op, Wf__Attempt *t);
 // True if the provider is at home in other regions, which may be those that have failed.
 bool wf_alone_is_far(const struct wf_op *op, const Wf__Provider *p);
