@@ -143,6 +143,23 @@ void wf_resend_later(struct wf_op *op, enum wf_due kind, const char *id, int64_t
     wf_due_set(op, kind, id, op->time + WF_MERGE_WAIT_MS); // other spools may follow
 }
 
+void wf_resend_limit(struct wf_op *op, const char *id, int64_t newest)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (wf_has_schema(op, WF_SCHEMA_8) &&
+        newest > wf_mark(db, WF_MARK_RESEND, id, WF_RESEND_NEWEST))
+        wf_mark_set(db, WF_MARK_RESEND, id, WF_RESEND_NEWEST, newest);
+}
+
+bool wf_resend_is_in_order(struct wf_db *db, const char *id, int64_t current)
+{
+    int64_t newest = wf_mark(db, WF_MARK_RESEND, id, WF_RESEND_NEWEST);
+
+    return newest != 0 && current > newest &&
+           wf_mark(db, WF_MARK_RESEND, id, "") != WF_RESEND_ALWAYS;
+}
+
 void wf_post_report_superseded(struct wf_op *op, const Wf__Incident *inc, const char *user)
 {
     struct wf_db *db = &op->s->db;

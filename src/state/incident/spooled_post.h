@@ -46,9 +46,14 @@ Wf__Event *wf_status_current(struct wf_db *db, struct wf_arena *a, uint64_t inci
 // nothing is sent again.
 enum { WF_RESEND_ALWAYS = -1 };
 void wf_resend_later(struct wf_op *op, enum wf_due kind, const char *id, int64_t sent);
+// Records that the late updates cannot have arrived after any event or bulletin that is newer than `newest`.
+void wf_resend_limit(struct wf_op *op, const char *id, int64_t newest);
+// True if the event or bulletin `current` was first sent after the late updates, so that it needs no repeat.
+bool wf_resend_is_in_order(struct wf_db *db, const char *id, int64_t current);
 // Parts of WF_MARK_RESEND.
 #define WF_RESEND_SUPERSEDED "superseded"
 #define WF_RESEND_AUTHOR     "user "
 #define WF_RESEND_INCIDENT   "incident"
+#define WF_RESEND_NEWEST     "newest"
 
 #endif

@@ -55,6 +55,15 @@ static void resend(struct wf_op *op, int64_t seq, enum wf_resent why)
     wf_outbound_event(op, e);
 }
 
+static void resend_unless_in_order(struct wf_op *op, const char *incident, int64_t seq,
+                                   enum wf_resent why)
+{
+    const Wf__Event *e = wf_event_read(&op->s->db, op->arena, (uint64_t)seq);
+
+    if (!e || e->no_quorum || !wf_resend_is_in_order(&op->s->db, incident, seq))
+        resend(op, seq, why);
+}
+
 // A duplicate's last update is its merge. If the incident has ended since, that must arrive after the merge again.
 static void resend_ending(struct wf_op *op, const Wf__Incident *inc, int64_t merge,
                           enum wf_resent why)
@@ -138,13 +147,13 @@ void wf_resend_fall_due(struct wf_op *op, const char *incident)
     int64_t update = current_update(op, inc), status = current_status(op, inc);
     enum wf_resent why = sent == WF_RESEND_ALWAYS ? WF_RESENT_AS_NEWS : WF_RESENT_FOR_ORDER;
     if (sent < update) {
-        resend(op, update, why);
+        resend_unless_in_order(op, incident, update, why);
         tell_channels(op, inc);
         announce_ending(op, inc);
     }
     resend_ending(op, inc, update, why);
     if (sent < status)
-        resend(op, status, why);
+        resend_unless_in_order(op, incident, status, why);
     if (superseded > 0)
         report_superseded(op, inc, superseded);
     wf_marks_drop(db, WF_MARK_RESEND, incident);

@@ -235,10 +235,12 @@ void wf_story_resend_fall_due(struct wf_op *op, const char *story)
         wf_story_newest(db, op->arena,
                         wf_arena_printf(op->arena, "INC-%" PRId64,
                                         wf_mark(db, WF_MARK_RESEND, story, WF_RESEND_INCIDENT)));
+    bool in_order = current && !current->no_quorum && !current->same &&
+                    wf_resend_is_in_order(db, story, (int64_t)current->number);
 
     wf_marks_drop(db, WF_MARK_RESEND, story);
     renew_mirror(db);
-    if (current && sent < (int64_t)current->number)
+    if (current && sent < (int64_t)current->number && !in_order)
         resend(op, current, sent != WF_RESEND_ALWAYS);
     else if (!current && other)
         lead_to(op, (uint64_t)number, other);

@@ -100,6 +100,7 @@ void start(int i)
     struct wf_gasp_options o = {.sender = {.loop = &n->loop,
                                            .reader = rig.w.r,
                                            .metrics = n->metrics = wf_metrics_new(),
+                                           .key = n->key,
                                            .node = names[i]},
                                 .region = names[i],
                                 .late_ms = WF_GASP_MS,

@@ -27,6 +27,8 @@ extern struct node {
     bool swallows;     // it says that its cluster has committed what it was given
     uint64_t behind;   // the index at which it takes items from others; 0: the newest
     wf_unix_ms issued; // of its certificate
+    // The encryption key, or NULL. Without it, the node sends nothing to subscribers.
+    const struct wf_pager_key *key;
 } nodes[NODES], *asked;
 extern struct sent {
     struct node *by;

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "delivery/notify/key.h"
 #include "gasp_rig.h"
 #include "proto/time.h"
 #include "state/core/due.h"
@@ -203,6 +204,46 @@ static void a_repeat_does_not_carry_a_later_update(void **state)
     n_seen = n_sent;
     expect_sent("Later\n", true);
     expect_sent("Later (repeat)", false);
+}
+
+// A node sends a queued sitrep and status update. Returns once its receipts have been merged.
+static void merge_receipts_of_queued_updates(void)
+{
+    static struct wf_pager_key key;
+
+    wf_pager_key_init(&key, (uint8_t[WF_HASH_SIZE]){1});
+    nodes[SYD].key = &key;
+    end(SYD);
+    start(SYD);
+    prepare();
+    ok("ricardo", "post_sitrep", SITREP, "INC-1", "queued");
+    ok("ricardo", "post_status", OUTAGE, "INC-1");
+    nodes[FRA].dead = nodes[IAD].dead = true;
+    isolate_all();
+    run(15);
+    assert_int_equal(sent_alone("queued", "\"repeat\""), 1);
+    assert_int_equal(sent_alone("c.example", "Down"), 1);
+    n_seen = n_sent;
+    heal();
+    for (int second = 16; wf_due_at(DB, WF_DUE_RESEND_STORY, "1") == 0; second++) {
+        assert_true(second < 28);
+        run(second);
+    }
+    collect(); // what the cluster has sent before the receipts arrived
+    *by_cluster = '\0';
+}
+
+static void an_update_that_follows_the_merge_is_sent_once(void **state)
+{
+    (void)state;
+    merge_receipts_of_queued_updates();
+    ok("ricardo", "post_sitrep", SITREP, "INC-1", "later");
+    ok("ricardo", "post_status", "'request':{'incident_id':'INC-1','kind':3,'body':'Later'}");
+    until(60);
+    collect();
+    expect_sent("Later\n", true);
+    expect_sent("incident.sitrep\n", true);
+    expect_sent("(repeat)", false);
 }
 
 static void what_the_node_refuses_is_not_spooled(void **state)
@@ -499,6 +540,7 @@ int main(void)
         CASE(a_queued_update_is_sent_with_a_label),
         CASE(a_repeat_that_restores_the_order_keeps_its_key),
         CASE(a_repeat_does_not_carry_a_later_update),
+        CASE(an_update_that_follows_the_merge_is_sent_once),
         CASE(what_the_node_refuses_is_not_spooled),
         CASE(a_handoff_supersedes_and_the_commander_is_told),
         CASE(customers_hear_of_a_resolution_that_nobody_posted),

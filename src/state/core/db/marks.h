@@ -130,9 +130,9 @@
     X(MIRROR, 2302, "", "", ALL, "counts the posts with which a node may have overwritten the mirror") \
     X(UNSENT, 2303, "<spooled ID>", "", ALL, "in a private copy: 1 for a post that no earlier copy can have sent") \
     X(WARNED, 2304, "<form ID>", "", ALL, "in a private copy: 1 for a chat form whose user saw its recipients") \
-    X(RESEND, 2305, "<incident>|<number>", "|superseded|user <user>|incident", ALL, "the least `sent` of " \
+    X(RESEND, 2305, "<incident>|<number>", "|superseded|user <user>|incident|newest", ALL, "the least `sent` of " \
       "wf_resend_later(); an incident's count of superseded posts, and 1 for each author; the incident of a post " \
-      "that named the story and was not applied") \
+      "that named the story and was not applied; the newest update that a late one may have overtaken") \
     X(DUPLICATES, 3200, "<incident>", "<incident>", NONE, "the number of an incident that was merged into it, also " \
       "through others; that one may have been reopened since") \
     X(RETURNED, 3201, "<incident>", "since|first|call <alert>|twin|user <user>|improved <node>/<component>", NONE, \

@@ -12,6 +12,7 @@
 #include "state/paging/spool/alone.h"
 #include "state/paging/spool/covers.h"
 #include "state/paging/spool/lost_time.h"
+#include "state/site/news.h"
 
 enum {
     NEXT_PART_MS = 2000,           // for the next part of a spool to be committed
@@ -135,24 +136,30 @@ void wf_update_arrived(struct wf_op *op, const Wf__Page *p)
 }
 
 // A node that was cut off may have sent a queued update after the cluster had sent a newer one.
-static void resend_if_outdated(struct wf_op *op, const Wf__SentUpdate *sent)
+static void resend_if_outdated(struct wf_op *op, const Wf__SentUpdate *sent, int64_t last_bulletin)
 {
     struct wf_db *db = &op->s->db;
     int64_t event = (int64_t)sent->event, bulletin = (int64_t)sent->bulletin;
     int64_t incident = wf_db_int(db, 0, "SELECT incident FROM events WHERE seq = ?", "i", event);
     int64_t story = wf_db_int(db, 0, "SELECT story FROM bulletins WHERE id = ?", "i", bulletin);
-    char id[WF_ID_SIZE];
+    char text[WF_ID_SIZE];
 
-    if (incident > 0)
-        wf_resend_later(op, WF_DUE_RESEND, wf_id_text("INC-", (uint64_t)incident, id), event);
-    if (story > 0)
+    if (incident > 0) {
+        const char *id = wf_id_text("INC-", (uint64_t)incident, text);
+        wf_resend_later(op, WF_DUE_RESEND, id, event);
+        wf_resend_limit(op, id, wf_db_int(db, 0, "SELECT max(seq) FROM events", ""));
+    }
+    if (story > 0) {
         wf_resend_later(op, WF_DUE_RESEND_STORY, wf_due_id(op, story), bulletin);
+        wf_resend_limit(op, wf_due_id(op, story), MAX(bulletin, last_bulletin));
+    }
 }
 
 void wf_updates_merge(struct wf_op *op)
 {
     const Wf__SpoolItem *item = op->spooled;
     struct wf_db *db = &op->s->db;
+    int64_t last_bulletin = wf_news_last_started(db);
 
     wf_db_run(db,
               "DELETE FROM spooled_receipts WHERE key IN (SELECT key FROM spooled_receipts"
@@ -162,7 +169,7 @@ void wf_updates_merge(struct wf_op *op)
         wf_db_run(db, "REPLACE INTO spooled_receipts VALUES(?, ?)", "ii", item->sent[i]->key,
                   op->time);
         if (item->sent[i]->event != 0 || item->sent[i]->bulletin != 0)
-            resend_if_outdated(op, item->sent[i]);
+            resend_if_outdated(op, item->sent[i], last_bulletin);
     }
     wf_updates_expect_receipts(op);
 }
