@@ -42,12 +42,6 @@ void wf_news_look(struct wf_op *op)
         wf_due_by(op, WF_DUE_NEWS, "", op->time + PAUSE_MS);
 }
 
-int64_t wf_news_last_started(struct wf_db *db)
-{
-    // `sent` is INT64_MAX while a subscriber has not confirmed.
-    return wf_db_int(db, 0, "SELECT max(sent) FROM subscribers WHERE sent < ?", "i", INT64_MAX);
-}
-
 // An incident whose posts were all withdrawn goes on in a new story, and the old story's subscribers follow it.
 static bool has_named(struct wf_db *db, const Wf__Bulletin *b, const char *name)
 {

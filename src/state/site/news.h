@@ -27,8 +27,6 @@ enum { WF_NEWS_UNASKED = -1 };
 
 // A subscriber may have something to get.
 void wf_news_look(struct wf_op *op);
-// Returns the number of the newest bulletin that may have been sent to any subscriber, or 0.
-int64_t wf_news_last_started(struct wf_db *db);
 // Ends the alert about mail that fails, or the wait for it.
 void wf_news_forget_failures(struct wf_op *op);
 // Ends the rests of confirmed subscribers.

@@ -12,7 +12,6 @@
 #include "state/paging/spool/alone.h"
 #include "state/paging/spool/covers.h"
 #include "state/paging/spool/lost_time.h"
-#include "state/site/news.h"
 
 enum {
     NEXT_PART_MS = 2000,           // for the next part of a spool to be committed
@@ -135,6 +134,13 @@ void wf_update_arrived(struct wf_op *op, const Wf__Page *p)
         alone->sent[alone->n_sent++] = *p->sent_update;
 }
 
+// Returns the number of the newest bulletin that the cluster may have sent to any subscriber, or 0.
+static int64_t last_started_bulletin(struct wf_db *db)
+{
+    // `sent` is INT64_MAX while a subscriber has not confirmed.
+    return wf_db_int(db, 0, "SELECT max(sent) FROM subscribers WHERE sent < ?", "i", INT64_MAX);
+}
+
 // A node that was cut off may have sent a queued update after the cluster had sent a newer one.
 static void resend_if_outdated(struct wf_op *op, const Wf__SentUpdate *sent, int64_t last_bulletin)
 {
@@ -159,7 +165,7 @@ void wf_updates_merge(struct wf_op *op)
 {
     const Wf__SpoolItem *item = op->spooled;
     struct wf_db *db = &op->s->db;
-    int64_t last_bulletin = wf_news_last_started(db);
+    int64_t last_bulletin = last_started_bulletin(db);
 
     wf_db_run(db,
               "DELETE FROM spooled_receipts WHERE key IN (SELECT key FROM spooled_receipts"
