@@ -14,11 +14,12 @@ enum {
     WF_SCHEMA_5 = 5, // release 0.4.0
     WF_SCHEMA_6 = 6, // release 0.5.0
     WF_SCHEMA_7 = 7, // release 0.6.0
-    WF_SCHEMA_8 = 8,
-    WF_SCHEMA_VERSION = WF_SCHEMA_8, // the newest that this build knows
+    WF_SCHEMA_8 = 8, // release 0.7.0
+    WF_SCHEMA_9 = 9,
+    WF_SCHEMA_VERSION = WF_SCHEMA_9, // the newest that this build knows
 };
 
-// Prints the output of --version: "watchfired 0.7.0 (commit 0123abcd, schema 8)".
+// Prints the output of --version: "watchfired X.Y.Z (commit 0123abcd, schema N)".
 void wf_version_print(FILE *out, const char *program);
 
 #endif

@@ -526,6 +526,10 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE shown_groups(name TEXT PRIMARY KEY) STRICT, WITHOUT ROWID",
         "INSERT INTO shown_groups SELECT DISTINCT name FROM user_groups WHERE name > ''",
     },
+    {
+        // Schema 9
+        NULL,
+    },
 };
 
 int wf_schema_version(struct wf_db *db)
