@@ -17,6 +17,10 @@ struct wf_earlier_note {
 };
 
 struct wf_briefing {
+    // Only the paged person got the link (api/http/link_audience.h). Otherwise it shows no sitrep, notes or
+    // runbook, and must offer no button beyond those that answer the page.
+    bool personal;
+
     // The alert's incident, or the incident into which that was merged. NULL if there is none, or if its text
     // needs a login.
     const Wf__Incident *incident;

@@ -67,6 +67,34 @@ static bool is_room_id(const char *s)
     return *s == '!' && s[1] && made_of(s, PLAIN "!.:[]+/=~");
 }
 
+// For services that post only to channels, and for Matrix, whose room IDs do not show who has joined.
+static bool always(const char *s)
+{
+    (void)s;
+    return true;
+}
+
+// Member IDs begin with U or W, and the IDs of direct messages with D.
+static bool is_slack_channel(const char *s)
+{
+    return *s != '@' && !(strchr("UWD", *s) && made_of(s, DIGITS "ABCDEFGHIJKLMNOPQRSTUVWXYZ"));
+}
+
+static bool is_mattermost_channel(const char *s)
+{
+    return *s != '@';
+}
+
+static bool is_telegram_group(const char *s)
+{
+    return *s == '-';
+}
+
+static bool is_channel_name(const char *s)
+{
+    return *s == '#';
+}
+
 #define ROW(value, driver, ...) [WF__CHANNEL__##value] = {__VA_ARGS__},
 static const struct wf_channel_info all[] = {WF_CHANNELS(ROW)};
 enum { COUNT = sizeof all / sizeof *all };

@@ -29,6 +29,7 @@ enum { WF_THROTTLE_WINDOWS = 3 };
 struct wf_channel_info {
     // A contact method's address.
     bool (*valid)(const char *address);
+    bool (*is_shared)(const char *address);   // more people than its owner read it; NULL: never
     const char *address;                      // what it is, for help
     const char *example;                      // for the error about an invalid address
     const char *label, *address_label, *hint; // for forms

@@ -42,25 +42,25 @@
       .hint = "Paste the key, or a whole example URL from the Bark app.", \
       .optional = "url account", .secret = "password, if any") \
     X(SLACK, slack, .valid = is_name, .address = "member ID or channel", .example = "U012AB3CD, or #ops", \
-      .low_urgency = WF_LOW_DIRECT_MESSAGE, \
+      .low_urgency = WF_LOW_DIRECT_MESSAGE, .is_shared = is_slack_channel, \
       .label = "Slack", .address_label = "Member ID", \
       .hint = "Open your Slack profile and choose Copy member ID.", \
       .optional = "url chat_channel incident_channels create_incident_channels incident_channel_prefix", \
       .secret = "bot token or webhook URL", \
       .chat = true, .workplace = true, .chat_prefix = "slack:") \
     X(MATTERMOST, mattermost, .valid = is_name, .address = "@name or channel", \
-      .low_urgency = WF_LOW_DIRECT_MESSAGE, \
+      .low_urgency = WF_LOW_DIRECT_MESSAGE, .is_shared = is_mattermost_channel, \
       .label = "Mattermost", .address_label = "Username", \
       .hint = "Start the name with @.", \
       .example = "@ada, or ops", .optional = "url chat_channel incident_channels", \
       .secret = "bot token or webhook URL", .chat = true, .workplace = true, .chat_prefix = "mattermost:") \
     X(WEBHOOK, webhook, .valid = is_name, .address = "a name that the receiver knows", \
-      .low_urgency = WF_LOW_PROGRAM, \
+      .low_urgency = WF_LOW_PROGRAM, .is_shared = is_channel_name, \
       .label = "Webhook", .address_label = "Recipient", \
       .hint = "The webhook receives this name with each notification.", \
       .example = NAME_EXAMPLE, .optional = "url", .secret = "signing key, if any") \
     X(EXEC, exec, .valid = is_name, .address = "a name that the program knows", \
-      .low_urgency = WF_LOW_PROGRAM, \
+      .low_urgency = WF_LOW_PROGRAM, .is_shared = is_channel_name, \
       .label = "Script", .address_label = "Recipient", \
       .hint = "The script receives this name with each notification.", \
       .example = NAME_EXAMPLE, .required = "program") \
@@ -70,27 +70,27 @@
       .hint = "Enable notifications in the console on the device itself.", \
       .example = "Work phone", .required = "sender", .optional = "url", .check_needs_url = true) \
     X(TEAMS, teams, .valid = is_sign_in, .address = "[PROVIDER:]sign-in name to mention", \
-      .label = "Microsoft Teams", .address_label = "Sign-in name", .hint = MENTION_HINT, \
+      .label = "Microsoft Teams", .address_label = "Sign-in name", .hint = MENTION_HINT, .is_shared = always, \
       .example = "ada@example.com", .optional = "chat_channel incident_channels", \
       .secret = "workflow URL", .workplace = true, .chat_prefix = "teams:", .chat_pause_ms = 12000, .per_webhook = true) \
     X(TELEGRAM, telegram, .valid = is_chat_id, .address = "chat ID; send /start to the bot to get it", \
-      .low_urgency = WF_LOW_DIRECT_MESSAGE, \
+      .low_urgency = WF_LOW_DIRECT_MESSAGE, .is_shared = is_telegram_group, \
       .label = "Telegram", .address_label = "Chat ID", \
       .hint = "Send /start to your team's bot in Telegram. It replies with your chat ID.", \
       .example = "123456789", .optional = "url chat_channel incident_channels", \
       .secret = "bot token", .chat_prefix = "telegram:", .chat_pause_ms = 3000) \
     X(DISCORD, discord, .valid = is_name, .address = "[PROVIDER:]user ID to mention", \
-      .label = "Discord", .address_label = "User ID", \
+      .label = "Discord", .address_label = "User ID", .is_shared = always, \
       .hint = "Turn on Developer Mode and choose Copy User ID. " MENTION_HINT, \
       .example = "80351110224678912", .optional = "chat_channel incident_channels", \
       .secret = "webhook URL", .workplace = true, .chat_prefix = "discord:", .chat_pause_ms = 2000, .per_webhook = true) \
     X(GOOGLE_CHAT, google_chat, .valid = is_name, .address = "[PROVIDER:]user ID to mention", \
-      .label = "Google Chat", .address_label = "User ID", \
+      .label = "Google Chat", .address_label = "User ID", .is_shared = always, \
       .hint = "Your Google account's numeric ID. " MENTION_HINT, \
       .example = "123456789012345678901", .optional = "chat_channel incident_channels", \
       .secret = "webhook URL", .workplace = true, .chat_prefix = "google-chat:", .per_webhook = true) \
     X(MATRIX, matrix, .valid = is_room_id, .address = "room ID", \
-      .low_urgency = WF_LOW_DIRECT_MESSAGE, \
+      .low_urgency = WF_LOW_DIRECT_MESSAGE, .is_shared = always, \
       .label = "Matrix", .address_label = "Room ID", \
       .hint = "A room that your team's bot has joined. Element shows the ID in Settings > Advanced.", \
       .example = "!abc123:example.org", .required = "url", .optional = "chat_channel incident_channels", \
