@@ -193,18 +193,58 @@ int wf_pager_key_unseal(const struct wf_pager_key *k, const char *provider, stru
     return wf_fail(err, WF_DATA_LOSS, "the provider's secret is damaged: set it again");
 }
 
-static char *token_of(const struct wf_key *key, uint64_t page, const char *page_key,
-                      char out[WF_PAGE_TOKEN_SIZE])
+// Writes n characters, without a NUL.
+static void spell(const uint8_t mac[WF_HASH_SIZE], size_t n, char *out)
 {
     // A phone takes punctuation at a link's end for the end of the sentence.
     static const char signs[] = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
+    for (size_t i = 0; i < n; i++)
+        out[i] = signs[(size_t)(mac[2 * i] << 8 | mac[2 * i + 1]) % (sizeof signs - 1)];
+}
+
+static char *token_of(const struct wf_key *key, uint64_t page, const char *page_key,
+                      char out[WF_PAGE_TOKEN_SIZE])
+{
     uint8_t mac[WF_HASH_SIZE];
     int at = snprintf(out, WF_PAGE_TOKEN_SIZE, "%" PRIu64 "-", page);
     sign_for(key, "link", out, page_key, mac);
-    for (int i = 0; i < SIGNS; i++)
-        out[at++] = signs[(size_t)(mac[2 * i] << 8 | mac[2 * i + 1]) % (sizeof signs - 1)];
-    out[at] = 0;
+    spell(mac, SIGNS, out + at);
+    out[at + SIGNS] = 0;
     return out;
+}
+
+// Both halves of a stamped token depend on the key, so it is as hard to guess as one without a stamp.
+enum { STAMP = SIGNS / 2, STAMPED_MAX = 64 };
+
+// The token has more than STAMP characters.
+static char *stamp(const struct wf_key *key, char *token)
+{
+    uint8_t mac[WF_HASH_SIZE];
+    char *end = token + strlen(token) - STAMP;
+    *end = 0;
+    sign_for(key, "stamp", token, "", mac);
+    spell(mac, STAMP, end);
+    return token;
+}
+
+void wf_token_stamp(const struct wf_pager_key *k, char *token)
+{
+    WF_ASSERT(strlen(token) > STAMP && strlen(token) <= STAMPED_MAX);
+    if (k)
+        stamp(&k->keys[k->current], token);
+}
+
+bool wf_token_is_stamped(const struct wf_pager_key *k, const char *token)
+{
+    char right[STAMPED_MAX + 1];
+    size_t n = strlen(token);
+    if (!k || n <= STAMP || n > STAMPED_MAX)
+        return false;
+    memcpy(right, token, n + 1);
+    for (unsigned i = 0; i < k->n; i++)
+        if (k->keys[i].verifies_pages && CRYPTO_memcmp(stamp(&k->keys[i], right), token, n) == 0)
+            return true;
+    return false;
 }
 
 char *wf_page_token(const struct wf_pager_key *k, uint64_t page, const char *page_key,
@@ -230,7 +270,8 @@ static bool token_ok(const struct wf_pager_key *k, const char *token, const char
     for (unsigned i = 0; k && page && i < k->n; i++)
         if ((k->keys[i].verifies_pages || k->keys[i].retired_at > retired_after) &&
             strlen(token_of(&k->keys[i], page, page_key, right)) == strlen(token) &&
-            CRYPTO_memcmp(right, token, strlen(right)) == 0)
+            (CRYPTO_memcmp(right, token, strlen(right)) == 0 ||
+             CRYPTO_memcmp(stamp(&k->keys[i], right), token, strlen(token)) == 0))
             return true;
     return false;
 }

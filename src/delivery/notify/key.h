@@ -72,9 +72,14 @@ bool wf_request_signature_ok(const struct wf_pager_key *k, const uint8_t hash[WF
 // Makes the token of a page's link from Page.number and Page.key. Returns out.
 char *wf_page_token(const struct wf_pager_key *k, uint64_t page, const char *page_key,
                     char out[WF_PAGE_TOKEN_SIZE]);
+// Replaces the last characters of a page's token or a link's secret with a signature over the rest. A node that
+// lacks the page or link can then tell that the cluster has issued it. Does nothing if k is NULL.
+void wf_token_stamp(const struct wf_pager_key *k, char *token);
+// True if the text has that signature. This shows nothing about what it may do. False if k is NULL.
+bool wf_token_is_stamped(const struct wf_pager_key *k, const char *token);
 // Returns the number of the page that a text claims to be the token of, or 0.
 uint64_t wf_page_token_number(const char *token);
-// True if it is the token of that page, whose Page.key is page_key. False if k is NULL.
+// True if it is the token of that page, whose Page.key is page_key, stamped or not. False if k is NULL.
 bool wf_page_token_ok(const struct wf_pager_key *k, const char *token, const char *page_key);
 // The same with every key of the keyring, for tokens that never expire, such as unsubscribe links.
 bool wf_lasting_token_ok(const struct wf_pager_key *k, const char *token, const char *page_key);
