@@ -89,6 +89,8 @@ const struct wf_field_row wf_field_rows[] = {
     {"Alert", "kind_label", .text = WF_TEXT_UNSTORED},
     {"Alert", "merged", .text = WF_TEXT_NAME},
     {"Alert", "merged_into", .text = WF_TEXT_NAME},
+    {"Alert", "moved_by", .text = WF_TEXT_NAME},
+    {"Alert", "moved_group", .text = WF_TEXT_NAME},
     {"Alert", "no_quorum", .text = WF_TEXT_NAME},
     {"Alert", "other_summary", .text = WF_TEXT_PROSE},
     {"Alert", "policy", .text = WF_TEXT_NAME},
@@ -547,6 +549,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"Page", "text", .text = WF_TEXT_PROSE},
     {"Page", "user", .text = WF_TEXT_NAME},
 
+    {"PageReason", "moved_by", .text = WF_TEXT_NAME},
     {"PageReason", "name", .text = WF_TEXT_NAME},
     {"PageReason", "reassigned_by", .text = WF_TEXT_NAME},
     {"PageReason", "requested_by", .text = WF_TEXT_NAME},

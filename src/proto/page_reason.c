@@ -31,6 +31,7 @@ static const char *const texts[] = {
     [KIND(ADMIN)] = "admin of the cluster",
     [KIND(POLICY_DELETED)] = "admin; the alert's escalation policy was deleted",
     [KIND(NOT_ROUTED)] = "admin; the alert's labels are incomplete and no route matches",
+    [KIND(VOLUNTEER)] = "responded without a page",
 };
 enum { KINDS = sizeof texts / sizeof *texts };
 
@@ -38,7 +39,8 @@ Wf__PageReason *wf_page_reason_copy(struct wf_arena *a, const Wf__PageReason *gi
 {
     static const Wf__PageReason empty = WF__PAGE_REASON__INIT;
     Wf__PageReason *r = wf_arena_alloc(a, sizeof *r);
-    const char **strings[] = {&r->name, &r->role, &r->requested_by, &r->reassigned_by};
+    const char **strings[] = {&r->name, &r->role, &r->requested_by, &r->reassigned_by,
+                              &r->moved_by};
 
     *r = *given;
     r->base = empty.base;

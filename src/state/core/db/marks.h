@@ -155,6 +155,7 @@
     X(REVIEWED, 3821, "", "alert|seq", ALL, "of the unfinished pass over held pages: its last alert; the last event " \
       "before it began") \
     X(MOVED, 3822, "<alert>", "<service>", NONE, "1 for the service to which the alert was moved last") \
+    X(POLICY_GIVEN, 3823, "<service>", "", ALL, "the last event before the service got another escalation policy") \
     X(RESTARTED, 3830, "<number>", "|previous", BY_NAME, "when that open alert's policy last started over, or the " \
       "alert was reassigned; the time before that") \
     X(POSITION, 3831, "changed|spooled", "<number>", NONE, "in a private copy: 1 if that alert's position may have " \
