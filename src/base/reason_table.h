@@ -215,6 +215,9 @@
     X(UPGRADE_PENDING, "FAILED_PRECONDITION", \
       "the request uses a feature that needs every server to run the new version", \
       "finish the upgrade first: `watchfire cluster status` shows each server's version") \
+    X(CLIENT_TOO_OLD, "FAILED_PRECONDITION", \
+      "the client is from a release that the cluster no longer supports, and can only send and answer alerts", \
+      "[upgrade the client](operate/upgrading.md#older-clients)") \
     X(SCHEMA_REACHED, "ALREADY_EXISTS", \
       "internal: the state already has that schema version", \
       "nothing") \

@@ -15,7 +15,7 @@
 #define WF_OUTBOUND_PAUSE_MS     2000  // doubles with each attempt
 #define WF_OUTBOUND_PAUSE_MAX_MS 900000
 #define WF_OUTBOUND_AGE_MS       86400000 // older deliveries get no retry
-#define WF_OUTBOUND_REQUESTS     16       // at once in a lane; before schema 5, in all lanes
+#define WF_OUTBOUND_REQUESTS     16       // at once in a lane
 #define WF_OUTBOUND_RETRY_MS     4800000  // 80 minutes: a dead delivery blocks those behind it
 #define WF_OUTBOUND_ALERT_MS     300000   // longer than a receiver's restart
 #define WF_UNREACHED_MAX         100      // recipients in a brief, and failures of one subscription
