@@ -180,6 +180,15 @@ PROBLEM(NO_SERVICE, SERVICES, CRITICAL, ADVICE, "guides/escalation",
 PROBLEM(NO_POLICY, SERVICES, CRITICAL, ADVICE, "runbooks/undeliverable",
     "A service has no escalation policy. A warning in the Prototype and Development stages",
     "give the service an escalation policy")
+PROBLEM(ALERT_WITHOUT_STEPS, SERVICES, WARNING, OWN_ALERT, "runbooks/undeliverable",
+    "An urgent alert of a live service has paged nobody, because there are no escalation steps",
+    "give the service an escalation policy with a step",
+    .listed_from_alert = true, .is_event = true, .about = "service", ADDED_IN(9, UNCHANGED),
+    ALERT("no-steps/", SELF_MONITORING,
+          TITLES({NULL, "{other_id} of {id:service} is urgent and paged nobody. Add a step to the escalation "
+                        "policy {detail:policy}"},
+                 {NULL, "{other_id} of {id:service} is urgent and paged nobody. Give the service an "
+                        "escalation policy"})))
 PROBLEM(NO_RUNBOOK, SERVICES, WARNING, ADVICE, "guides/runbooks",
     "A service in the Production stage has neither a [runbook](../guides/runbooks.md) nor a runbook URL",
     "run `watchfire runbook create NAME --service SERVICE --file FILE.md`")

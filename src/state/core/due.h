@@ -75,6 +75,8 @@ enum wf_due {
     WF_DUE_PRIMARY = 1740,      // a primary pager's webhook came before its alert
     WF_DUE_LATE_FIRING = 1790,  // a postponed firing was not resolved again
     WF_DUE_ACCEPTED = 1900,     // the acceptance of a problem ends
+    WF_DUE_NO_STEPS = 1904,     // a service without escalation steps has had an urgent alert
+    WF_DUE_VITAL = 1300,        // the pushed value of a health metric is stale
 
     WF_DUE_REQUEST = 3500,        // a request for responders or a commander has news for its sender
     WF_DUE_COVER_REMINDER = 3501, // a schedule has shifts that still need cover

@@ -61,6 +61,9 @@ struct wf_hooks {
     bool (*muster_declaring)(struct wf_op *op, const char *alert, Wf__Incident *inc,
                              struct wf_alert *a);
 
+    // state/paging/alerts/no_steps.h, for events
+    void (*no_steps_event)(struct wf_op *op, const Wf__Event *e);
+
     // state/paging/alerts/owners.h, for grants, near
     const Wf__Service *(*owners)(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins);
     void (*owners_admins)(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins);

@@ -121,6 +121,8 @@
     X(REFUSALS, 1902, "<number>/<number>", "<streak>", ALL, "one field of a streak, by its kind and field (streaks.c)") \
     X(OLD_KEYS, 1903, "ca|encryption", "<node>|", ALL, "after that node's removal, or a restore: the newest CA that " \
       "must be retired; the first key rotation that helps") \
+    X(NO_STEPS, 1904, "<service>", "<number>|told", NONE, "1 for an urgent alert that has just found no escalation " \
+      "step; the alert of which the operators were told") \
     X(COMPONENT, 2040, "", "<number>", ALL, "when the component at that position was added to the status page") \
     X(CHAT_LOST, 2041, "<room>", "|abandoned|told", ALL, "after it refused a post: the newest incident that avoids " \
       "it; 1 if its incident has left it; the last incident for which that was announced") \
