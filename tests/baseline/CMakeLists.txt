@@ -1,4 +1,4 @@
-# The public interfaces against those of each release: see baseline.py.
+# The public interfaces against those of the latest release: see baseline.py.
 add_executable(interfaces interfaces.c)
 target_link_libraries(interfaces PRIVATE wf_daemon wf_cli)
 target_link_options(interfaces PRIVATE -Wl,--wrap=wf_rpc_server_requests)

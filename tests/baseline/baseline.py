@@ -1,15 +1,17 @@
 #!/usr/bin/python3
-"""baseline.py COMMIT: records the public interfaces of this checkout's release build in tests/baseline/COMMIT.
+"""baseline.py SOURCES BUILD: records the public interfaces of the latest release from its sources and its build folder.
 
-Run it once for each release: see "Adding a release" in tests/compat/README.md. It also rewrites
-src/proto/released_numbers.inc. test_baseline.py compares every later build with the recorded files, which are never
-edited:
+tests/compat/add_release.py runs this. It replaces the previous release's folder, and adds the release's fields and enum
+values to src/proto/released_numbers.inc. test_baseline.py compares every later build with the recorded files, which
+are never edited:
 
-    interfaces.tsv        CLI commands and flags, config keys, routes, roles, metrics, reason and exit codes
-    descriptors.binpb.gz  the protobuf descriptors, for `buf breaking`
-    libwatchfire.abi.gz   the ABI of libwatchfire, for abidiff
+    interfaces.tsv           CLI commands and flags, config keys, routes, roles, metrics, reason and exit codes
+    descriptors.binpb.gz     the protobuf descriptors, for `buf breaking`
+    libwatchfire.abi.gz      the ABI of libwatchfire, for abidiff
+    released_numbers.sha256  the checksum of released_numbers.inc, which alone knows the numbers of earlier releases
 """
 import gzip
+import hashlib
 import os
 import re
 import shutil
@@ -24,17 +26,17 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 BUILD = Path(os.environ.get("WF_BUILD", ROOT / ".build/release"))
 BUF = [ROOT / "tests/tools/run.sh", "buf"]
-# The folder of each release with its schema version, oldest first.
-SCHEMAS = {HERE / commit: int(schema)
-           for commit, schema in map(str.split, (ROOT / "tests/compat/releases.txt").read_text().splitlines())}
+NUMBERS = ROOT / "src/proto/released_numbers.inc"
+COMMIT, SCHEMA = (ROOT / "tests/compat/releases.txt").read_text().split()[-2:]
+RELEASE = HERE / COMMIT
 
 
 def output(*argv):
     return subprocess.run(argv, check=True, stdout=subprocess.PIPE, text=True).stdout
 
 
-def daemon_interfaces():
-    daemon = BUILD / "watchfired"
+def daemon_interfaces(build):
+    daemon = build / "watchfired"
     usage = output(daemon, "--help")
     for command in re.findall(r"^  watchfired ([a-z]+)", usage, re.M):
         yield f"command watchfired {command}"
@@ -44,31 +46,32 @@ def daemon_interfaces():
                 yield f"flag watchfired {flag}\ttakes={takes}"
 
 
-def client_interfaces():
+def client_interfaces(root):
     """Names that are in no table, and so are read from the sources."""
-    source = "".join(path.read_text() for folder in ("cli", "client") for path in ROOT.glob(f"src/{folder}/**/*.[ch]"))
+    source = "".join(path.read_text() for folder in ("cli", "client") for path in root.glob(f"src/{folder}/**/*.[ch]"))
     for name, code in re.findall(r"WF_CLI_EXIT_(\w+) = (\d+)", source):
         yield f"exit watchfire {name}\tcode={code}"
-    for name, value in re.findall(r"(WF_CLIENT_\w+) = (\d+)", (ROOT / "src/client/watchfire.h").read_text()):
+    for name, value in re.findall(r"(WF_CLIENT_\w+) = (\d+)", (root / "src/client/watchfire.h").read_text()):
         yield f"constant {name}\tvalue={value}"
     for name in re.findall(r'"(WATCHFIRE_[A-Z_]+)"', source):
         yield f"environment {name}"
-    for key in re.findall(r'(?:CYAML_FIELD_\w+|TEXT)\(\s*"?(\w+)"?', (ROOT / "src/client/config.c").read_text()):
+    for key in re.findall(r'(?:CYAML_FIELD_\w+|TEXT)\(\s*"?(\w+)"?', (root / "src/client/config.c").read_text()):
         yield f"config client.{key}"
 
 
-def interfaces():
-    lines = {*output(BUILD / "tests/baseline/interfaces").splitlines(), *daemon_interfaces(), *client_interfaces()}
+def interfaces(root=ROOT, build=BUILD):
+    lines = {*output(build / "tests/baseline/interfaces").splitlines(), *daemon_interfaces(build),
+             *client_interfaces(root)}
     return "".join(re.sub(r"\t\w+=(?=\t|$)", "", line) + "\n" for line in sorted(lines))
 
 
-def abi():
+def abi(root=ROOT, build=BUILD):
     # --headers-dir matches files by name. --header-file needs the path in the debug information, which ccache changes.
     with tempfile.TemporaryDirectory() as public:
-        shutil.copy(ROOT / "src/client/watchfire.h", public)
+        shutil.copy(root / "src/client/watchfire.h", public)
         return output("abidw", "--no-architecture", "--no-corpus-path", "--no-comp-dir-path", "--short-locs",
                       "--no-elf-needed", "--exported-interfaces-only", "--drop-undefined-syms", "--drop-private-types",
-                      "--headers-dir", public, BUILD / "src/client/libwatchfire.so")
+                      "--headers-dir", public, build / "src/client/libwatchfire.so")
 
 
 def numbers_by_type(scope, messages, enums):
@@ -79,15 +82,20 @@ def numbers_by_type(scope, messages, enums):
         yield from numbers_by_type(f"{scope}.{message.name}", message.nested_type, message.enum_type)
 
 
+def read_released_numbers():
+    """Maps each (type, number) to the schema version that introduced it."""
+    return {(name, number): int(schema)
+            for name, first, last, schema in re.findall(r'^{"(.*)", (\d+), (\d+), (\d+)},$', NUMBERS.read_text(), re.M)
+            for number in range(int(first), int(last) + 1)}
+
+
 def released_numbers():
-    """The table of src/proto/downgrade.c."""
-    since = {}
-    for release, schema in SCHEMAS.items():
-        files = FileDescriptorSet.FromString(gzip.decompress((release / "descriptors.binpb.gz").read_bytes())).file
-        for file in files:
-            for name, numbers in numbers_by_type(file.package, file.message_type, file.enum_type):
-                for number in numbers:
-                    since.setdefault((name, number), schema)
+    """The table of src/proto/downgrade.c, extended by the numbers that the latest release has added."""
+    since = read_released_numbers()
+    for file in FileDescriptorSet.FromString(gzip.decompress((RELEASE / "descriptors.binpb.gz").read_bytes())).file:
+        for name, numbers in numbers_by_type(file.package, file.message_type, file.enum_type):
+            for number in numbers:
+                since.setdefault((name, number), int(SCHEMA))
     ranges = []
     for (name, number), schema in sorted(since.items()):
         if since.get((name, number - 1)) == schema:
@@ -99,17 +107,22 @@ def released_numbers():
             "".join(f'{{"{name}", {first}, {last}, {schema}}},\n' for name, first, last, schema in ranges))
 
 
-def record(release):
-    release.mkdir(exist_ok=True)
-    (release / "interfaces.tsv").write_text(interfaces())
-    (release / "libwatchfire.abi.gz").write_bytes(gzip.compress(abi().encode(), mtime=0))
-    output(*BUF, "build", ROOT / "proto", "--exclude-source-info", "-o", release / "descriptors.binpb.gz")
-    (ROOT / "src/proto/released_numbers.inc").write_text(released_numbers())
+def numbers_checksum():
+    return hashlib.sha256(NUMBERS.read_bytes()).hexdigest() + "\n"
+
+
+def record(root, build):
+    RELEASE.mkdir(exist_ok=True)
+    (RELEASE / "interfaces.tsv").write_text(interfaces(root, build))
+    (RELEASE / "libwatchfire.abi.gz").write_bytes(gzip.compress(abi(root, build).encode(), mtime=0))
+    output(*BUF, "build", root / "proto", "--exclude-source-info", "-o", RELEASE / "descriptors.binpb.gz")
+    NUMBERS.write_text(released_numbers())
+    (RELEASE / "released_numbers.sha256").write_text(numbers_checksum())
+    for folder in {path.parent for path in HERE.glob("*/interfaces.tsv")} - {RELEASE}:
+        shutil.rmtree(folder)
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 2 or sys.argv[1].startswith("-"):
+    if len(sys.argv) != 3:
         sys.exit(__doc__)
-    if HERE / sys.argv[1] not in SCHEMAS:
-        sys.exit(f"baseline.py: add {sys.argv[1]} to tests/compat/releases.txt first")
-    record(HERE / sys.argv[1])
+    record(Path(sys.argv[1]).resolve(), Path(sys.argv[2]).resolve())

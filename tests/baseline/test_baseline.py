@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""This build keeps every interface of every recorded release (baseline.py), and each check can fail."""
+"""This build keeps every interface of the latest release (baseline.py), and each check can fail."""
 import gzip
 import operator
 import re
@@ -10,10 +10,7 @@ import unittest
 from pathlib import Path
 
 import baseline
-from baseline import BUF, HERE, ROOT
-
-RELEASES = list(baseline.SCHEMAS)
-assert RELEASES
+from baseline import BUF, HERE, RELEASE, ROOT
 
 # Properties that may become more generous. All others must stay as they are.
 MAY_RELAX = {"max": operator.ge, "min": operator.le, "required": operator.le, "confirms": operator.le}
@@ -47,11 +44,10 @@ class Interfaces(unittest.TestCase):
 
     def test_nothing_was_removed_or_changed(self):
         current = parse(baseline.interfaces())
-        for release in RELEASES:
-            self.assertEqual(list(breaks(parse((release / "interfaces.tsv").read_text()), current)), [])
+        self.assertEqual(list(breaks(parse((RELEASE / "interfaces.tsv").read_text()), current)), [])
 
     def test_each_kind_of_break_is_found(self):
-        released = parse((HERE / "8e970c2b/interfaces.tsv").read_text())
+        released = parse((RELEASE / "interfaces.tsv").read_text())
         for name, key, value in (("command alert trigger", "required", "9"),
                                  ("flag incident declare --severity", "field", "title"),
                                  ("flag watchfired --bootstrap", "takes", "value"),
@@ -70,27 +66,27 @@ class Interfaces(unittest.TestCase):
 
 
 class Protobuf(unittest.TestCase):
-    def breaking(self, folder, release):
-        run = subprocess.run([*BUF, "breaking", folder, "--against", release / "descriptors.binpb.gz"],
+    def breaking(self, folder):
+        run = subprocess.run([*BUF, "breaking", folder, "--against", RELEASE / "descriptors.binpb.gz"],
                              stdout=subprocess.PIPE, text=True)
         return run.returncode, run.stdout
 
     def test_nothing_was_removed_or_changed(self):
-        for release in RELEASES:
-            self.assertEqual(self.breaking(ROOT / "proto", release), (0, ""))
+        self.assertEqual(self.breaking(ROOT / "proto"), (0, ""))
 
     def test_a_deleted_field_is_found(self):
         with tempfile.TemporaryDirectory() as folder:
             shutil.copytree(ROOT / "proto", folder, dirs_exist_ok=True)
             common = Path(folder, "watchfire/v1/common.proto")
             common.write_text(re.sub(r"(message Actor {[^}]*?)string name = 1;", r"\1", common.read_text()))
-            status, text = self.breaking(folder, RELEASES[0])
+            status, text = self.breaking(folder)
         self.assertNotEqual(status, 0)
         self.assertIn('field "1" with name "name" on message "Actor" was deleted', text)
 
     def test_the_upgrade_gate_uses_the_recorded_releases(self):
-        table = (ROOT / "src/proto/released_numbers.inc").read_text()
-        self.assertTrue(table == baseline.released_numbers(), "released_numbers.inc was edited")
+        self.assertEqual(baseline.numbers_checksum(), (RELEASE / "released_numbers.sha256").read_text(),
+                         "released_numbers.inc was edited")
+        self.assertTrue(baseline.NUMBERS.read_text() == baseline.released_numbers(), "it lacks released numbers")
 
 
 def without_appended_members(released, current, struct):
@@ -110,27 +106,26 @@ class Abi(unittest.TestCase):
     def setUpClass(cls):
         cls.current = baseline.abi()
 
-    def difference(self, release, current):
+    def difference(self, current):
         with tempfile.TemporaryDirectory() as folder:
             old, new = Path(folder, "old"), Path(folder, "new")
-            old.write_bytes(gzip.decompress((release / "libwatchfire.abi.gz").read_bytes()))
+            old.write_bytes(gzip.decompress((RELEASE / "libwatchfire.abi.gz").read_bytes()))
             new.write_text(without_appended_members(old.read_text(), current, "wf_client_options"))
             run = subprocess.run(["abidiff", "--no-added-syms", "--suppressions", HERE / "abi.suppressions", old, new],
                                  stdout=subprocess.PIPE, text=True)
         return f"exit {run.returncode}\n{run.stdout}" if run.returncode else ""
 
     def test_nothing_was_removed_or_changed(self):
-        for release in RELEASES:
-            self.assertEqual(self.difference(release, self.current), "")
+        self.assertEqual(self.difference(self.current), "")
 
     def test_a_removed_function_is_found(self):
         renamed = self.current.replace("wf_client_version", "wf_client_other")
-        self.assertIn("wf_client_version", self.difference(RELEASES[0], renamed))
+        self.assertIn("wf_client_version", self.difference(renamed))
 
     def test_a_moved_member_is_found(self):
         moved = re.sub(r"name='(ca|key)_file'", lambda m: "name='key_file'" if m[1] == "ca" else "name='ca_file'",
                        self.current)
-        self.assertIn("ca_file", self.difference(RELEASES[0], moved))
+        self.assertIn("ca_file", self.difference(moved))
 
 
 unittest.main()
