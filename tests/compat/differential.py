@@ -15,6 +15,7 @@ import workloads_schema4
 import workloads_schema5
 import workloads_schema6
 import workloads_schema7
+import workloads_schema8
 
 WORKLOADS = [workloads.paging, workloads.any_commands]
 if common.RELEASE.schema >= 3:
@@ -27,6 +28,8 @@ if common.RELEASE.schema >= 6:
     WORKLOADS.append(workloads_schema6.schema6)
 if common.RELEASE.schema >= 7:
     WORKLOADS.append(workloads_schema7.schema7)
+if common.RELEASE.schema >= 8:
+    WORKLOADS.append(workloads_schema8.schema8)
 
 for seed in [int(word) for word in sys.argv[1:]] or random.sample(range(1 << 30), 6):
     for workload in WORKLOADS:

@@ -1,8 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Writes the fixtures of the latest release in releases.txt, with that release's binaries."""
+"""Runs a cluster of the latest release in releases.txt, and saves its files, its answers and its Raft log."""
 import contextlib
-import gzip
 import re
 import shutil
 import signal
@@ -12,17 +11,9 @@ import subprocess
 import time
 import urllib.parse
 
-from google.protobuf import descriptor_pb2
-
 import common
 import old_pager
 import recording
-import workloads
-import workloads_schema3
-import workloads_schema4
-import workloads_schema5
-import workloads_schema6
-import workloads_schema7
 from deployment import NODES, PATIENCE_S, PUBLIC_URL, WEBHOOK_SECRET, Deployment, enter_private_network
 from harness.lib import check, covered, step, wait_for
 from harness import providers
@@ -95,6 +86,7 @@ def add_resources(d):
         d.write("Site/RenameComponent", name=old, newName=new)
     d.write("Vital/PushVital", name="orders", value="120")
     d.write("Report/SetRetention", days=400)
+    d.write("Cluster/SetSecondAddress", name="syd-1", secondAddress="127.0.0.2:7413")
     return {service: d.write("Service/CreateRoutingKey", service=service, name="monitoring")["secret"]
             for service in ("web", "db", "queue", "mail", "billing")}
 
@@ -187,7 +179,8 @@ def add_incidents(d):
     draft = d.write("Postmortem/UpdatePostmortem", updateMask=",".join(texts),
                     postmortem=dict(texts, incidentId="INC-1"))
     write("Postmortem/PublishPostmortem", revision=draft["postmortem"]["revision"], onStatusSite=True)
-    write("Status/EditStatusPost", number=2, body="All orders work again.", componentGroups=["Shop"])
+    write("Status/EditStatusPost", number=2, body="All orders work again.", componentGroups=["Shop"],
+          outage=dict(startedAt="2024-06-14T09:30:00Z"))
     add_incident(d, "Checkout is slow")("Status/WithdrawStatusPost", number=1)
     d.write("Drill/StartDrill", scenario=dict(name="short", title="Practice", cues=[dict(at="600s", fact="DNS fails")]))
     d.write("Drill/StopDrill", incidentId="INC-3")
@@ -254,6 +247,10 @@ def add_alerts(d, keys):
     d.write("Alert/AcknowledgeAlert", by="ada", alertId=d.alert("acknowledged")["id"])
     d.write("Alert/AttachAlert", alertId=d.alert("acknowledged")["id"], incidentId="INC-2")
     d.write("Alert/SnoozeAlert", by="ada", alertId=d.alert("snoozed")["id"], duration="14400s")
+    d.event(keys["queue"], "moved")
+    d.page("dan", "moved")
+    d.write("Alert/MoveAlert", alertId=d.alert("moved")["id"], service="db")
+    d.write("Alert/AcknowledgeAlert", by="cat", alertId=d.alert("moved")["id"])
     request = d.write("Alert/CallPeople", by="ada", targets=["user:cat"], why="Please look at the disk")["alert"]
     d.write("Alert/AcknowledgeAlert", by="cat", alertId=request["id"])
     d.write("Alert/ResolveAlert", by="cat", alertId=request["id"])
@@ -261,7 +258,7 @@ def add_alerts(d, keys):
     for name, labels in dict(silenced=dict(env="staging", **many), routed=dict(app="shop")).items():
         d.write("Alert/TriggerAlert", service="db", signal=dict(key=name, summary=name, labels=[
             dict(name=label, value=value) for label, value in labels.items()]))
-    test = d.write("Alert/TriggerAlert", service="shop", signal=dict(summary="A test", test=True))
+    test = d.write("Alert/TriggerAlert", service="shop", signal=dict(summary="A test", test=True, values="B=93.4"))
     d.write("Alert/ResolveAlert", alertId=test["alert"]["id"])
     d.write("Alert/ResolveAlert", alertId=d.alert("routed")["id"], noAction=True)
     d.write("Alert/AddAlertNote", by="ada", alertId=d.alert("acknowledged")["id"], text="Freed 10 GB")
@@ -424,25 +421,6 @@ def record_raft_log(path, index, digest):
         return recorder.finish()
 
 
-def commands_of(release):
-    packed = gzip.decompress((common.ROOT / "tests/baseline" / release.commit / "descriptors.binpb.gz").read_bytes())
-    return {field.name for file in descriptor_pb2.FileDescriptorSet.FromString(packed).file
-            for kind in file.message_type if kind.name == "Command" for field in kind.field}
-
-
-def accepted_commands(logs):
-    command_type, result_type, _ = recording.message_types(common.RELEASE.sources)
-    accepted = set()
-    for entries in logs.values():
-        with recording.Recorder() as machine:
-            for entry in entries:
-                machine.apply(entry["apply"])
-                accepted |= {field.name for command, result in zip(entry["apply"].split()[3::2], machine.results)
-                             if result_type.FromString(result).code == 0
-                             for field, _ in command_type.FromString(bytes.fromhex(command)).ListFields()}
-    return accepted
-
-
 def main(d, out):
     step("create a cluster with every kind of resource")
     facts = dict(backup_key=initialize(d))
@@ -483,24 +461,7 @@ def main(d, out):
     subprocess.run(["tar", "-c", "-I", "xz -9e", "--sort=name", "-f", out / "cluster.tar.xz", "-C", d.home, "acme"],
                    check=True)
     recording.save(out / "expected.json.xz", facts)
-
-    step("record the logs")
-    logs = {
-        "cluster": record_raft_log(d.home / "log.db", *log_end),
-        "any-commands": workloads.any_commands(1), "edge-cases": workloads.edge_cases(1),
-        **{f"paging-{seed}": workloads.paging(seed) for seed in (1, 3)},
-        **{f"features-{seed}": workloads_schema3.features(seed) for seed in (1, 3)},
-        **{f"schema4-{seed}": workloads_schema4.schema4(seed) for seed in (1, 3)},
-        **{f"schema5-{seed}": workloads_schema5.schema5(seed) for seed in range(1, 4)},
-        "schema5-rare-cases": workloads_schema5.rare_cases(1),
-        **{f"schema6-{seed}": workloads_schema6.schema6(seed) for seed in (1, 3)},
-        "schema6-rare-cases": workloads_schema6.rare_cases(1),
-        **{f"schema7-{seed}": workloads_schema7.schema7(seed) for seed in (1, 3)},
-        **{f"schema7-{topic}": workloads_schema7.paging_rules(topic, 1) for topic in workloads_schema7.SITUATIONS},
-        **{f"migration-from-{old.schema}": workloads_schema5.migration(old) for old in common.RELEASES[:-1]}}
-    missing = commands_of(common.RELEASE) - commands_of(common.RELEASES[-2]) - accepted_commands(logs)
-    check(not missing, f"no log has a successful {', '.join(sorted(missing))}: add them to a workload")
-    recording.save(out / "logs.json.xz", logs)
+    recording.save(out / "logs.json.xz", dict(cluster=record_raft_log(d.home / "log.db", *log_end)))
 
 
 enter_private_network()

@@ -94,7 +94,7 @@ providers:
   - {name: pbx, channel: voice, vendor: sip, url: "sip:127.0.0.1:7460", account: pager, sender: "+15550000000",
      sip_domain: example.org, sip_register: true, sip_extension: "100", disabled: true}
   - {name: modem, channel: sms, vendor: gammu, nodes: [fra-1], disabled: true}
-  - {name: bark, channel: bark, url: *closed, disabled: true}
+  - {name: bark, channel: bark, url: *closed, summary_only: true, disabled: true}
   - {name: mattermost, channel: mattermost, url: *closed, disabled: true}
   - {name: telegram, channel: telegram, url: *closed, max_concurrency: 2, disabled: true}
   - {name: script, channel: exec, program: ring, disabled: true}
@@ -140,6 +140,7 @@ primary_pagers:
   - {name: opsgenie, type: opsgenie, services: [billing], wait: 12h, url: *closed}
 runbooks:
   - {name: restart, display_name: Restarting, service: web, body: "Drain the **balancer** first.\n"}
-settings: {acme_email: ops@example.org, s3_region: eu-central-1, s3_access_key_id: AKFIXTURE}
+settings: {acme_email: ops@example.org, s3_region: eu-central-1, s3_access_key_id: AKFIXTURE,
+           incident_call_url: "https://meet.example.org/incidents"}
 keys:
   - {service: shop, name: imported, sha256: "5f54227b74fbba7743c47cd286b4873f2e17331518d56facfc03e34cde4a0950"}
