@@ -360,6 +360,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"Incident", "caller_is_member", .traits = WF_SET_BY_CLUSTER},
     {"Incident", "command_epoch", .traits = WF_SET_BY_CLUSTER},
     {"Incident", "commander", .text = WF_TEXT_NAME, .traits = WF_SET_BY_CLUSTER},
+    {"Incident", "commander_active_at", .traits = WF_SET_BY_CLUSTER},
     {"Incident", "component_groups", .text = WF_TEXT_NAME},
     {"Incident", "declared_at", .traits = WF_SET_BY_CLUSTER},
     {"Incident", "declared_by", .traits = WF_SET_BY_CLUSTER},
@@ -554,6 +555,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"PageReason", "reassigned_by", .text = WF_TEXT_NAME},
     {"PageReason", "requested_by", .text = WF_TEXT_NAME},
     {"PageReason", "role", .text = WF_TEXT_PROSE, .traits = WF_NOT_SELECTABLE},
+    {"PageReason", "team", .text = WF_TEXT_NAME},
 
     {"PagedPerson", "user", .text = WF_TEXT_NAME},
     {"PagedPerson", "why", .text = WF_TEXT_PROSE, .traits = WF_NOT_SELECTABLE},
@@ -607,6 +609,8 @@ const struct wf_field_row wf_field_rows[] = {
     {"PreviewImportRequest", "dump", .traits = WF_REQUIRED},
     {"PreviewImportRequest", "pager", .traits = WF_REQUIRED, .example = "opsgenie"},
     {"PreviewMergeRequest", "into", .traits = WF_REQUIRED, .example = "INC-41"},
+
+    {"PreviewTeamPagesRequest", "teams", .traits = WF_REQUIRED, .example = "runtime"},
 
     {"PrimaryPager", "condition", .text = WF_TEXT_UNSTORED},
     {"PrimaryPager", "disabled", .paging = WF_PAGING_ANNOUNCED},
@@ -988,6 +992,11 @@ const struct wf_field_row wf_field_rows[] = {
     {"Team", "name", .text = WF_TEXT_NAME, .example = "runtime"},
     {"Team", "restricted", .paging = WF_PAGING_ANNOUNCED},
     {"Team", "synced_members", .text = WF_TEXT_NAME, .traits = WF_SET_BY_CLUSTER},
+
+    {"TeamPage", "accepted_by", .text = WF_TEXT_NAME},
+    {"TeamPage", "description", .text = WF_TEXT_UNSTORED},
+    {"TeamPage", "team", .text = WF_TEXT_NAME},
+    {"TeamPage", "users", .text = WF_TEXT_NAME},
 
     {"TestContactRequest", "contact_id", .not_drawn = VARIANT},
     {"TestProviderRequest", "address", .address = WF_ADDRESS_RECIPIENT},

@@ -37,6 +37,7 @@
 #include "state/oncall/user_shifts.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/team_choice.h"
 #include "state/paging/delivery/condition.h"
 #include "state/paging/delivery/contact_card.h"
 #include "state/paging/delivery/contacts.h"

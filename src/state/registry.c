@@ -192,6 +192,7 @@ const struct wf_hooks wf_state_hooks = {
     .owners_admins = wf_owners_admins,
     .owners_raise = wf_owners_raise,
     .owners_resolve = wf_owners_resolve,
+    .requests_follow_event = wf_requests_follow_event,
     .requests_follow_offers = wf_requests_follow_offers,
     .summons_look = wf_summons_look,
     .chat_announce = wf_chat_announce,

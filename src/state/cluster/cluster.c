@@ -20,6 +20,7 @@
 #include "state/core/db/schema.h"
 #include "state/customers/open_entry.h"
 #include "state/customers/promise.h"
+#include "state/incident/activity.h"
 #include "state/incident/incident.h"
 #include "state/oncall/shifts.h"
 #include "state/outbound/opt_in.h"
@@ -172,6 +173,7 @@ void wf_cluster_set_back(struct wf_op *op, wf_unix_ms before)
     Wf__Incident *inc;
 
     wf_due_set_back(op, before);
+    wf_activity_set_back(op, by);
     while ((number = wf_db_int(db, 0,
                                "SELECT id FROM incidents WHERE state <> 4 AND id > ?"
                                " ORDER BY id LIMIT 1",

@@ -83,6 +83,8 @@ enum wf_due {
     WF_DUE_UNREACHABLE =
         3520, // a schedule's next shifts are checked for people who cannot be paged
 
+    WF_DUE_TEAM_PAGES = 4410, // an alert that pages teams has an answer, or has waited long enough
+
     WF_DUE_STAND_DOWN = 3590, // the responders of an incident are told that it has ended
     WF_DUE_CALL_LINK = 3591,  // somebody who has answered a phone call gets its link
 

@@ -71,7 +71,8 @@ struct wf_hooks {
                          const Wf__MessageFacts *facts);
     void (*owners_resolve)(struct wf_op *op, const char *key, const char *why);
 
-    // state/paging/alerts/requests.h, for incident
+    // state/paging/alerts/requests.h, for events, incident
+    void (*requests_follow_event)(struct wf_op *op, uint64_t incident, const Wf__Event *e);
     void (*requests_follow_offers)(struct wf_op *op, const Wf__Incident *inc);
 
     // state/paging/alerts/summons.h, for incident

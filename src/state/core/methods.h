@@ -295,6 +295,7 @@
     WRITE(Calendar, RevokeCalendar, VIEWER, REVOKE_CALENDAR, revoke_calendar, wf_calendar_revoke) \
     READ(Calendar, ListCalendars, VIEWER, NULL, wf_query_calendars) \
     WRITE(Alert, CallPeople, RESPONDER, CALL_PEOPLE, call_people, wf_people_call) \
+    READ(Alert, PreviewTeamPages, VIEWER, NULL, wf_query_team_pages) \
     WRITE(Alert, TriggerAlert, RESPONDER, TRIGGER_ALERT, trigger_alert, wf_alert_trigger) \
     WRITE(Alert, AcknowledgeAlert, RESPONDER, ACKNOWLEDGE_ALERT, acknowledge_alert, wf_alert_acknowledge) \
     WRITE(Alert, SnoozeAlert, RESPONDER, SNOOZE_ALERT, snooze_alert, wf_alert_snooze) \

@@ -21,6 +21,7 @@
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/update.h"
+#include "state/incident/activity.h"
 #include "state/incident/notes.h"
 #include "state/incident/private_writes.h"
 #include "state/incident/roles.h"
@@ -91,6 +92,7 @@ void wf_incident_derive(struct wf_db *db, struct wf_arena *a, Wf__Incident *inc)
 
     wf_event_newest(db, number, &seq, &at);
     inc->last_seq = seq;
+    wf_activity_fill(db, a, inc);
     inc->updated_at = wf_arena_time(a, at);
     inc->open_tasks = (uint32_t)wf_db_int(
         db, 0, "SELECT count(*) FROM tasks INDEXED BY tasks_open WHERE incident = ? AND closed = 0",
@@ -114,6 +116,9 @@ void wf_incident_store(struct wf_op *op, const Wf__Incident *inc)
     doc.last_seq = 0;
     doc.updated_at = NULL;
     doc.open_tasks = 0;
+    wf_activity_fill(&op->s->db, op->arena, &doc);
+    if (inc->resolved_at)
+        wf_activity_forget(op, inc);
     size_t len = wf__incident__get_packed_size(&doc);
     uint8_t *bytes = wf_arena_alloc(op->arena, len);
     wf__incident__pack(&doc, bytes);

@@ -153,6 +153,7 @@
       "told that the user has a shift and cannot be paged") \
     X(STAND_DOWN, 3590, "<incident>", "<user>", NONE, "1 until the user has been told that the incident has ended") \
     X(PAGE_NOTE, 3591, "<incident>", "<alert>", NONE, "the event of the note that has that page's private message") \
+    X(ACTIVE, 3592, "<incident>", "<user>", ALL, "when the user last did something in the open incident") \
     X(ANSWERED, 3820, "<user>", "", ALL, "when the user last responded to an alert") \
     X(REVIEWED, 3821, "", "alert|seq", ALL, "of the unfinished pass over held pages: its last alert; the last event " \
       "before it began") \

@@ -113,6 +113,7 @@ uint64_t wf_event_append(struct wf_op *op, uint64_t incident, Wf__Event *e)
     if (incident != 0)
         op->s->hooks->chat_announce(op, incident, e);
     op->s->hooks->outbound_event(op, e);
+    op->s->hooks->requests_follow_event(op, incident, e);
     op->result.seq = e->seq;
     return e->seq;
 }

@@ -13,6 +13,7 @@
 #include "state/core/private_texts.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
+#include "state/incident/activity.h"
 #include "state/incident/incident.h"
 #include "state/incident/notes.h"
 #include "state/paging/alerts/alert_requests.h"
@@ -80,6 +81,7 @@ Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,
         a.m->incident_id = call->incident->id;
         a.m->drill = drill;
         enlist(op, &a);
+        wf_activity_note(op, wf_incident_number(call->incident->id), call->by);
     }
     wf_alert_call(op, &a, call->by, c);
     op->work++;

@@ -10,6 +10,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/due.h"
 #include "state/core/private_texts.h"
+#include "state/incident/activity.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
 #include "state/paging/alerts/alerts.h"
@@ -189,6 +190,31 @@ void wf_request_back_out(struct wf_op *op, Wf__Alert *request, const char *user)
     request->acknowledged_by = "";
     if (!*request->commander_call_id) // otherwise the whole rotation has been paged
         request->escalates_at = wf_arena_time(op->arena, next_page);
+}
+
+// --- events -------------------------------------------------------------------------------------
+
+// Declining a request is no work in its incident.
+static bool is_work(const Wf__PagerRecord *r)
+{
+    return *r->alert_id && (*r->service || r->action != WF__PAGER_ACTION__DECLINED);
+}
+
+void wf_requests_follow_event(struct wf_op *op, uint64_t incident, const Wf__Event *e)
+{
+    if (e->actor->kind != WF__ACTOR_KIND__USER || !wf_has_schema(op, WF_SCHEMA_9))
+        return;
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    const Wf__Alert *m =
+        e->what_case == WF__EVENT__WHAT_PAGER && is_work(e->pager)
+            ? wf_alert_read(&op->s->db, op->arena, wf_alert_number(e->pager->alert_id))
+            : NULL;
+
+    if (incident != 0)
+        wf_activity_note_event(op, incident, e);
+    else if (m)
+        wf_activity_note(op, wf_incident_number(m->incident_id), e->actor);
+    wf_arena_back(op->arena, mark);
 }
 
 // --- roles --------------------------------------------------------------------------------------
