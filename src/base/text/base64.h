@@ -21,7 +21,8 @@ char *wf_base64_url(const uint8_t *data, size_t n, char *out);
 #define WF_BASE64_DECODED_MAX(n) (((n) + 3) / 4 * 3)
 
 // Decodes either alphabet, padded or not, into out (WF_BASE64_DECODED_MAX(n) bytes). Returns the
-// number of bytes, or -1 if the text is not base64.
+// number of bytes, or -1 if the text is not base64. It calls no library, because the state machine
+// checks logos with it, and its verdict must not depend on a library's version.
 long wf_base64_decode(const char *s, size_t n, uint8_t *out);
 
 #endif

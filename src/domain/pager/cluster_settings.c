@@ -22,7 +22,8 @@ static bool consists_of(const char *text, const char *letters, size_t max)
     return text[n] == '\0' && n <= max;
 }
 
-// Returns what follows "http[s]://host[:port]", or NULL if the URL does not begin like that.
+// Returns what follows "http[s]://host[:port]", or NULL if the URL does not begin like that. It uses no URL
+// parser, because the state machine's results must not depend on a library's version.
 static const char *path_of(const char *url)
 {
     if (!wf_is_web_url(url))

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The origin of a URL: its scheme, host and port. Pure, any thread.
+// The origin of a URL: its scheme, host and port. Pure, any thread. It uses no URL parser, because the
+// state machine's results must not depend on a library's version.
 #ifndef WF_PAGER_ORIGIN_H
 #define WF_PAGER_ORIGIN_H
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Texts inside URLs and HTML forms. Pure functions, any thread.
+// Texts inside URLs and HTML forms. Pure functions, any thread. They are part of libwatchfire, which links
+// neither GLib nor libcurl.
 #ifndef WF_HTTP_URL_H
 #define WF_HTTP_URL_H
 

@@ -87,6 +87,7 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     Wf__Webhook *w = (Wf__Webhook *)thing;
     const Wf__Webhook *old =
         (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_webhook, w->name);
+    // No URL parser: the result must not depend on a library's version.
     const char *host = strstr(w->url, "://");
 
     if (!wf_need_all_scopes(op, "a webhook"))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Writes shifts as iCalendar (RFC 5545), and contact cards' lines, which have the same form. Pure
-// functions, any thread. Texts must be valid UTF-8.
+// functions, any thread. Texts must be valid UTF-8. It does not use libical, which watchfired must not link
+// (docs/decisions/0180-parser-process.md), and which would bring 34 MB of ICU into a release's server.
 #ifndef WF_PAGER_ICAL_H
 #define WF_PAGER_ICAL_H
 

@@ -26,6 +26,7 @@
 
 enum { SEAL_BYTES = 64 }; // nonce, tag and the key's fingerprint
 
+// It uses no URL parser, because the result must not depend on a library's version.
 static bool has_userinfo(const char *url)
 {
     const char *host = strstr(url, "://");
