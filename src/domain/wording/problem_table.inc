@@ -331,6 +331,11 @@ PROBLEM(CHAT_CHANNEL_FAILING, PROVIDERS, WARNING, LOW, "runbooks/refused-traffic
 PROBLEM(PROBE_NOT_RUNNING, SERVICES, WARNING, LOW, "runbooks/probe-not-running",
     "No region checks a probe's target",
     "correct the probe, or pause it")
+PROBLEM(PROBE_WITHOUT_SERVICE, SERVICES, WARNING, LOW, "guides/probes",
+    "A probe's target is down, and the probe has no service to alert. Canaries and the probes of health metrics do "
+    "not count",
+    "give the probe a service, or set its action for `down` to `note`",
+    ADDED_IN(9, UNCHANGED))
 
 HEADING("Addresses and certificates")
 PROBLEM(ADDRESS_UNREACHABLE, INTAKE, CRITICAL, OWN_ALERT, "runbooks/broken-path",
