@@ -134,6 +134,12 @@
     X(NOT_HELD, "FAILED_PRECONDITION", \
       "nobody holds the role", \
       "claim it") \
+    X(NOT_INVOLVED, "PERMISSION_DENIED", \
+      "the caller neither commands the cause's incident, nor has acknowledged the cause or one of the alerts", \
+      "acknowledge one of them, and name the cause again") \
+    X(NOT_A_CAUSE, "FAILED_PRECONDITION", \
+      "other alerts cannot wait for this alert, for example because it has low urgency or is silenced", \
+      "name another alert as the cause") \
     X(NOT_HOLDER, "PERMISSION_DENIED", \
       "only the role's holder (`holder`) may do this", \
       "ask them") \

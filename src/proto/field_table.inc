@@ -35,10 +35,10 @@ const struct wf_field_row wf_field_conventions[] = {
      "-PreviewPolicyRequest -ListDependentsRequest",
      "name", .traits = WF_REQUIRED},
     {"requests -TriggerAlertRequest -CallPeopleRequest -ListAlertsRequest -ListChangesRequest -GetRecipientsRequest "
-     "-ListEventsRequest -WatchEventsRequest -SearchEventsRequest",
+     "-ListEventsRequest -WatchEventsRequest -SearchEventsRequest -GetOutageRequest -GetDependenciesRequest",
      "incident_id", .traits = WF_REQUIRED, .example = "INC-42"},
     {"requests -ListChangesRequest -DeclareIncidentRequest -DeclareRestrictedIncidentRequest "
-     "-GetRedactableTextRequest -RedactTextRequest -GetRecipientsRequest",
+     "-GetRedactableTextRequest -RedactTextRequest -GetRecipientsRequest -GetOutageRequest",
      "alert_id", .traits = WF_REQUIRED, .example = "ALT-42"},
     {"requests -InviteUserRequest -CreateTokenRequest -CreateLoginLinkRequest", "role", .traits = WF_REQUIRED},
     {"requests non-requests", "display_name", .paging = WF_PAGING_NONE},
@@ -144,6 +144,7 @@ const struct wf_field_row wf_field_rows[] = {
 
     {"ChatPost", "address", .text = WF_TEXT_NAME},
     {"ChatPost", "message", .text = WF_TEXT_NAME},
+    {"ChatPost", "team", .text = WF_TEXT_NAME},
 
     {"Check", "evidence", .text = WF_TEXT_PROSE},
     {"Check", "owner", .text = WF_TEXT_NAME},
@@ -316,6 +317,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"Hold", "cause", .text = WF_TEXT_NAME},
     {"Hold", "name", .text = WF_TEXT_NAME},
     {"Hold", "route", .text = WF_TEXT_NAME},
+    {"HoldAlertsRequest", "behind", .traits = WF_REQUIRED, .example = "ALT-9"},
 
     {"Holiday", "date", .text = WF_TEXT_NAME},
     {"Holiday", "last_date", .text = WF_TEXT_NAME},
@@ -542,6 +544,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"Page", "allowed_providers", .text = WF_TEXT_NAME},
     {"Page", "encrypted_url", .text = WF_TEXT_NAME},
     {"Page", "first_provider", .text = WF_TEXT_NAME},
+    {"Page", "held_services", .text = WF_TEXT_NAME},
     {"Page", "key", .text = WF_TEXT_NAME},
     // redaction/erasure.c clears it.
     {"Page", "login_email", .text = WF_TEXT_NAME},
@@ -741,6 +744,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"RejectedRequest", "message", .text = WF_TEXT_PROSE},
     {"RejectedRequest", "node", .text = WF_TEXT_NAME},
     {"RejectedRequest", "route", .text = WF_TEXT_NAME},
+    {"ReleaseAlertsRequest", "behind", .traits = WF_REQUIRED, .example = "ALT-9"},
     {"RemoveIncidentMemberRequest", "user", .traits = WF_REQUIRED},
     {"RenameComponentRequest", "new_name", .traits = WF_REQUIRED},
     {"RenameServiceRequest", "new_name", .traits = WF_REQUIRED},
@@ -837,6 +841,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"Service", "group_window", .paging = WF_PAGING_ANNOUNCED},
     {"Service", "holidays", .text = WF_TEXT_NAME, .paging = WF_PAGING_ANNOUNCED},
     {"Service", "idle_timeout", .paging = WF_PAGING_ANNOUNCED, .traits = WF_IMPORTED},
+    {"Service", "inhibit_equal", .text = WF_TEXT_SETTING, .paging = WF_PAGING_ANNOUNCED},
     {"Service", "inhibit_for", .paging = WF_PAGING_ANNOUNCED},
     {"Service", "maintenance_ends_at", .paging = WF_PAGING_ANNOUNCED},
     {"Service", "maintenance_starts_at", .paging = WF_PAGING_ANNOUNCED},
@@ -980,6 +985,12 @@ const struct wf_field_row wf_field_rows[] = {
     // A SweepText is deleted when its redaction finishes.
     {"SweepText", "before", .text = WF_TEXT_NAME},
     {"SweepText", "text", .text = WF_TEXT_NAME},
+    {"Symptom", "cause_id", .text = WF_TEXT_UNSTORED},
+    {"Symptom", "cause_service", .text = WF_TEXT_UNSTORED},
+    {"Symptom", "cause_summary", .text = WF_TEXT_UNSTORED},
+    {"Symptom", "description", .text = WF_TEXT_UNSTORED},
+    {"Symptom", "incident_id", .text = WF_TEXT_UNSTORED},
+    {"Symptom", "worked_on_by", .text = WF_TEXT_UNSTORED},
 
     {"Task", "owner", .text = WF_TEXT_NAME},
     {"Task", "title", .text = WF_TEXT_PROSE},

@@ -51,6 +51,8 @@
 #include "state/paging/rules/runbook.h"
 #include "state/paging/triage/alert_notes.h"
 #include "state/paging/triage/alert_search.h"
+#include "state/paging/triage/dependency_graph.h"
+#include "state/paging/triage/outage.h"
 #include "state/paging/triage/handoff.h"
 #include "state/paging/triage/service_activity.h"
 #include "state/paging/triage/service_changes.h"

@@ -88,6 +88,11 @@ enum wf_due {
     WF_DUE_STAND_DOWN = 3590, // the responders of an incident are told that it has ended
     WF_DUE_CALL_LINK = 3591,  // somebody who has answered a phone call gets its link
 
+    WF_DUE_CAUSE = 3600,        // the work on a cause may have stopped, or its grace is over
+    WF_DUE_SYMPTOMS = 3601,     // the alerts that wait for a cause are to be looked at
+    WF_DUE_DEPENDENTS = 3602,   // a cause was answered or named, and alerts that page may stop
+    WF_DUE_SYMPTOM_NEWS = 3603, // people are told which alerts wait for a cause
+
     WF_DUE_NEEDLESS_PAGE = 4220, // a user is told that a cut-off node's page needed nobody
 
     WF_DUE_RESEND = 145,       // an incident's recipients get its current state after a merge

@@ -259,6 +259,7 @@
     WRITE(Service, AdvanceService, RESPONDER, ADVANCE_SERVICE, advance_service, wf_lifecycle_advance) \
     WRITE(Service, SetCheck, RESPONDER, SET_CHECK, set_check, wf_lifecycle_set_check) \
     READ(Service, GetReadiness, VIEWER, NULL, wf_query_readiness) \
+    READ(Service, GetDependencies, VIEWER, NULL, wf_query_dependencies) \
     READ(Service, GetBoard, VIEWER, NULL, wf_query_board) \
     READ(Runbook, GetRunbook, VIEWER, NULL, GENERIC) \
     READ(Runbook, ListRunbooks, VIEWER, NULL, wf_query_runbooks) \
@@ -302,6 +303,9 @@
     WRITE(Alert, EscalateAlert, RESPONDER, ESCALATE_ALERT, escalate_alert, wf_alert_escalate) \
     WRITE(Alert, ReassignAlert, RESPONDER, REASSIGN_ALERT, reassign_alert, wf_alert_reassign) \
     WRITE(Alert, MoveAlert, RESPONDER, MOVE_ALERT, move_alert, wf_alert_move) \
+    WRITE(Alert, HoldAlerts, RESPONDER, HOLD_ALERTS, hold_alerts, wf_alerts_hold) \
+    WRITE(Alert, ReleaseAlerts, RESPONDER, RELEASE_ALERTS, release_alerts, wf_alerts_release) \
+    READ(Alert, GetOutage, VIEWER, NULL, wf_query_outage) \
     WRITE(Alert, MergeAlert, RESPONDER, MERGE_ALERT, merge_alert, wf_alert_merge) \
     WRITE(Alert, UnacknowledgeAlert, RESPONDER, UNACKNOWLEDGE_ALERT, unacknowledge_alert, wf_alert_unacknowledge) \
     WRITE(Alert, BulkUpdateAlerts, RESPONDER, BULK_UPDATE_ALERTS, bulk_update_alerts, wf_alerts_bulk_update) \

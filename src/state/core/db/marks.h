@@ -154,6 +154,9 @@
     X(STAND_DOWN, 3590, "<incident>", "<user>", NONE, "1 until the user has been told that the incident has ended") \
     X(PAGE_NOTE, 3591, "<incident>", "<alert>", NONE, "the event of the note that has that page's private message") \
     X(ACTIVE, 3592, "<incident>", "<user>", ALL, "when the user last did something in the open incident") \
+    X(RELEASED, 3600, "<number>", "", BY_NAME, "1 if that open alert never waits for a cause again") \
+    X(SYMPTOM_NEWS, 3601, "<number>", "|alerts|user <user>|stopped <user>", NONE, "when whoever works on that cause was " \
+      "last told of its symptoms, and how many there were; 1 if the user was told that their alerts wait, or have stopped") \
     X(ANSWERED, 3820, "<user>", "", ALL, "when the user last responded to an alert") \
     X(REVIEWED, 3821, "", "alert|seq", ALL, "of the unfinished pass over held pages: its last alert; the last event " \
       "before it began") \
