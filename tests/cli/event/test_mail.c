@@ -150,7 +150,14 @@ static void a_wrong_label_loses_no_letters(void **state)
     static const char *const cases[][3] = {
         {"ANSI_X3.4-1968", "größe", "größe"},
         {"us-ascii", "gr=F6=DFe", "größe"},
-        {"utf-8", "gr=F6ße 5 =80", "größe 5 €"},
+        {"utf-8", "gr=F6=DFe 5 =80", "größe 5 €"},
+        {"utf-8", "gr=F6ße 5 =80", "gröÃŸe 5 €"}, // one text has one character set
+        {"iso-8859-1", "5 =80", "5 €"},
+        {"iso-8859-2", "Łódź", "Łódź"},
+        {"ks_c_5601-1987", "=C3=BC=C5=A9 =8C=63", "체크 똠"},
+        {"unknown-8bit", "gr=F6=DFe", "größe"},
+        {"big5", "=BA=CF=BA=D0=A4", "磁碟"}, // cut within a character
+        {"us-ascii", "disk=00 full", "disk full"},
         {"iso-8859-1", "größe", "größe"},
         {"no-such", "größe", "größe"},
         {"utf-16", "disk full", "disk full"},
@@ -176,6 +183,14 @@ static void a_wrong_label_loses_no_letters(void **state)
     }
     take("Subject: a =?utf-8?b?ww==?= =?UTF-8?B?tg?= =?x\n\n");
     assert_string_equal(m.subject, "a ö =?x");
+}
+
+// As Python's email package writes it. GMime's own decoder stops at the first padding.
+static void a_subject_of_several_padded_words_is_whole(void **state)
+{
+    (void)state;
+    take("Subject: =?utf-8?b?0JTQuNGB0Lo=?=\n =?utf-8?b?IGRiMQ==?=\n =?utf-8?b?IDk5JQ==?=\n\n");
+    assert_string_equal(m.subject, "Диск db1 99%");
 }
 
 #define MIXED(a, b) "Content-Type: multipart/mixed; boundary=b\n\n--b\n" a "\n--b\n" b "\n--b--\n"
@@ -215,6 +230,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_sender_is_an_address_outside_display_text),
         cmocka_unit_test(a_wrong_label_loses_no_letters),
+        cmocka_unit_test(a_subject_of_several_padded_words_is_whole),
         cmocka_unit_test(the_own_text_wins),
         cmocka_unit_test(headers_mark_replies),
         cmocka_unit_test(encodings_and_parts_are_understood),
