@@ -3,6 +3,7 @@
 
 #include <limits.h>
 #include <openssl/evp.h>
+#include <string.h>
 
 #include "base/assert.h"
 #include "base/result.h"
@@ -59,12 +60,16 @@ long wf_base64_decode(const char *s, size_t n, uint8_t *out)
 
 char *wf_base64_url(const uint8_t *data, size_t n, char *out)
 {
-    static const char signs[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-    char *p = out;
-    for (size_t bit = 0; bit < 8 * n; bit += 6) {
-        unsigned two = (unsigned)data[bit / 8] << 8 | (bit / 8 + 1 < n ? data[bit / 8 + 1] : 0u);
-        *p++ = signs[two >> (10 - bit % 8) & 63];
+    size_t whole = n / 3 * 3;
+    uint8_t last[5]; // out has no room for the last group's padding
+
+    WF_ASSERT(n <= INT_MAX / 2);
+    char *end = out + EVP_EncodeBlock((uint8_t *)out, data, (int)whole);
+    if (whole < n) {
+        (void)EVP_EncodeBlock(last, data + whole, (int)(n - whole));
+        *(char *)mempcpy(end, last, n - whole + 1) = '\0';
     }
-    *p = '\0';
+    for (char *p = out; (p = strpbrk(p, "+/"));)
+        *p = *p == '+' ? '-' : '_';
     return out;
 }

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/text/base64.h"
 
 // A body is one record of RFC 8188: salt, record size, the length of our public key and that key,
 // then the encrypted text with a delimiter, and the tag.
@@ -152,10 +153,7 @@ size_t wf_push_encrypt(const Wf__PushSubscription *to, const struct wf_push_draw
 
 static const char *base64url(struct wf_arena *a, const void *data, size_t n)
 {
-    char *text = g_strdelimit(g_strdelimit(g_base64_encode(data, n), "+", '-'), "/", '_');
-    const char *copy = wf_arena_copy(a, text, strcspn(text, "="));
-    g_free(text);
-    return copy;
+    return wf_base64_url(data, n, wf_arena_alloc(a, (4 * n + 2) / 3 + 1));
 }
 
 // ES256 has the two numbers side by side, where OpenSSL has DER.
