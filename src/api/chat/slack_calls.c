@@ -9,6 +9,7 @@
 #include "delivery/notify/chat_message.h"
 #include "delivery/notify/courier.h"
 #include "domain/pager/match/signal.h"
+#include "domain/pager/origin.h"
 
 enum { REQUEST_MS = 5000 };
 
@@ -32,12 +33,10 @@ static bool start(struct wf_api *api, const struct wf_dispatch *e, wf_trip_fn *d
 static bool may_respond_to(const Wf__Provider *p, const char *url)
 {
     static const char *const slack[] = {"https://hooks.slack.com/", "https://hooks.slack-gov.com/"};
-    const char *host = strstr(p->url, "://");
     for (size_t i = 0; i < sizeof slack / sizeof *slack; i++)
         if (strncmp(url, slack[i], strlen(slack[i])) == 0)
             return true;
-    size_t origin = host ? (size_t)(host + 3 - p->url) + strcspn(host + 3, "/?#") : 0;
-    return origin > 0 && strncmp(url, p->url, origin) == 0 && url[origin] == '/';
+    return *p->url && wf_same_origin(url, p->url);
 }
 
 static void on_responded(void *ctx, const struct wf_dispatch_end *end)

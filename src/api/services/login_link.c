@@ -30,14 +30,14 @@ static bool drop_suspended(const char **value, enum wf_setting_source source, co
 // there: it has no path, and does not send the link's secret over a network in the clear.
 static bool logs_in_at_public_url(const struct wf_settings *s)
 {
-    const char *host = s->public_url ? strstr(s->public_url, "://") : NULL;
+    g_autofree char *scheme = NULL, *host = NULL, *path = NULL;
 
-    if (!host || s->source.public_url == WF_SETTING_DEFAULT ||
-        g_strcmp0(s->public_url, s->console_url) != 0)
-        return false;
-    host += strlen("://");
-    return !strchr(host, '/') &&
-           (g_str_has_prefix(s->public_url, "https://") || wf_is_loopback(host));
+    return s->public_url && s->source.public_url != WF_SETTING_DEFAULT &&
+           g_strcmp0(s->public_url, s->console_url) == 0 &&
+           g_uri_split(s->public_url, G_URI_FLAGS_ENCODED, &scheme, NULL, &host, NULL, &path, NULL,
+                       NULL, NULL) &&
+           host && !*path &&
+           (g_strcmp0(scheme, "https") == 0 || wf_is_loopback(host) || strcmp(host, "::1") == 0);
 }
 
 // Spells a URL without a path as browsers do: in lower case, and without the default port.

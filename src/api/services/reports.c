@@ -8,6 +8,7 @@
 #include "api/core/context.h"
 #include "api/core/zones.h"
 #include "api/services/public_url.h"
+#include "api/services/settings.h"
 #include "base/assert.h"
 #include "base/loopback.h"
 #include "cluster/port/settings.h"
@@ -168,9 +169,7 @@ Wf__MemberReport *wf_peer_reports_get(struct wf_peer_reports *all, struct wf_are
 
 bool wf_leads_to_this_node(const struct wf_api *api, const char *url)
 {
-    const char *host = strstr(url, "://");
-    return wf_public_url_problem(url, true) ||
-           (host && g_strcmp0(host + strlen("://"), api->o.advertise) == 0);
+    return wf_public_url_problem(url, true) || wf_is_url_of(url, api->o.advertise);
 }
 
 static bool is_secret(const char *key, const char *value)

@@ -49,8 +49,9 @@ struct wf_settings wf_settings_of_cluster(const Wf__ClusterSettings *c)
 
 bool wf_is_url_of(const char *url, const char *address)
 {
-    const char *host = url ? strstr(url, "://") : NULL;
-    return host && g_strcmp0(host + 3, address) == 0;
+    const char *scheme = url && address ? g_uri_peek_scheme(url) : NULL;
+    g_autofree char *root = scheme ? g_strconcat(scheme, "://", address, NULL) : NULL;
+    return root && strcmp(root, url) == 0;
 }
 
 static const char *interface_of(struct wf_arena *a, const char *listen, const char *advertise)

@@ -43,13 +43,14 @@ struct login {
 // Returns "https://HOST:PORT", or NULL if the URL is not safe for a login.
 static char *origin_of(const char *url)
 {
-    bool cleartext = g_str_has_prefix(url, "http://");
-    const char *start = strstr(url, "://") + 3;
-    g_autofree char *host = g_strndup(start, strcspn(start, "/?#"));
+    g_autofree char *scheme = NULL, *host = NULL;
+    int port;
 
-    if (!*host || (cleartext ? !wf_is_loopback(host) : !g_str_has_prefix(url, "https://")))
+    if (!g_uri_split_network(url, G_URI_FLAGS_NONE, &scheme, &host, &port, NULL) || !*host)
         return NULL;
-    return g_strconcat(cleartext ? "http://" : "https://", host, NULL);
+    bool local = wf_is_loopback(host) || strcmp(host, "::1") == 0;
+    bool safe = strcmp(scheme, "https") == 0 || (local && strcmp(scheme, "http") == 0);
+    return safe ? g_uri_join(G_URI_FLAGS_NONE, scheme, NULL, host, port, "", NULL, NULL) : NULL;
 }
 
 static int start(struct login *l, struct wf_err *err)
@@ -227,9 +228,12 @@ static int save(struct wf_cli *cli, const char *path, const char *origin, const 
                 GHashTable *params, struct wf_err *err)
 {
     const char *pem = g_hash_table_lookup(params, "ca");
-    const char *nodes = g_hash_table_lookup(params, "endpoints"), *host = strstr(origin, "://") + 3;
+    const char *nodes = g_hash_table_lookup(params, "endpoints");
     g_autofree char *token = g_strconcat(g_hash_table_lookup(params, "code"), l->verifier, NULL);
-    g_autofree char *console = g_strconcat(host, strchr(host, ':') ? "" : ":443", NULL);
+    g_autoptr(GUri) uri = g_uri_parse(origin, G_URI_FLAGS_NONE, NULL);
+    const char *host = g_uri_get_host(uri);
+    g_autofree char *console = g_strdup_printf(strchr(host, ':') ? "[%s]:%d" : "%s:%d", host,
+                                               g_uri_get_port(uri) < 0 ? 443 : g_uri_get_port(uri));
     g_autofree char *root =
         g_str_has_prefix(origin, "https://") ? wf_cli_public_root(console) : NULL;
     g_autofree char *endpoints = g_strconcat(console, ",", nodes, NULL);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: probes, and how they are shown.
 #include <ctype.h>
+#include <glib.h>
 #include <string.h>
 
 #include "base/limits.h"
@@ -17,9 +18,14 @@
 // "https://shop.example.org/health" is called "shop.example.org-health".
 static void name_of(const char *url, char name[WF_USER_NAME_MAX + 1])
 {
-    const char *host = strstr(url, "://");
+    g_autoptr(GUri) uri = g_uri_parse(url, G_URI_FLAGS_PARSE_RELAXED | G_URI_FLAGS_ENCODED, NULL);
+    g_autofree char *place =
+        uri && g_uri_get_host(uri)
+            ? g_uri_join(G_URI_FLAGS_ENCODED, NULL, NULL, g_uri_get_host(uri), g_uri_get_port(uri),
+                         g_uri_get_path(uri), g_uri_get_query(uri), g_uri_get_fragment(uri))
+            : g_strdup(url);
     size_t n = 0;
-    for (const char *p = host ? host + 3 : url; *p && *p != '?' && n < WF_USER_NAME_MAX; p++)
+    for (const char *p = place; *p && *p != '?' && n < WF_USER_NAME_MAX; p++)
         if (isascii(*p) && (isalnum(*p) || *p == '.'))
             name[n++] = (char)tolower(*p);
         else if (n > 0 && name[n - 1] != '-')

@@ -17,11 +17,13 @@ static const char *without_markup(const struct wf_letter *l, const char *url)
 static const char *host_of(struct wf_arena *a, const char *url)
 {
     enum { HOST_MAX = 100 };
-    const char *host = strstr(url, "://") + strlen("://");
-    size_t n = strspn(host, WF_ID_CHARACTERS ".");
-    const char *end = host[n] == ':' ? host + n + 1 + strspn(host + n + 1, "0123456789") : host + n;
+    g_autofree char *user = NULL, *host = NULL, *path = NULL;
+    bool plain = g_uri_split(url, G_URI_FLAGS_PARSE_RELAXED | G_URI_FLAGS_ENCODED, NULL, &user,
+                             &host, NULL, &path, NULL, NULL, NULL) &&
+                 !user && host && !host[strspn(host, WF_ID_CHARACTERS ".")] &&
+                 (!*path || *path == '/');
 
-    return n <= HOST_MAX && (!*end || strchr("/?#", *end)) ? wf_arena_copy(a, host, n) : "";
+    return plain && strlen(host) <= HOST_MAX ? wf_arena_text(a, host) : "";
 }
 
 struct wf_named_links wf_chat_links(const struct wf_letter *l)
