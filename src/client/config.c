@@ -10,6 +10,7 @@
 #include "base/address.h"
 #include "base/buf.h"
 #include "base/file.h"
+#include "base/text/bom.h"
 #include "base/text/yaml_error.h"
 
 enum { TEXT_MAX = 4096, ENDPOINTS_MAX = 64 };
@@ -209,10 +210,8 @@ static int resolve_token(struct wf_client_config *c, struct wf_err *err)
     if (!c->token || c->token[0] != '@')
         return WF_OK;
     WF_SCOPED_BUF(text, 4096);
-    int rc = wf_file_load(c->token + 1, &text, err);
+    int rc = wf_text_file_read(c->token + 1, NULL, &text, err);
     const char *s = rc == WF_OK ? wf_buf_cstr(&text) : NULL;
-    if (s && strncmp(s, "\uFEFF", 3) == 0) // a byte order mark
-        s += 3;
     char *token = s ? strndup(s, strcspn(s, " \r\n")) : NULL;
     if (rc == WF_OK && !token)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");

@@ -7,13 +7,13 @@
 
 #include "base/limits/state.h"
 #include "base/file_write.h"
+#include "base/text/bom.h"
 #include "cli/core/output/text.h"
 #include "cli/core/output/wrap.h"
 #include "cli/admin/migration.h"
 #include "config/code/diff_settings.h"
 #include "config/code/import.h"
 #include "config/code/import_backup.h"
-#include "config/code/lines.h"
 #include "config/code/runbook_files.h"
 #include "proto/fields.h"
 
@@ -171,16 +171,13 @@ static int write_import(struct wf_cli *cli, struct wf_setup *s, unsigned agreein
 int wf_cli_add_keys(struct wf_cli *cli, const char *file, struct wf_buf *dump, struct wf_err *err)
 {
     WF_SCOPED_BUF(text, WF_CODE_FILE_MAX);
-    int rc = wf_file_read(file, cli->in, &text, err);
+    int rc = wf_text_file_read(file, cli->in, &text, err);
     if (rc != WF_OK)
         return rc;
-    wf_lines_to_utf8(&text);
-    struct wf_bytes json =
-        wf_lines_of((struct wf_bytes){(const uint8_t *)wf_buf_text(&text), text.len}).rest;
     // A no-break space, or a comma after the last key, becomes a space.
     g_autoptr(GRegex) stray = g_regex_new("\xC2\xA0|,(?=\\s*}\\s*\\z)", G_REGEX_RAW, 0, NULL);
     g_autofree char *plain =
-        g_regex_replace_literal(stray, (const char *)json.data, (gssize)json.len, 0, " ", 0, NULL);
+        g_regex_replace_literal(stray, wf_buf_text(&text), (gssize)text.len, 0, " ", 0, NULL);
     json_error_t why;
     json_auto_t *keys = json_loads(plain, JSON_REJECT_DUPLICATES, &why);
     if (!keys) {
@@ -205,8 +202,7 @@ int wf_cli_read_dump(struct wf_cli *cli, const char *pager, struct wf_setup *s, 
                *keys = wf_cli_args_get(&cli->args, "keys");
     WF_SCOPED_BUF(dump, WF_CODE_FILE_MAX);
     struct wf_progress bar;
-    int rc = wf_file_read(file, cli->in, &dump, err);
-    wf_lines_to_utf8(&dump);
+    int rc = wf_text_file_read(file, cli->in, &dump, err);
     if (rc != WF_OK || (keys && (rc = wf_cli_add_keys(cli, keys, &dump, err)) != WF_OK))
         return rc;
     wf_cli_progress(cli, &bar, "Reading the dump");

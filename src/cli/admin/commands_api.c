@@ -4,6 +4,7 @@
 
 #include "base/file_write.h"
 #include "base/limits/api.h"
+#include "base/text/bom.h"
 #include "base/text/value.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/core/output/json_output.h"
@@ -158,12 +159,13 @@ static int read_body(struct wf_cli *cli, json_t **body, struct wf_err *err)
     json_error_t problem;
     if (file && data)
         return wf_fail(err, WF_INVALID_ARGUMENT, "give --input or --data, not both");
-    int rc = file ? wf_file_read(file, cli->in, &text, err) : WF_OK;
+    int rc = file ? wf_text_file_read(file, cli->in, &text, err) : WF_OK;
     if (rc != WF_OK)
         return rc;
     const char *json = file ? wf_buf_text(&text) : data ? data : "{}";
-    size_t len = file ? text.len : strlen(json), bom = g_str_has_prefix(json, "\uFEFF") ? 3 : 0;
-    *body = json_loadb(json + bom, len - bom, JSON_REJECT_DUPLICATES, &problem);
+    struct wf_bytes bytes =
+        wf_bom_skip((struct wf_bytes){(const uint8_t *)json, file ? text.len : strlen(json)});
+    *body = json_loadb((const char *)bytes.data, bytes.len, JSON_REJECT_DUPLICATES, &problem);
     if (!*body)
         return wf_fail(err, WF_INVALID_ARGUMENT, "%s: invalid JSON in line %d: %s",
                        file ? file : "--data", problem.line, problem.text);

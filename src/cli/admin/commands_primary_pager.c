@@ -2,6 +2,7 @@
 // The commands of `watchfire primary-pager`.
 #include "base/file_write.h"
 #include "base/limits/state.h"
+#include "base/text/bom.h"
 #include "cli/admin/code.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/paging/runs.h"
@@ -17,7 +18,7 @@ static int set_keys(struct wf_cli *cli, struct wf_setup *s, const Wf__PrimaryPag
     WF_SCOPED_BUF(dump, WF_CODE_FILE_MAX);
     int code = WF_CLI_EXIT_OK;
     struct wf_err err;
-    int rc = wf_file_read(wf_cli_args_get(&cli->args, "FILE"), cli->in, &dump, &err);
+    int rc = wf_text_file_read(wf_cli_args_get(&cli->args, "FILE"), cli->in, &dump, &err);
 
     if (rc == WF_OK && keys)
         rc = wf_cli_add_keys(cli, keys, &dump, &err);

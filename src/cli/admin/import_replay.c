@@ -2,13 +2,13 @@
 // watchfire import replay: sends a history in batches, and groups the differences by cause.
 #include "base/file_write.h"
 #include "base/limits/replay.h"
+#include "base/text/bom.h"
 #include "cli/admin/code.h"
 #include "cli/admin/migration.h"
 #include "cli/admin/replay_evidence.h"
 #include "cli/core/output/json_output.h"
 #include "cli/core/output/wrap.h"
 #include "config/code/history.h"
-#include "config/code/lines.h"
 #include "proto/time.h"
 
 #define OUTCOME(name) WF__REPLAY_OUTCOME__##name
@@ -192,8 +192,7 @@ int wf_cli_run_import_replay(struct wf_cli *cli)
     struct wf_err err;
 
     wf_old_history_init(&h);
-    int rc = wf_file_read(file, cli->in, &text, &err);
-    wf_lines_to_utf8(&text);
+    int rc = wf_text_file_read(file, cli->in, &text, &err);
     if (text.failed)
         rc = wf_fail(&err, WF_INVALID_ARGUMENT,
                      "%s is larger than %u MiB: export fewer days with HISTORY_DAYS", file,

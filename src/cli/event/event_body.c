@@ -14,6 +14,7 @@
 #include "base/limits/alerts.h"
 #include "base/limits/delivery.h"
 #include "base/limits/intake.h"
+#include "base/text/bom.h"
 #include "base/text/utf8.h"
 #include "base/text/words.h"
 
@@ -84,7 +85,7 @@ static int routing_key(const struct wf_cli_args *args, char out[FIELD_MAX + 1], 
     int rc = WF_OK;
     wf_buf_init(&file, WF_SECRET_MAX);
     if (key && *key == '@') {
-        rc = wf_file_load(key + 1, &file, err);
+        rc = wf_text_file_read(key + 1, NULL, &file, err);
         key = wf_buf_cstr(&file);
     }
     snprintf(out, FIELD_MAX + 1, "%s", key ? key : "");

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/file.h"
 #include "base/limits/probes.h"
+#include "base/text/bom.h"
 #include "cli/core/cli.h"
 #include "cli/core/input/request.h"
 #include "cli/paging/runs.h"
@@ -30,14 +30,12 @@ static int load(struct wf_cli *cli, const char *flag, ProtobufCMessage *request,
     if (!path)
         return WF_OK;
     WF_SCOPED_BUF(file, WF_PROBE_CREDENTIALS_MAX);
-    int rc = strcmp(path, "-") == 0 ? wf_file_load_open(cli->in, "standard input", &file, err)
-                                    : wf_file_load(path, &file, err);
+    int rc = wf_text_file_read(path, cli->in, &file, err);
     if (rc != WF_OK)
         return rc;
     if (!wf_buf_cstr(&file) || strlen((char *)file.data) != file.len)
         return wf_fail(err, WF_INVALID_ARGUMENT, "--%s: %s is not a UTF-8 text file", flag, path);
     char *text = (char *)file.data;
-    text += strncmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
     if (strcmp(field, "proxy_password") == 0)
         text[strcspn(text, "\r\n")] = '\0';
     if (!text[strspn(text, " \t\r\n")])

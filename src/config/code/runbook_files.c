@@ -8,36 +8,30 @@
 
 #include "base/file_write.h"
 #include "base/limits/state.h"
+#include "base/text/bom.h"
 #include "base/text/name.h"
 #include "base/text/utf8.h"
 #include "domain/pager/runbook_text.h"
 
-// PowerShell and Notepad write UTF-16 with a byte order mark.
-static bool is_utf16(struct wf_bytes file)
-{
-    return file.len >= 2 &&
-           (memcmp(file.data, "\xFF\xFE", 2) == 0 || memcmp(file.data, "\xFE\xFF", 2) == 0);
-}
-
 int wf_runbook_decode(struct wf_arena *a, struct wf_bytes file, const char **out,
                       struct wf_err *err)
 {
-    const char *text = file.len > 0 ? (const char *)file.data : "";
-    gsize len = file.len;
-    g_autofree char *converted =
-        is_utf16(file) ? g_convert(text, (gssize)len, "UTF-8", "UTF-16", NULL, &len, NULL) : NULL;
+    WF_SCOPED_BUF(utf8, 2 * file.len + 1);
 
-    text = converted ? converted : text;
-    len = converted ? len : file.len;
-    size_t valid = wf_utf8_valid_prefix(text, len);
-    if (valid < len) {
+    (void)wf_buf_append(&utf8, file.data, file.len);
+    wf_bom_decode(&utf8);
+    const char *text = wf_buf_cstr(&utf8);
+    if (!text)
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    size_t valid = wf_utf8_valid_prefix(text, utf8.len);
+    if (valid < utf8.len) {
         unsigned line = 1;
         for (size_t i = 0; i < valid; i++)
             line += text[i] == '\n';
         return wf_fail(err, WF_INVALID_ARGUMENT, "line %u is not UTF-8: save the file as UTF-8",
                        line);
     }
-    char *copy = wf_arena_copy(a, text, len);
+    char *copy = wf_arena_copy(a, text, utf8.len);
     wf_runbook_tidy(copy);
     *out = copy;
     return *copy ? wf_runbook_check_size(strlen(copy), err)

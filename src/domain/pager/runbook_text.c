@@ -4,16 +4,15 @@
 #include <string.h>
 
 #include "base/limits/runbooks.h"
-
-#define BYTE_ORDER_MARK "\xEF\xBB\xBF"
+#include "base/text/bom.h"
 
 void wf_runbook_tidy(char *text)
 {
     char *to = text;
 
     for (const char *p = text; *p; p++) {
-        if (to == text && strncmp(p, BYTE_ORDER_MARK, strlen(BYTE_ORDER_MARK)) == 0) {
-            p += strlen(BYTE_ORDER_MARK) - 1;
+        if (to == text && strncmp(p, WF_UTF8_BOM, strlen(WF_UTF8_BOM)) == 0) {
+            p += strlen(WF_UTF8_BOM) - 1;
         } else if (*p == '\r' && p[1] == '\n') {
             continue;
         } else if (*p != '\r' && *p != '\n') {

@@ -7,6 +7,7 @@
 #include "base/buf.h"
 #include "base/limits/outbound.h"
 #include "base/memory.h"
+#include "base/text/bom.h"
 #include "base/version.h"
 #include "domain/pager/match/labels.h"
 #include "domain/pager/match/signal.h"
@@ -241,10 +242,10 @@ static void expand(struct expansion *x, json_t *v, int depth)
 
 static json_t *render(struct expansion *x, const char *template, const struct wf_outbound_event *e)
 {
-    static const char byte_order_mark[] = "\xef\xbb\xbf";
+    struct wf_bytes text =
+        wf_bom_skip((struct wf_bytes){(const uint8_t *)template, strlen(template)});
     json_error_t error;
-    json_t *body = json_loads(template + (strncmp(template, byte_order_mark, 3) == 0 ? 3 : 0),
-                              JSON_REJECT_DUPLICATES, &error);
+    json_t *body = json_loads((const char *)text.data, JSON_REJECT_DUPLICATES, &error);
 
     x->room = WF_WEBHOOK_VALUES_MAX;
     x->variables = default_body(x->arena, e);

@@ -6,6 +6,7 @@
 #include <sys/param.h>
 #include <time.h>
 
+#include "base/text/bom.h"
 #include "html/site/frame.h"
 #include "html/site/statuspage.h"
 #include "proto/report_text.h"
@@ -132,9 +133,9 @@ static void put_csv(const struct wf_pen *p, const struct wf_uptime *u)
 {
     const Wf__Site *site = p->facts->site;
     // Without the byte order mark, Excel misreads names that are not ASCII.
-    wf_buf_puts(p->out, "\xef\xbb\xbf"
-                        "month,component,uptime_percent,outage_seconds,degraded_seconds,"
-                        "maintenance_seconds,measured_seconds\n");
+    wf_buf_puts(p->out,
+                WF_UTF8_BOM "month,component,uptime_percent,outage_seconds,degraded_seconds,"
+                            "maintenance_seconds,measured_seconds\n");
     for (int month = u->last; month >= u->first; month--)
         for (size_t i = 0; i < site->n_groups; i++) {
             const struct wf_affected_period *period = period_of(u, i, month);

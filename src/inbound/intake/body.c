@@ -9,6 +9,7 @@
 
 #include "base/limits/intake.h"
 #include "base/limits/state.h"
+#include "base/text/bom.h"
 #include "base/text/utf8.h"
 #include "net/http/url.h"
 #include "inbound/intake/reading.h"
@@ -71,8 +72,8 @@ static struct wf_bytes decompress_body(const struct wf_intake *in, size_t max)
 // Returns the character set from which the decompressed body must be converted, or NULL.
 static const char *charset_of(const struct wf_intake *in, struct wf_bytes body)
 {
-    bool utf16 = starts_with(body, "\xff\xfe") || starts_with(body, "\xfe\xff");
-    const char *charset = utf16 ? "UTF-16" : parameter(in->arena, in->content_type, "charset=");
+    const char *utf16 = wf_bom_utf16(body);
+    const char *charset = utf16 ? utf16 : parameter(in->arena, in->content_type, "charset=");
     return *charset && body.len > 0 && !wf_utf8_valid((const char *)body.data, body.len) ? charset
                                                                                          : NULL;
 }
@@ -129,8 +130,7 @@ int wf_body_decode(struct wf_intake *in, struct wf_err *err)
     if (!convert_charset(in, max))
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
                               "the body is larger than %zu bytes in UTF-8", max);
-    if (starts_with(in->body, "\xef\xbb\xbf"))
-        in->body = (struct wf_bytes){in->body.data + 3, in->body.len - 3};
+    in->body = wf_bom_skip(in->body);
     in->decoded = true;
     return WF_OK;
 }

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/limits/probes.h"
+#include "base/text/bom.h"
 #include "base/text/utf8.h"
 #include "domain/pager/match/pattern.h"
 #include "inbound/probe/answer.h"
@@ -63,8 +64,9 @@ static void feed_pattern(struct reading *r, bool last)
 
     while (at < len) {
         size_t n = wf_utf8_valid_prefix(text + at, len - at);
-        size_t mark = !r->started && n >= 3 && memcmp(text + at, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
-        wf_pattern_search_feed(r->pattern, text + at + mark, n - mark);
+        struct wf_bytes part = {r->text.data + at, n};
+        part = r->started ? part : wf_bom_skip(part);
+        wf_pattern_search_feed(r->pattern, (const char *)part.data, part.len);
         r->started = r->started || n > 0;
         at += n;
         if (at == len || (!last && len - at < CHARACTER_MAX))

@@ -4,6 +4,8 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "base/text/bom.h"
+
 enum { LABEL_MAX = 24 };
 
 // Only character sets of the web are listed, so a target cannot load arbitrary iconv modules. As in
@@ -80,12 +82,8 @@ const char *wf_charset_detect(const char *content_type, struct wf_bytes prefix)
 
     if (prefix.len > 0)
         memcpy(text, prefix.data, prefix.len < WF_CHARSET_PREFIX ? prefix.len : WF_CHARSET_PREFIX);
-    if (memcmp(text, "\xef\xbb\xbf", 3) == 0)
-        return NULL;
-    if (memcmp(text, "\xff\xfe", 2) == 0)
-        return "UTF-16LE";
-    if (memcmp(text, "\xfe\xff", 2) == 0)
-        return "UTF-16BE";
+    if (wf_bom_utf16(prefix) || wf_bom_skip(prefix).len < prefix.len)
+        return wf_bom_utf16(prefix);
     const char *value = parameter(content_type, "charset");
     if (!value && strncmp(text, "<?xml", 5) == 0)
         value = parameter(text, "encoding");

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/text/bom.h"
 #include "domain/pager/json_condition.h"
 #include "inbound/probe/answer.h"
 
@@ -68,8 +69,7 @@ static json_t *parse_body(struct wf_bytes body)
     const size_t flags = JSON_DECODE_ANY | JSON_ALLOW_NUL;
     json_error_t error;
 
-    if (body.len >= 3 && memcmp(body.data, "\xef\xbb\xbf", 3) == 0)
-        body = (struct wf_bytes){body.data + 3, body.len - 3};
+    body = wf_bom_skip(body);
     json_t *root = json_loadb((const char *)body.data, body.len, flags, &error);
     if (!root && json_error_code(&error) == json_error_numeric_overflow)
         root = json_loadb((const char *)body.data, body.len, flags | JSON_DECODE_INT_AS_REAL, NULL);

@@ -10,6 +10,7 @@
 #include "base/assert.h"
 #include "base/buf.h"
 #include "base/limits.h"
+#include "base/text/bom.h"
 #include "base/text/utf8.h"
 #include "base/text/value.h"
 #include "base/text/weekly.h"
@@ -397,7 +398,7 @@ static int set_text(ProtobufCMessage *msg, const struct wf_cli_param *p, const c
                     struct wf_err *err)
 {
     WF_SCOPED_BUF(text, WF_COMMAND_MAX);
-    int rc = wf_file_read(path, in, &text, err);
+    int rc = wf_text_file_read(path, in, &text, err);
     while (text.len > 0 && text.data[text.len - 1] == '\n')
         text.len--;
     const char *s = rc == WF_OK ? wf_buf_cstr(&text) : NULL;
