@@ -14,7 +14,7 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(WF_SANITIZE "" CACHE STRING "Sanitizers, as given to -fsanitize=")
 option(WF_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(WF_COVERAGE "Instrument for coverage" OFF)
-option(WF_STATIC_ICAL "Link libical, ICU and libstdc++ statically, as releases do" OFF)
+option(WF_STATIC_ICAL "Link libical, ICU, uchardet and libstdc++ statically, as releases do" OFF)
 
 # With relative paths, checkouts in different folders share one cache. Depend mode preprocesses a file once, not twice.
 find_program(CCACHE ccache)
@@ -46,6 +46,7 @@ wf_dependency(JANSSON jansson)
 wf_dependency(IDN2 libidn2)
 wf_dependency(CJOSE cjose)
 wf_dependency(ICAL libical)
+wf_dependency(UCHARDET uchardet)
 wf_dependency(CYAML libcyaml)
 wf_dependency(YAML yaml-0.1)
 wf_dependency(EDIT libedit)
@@ -176,11 +177,11 @@ wf_module(html/standalone wf_markdown wf_style wf_pager wf_wording)
 wf_module(inbound/replies wf_markdown wf_standalone wf_rpc wf_pager PkgConfig::GLIB)
 wf_module(html/login wf_standalone wf_proto PkgConfig::CJOSE PkgConfig::JANSSON PkgConfig::GLIB)
 wf_module(documents/holidays wf_pager PkgConfig::GLIB)
-if(WF_STATIC_ICAL) # libical needs ICU, and with it libstdc++, whose shared library needs glibc 2.36
-  target_link_libraries(wf_holidays PUBLIC -l:libical.a -l:libicui18n.a -l:libicuuc.a -l:libicudata.a -l:libstdc++.a m
-                                           -Wl,--gc-sections) # drops std::random_device, which also needs 2.36
+if(WF_STATIC_ICAL) # libical needs ICU. ICU and uchardet need libstdc++, whose shared library needs glibc 2.36
+  target_link_libraries(wf_holidays PUBLIC -l:libical.a -l:libicui18n.a -l:libicuuc.a -l:libicudata.a -l:libuchardet.a
+                                           -l:libstdc++.a m -Wl,--gc-sections) # drops std::random_device, which also needs 2.36
 else()
-  target_link_libraries(wf_holidays PUBLIC ical) # pkg-config would add two libraries that are not used
+  target_link_libraries(wf_holidays PUBLIC ical uchardet) # pkg-config would add two of libical's libraries that are not used
 endif()
 wf_module(html/postmortem wf_markdown wf_style wf_pager wf_wording)
 wf_module(html/site wf_markdown wf_style wf_pager PkgConfig::JANSSON)

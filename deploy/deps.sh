@@ -29,7 +29,7 @@ fi
 [ -z "${WF_DEBIAN12_DEBS:-}" ] || WF_DEBIAN12_DEBS=$(realpath -m "$WF_DEBIAN12_DEBS") # functions change the directory
 
 libraries=(libc6-dev libprotobuf-c-dev libuv1-dev libssl-dev libsqlite3-dev libnghttp2-dev libjansson-dev libcjose-dev
-  libmpack-dev libseccomp-dev libre-dev librem-dev
+  libmpack-dev libseccomp-dev libre-dev librem-dev libuchardet-dev
   libidn2-dev libcyaml-dev libyaml-dev libzstd-dev libedit-dev libsystemd-dev libglib2.0-dev libcurl4-openssl-dev libcmocka-dev
   libical-dev libgmime-3.0-dev libgumbo-dev zlib1g-dev libcmark-gfm-dev libcmark-gfm-extensions-dev libwslay-dev)
 build=(gcc ccache cmake ninja-build pkg-config protobuf-compiler protobuf-c-compiler libprotobuf-dev dpkg-dev file

@@ -3,8 +3,10 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <uchardet/uchardet.h>
 
 #include "base/limits/schedules.h"
+#include "base/text/bom.h"
 #include "base/text/utf8.h"
 #include "documents/holidays/found.h"
 #include "domain/pager/time/dates.h"
@@ -39,61 +41,42 @@ static void unfold(GString *text)
     g_string_truncate(text, n);
 }
 
-// False if the text is not in that encoding.
-static bool convert(GString *text, const char *from)
+// Converts text that is not UTF-8 from the encoding that uchardet finds most likely. False if it does not fit.
+static bool convert_legacy(struct wf_found *f, GString *text)
 {
-    size_t len;
+    uchardet_t detector = uchardet_new();
+
+    (void)uchardet_handle_data(detector, text->str, text->len);
+    uchardet_data_end(detector);
+    const char *name = uchardet_get_charset(detector);
+    // iconv's SHIFT_JIS has a yen sign in the place of the backslash, with which iCalendar escapes.
     g_autofree char *utf8 =
-        g_convert(text->str, (gssize)text->len, "UTF-8", from, NULL, &len, NULL);
-
-    if (utf8)
-        g_string_append_len(g_string_truncate(text, 0), utf8, (gssize)len);
-    return utf8 != NULL;
-}
-
-// Most bytes are valid in several encodings. So each encoding is recognised by a word that holiday lists in its
-// language have, such as "day" or "festival". Returns its name, or NULL.
-static const char *convert_legacy(GString *text)
-{
-    static const struct {
-        const char *charset, *name, *word;
-    } encodings[] = {{"CP932", "Shift JIS", "日"},        {"EUC-JP", "EUC-JP", "の日"},
-                     {"GB18030", "GB 18030", "节"},       {"BIG5", "Big5", "節"},
-                     {"CP949", "EUC-KR", "날"},           {"WINDOWS-1251", "Windows-1251", "День"},
-                     {"WINDOWS-1252", "Windows-1252", ""}};
-
-    for (size_t i = 0; i < G_N_ELEMENTS(encodings); i++) {
-        g_autoptr(GString) copy = g_string_new(text->str);
-        if (convert(copy, encodings[i].charset) && strstr(copy->str, encodings[i].word)) {
-            g_string_assign(text, copy->str);
-            return encodings[i].name;
-        }
+        g_convert(text->str, (gssize)text->len, "UTF-8",
+                  strcmp(name, "SHIFT_JIS") == 0 ? "CP932" : name, NULL, NULL, NULL);
+    if (utf8) {
+        g_string_assign(text, utf8);
+        wf_found_warn(
+            f,
+            "The file is not UTF-8, and was read as %s. Check the names, and save it in UTF-8 "
+            "if they are wrong.",
+            name);
     }
-    return NULL;
+    uchardet_delete(detector);
+    return utf8 != NULL;
 }
 
 static int read_text(struct wf_found *f, GString *text)
 {
-    static const char not_text[] =
-        "the file is not text: use an iCalendar (.ics) file, or save the list as CSV in UTF-8";
-
-    if ((g_str_has_prefix(text->str, "\xff\xfe") || g_str_has_prefix(text->str, "\xfe\xff")) &&
-        !convert(text, "UTF-16"))
-        return WF_FOUND_FAIL(f, not_text);
     if (strlen(text->str) != text->len)
-        return WF_FOUND_FAIL(f, not_text);
-    if (g_str_has_prefix(text->str, "\xef\xbb\xbf"))
-        g_string_erase(text, 0, 3);
+        return WF_FOUND_FAIL(
+            f,
+            "the file is not text: use an iCalendar (.ics) file, or save the list as CSV in UTF-8");
     unify_line_ends(text);
     const char *calendar = strcasestr(text->str, "BEGIN:VCALENDAR");
     if (calendar)
         unfold(g_string_erase(text, 0, calendar - text->str));
-    if (!wf_utf8_valid(text->str, text->len)) {
-        const char *encoding = convert_legacy(text);
-        if (!encoding)
-            return WF_FOUND_FAIL(f, "the file's encoding is unknown: save it in UTF-8");
-        wf_found_warn(f, "The file is not UTF-8, and was read as %s. Check the names.", encoding);
-    }
+    if (!wf_utf8_valid(text->str, text->len) && !convert_legacy(f, text))
+        return WF_FOUND_FAIL(f, "the file's encoding is unknown: save it in UTF-8");
     if (!calendar && text->str[strspn(text->str, " \t\n")] == '<')
         return WF_FOUND_FAIL(f,
                              "the file is a web page: download the calendar's .ics file instead");
@@ -263,8 +246,12 @@ int wf_holidays_read(const Wf__ParseHolidaysRequest *request, int64_t today,
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_MANY,
                               "existing: a calendar has at most %d holidays",
                               WF_CALENDAR_HOLIDAYS_MAX);
-    g_autoptr(GString) text =
-        g_string_new_len((const char *)request->content.data, (gssize)request->content.len);
+    WF_SCOPED_BUF(file, 2 * (size_t)WF_HOLIDAY_FILE_MAX);
+    (void)wf_buf_append(&file, request->content.data, request->content.len);
+    wf_bom_decode(&file);
+    if (file.failed)
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    g_autoptr(GString) text = g_string_new_len((const char *)file.data, (gssize)file.len);
     int rc = read_text(&f, text);
     return rc == WF_OK ? merge(&f, request) : rc;
 }

@@ -306,19 +306,46 @@ static void a_list_of_many_decades_is_read_from_last_year(void **state)
     g_autoptr(GString) text = g_string_new("");
 
     (void)state;
+    // Two characters are too few to show an encoding, so the name is wrong, and the warning says to check it.
     assert_string_equal(read_text("1955/1/1,\x8c\xb3\x93\xfa\n2027/1/1,\x8c\xb3\x93\xfa"),
-                        "2027-01-01 元日; ! The file is not UTF-8, and was read as Shift JIS. "
-                        "Check the names.! Holidays before 2026 were left out.");
+                        "2027-01-01 Œ³“ú; ! The file is not UTF-8, and was read as WINDOWS-1252. "
+                        "Check the names, and save it in UTF-8 if they are wrong."
+                        "! Holidays before 2026 were left out.");
     for (int month = 1971 * 12; month < 2028 * 12; month++)
         g_string_append_printf(text, "%d/%d/1,A\n", month / 12, month % 12 + 1);
     assert_true(g_str_has_prefix(read_text(text->str), "2026-01-01 A; "));
     assert_string_equal(read_text("2020-01-01 A"), "2020-01-01 A; ");
 }
 
+static void a_list_in_a_legacy_encoding_keeps_its_names(void **state)
+{
+    static const char *const lists[][2] = {
+        {"CP932", "元日,成人の日,建国記念の日,天皇誕生日,春分の日,昭和の日,①こどもの日"},
+        {"EUC-JP", "元日,成人の日,建国記念の日,天皇誕生日,春分の日,昭和の日,こどもの日"},
+        {"GBK", "元旦,春节,清明节,劳动节,端午节,中秋节,国庆节"},
+        {"BIG5", "開國紀念日,除夕,春節,和平紀念日,兒童節,清明節,端午節"},
+        {"CP949", "신정,설날,삼일절,어린이날,현충일,광복절,추석,개천절,한글날"},
+        {"CP1251", "Новый год,Рождество Христово,День Победы,День России"},
+        {"CP1250", "Nowy Rok,Poniedziałek Wielkanocny,Święto Pracy,Boże Ciało,Wszystkich Świętych"},
+        {"CP1252", "Jour de l’an,Lundi de Pâques,Fête du Travail,Lundi de Pentecôte,Noël"}};
+
+    (void)state;
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        g_auto(GStrv) names = g_strsplit(lists[i][1], ",", -1);
+        g_autoptr(GString) text = g_string_new("");
+        for (int k = 0; names[k]; k++)
+            g_string_append_printf(text, "2027-%02d-01,%s\r\n", k + 1, names[k]);
+        g_autofree char *file = g_convert(text->str, -1, lists[i][0], "UTF-8", NULL, NULL, NULL);
+        for (int k = 0; names[k]; k++)
+            has(read_text(file), names[k]);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(working_days_are_no_holidays),
+        cmocka_unit_test(a_list_in_a_legacy_encoding_keeps_its_names),
         cmocka_unit_test(columns_are_not_guessed),
         cmocka_unit_test(an_implausible_number_gives_a_warning),
         cmocka_unit_test(a_list_of_many_decades_is_read_from_last_year),
