@@ -21,6 +21,7 @@
 #include "state/chat/chat_brief.h"
 #include "state/chat/chat_responders.h"
 #include "state/wording/delivery_wording.h"
+#include "state/wording/filtered.h"
 #include "state/paging.h"
 
 // What there is to say about one command.
@@ -125,6 +126,22 @@ static const char *unavailable_text(const struct wf_err *err)
            "it. Check with status or brief before you repeat it.";
 }
 
+// Every reply passes here. Without a quorum, its alerts may exist only in the private copy.
+static void filter_answer(struct answer *a)
+{
+    struct wf_visit *v = a->v;
+    Wf__AnswerResult all = WF__ANSWER_RESULT__INIT;
+    all.text = a->text;
+    all.card = (Wf__ChatCard *)(uintptr_t)a->card;
+    all.form = (Wf__ChatForm *)(uintptr_t)a->form;
+    struct wf_state_reader *real = wf_spool_view(v->api, v->spooled);
+    const Wf__AnswerResult *filtered = wf_state_filtered(v->api->reader, v->arena, &all.base);
+    wf_spool_unview(v->api, real);
+    a->text = filtered->text;
+    a->card = filtered->card;
+    a->form = filtered->form;
+}
+
 // A form keeps its text, but the chat has discarded a typed command.
 static void read_failure(struct answer *a, const struct wf_err *err)
 {
@@ -132,6 +149,7 @@ static void read_failure(struct answer *a, const struct wf_err *err)
     a->text = err->code == WF_UNAVAILABLE
                   ? unavailable_text(err)
                   : wf_arena_printf(a->v->arena, "Nothing was done: %s", worded(a, err->msg));
+    filter_answer(a);
     if ((err->code == WF_UNAVAILABLE || wf_reason_is(err->reason, WF_WHY_UNKNOWN_FIELD)) &&
         a->in.source == WF_CHAT_TYPED && a->in.command.text && *a->in.command.text)
         a->text =
@@ -192,6 +210,7 @@ static void read_result(struct answer *a)
     a->card = r->brief ? brief_card(a, r->brief) : r->card;
     a->form = r->form;
     a->failed = r->rejected;
+    filter_answer(a);
 }
 
 // --- the ways out ---

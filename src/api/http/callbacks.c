@@ -15,7 +15,7 @@
 #include "inbound/replies/callback.h"
 #include "state/paging.h"
 #include "domain/wording/describe.h"
-#include "state/wording/extent.h"
+#include "state/wording/delivery_wording.h"
 
 static const char xml[] = "text/xml; charset=utf-8";
 
@@ -299,7 +299,11 @@ static void end_key(struct wf_visit *v, const struct wf_err *err)
     else if (v->note == leaving)
         gather(v, leave_menu, leaving);
     else if (wf_link_delivery(v, &d, &why) == WF_OK)
-        gather(v, "", wf_twilio_say(v->arena, wf_state_with_extent(v->api->reader, d), true));
+        gather(v, "",
+               wf_twilio_say(v->arena,
+                             wf_state_word_delivery(v->api->reader, d, (struct wf_time_zone){0},
+                                                    wf_api_time(v->api)),
+                             true));
     say(out, done);
     wf_buf_puts(out, "</Response>\n");
     wf_visit_reply(v->api, v->http, 200, xml);

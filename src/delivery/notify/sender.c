@@ -23,6 +23,7 @@
 #include "cluster/port/settings.h"
 #include "cluster/port/time_zones.h"
 #include "state/wording/delivery_wording.h"
+#include "state/wording/filtered.h"
 #include "state/paging.h"
 
 enum {
@@ -319,6 +320,7 @@ static void send_outbound(struct job *j, int64_t id, const Wf__Attempt *a,
         if (*region)
             delivery.about.no_quorum = region;
         j->subscription = delivery.row.of.kind;
+        wf_state_filter_update(o->o.reader, &o->arena, &delivery);
         wf_markdown_begin(&j->markdown, g_str_hash(delivery.row.lane));
         wf_outbound_request(&o->o, &o->arena, &delivery, secret, &e, &f);
         dispatch(j, &e, &f, 0); // the attempt has its own time limit

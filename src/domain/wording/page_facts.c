@@ -268,8 +268,6 @@ static const struct wf_subject *subject_of(struct page *p, const Wf__AlertProble
 {
     struct wf_subject *s = wf_arena_calloc(p->a, 1, sizeof *s);
 
-    if (!(p->kinds & WF_FACT_SUBJECT))
-        return s;
     if (alerts && alerts->alerts > 1)
         wf_subject_of_alerts(s, alerts->examples, alerts->n_examples, alerts->alerts);
     else if (alerts)
@@ -282,6 +280,13 @@ static const struct wf_subject *subject_of(struct page *p, const Wf__AlertProble
     return s;
 }
 
+static const struct wf_subject *shown_subject(struct page *p, const Wf__AlertProblem *alerts)
+{
+    static const struct wf_subject none;
+
+    return p->kinds & WF_FACT_SUBJECT ? subject_of(p, alerts) : &none;
+}
+
 static void add_problem(struct page *p, const Wf__AlertProblem *alerts)
 {
     const Wf__Alert *m = alerts ? alerts->examples[0] : p->alert;
@@ -292,7 +297,7 @@ static void add_problem(struct page *p, const Wf__AlertProblem *alerts)
         return;
     f->problem = f->text;
     f->alerts = alerts;
-    f->where = subject_of(p, alerts);
+    f->where = shown_subject(p, alerts);
     const char *shown = room > 0 ? first_characters(p->a, f->text, room) : f->text;
     const char *where = wf_subject_text(p->a, f->where, shown, WF_SUBJECT_ROOM);
     if (!p->medium->fixed_lines || strcmp(where, p->alert->signal->source) != 0)
@@ -316,7 +321,7 @@ static void add_list(struct page *p)
             return;
         f->problem = f->text;
         f->alerts = alerts;
-        f->where = subject_of(p, alerts);
+        f->where = shown_subject(p, alerts);
         f->text = wf_fact_headline(p->a, f, LISTED_ROOM);
         f->name = first->id;
         if (p->d->page->services > 1 && *alerts->service_name)
@@ -353,7 +358,7 @@ static void add_lead(struct page *p, const Wf__Alert *m)
         return;
     wf_alert_lead(m, lead);
     if (!strstr(letters_of(p->a, wf_alert_title(m)), letters_of(p->a, lead)))
-        add(p, WF_FACT_LEAD, "Details", wf_hide_secret_labels(p->a, m, lead));
+        add(p, WF_FACT_LEAD, "Details", lead);
     add(p, WF_FACT_VALUES, "Values",
         wf_shorten(p->a, wf_one_line(p->a, wf_alert_values(m)), WF_LEAD_CHARACTERS));
 }
@@ -467,14 +472,38 @@ static Wf__Delivery guided_delivery(const struct page *p)
     return d;
 }
 
+// The source stands in for a missing subject. With Provider.summary_only, it stays only as far as the
+// subject would have shown it.
+static const char *source_of(struct page *p, const Wf__Alert *m)
+{
+    const struct wf_fact *problem = wf_fact_find(&p->facts, WF_FACT_PROBLEM);
+    const char *source = m->signal->source, *scheme = strstr(source, "://");
+
+    if (p->medium->fixed_lines)
+        return source;
+    if (wf_alert_is_from_watchfire(m) || (!problem && !wf_alert_is_request(m)))
+        return "";
+    if (wf_alert_is_request(m))
+        return source;
+    const struct wf_subject *where = subject_of(p, problem->alerts);
+    if (where->n == 0)
+        return source;
+    if (p->kinds & WF_FACT_SUBJECT)
+        return "";
+    const char *place = scheme ? scheme + strlen("://") : source;
+    place = wf_arena_copy(p->a, place, scheme ? strcspn(place, "?#") : strlen(place));
+    const char *shown = wf_subject_text(p->a, where, problem->text, WF_SUBJECT_ROOM);
+    return strstr(wf_arena_printf(p->a, " %s ", shown), wf_arena_printf(p->a, " %s ", place))
+               ? place
+               : "";
+}
+
 static void add_guidance(struct page *p, const char *link)
 {
     const Wf__Delivery d = guided_delivery(p);
     const Wf__Alert *m = d.alert;
     const Wf__Notice *notice = p->d->notice;
-    const struct wf_fact *problem = wf_fact_find(&p->facts, WF_FACT_PROBLEM);
     bool request = wf_alert_is_request(m), duty = wf_alert_is_incident_duty(m);
-    bool located = !request && (!problem || problem->where->n > 0);
 
     for (size_t i = 0; notice && i < notice->n_facts; i++)
         add(p, WF_FACT_RECORD, notice->facts[i]->name, notice->facts[i]->value);
@@ -483,8 +512,8 @@ static void add_guidance(struct page *p, const char *link)
             p, WF_FACT_RUNBOOK, "Runbook",
             wf_text_or(wf_page_runbook(p->a, &d, link), p->medium->fixed_lines ? "none" : ""));
     add(p, WF_FACT_CHANGE, "Last deploy", last_change(p->a, d.last_change));
-    if (!duty && (p->medium->fixed_lines || (!located && !wf_alert_is_from_watchfire(m))))
-        add(p, WF_FACT_SOURCE, request ? "From" : "Source", m->signal->source);
+    if (!duty)
+        add(p, WF_FACT_SOURCE, request ? "From" : "Source", source_of(p, m));
     add_address(p, WF_FACT_LINK, request || duty ? "Join" : "Link", m->signal->url);
 }
 

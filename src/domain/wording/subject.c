@@ -11,7 +11,9 @@
 #include "base/text/words.h"
 #include "domain/pager/alert_kind.h"
 #include "domain/pager/match/labels.h"
+#include "domain/wording/filter.h"
 #include "domain/wording/senders.h"
+#include "domain/wording/sensitive_names.h"
 #include "proto/placeholder.h"
 
 enum {
@@ -32,11 +34,6 @@ static const char host_labels[] = "host hostname node entity";
 static const char workload_labels[] =
     "namespace pod instance"; // in Kubernetes, often the exporter's
 static const char environment_labels[] = "cluster env environment region";
-
-static const char *const secret_names[] = {"token", "secret",  "passw",  "key",
-                                           "auth",  "session", "cookie", "credential",
-                                           "pwd",   "bearer",  NULL};
-static const char *const personal_names[] = {"email", "user", "phone", NULL};
 
 // Why a value is taken, in order.
 enum rank { IN_SUMMARY, IN_LEAD, PLACE, OTHER, ENVIRONMENT, LAST_RESORT, UNUSED };
@@ -144,6 +141,8 @@ static struct candidate *add(struct search *s, const char *name, size_t name_len
     if (scheme) {
         const char *end = value + length;
         value = scheme + strlen("://");
+        if (strncmp(value, WF_HIDDEN "@", strlen(WF_HIDDEN "@")) == 0)
+            value += strlen(WF_HIDDEN "@");
         for (length = 0; value + length < end && !strchr("?#", value[length]);)
             length++;
     }
@@ -155,7 +154,7 @@ static struct candidate *add(struct search *s, const char *name, size_t name_len
     memcpy(c->name, name, name_length < NAME_SIZE ? name_length : NAME_SIZE - 1);
     wf_utf8_mend(c->name);
     if (!is_harmless(c->value) || !is_harmless(c->name) || characters(c->value) > PLACE_MAX ||
-        contains_any(c->name, secret_names) || contains_any(c->name, personal_names))
+        wf_name_is_sensitive(c->name) || strstr(c->value, WF_HIDDEN))
         return NULL;
     s->n++;
     return c;
@@ -184,8 +183,7 @@ static void add_labels(struct search *s)
     for (size_t i = 0; i < signal->n_labels && s->n < CANDIDATES_MAX; i++) {
         const Wf__Label *l = signal->labels[i];
         if (l->cut || l->n_more_values > 0 || l->name[0] == '_' ||
-            wf_word_among(l->name, rule_labels) || contains_any(l->name, secret_names) ||
-            contains_any(l->name, personal_names) ||
+            wf_word_among(l->name, rule_labels) || wf_name_is_sensitive(l->name) ||
             (s->style->ignored && wf_word_among(l->name, s->style->ignored)))
             continue;
         struct candidate *c = add(s, l->name, strlen(l->name), l->value, strlen(l->value));
@@ -497,45 +495,4 @@ const char *wf_subject_text(struct wf_arena *a, const struct wf_subject *s, cons
         snprintf(to, sizeof text - (size_t)(to - text), " and %u more", s->alerts - count);
     const char *copy = wf_arena_text(a, text);
     return copy ? copy : "";
-}
-
-// As in "postgres://app:PASSWORD@db/orders".
-static const char *hide_url_passwords(struct wf_arena *a, const char *text)
-{
-    for (const char *p = text; (p = strstr(p, "://"));) {
-        p += strlen("://");
-        const char *colon = p + strcspn(p, ":@/ "), *end = p + strcspn(p, "@/ ");
-        if (*colon != ':' || *end != '@')
-            continue;
-        size_t before = (size_t)(colon - text);
-        text = wf_arena_printf(a, "%.*s:[hidden]%s", (int)before, text, end);
-        p = text + before;
-    }
-    return text;
-}
-
-const char *wf_hide_secret_labels(struct wf_arena *a, const Wf__Alert *m, const char *text)
-{
-    enum { SECRET_MIN = 6, HIDDEN_MAX = 16 };
-    unsigned hidden = 0;
-
-    for (size_t i = 0; i < m->signal->n_labels && *text; i++) {
-        const Wf__Label *l = m->signal->labels[i];
-        if (strlen(l->value) < SECRET_MIN || !contains_any(l->name, secret_names))
-            continue;
-        // The text may end in the middle of the value.
-        const char *start = wf_arena_copy(a, l->value, SECRET_MIN);
-        for (const char *p = text; (p = strstr(p, start)) && hidden < HIDDEN_MAX; hidden++) {
-            size_t before = (size_t)(p - text), n = 0;
-            while (l->value[n] && p[n] == l->value[n])
-                n++;
-            if (l->value[n] && strcmp(p + n, "...") != 0) {
-                p++;
-                continue;
-            }
-            text = wf_arena_printf(a, "%.*s[hidden]%s", (int)before, text, p + n);
-            p = text + before + strlen("[hidden]");
-        }
-    }
-    return hide_url_passwords(a, text);
 }

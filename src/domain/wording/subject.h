@@ -40,8 +40,4 @@ void wf_subject_of_alerts(struct wf_subject *out, Wf__Alert *const *examples, si
 const char *wf_subject_text(struct wf_arena *a, const struct wf_subject *s, const char *shown,
                             size_t room);
 
-// Returns the text with "[hidden]" for the values of m's labels that look like secrets, and for the
-// password in a URL. The arena must not fail.
-const char *wf_hide_secret_labels(struct wf_arena *a, const Wf__Alert *m, const char *text);
-
 #endif

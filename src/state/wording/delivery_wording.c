@@ -11,6 +11,7 @@
 #include "state/core/queries/reader.h"
 #include "state/core/resources/things.h"
 #include "state/wording/extent.h"
+#include "state/wording/filtered.h"
 #include "state/wording/handoff_wording.h"
 #include "state/incident/incident.h"
 #include "domain/wording/notices.h"
@@ -175,7 +176,7 @@ const Wf__Delivery *wf_state_word_delivery(struct wf_state_reader *r, const Wf__
     }
     if (c.to->has_time)
         c.n->time_zone = wf_zone_in_use(c.to);
-    return out;
+    return wf_channel_is_filtered(d->page->channel) ? wf_state_filtered(r, a, &out->base) : out;
 }
 
 const char *wf_state_word_chat_reply(struct wf_state_reader *r, struct wf_arena *a,

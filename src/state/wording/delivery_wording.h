@@ -7,9 +7,9 @@
 #include "domain/wording/describe.h"
 
 // Returns a copy of d, the reader's latest delivery, with its notice and extent, and with times in the
-// recipient's zone. In the alert of a chat card, display names replace user names. Only zone.lookup
-// is used. The copy stays until the reader's next query. If the database fails, parts are missing,
-// and that query reports the failure.
+// recipient's zone. In the alert of a chat card, display names replace user names. For push, SMS, calls
+// and chat, it is filtered (state/wording/filtered.h). Only zone.lookup is used. The copy stays until
+// the reader's next query. If the database fails, parts are missing, and that query reports the failure.
 const Wf__Delivery *wf_state_word_delivery(struct wf_state_reader *r, const Wf__Delivery *d,
                                            struct wf_time_zone zone, wf_unix_ms now);
 

@@ -145,13 +145,11 @@ static void secrets_and_imitations_stay_out(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof labels / sizeof *labels; i++)
         assert_string_equal(subject("Denied", strchr(labels[i], '=') + 1, labels[i]), "");
-    Wf__Alert *m = alert("Denied", "", "api_token=hunter22|keyspace=abc");
-    assert_string_equal(wf_hide_secret_labels(&a, m, "hunter22, not hunter2x or abc: hunter2..."),
-                        "[hidden], not hunter2x or abc: [hidden]...");
-    assert_string_equal(
-        wf_hide_secret_labels(&a, m,
-                              "postgres://u:pw@db/x, https://a:8/@b or a://ada@b, c://d:e@f"),
-        "postgres://u:[hidden]@db/x, https://a:8/@b or a://ada@b, c://d:[hidden]@f");
+    assert_string_equal(subject("Slow", "", "keyspace=orders|secret_name=shop-tls"),
+                        "orders shop-tls");
+    assert_string_equal(subject("Down", "", "instance=https://[hidden]@shop.example/up"),
+                        "shop.example/up");
+    assert_string_equal(subject("Down", "", "host=[hidden]"), "");
 }
 
 static void private_incidents_and_requests_have_none(void **state)

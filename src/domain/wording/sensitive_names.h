@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which names of labels, fields and parameters announce a secret or personal value, and how
+// well-known tokens begin. domain/wording/filter.h finds them in text. Pure functions, any thread.
+#ifndef WF_WORDING_SENSITIVE_NAMES_H
+#define WF_WORDING_SENSITIVE_NAMES_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+enum wf_name_kind {
+    WF_NAME_ORDINARY, // "host", "keyspace", "secret_name"
+    WF_NAME_SECRET,
+    WF_NAME_COOKIE,  // a secret that is a list: "a=1; b=2"
+    WF_NAME_PERSON,  // "user", "last_name"
+    WF_NAME_CONTACT, // "email", "phone"
+};
+
+struct wf_name_class {
+    enum wf_name_kind kind;
+    bool ambiguous; // it is also an ordinary word or a service's name: "auth", but not "api_key"
+    bool plural;    // a number beside it is a count: "sessions"
+};
+
+// Reads "api_key", "apiKey", "X-Api-Key", "API key" and "APIKEY" alike. name need not end with a NUL.
+struct wf_name_class wf_classify_name(const char *name, size_t length);
+bool wf_name_is_sensitive(const char *name);
+
+struct wf_token_format {
+    const char *prefix;
+    bool dotted;     // it has a dot. Graph links have JSON in base64, which also begins like a JWT
+    bool plain;      // a letter or a digit follows the prefix, unlike in "ASIA-PACIFIC"
+    bool is_address; // the prefix says where, and is no part of the secret
+};
+// Ends with an empty row.
+extern const struct wf_token_format wf_token_formats[];
+
+#endif
