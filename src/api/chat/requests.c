@@ -299,7 +299,7 @@ static bool is_slack_command(const char *body, bool socket)
 }
 
 static const struct wf_visit_kind http_command = {
-    .begin = begin_command, .end = end_command, .chat = true};
+    .begin = begin_command, .end = end_command, .chat = true, .shows = true};
 
 void wf_on_chat_button(void *api, struct wf_request *r, const char *const *parts)
 {
@@ -321,7 +321,7 @@ void wf_slack_payload(struct wf_api *api, const char *provider, struct wf_bytes 
     static const struct wf_visit_kind button = {begin_button, end_button, .person = true,
                                                 .outlives_sender = true};
     static const struct wf_visit_kind command = {begin_command, end_command, .chat = true,
-                                                 .outlives_sender = true};
+                                                 .shows = true, .outlives_sender = true};
     struct wf_request *r = sealed.len > 0 ? wf_request_detached(payload) : NULL;
     struct socket *socket = r ? wf_arena_alloc(&r->arena, sizeof *socket) : NULL;
     if (socket)

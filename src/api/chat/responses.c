@@ -142,7 +142,7 @@ static void filter_answer(struct answer *a)
     a->form = filtered->form;
 }
 
-// A form keeps its text, but the chat has discarded a typed command.
+// A form keeps its text, but the chat has discarded a typed command, so that is repeated unfiltered.
 static void read_failure(struct answer *a, const struct wf_err *err)
 {
     a->failed = true;

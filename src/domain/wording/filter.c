@@ -735,9 +735,13 @@ void wf_filter_learn(struct wf_filter *f, const char *text)
         wf_arena_back(f->arena, start);
 }
 
-// The user "orders" of the database "orders" is no person, and hiding it would hide the place.
-static bool is_place(const Wf__Alert *m, const char *value)
+// The user "orders" of the database "orders" is no person, and hiding it would hide the place. Cortex,
+// Mimir and Loki have their tenant in the label "user".
+static bool is_place(struct wf_arena *a, const Wf__Alert *m, const char *value)
 {
+    if (strcasestr(m->signal->details, wf_arena_printf(a, "tenant %s", value)) &&
+        !strchr(value, '@'))
+        return true;
     for (size_t i = 0; i < m->signal->n_labels; i++)
         if (wf_word_among(m->signal->labels[i]->name,
                           "job service app namespace database datname db") &&
@@ -761,7 +765,7 @@ static void learn_label(struct wf_filter *f, const Wf__Alert *m, const Wf__Label
         wf_filter_learn(f, value);
         if (!c.kind || n < least || (c.plural && number) ||
             is_key_name(l->name, strlen(l->name), value, n) ||
-            (c.kind == WF_NAME_PERSON && is_place(m, value)))
+            (c.kind == WF_NAME_PERSON && is_place(f->arena, m, value)))
             continue;
         remember(f, value, n);
         if (space && strlen(space) > KNOWN_MIN &&

@@ -225,12 +225,13 @@ static void learned_values_are_hidden_without_their_names(void **state)
         {"Maria@Shop.example paid; maria%40shop.example", "[hidden] paid; [hidden]"},
         {"bob and bobcat", "[hidden] and bobcat"},
         {"quince-42 and plum-4711 and fig-0815", "[hidden] and [hidden] and [hidden]"},
-        {"orders on postgres in shop-tls, node.kubernetes.io/unreachable"},
+        {"acme orders on postgres in shop-tls, node.kubernetes.io/unreachable"},
     };
 
     (void)state;
-    learn("apiKey: quince-42\ndsn: mysql://a:plum-4711@db\nauth: {\"a\":\"fig-0815\"}",
-          "api_token=hunter22|email=maria@shop.example|user=bob|db_user=orders|datname=orders|"
+    learn("Tenant acme\napiKey: quince-42\ndsn: mysql://a:plum-4711@db\nauth: {\"a\":\"fig-0815\"}",
+          "user_id=acme|api_token=hunter22|email=maria@shop.example|user=bob|db_user=orders|"
+          "datname=orders|"
           "username=postgres|secret_name=shop-tls|key=node.kubernetes.io/unreachable");
     expect(wf_filter_text, rows, COUNT(rows));
     assert_string_equal(wf_filter_link(&filter, "https://g/?q=maria%40shop.example&v=1"),
