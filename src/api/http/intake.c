@@ -11,6 +11,7 @@
 #include "api/core/refusals.h"
 #include "api/core/visit.h"
 #include "api/doctor/test_alert.h"
+#include "api/http/opsgenie.h"
 #include "api/http/own_key.h"
 #include "api/http/pages.h"
 #include "api/http/rejections.h"
@@ -480,6 +481,8 @@ static int begin(struct wf_visit *v, struct wf_err *err)
             "times_not_logged", wf_log_u(before), NULL);
     if (rc == WF_OK && in.repeats && !v->alone)
         rc = keep_news(&a, v->api->reader, &in, err);
+    if (rc == WF_OK && protocol == &wf_opsgenie_request)
+        rc = wf_opsgenie_add_alert_id(v, a.hash, &in, err);
     if (rc == WF_OK && a.spent)
         rc = wf_spent_key_takes(in.items, in.n_items, err);
     if (rc == WF_OK && !(v->note = wf_arena_text(&v->http->arena, in.key ? in.key : "")))

@@ -5,12 +5,15 @@
 #include <string.h>
 
 #include "api/core/authorize.h"
+#include "api/core/spooling.h"
 #include "api/core/turns.h"
 #include "api/http/intake.h"
 #include "api/http/opsgenie_reads.h"
 #include "api/http/own_key.h"
 #include "api/http/pages.h"
+#include "api/services/login_link.h"
 #include "base/limits/intake.h"
+#include "base/text/words.h"
 #include "net/http/browser.h"
 #include "inbound/intake/body.h"
 #include "inbound/intake/opsgenie/output.h"
@@ -142,8 +145,11 @@ static int offload(struct wf_visit *v, const struct wf_og_call *c, struct wf_err
     struct wf_request *r = v->http;
     struct pooled *p = v->work_state = wf_arena_alloc(&r->arena, sizeof *p);
     const char *key = wf_arena_text(&r->arena, c->in.routing_key);
-    const char *url = wf_arena_printf(&r->arena, "%s%s%s", wf_browser_scheme(r->ex),
-                                      wf_exchange_authority(r->ex), wf_exchange_path(r->ex));
+    g_autofree char *origin =
+        wf_request_routes(r)->on & WF_ON_OTHER_HOST
+            ? wf_console_origin_trusted(v->api, r)
+            : g_strconcat(wf_browser_scheme(r->ex), wf_exchange_authority(r->ex), NULL);
+    const char *url = wf_arena_printf(&r->arena, "%s%s", origin, wf_exchange_path(r->ex));
     if (!p || !key || !url)
         return wf_fail(err, WF_INTERNAL, "out of memory");
     *p = (struct pooled){.op = find_operation(r, v->parts), .call = *c};
@@ -267,6 +273,55 @@ static const char *const *resolve_heartbeat(struct wf_og_call *c, struct wf_requ
     return parts && parts[0] ? parts : c->in.parts;
 }
 
+// Returns the key's alert with that number, or else the newest with that alias; or NULL. Without a
+// quorum, only the private copy may have it.
+static const Wf__Alert *find_alert(struct wf_api *api, struct wf_arena *a,
+                                   const uint8_t hash[WF_HASH_SIZE], int64_t number,
+                                   const char *alias)
+{
+    const Wf__RoutingKey *key = NULL;
+    const Wf__Alert *m = NULL;
+    struct wf_err ignored;
+    (void)wf_lookup_key(api->reader, a, hash, &key, &ignored); // a suspended key still closes
+    struct wf_state_reader *real = wf_spool_view(api, wf_quorum_is_lost(api));
+    if (key && wf_lookup_alert(api->reader, a, key, number, alias, &m, &ignored) != WF_OK)
+        m = NULL;
+    wf_spool_unview(api, real);
+    return m;
+}
+
+// The alias must not stand for the id: a ticket system keeps the id, and would close a later alert.
+int wf_opsgenie_add_alert_id(struct wf_visit *v, const uint8_t hash[WF_HASH_SIZE],
+                             struct wf_intake *in, struct wf_err *err)
+{
+    const char *alias = in->key + 1;
+    if (!v->current && !v->alone)
+        return wf_fail(err, WF_NOT_FOUND, "the server must catch up");
+    const Wf__Alert *m = find_alert(v->api, in->arena, hash, wf_og_alert_number(alias), alias);
+    if (m)
+        in->key =
+            wf_arena_printf(in->arena, WF_OG_ID_FORMAT " %s", wf_og_tiny_id(m), m->signal->key);
+    return WF_OK;
+}
+
+// Only requests by alias can be spooled. Returns the parts with the alias of that alert, if the alias
+// still means that alert; or NULL.
+static const char *const *resolve_id(struct wf_api *api, struct wf_og_call *c, struct wf_request *r,
+                                     int64_t number)
+{
+    struct wf_arena *a = c->in.arena;
+    struct wf_err ignored;
+    (void)wf_og_admit(&c->in, &ignored);
+    const Wf__Alert *m = c->key ? find_alert(api, a, c->hash, number, "") : NULL;
+    if (!m || m->state == WF__ALERT_STATE__RESOLVED || strcmp(m->service, c->key->service) != 0 ||
+        !*m->signal->key || wf_word_among(wf_og_param(&c->in, "identifierType"), "tiny"))
+        return NULL;
+    const char **parts = wf_arena_calloc(&r->arena, WF_ROUTE_PARTS_MAX, sizeof *parts);
+    if (parts)
+        parts[0] = wf_arena_text(&r->arena, m->signal->key);
+    return parts && parts[0] ? parts : NULL;
+}
+
 void wf_on_opsgenie_intake(void *api, struct wf_request *r, const char *const *parts)
 {
     struct wf_arena arena;
@@ -280,6 +335,9 @@ void wf_on_opsgenie_intake(void *api, struct wf_request *r, const char *const *p
         edits = wf_og_read_identifier(&c.in, &number, &ignored) != WF_OK || number != 0;
     else if (!wf_api_fenced(api, NULL))
         parts = resolve_heartbeat(&c, r);
+    const char *const *by_alias = number != 0 && wf_quorum_is_lost(api) && !wf_api_fenced(api, NULL)
+                                      ? resolve_id(api, &c, r, number)
+                                      : NULL;
     wf_arena_free(&arena);
-    (edits ? wf_on_opsgenie : wf_take_in)(api, r, parts);
+    (edits && !by_alias ? wf_on_opsgenie : wf_take_in)(api, r, by_alias ? by_alias : parts);
 }

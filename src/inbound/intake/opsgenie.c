@@ -137,6 +137,7 @@ static int read_acknowledge(struct wf_intake *in, struct wf_err *err)
     return read_action(in, WF__INTAKE_ACTION__ACKNOWLEDGE, err);
 }
 
+// The key is "ID ALIAS". Only the state knows the alert's id, so api/http/opsgenie.c puts it in front.
 static int read_request(struct wf_intake *in, struct wf_err *err)
 {
     size_t len = strlen(in->parts[0]) / 2;
@@ -147,7 +148,7 @@ static int read_request(struct wf_intake *in, struct wf_err *err)
     if (wf_unhex(in->parts[0], (uint8_t *)alias, len) != WF_OK || len > WF_ALERT_KEY_MAX ||
         !wf_utf8_valid(alias, len))
         return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME, "there is no such request");
-    in->key = alias;
+    in->key = wf_arena_printf(in->arena, " %s", alias);
     return WF_OK;
 }
 
@@ -178,10 +179,12 @@ static int answer_request(const char *key, const struct wf_err *err, struct wf_b
 {
     if (err)
         return answer(key, err, out);
+    int id_length = (int)strcspn(key, " ");
+    const char *alias = key + id_length + (key[id_length] != '\0');
     wf_buf_puts(out, "{\"data\":{\"success\":true,\"isSuccess\":true,\"status\":\"Processed\"");
-    wf_intake_quote(out, ",\"alertId\":", key, "");
-    wf_intake_quote(out, ",\"alias\":", key, "}");
-    put_end(key, out);
+    wf_buf_printf(out, ",\"alertId\":\"%.*s\"", id_length, key);
+    wf_intake_quote(out, ",\"alias\":", alias, "}");
+    put_end(alias, out);
     return 200;
 }
 

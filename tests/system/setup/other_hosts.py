@@ -43,7 +43,8 @@ def check_guard(scheme):
     expect(200, "/hooks/alertmanager", GROUP, Authorization="Bearer " + key)
     expect(200, "/hooks/alertmanager/" + key, GROUP)
     expect(202, "/v2/enqueue", event(key))
-    expect(200, "/v2/alerts", Authorization="GenieKey " + token)
+    paging = json.loads(expect(200, "/v2/alerts", Authorization="GenieKey " + token).text)["paging"]
+    check(paging["first"].startswith(scheme) and HOST not in paging["first"], "the links are %s" % paging)
     for path, body in WITH_TOKEN:
         expect(200, path, body, Authorization="Bearer " + token)
     check("IngressDown" in server.cli("alert", "list"), "the alert is missing")
