@@ -192,17 +192,23 @@ static void add_labels(struct search *s)
     }
 }
 
-// The monitor's scope in the title says exactly where. Of the other tags, only a few do.
-static void add_datadog_tags(struct search *s)
+// The monitor's scope in the title says exactly where.
+static void add_datadog_scope(struct search *s)
 {
     const char *scope = strstr(s->summary, " on {"), *end = scope ? strchr(scope, '}') : NULL;
-    const Wf__Label *tags = wf_label_find(s->m->signal, "tags");
 
     for (const char *p = end ? scope + strlen(" on {") : NULL; p && p < end;) {
         size_t length = strcspn(p, ",}");
         add_pair(s, p, length);
         p += length + 1;
     }
+}
+
+// A tag's label may have several values, and alerts from before 0.8.0 have no such labels.
+static void add_datadog_tags(struct search *s)
+{
+    const Wf__Label *tags = wf_label_find(s->m->signal, "tags");
+
     for (size_t i = 0; tags && i <= tags->n_more_values; i++) {
         const char *tag = wf_label_value(tags, i);
         if (!strchr(tag, ','))
@@ -401,6 +407,8 @@ void wf_subject_of_alert(struct wf_subject *out, const Wf__Alert *m, Wf__Alert *
     s.summary = wf_alert_title(m);
     s.n = 0;
     wf_alert_lead(m, s.lead);
+    if (s.style->datadog_title)
+        add_datadog_scope(&s);
     add_labels(&s);
     if (s.style->datadog_title)
         add_datadog_tags(&s);

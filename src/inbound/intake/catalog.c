@@ -22,11 +22,14 @@ const struct wf_integration wf_integrations[] = {
      .label = "Alertmanager",
      .path = "/hooks/alertmanager",
      .instructions =
-         "Paste the snippet, route alerts to the receiver, then reload Alertmanager. "
+         "Save the snippet as alertmanager.yml, and reload Alertmanager. If you have that file "
+         "already, add only the receiver to its list, and name it in a route. "
          "If this URL uses the cluster's own CA, copy ca.pem next to alertmanager.yml and add "
          "tls_config: {ca_file: ca.pem} under http_config.",
      .snippet_name = "alertmanager.yml",
      .snippet =
+         "route:\n"
+         "  receiver: watchfire\n"
          "receivers:\n"
          "  - name: watchfire\n"
          "    webhook_configs:\n"

@@ -43,26 +43,30 @@ void wf_intake_grafana_state(struct wf_intake *in, Wf__Signal *s, const char *st
     bool no_data = strcasestr(state, "nodata") || wf_word_among(state, "no_data");
     if (!no_data && !strcasestr(state, "error"))
         return;
+    s->values = "";
     s->summary = wf_arena_printf(in->arena, "%s: %s", no_data ? "No data" : "Query error",
                                  *rule && strcmp(s->summary, state) == 0 ? rule : s->summary);
 }
 
-// Grafana sends the results of a rule's queries and expressions as {"B": 93.4, "C": 1}.
+// Grafana sends the results of a rule's queries and expressions as {"B": 93.4, "C": 1}. Without data, it
+// sets each to -1.
 static const char *grafana_values(struct wf_intake *in, json_t *values)
 {
     enum { VALUES_MAX = 8, NAME_SHOWN = 20 };
     const char *text = "";
+    bool measured = false;
     int n = 0;
     for (void *i = json_object_iter(values); i && n++ < VALUES_MAX;
          i = json_object_iter_next(values, i)) {
         double value = json_number_value(json_object_iter_value(i));
+        measured |= json_is_number(json_object_iter_value(i)) && value != -1;
         if (json_is_number(json_object_iter_value(i)))
             text = wf_arena_printf(
                 in->arena, value > -1e5 && value < 1e5 ? "%s%s%s=%.5g" : "%s%s%s=%.0f", text,
                 *text ? ", " : "", wf_arena_cut(in->arena, json_object_iter_key(i), NAME_SHOWN),
                 value);
     }
-    return text;
+    return measured ? text : "";
 }
 
 void wf_intake_alert(struct wf_intake *in, const json_t *alert, const char *key, bool resolved)

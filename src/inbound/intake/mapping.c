@@ -74,6 +74,19 @@ static const char *severity_of(struct wf_intake *in, const struct wf_mapping *m,
     return word;
 }
 
+// "service:checkout" stays a value of the label "tags", and also becomes the label "service".
+static void add_tags(struct wf_intake *in, Wf__Signal *s, const json_t *tags)
+{
+    size_t first = s->n_labels;
+    wf_intake_tags(in, s, tags);
+    for (size_t i = first, end = s->n_labels; i < end; i++) {
+        const char *tag = s->labels[i]->value, *colon = strchr(tag, ':');
+        bool whole_list = i == first && (json_is_array(tags) || strchr(tag, ','));
+        if (colon && colon > tag && !whole_list)
+            wf_intake_label(in, s, wf_arena_copy(in->arena, tag, (size_t)(colon - tag)), colon + 1);
+    }
+}
+
 static void describe(struct wf_intake *in, const struct wf_mapping *m, json_t *root, Wf__Signal *s)
 {
     s->summary = render(in, root, m->summary);
@@ -87,7 +100,7 @@ static void describe(struct wf_intake *in, const struct wf_mapping *m, json_t *r
     for (size_t i = 0; i < WF_MAPPING_LABELS && m->label_sets[i]; i++)
         wf_intake_tag_set(in, s, wf_mapping_follow(root, m->label_sets[i]));
     if (m->tags)
-        wf_intake_tags(in, s, wf_mapping_follow(root, m->tags));
+        add_tags(in, s, wf_mapping_follow(root, m->tags));
 }
 
 static void add_update(struct wf_intake *in, const struct wf_mapping *m, json_t *root, Wf__Signal s)

@@ -158,7 +158,7 @@ static void opsgenie_names_alerts_by_alias(void **state)
     assert_item(0, TRIGGER, "a/b");
     assert_int_equal(got->severity, WF__ALERT_SEVERITY__WARNING);
     assert_answer(SEND(wf_opsgenie_request, "", GENIE, .parts = {"612f62"}), 200,
-                  "\"alertId\":\"a/b\"");
+                  "\"alertId\":\"\",\"alias\":\"a/b\"");
     assert_answer(SEND(wf_opsgenie_request, "", GENIE, .parts = {"612"}), 404, "no such request");
     SEND(wf_opsgenie_close, "{}", GENIE, .parts = {"a/b"}, .query = "identifierType=alias");
     assert_item(0, RESOLVE, "a/b");
@@ -377,6 +377,19 @@ static void grafana_without_data_says_so(void **state)
     }
 }
 
+static void grafana_without_data_has_no_values(void **state)
+{
+    static const char *const alerts[][2] = {
+        {"'labels':{'alertname':'DatasourceNoData'},'values':{'B':-1,'C':1}", ""},
+        {"'labels':{'alertname':'Cold'},'values':{'B':-1,'C':-1}", ""},
+        {"'labels':{'alertname':'Cold'},'values':{'B':-1,'C':1}", "B=-1, C=1"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof alerts / sizeof *alerts; i++) {
+        SEND(wf_hook_grafana, TEXT("{'alerts':[{%s}]}", alerts[i][0]), HOOK);
+        assert_string_equal(got->values, alerts[i][1]);
+    }
+}
+
 static void the_test_button_of_grafana_opens_a_test_alert(void **state)
 {
     static const struct {
@@ -542,6 +555,7 @@ int main(void)
         cmocka_unit_test(a_refused_alert_is_reported_without_its_key),
         cmocka_unit_test(every_label_tag_and_responder_is_kept),
         cmocka_unit_test(grafana_without_data_says_so),
+        cmocka_unit_test(grafana_without_data_has_no_values),
         cmocka_unit_test(the_test_button_of_grafana_opens_a_test_alert),
         cmocka_unit_test(a_ping_that_reports_trouble_is_a_failure),
         cmocka_unit_test(an_event_becomes_a_signal),

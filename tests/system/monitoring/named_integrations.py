@@ -134,6 +134,7 @@ def netdata(tool, level, action):
 TOOLS = [("zabbix", zabbix, "env=prod", "5", "4", "3", "1"),
          ("checkmk", checkmk, "site=prod", "CRITICAL", "UNKNOWN", "WARNING", None),
          ("datadog", datadog, "tags=env:prod,monitor", "Triggered/P1", "No Data/", "Warn/P1", "Re-Triggered/P5"),
+         ("datadog", datadog, "env=prod", "Triggered/P1", None, None, None),
          ("sentry", sentry_issue, "env=prod", "fatal", "error", "warning", "debug"),
          ("sentry", sentry_metric, "alertname=errors", "critical", None, "warning", None),
          ("azure-monitor", azure, "env=prod", "Sev0", "Sev1", "Sev2", "Sev4"),

@@ -10,6 +10,7 @@ import pathlib
 import re
 import ssl
 import subprocess
+import textwrap
 
 from harness.lib import Cli, Cluster, check, npm_folder, step, wait_for
 from harness import peers
@@ -165,6 +166,26 @@ def legacy_senders():
                 status="closed" if word == words[-1] else "open", acknowledged=len(words) == 3 and word != words[0])
 
 
+def old_ids():
+    step("the id from a request's status never closes a later alert with its alias")
+    request = send(202, "POST /v2/alerts", {"message": "First", "alias": "shop down"})["requestId"]
+    first = get("alerts/requests/" + request)
+    has(get("alerts/shop%20down"), id=first["alertId"], alias=first["alias"])
+    request = send(202, f"POST /v2/alerts/{first['alertId']}/close")["requestId"]
+    send(202, "POST /v2/alerts", {"message": "Second", "alias": "shop down"})
+    has(get("alerts/requests/" + request), alertId=first["alertId"], alias="shop down")
+    send(202, f"POST /v2/alerts/{first['alertId']}/close?identifierType=id")
+    has(get("alerts/shop%20down"), message="Second", status="open")
+
+
+def snippet():
+    step("Alertmanager's snippet loads as it is shown")
+    _, _, shown = cli("key", "create", "web", "snippet", "--type", "alertmanager")
+    config = pathlib.Path(c.home, "alertmanager.yml")
+    config.write_text(textwrap.dedent(re.search(r"(?ms)^ *route:.*credentials: .*?$", shown)[0]))
+    subprocess.check_call([os.path.join(peers.USR, "bin", "amtool"), "check-config", config], timeout=60)
+
+
 def alertmanager():
     step("amtool finds what was posted to v1, and alerts are grouped")
     posted = [{"labels": {"alertname": name, "host": host}} for name, host in (("Up", "a"), ("Hot", "a"), ("Up", "b"))]
@@ -194,5 +215,5 @@ with Cluster(1) as c:
     for service_name in "web", "db":
         cli.ok("service", "create", service_name, "--policy", "p")
     key, token = new_key("web"), cli.ok("token", "create", "reader", "--role", "viewer", "-q").strip()
-    for scenario in edits, lists, scopes, on_call, legacy_senders, alertmanager:
+    for scenario in edits, lists, scopes, on_call, legacy_senders, alertmanager, old_ids, snippet:
         scenario()
