@@ -51,7 +51,9 @@ static void check_signal(Wf__Signal *s, struct wf_buf *out)
     d.alert = &alert;
     d.page = &page;
     wf_buf_reset(out);
-    wf_link_page(out, &(struct wf_link_view){.delivery = &d, .beside = &(struct wf_beside){0}});
+    wf_link_page(out, &(struct wf_link_view){.delivery = &d,
+                                             .beside = &(struct wf_beside){0},
+                                             .briefing.personal = true});
     WF_ASSERT(!out->failed && !memmem(out->data, out->len, "<script", 7));
 }
 

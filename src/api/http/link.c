@@ -6,6 +6,7 @@
 
 #include "api/core/vitals.h"
 #include "api/core/zones.h"
+#include "api/http/link_audience.h"
 #include "api/http/other_servers.h"
 #include "api/http/pages.h"
 #include "api/http/standalone.h"
@@ -64,8 +65,9 @@ static int check_person(struct wf_api *api, const char *user, struct wf_err *err
 }
 
 // A link that has expired shows nothing either: messages are kept and passed on.
-// *link is the number of the page that carried the link. *out is that page, or the phone call that it follows.
-static int look_up(struct wf_visit *v, uint64_t *link, const Wf__Delivery **out, struct wf_err *err)
+// *out is the page that carried the link, or the phone call that it follows.
+static int look_up(struct wf_visit *v, struct wf_page_link *link, const Wf__Delivery **out,
+                   struct wf_err *err)
 {
     int rc = wf_link_delivery(v, out, err);
     if (rc != WF_OK)
@@ -73,10 +75,11 @@ static int look_up(struct wf_visit *v, uint64_t *link, const Wf__Delivery **out,
     if (wf_api_expiry_time(v->api) >= (*out)->answerable_ms)
         return expired(err);
     uint64_t call = (*out)->page->call_page;
-    *link = (*out)->page->number;
+    link->page = (*out)->page->number;
     rc = check_person(v->api, wf_arena_text(v->arena, (*out)->page->user), err);
     if (rc != WF_OK)
         return rc;
+    link->personal = wf_link_is_personal(v->api, v->arena, link->page);
     if (call != 0 && wf_state_delivery(v->api->reader, call, out, err) == WF_OK)
         return WF_OK;
     return wf_link_delivery(v, out, err); // the reader was used meanwhile
@@ -107,9 +110,11 @@ static int begin(struct wf_visit *v, struct wf_err *err)
 {
     Wf__AnswerCommand c = WF__ANSWER_COMMAND__INIT;
     const Wf__Delivery *d = NULL;
-    int rc = look_up(v, &c.page, &d, err);
+    struct wf_page_link link = {0};
+    int rc = look_up(v, &link, &d, err);
     if (rc != WF_OK || !acts(v))
         return rc;
+    c.page = link.page;
     const char *word = word_of(v);
     c.call_commander = strcmp(word, WF_LINK_COMMANDER) == 0;
     if (c.call_commander && d->commander_callable && !d->page->paged_commander)
@@ -270,7 +275,7 @@ static int put_page(struct wf_visit *v, const struct wf_err *err)
                                 .done = wf_link_page_answer(done)};
     const Wf__Delivery *d = NULL;
     struct wf_err why;
-    uint64_t link = 0;
+    struct wf_page_link link = {0};
     bool found = !wf_api_fenced(v->api, &why) && look_up(v, &link, &d, &why) == WF_OK;
     Wf__Page *bundle = found ? wf_state_current_bundle(v->api->reader, d) : NULL;
     if (bundle)

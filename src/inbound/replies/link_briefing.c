@@ -152,7 +152,9 @@ void wf_link_put_incident(struct wf_buf *out, const struct wf_link_view *v, size
         return;
     wf_standalone_put(out, "<dt>Incident<dd>", inc->id, max, ", ");
     wf_buf_puts(out, wf_enum_name(&wf__severity__descriptor, (int)inc->severity));
-    wf_standalone_put(out, ": ", inc->title, max, "");
+    // A shared channel does not learn the title of an incident that has not been announced.
+    if (b->personal || inc->visibility != WF__INCIDENT_VISIBILITY__QUIET)
+        wf_standalone_put(out, ": ", inc->title, max, "");
     if (!b->incident) {
         wf_standalone_put(out, "<dt>Commander<dd>", v->beside->commander, max, "");
         return;

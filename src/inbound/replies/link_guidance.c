@@ -16,7 +16,7 @@ enum { TITLE = 130, LINE = 400, CHANGES_SHOWN = 3 };
 
 bool wf_link_shows_runbook(const struct wf_link_view *v)
 {
-    return v->beside->runbook &&
+    return v->beside->runbook && v->briefing.personal &&
            !(v->delivery->service && v->delivery->service->runbooks_need_login);
 }
 

@@ -12,7 +12,7 @@ enum wf_runbook_form {
     WF_RUNBOOK_LINKED, // only a link to wf_link_runbook_page()
 };
 
-// True if there is a runbook, and its service lets a link show it.
+// True if there is a runbook, the link is personal, and the service lets a link show it.
 bool wf_link_shows_runbook(const struct wf_link_view *v);
 
 // Appends the runbook's card, or a link to the console if it needs a login, or nothing.

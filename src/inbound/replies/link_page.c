@@ -251,7 +251,7 @@ static void put_facts(struct link_page *p)
     if (!is_working(p))
         wf_link_put_last_change(p->out, p->v, room(p, LINE / 2));
     put_people(p);
-    if (*a->signal->runbook_text && !has_manual_page(a->signal))
+    if (*a->signal->runbook_text && p->v->briefing.personal && !has_manual_page(a->signal))
         put(p, "<dt>Runbook<dd>", a->signal->runbook_text, LINE, "");
     wf_buf_puts(p->out, "</dl>\n");
 }

@@ -100,7 +100,7 @@ static void add_earlier_notes(struct wf_state_reader *r, const Wf__Alert *m,
     }
 }
 
-int wf_state_briefing(struct wf_state_reader *r, uint64_t link, const Wf__Delivery *d,
+int wf_state_briefing(struct wf_state_reader *r, struct wf_page_link link, const Wf__Delivery *d,
                       struct wf_briefing *out, struct wf_err *err)
 {
     struct wf_arena *a = &r->arena;
@@ -110,15 +110,16 @@ int wf_state_briefing(struct wf_state_reader *r, uint64_t link, const Wf__Delive
                                    : wf_alert_read(r->db, a, (int64_t)d->page->alert);
     const Wf__Incident *inc =
         wf_incident_read(r->db, a, wf_incident_number(d->alert->incident_id), false);
-    bool suspended = is_suspended(r, link);
+    bool trusted = link.personal && !is_suspended(r, link.page);
 
     inc = inc ? wf_incident_survivor(r->db, a, inc) : NULL;
-    *out = (struct wf_briefing){.needs_login = inc && (suspended || wf_is_private(inc)),
+    *out = (struct wf_briefing){.personal = link.personal,
+                                .needs_login = inc && (!trusted || wf_is_private(inc)),
                                 .call_url = *d->alert->service ? "" : d->alert->signal->url,
                                 .severity = wf_suggested_severity(subject)};
     if (inc && !out->needs_login)
         add_incident(r, d->alert, inc, out);
-    if (subject && !suspended && d->service && !d->service->runbooks_need_login)
+    if (subject && trusted && d->service && !d->service->runbooks_need_login)
         add_earlier_notes(r, subject, out);
     return wf_reader_finish(r, WF_OK, err);
 }

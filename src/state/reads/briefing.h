@@ -2,6 +2,7 @@
 // Reads what fills in the reader of a page's link. The link is the only credential, so:
 //
 // - A private incident shows nothing.
+// - A link that went to a shared channel shows nothing.
 // - A link that went to a suspended contact method, or through a suspended provider, shows nothing.
 // - A service that keeps its runbooks behind a login does the same with the notes of its alerts.
 #ifndef WF_STATE_READS_BRIEFING_H
@@ -13,9 +14,13 @@
 
 struct wf_state_reader;
 
-// link is the number of the page that carried the link, and d what the link shows, which must have an alert.
-// The reader's earlier messages stay valid.
-int wf_state_briefing(struct wf_state_reader *r, uint64_t link, const Wf__Delivery *d,
+struct wf_page_link {
+    uint64_t page; // the number of the page that carried the link
+    bool personal; // see wf_link_is_personal()
+};
+
+// d is what the link shows, and must have an alert. The reader's earlier messages stay valid.
+int wf_state_briefing(struct wf_state_reader *r, struct wf_page_link link, const Wf__Delivery *d,
                       struct wf_briefing *out, struct wf_err *err);
 
 // Returns the delivery of a page that is in the reader's memory. The reader's messages stay.

@@ -48,6 +48,15 @@ static void open_newest_page(struct world *w)
     assert_int_equal(visit(w, "", NULL), 200);
 }
 
+static void post_sitrep(struct world *w)
+{
+    outside_call(w, "IncidentService/PostSitrep",
+                 "{" ONE
+                 ",'whatIsBroken':'Payments <all>','impact':'Portugal','beingDone':'Failing "
+                 "over','who':'Ada'}");
+    outside_call(w, "IncidentService/UpdateImpact", "{" ONE ",'impact':{'customersAffected':120}}");
+}
+
 // method: how the incident is declared. fields: more of the declaration.
 static void declare_with_sitrep(struct world *w, const char *method, const char *fields)
 {
@@ -56,11 +65,7 @@ static void declare_with_sitrep(struct world *w, const char *method, const char 
     outside_call(w, "SettingsService/UpdateSettings",
                  "{'settings':{'incidentCallUrl':'" STANDING "'}}");
     outside_call(w, method, "{'title':'Cards fail'%s}", fields);
-    outside_call(w, "IncidentService/PostSitrep",
-                 "{" ONE
-                 ",'whatIsBroken':'Payments <all>','impact':'Portugal','beingDone':'Failing "
-                 "over','who':'Ada'}");
-    outside_call(w, "IncidentService/UpdateImpact", "{" ONE ",'impact':{'customersAffected':120}}");
+    post_sitrep(w);
 }
 
 static void ask_ricardo_to_join(struct world *w, const char *method, const char *fields)
@@ -172,6 +177,97 @@ static void an_alert_shows_what_fixed_it_last_time(void **state)
     assert_false(shows("Deleted the"));
 }
 
+// --- personal and shared links ---
+
+struct recipient {
+    const char *channel, *address, *secret, *settings;
+    bool personal;
+};
+
+#define HOOK "https://hooks.test/1"
+static const struct recipient recipients[] = {
+    {"TEAMS", "ricardo@example.test", HOOK, "", false},
+    {"DISCORD", "80351110224678912", HOOK, "", false},
+    {"GOOGLE_CHAT", "123456789", HOOK, "", false},
+    {"MATRIX", "!ops:example.test", "token", ",'url':'https://matrix.test'", false},
+    {"TELEGRAM", "-1001234", "1:token", "", false},
+    {"TELEGRAM", "1234", "1:token", "", true},
+    {"SLACK", "#ops", "xoxb-1", "", false},
+    {"SLACK", "C012AB3CD", "xoxb-1", "", false},
+    {"SLACK", "U012AB3CD", HOOK, "", false},
+    {"SLACK", "U012AB3CD", "xoxb-1 signing", "", true},
+    {"MATTERMOST", "ops", HOOK, "", false},
+    {"MATTERMOST", "@ricardo", HOOK, "", true},
+    {"WEBHOOK", "#ops", "key", ",'url':'" HOOK "'", false},
+    {"WEBHOOK", "ricardo", "key", ",'url':'" HOOK "'", true},
+    {"NTFY", "ricardo-8f3a", "token", "", true},
+};
+
+static void add_contact(struct world *w, const struct recipient *to)
+{
+    char contact[32];
+    const Wf__Delivery *d;
+    struct wf_err err;
+
+    outside_call(w, "ProviderService/CreateProvider",
+                 "{'provider':{'name':'chat','channel':'CHANNEL_%s'%s}}", to->channel,
+                 to->settings);
+    outside_call(w, "ProviderService/SetProviderSecret", "{'name':'chat','secret':'%s'}",
+                 to->secret);
+    world_value(outside_call(w, "ContactService/CreateContact",
+                             "{'contact':{'channel':'CHANNEL_%s','address':'%s'}}", to->channel,
+                             to->address),
+                "id", contact, sizeof contact);
+    world_pass(w, 1);
+    assert_int_equal(wf_state_delivery(w->api->reader, 1, &d, &err), WF_OK);
+    outside_call(w, "ContactService/VerifyContact", "{'contactId':'%s','code':'%06u'}", contact,
+                 d->verification_code);
+}
+
+static void expect_text(const struct recipient *to, const char *words, bool shown)
+{
+    if (shows(words) != shown)
+        fail_msg("%s %s: \"%s\" is %s: %s", to->channel, to->address, words,
+                 shown ? "missing" : "shown", strstr(html, "</style>"));
+}
+
+static void check_link_of(struct world *w, const struct recipient *to)
+{
+    static const char *const texts[] = {"Drain the node", "Deleted the logs", "Failing over",
+                                        "Cards fail",     "120 customers",    "meet.test"};
+
+    outside_call(w, "RunbookService/CreateRunbook",
+                 "{'runbook':{'name':'disk','service':'runtime','body':'Drain the node'}}");
+    trigger(w, "disk full");
+    note_and_resolve(w, 1, "Deleted the logs");
+    add_contact(w, to);
+    trigger(w, "disk full");
+    outside_call(w, "IncidentService/DeclareRestrictedIncident",
+                 "{'title':'Cards fail','callUrl':'" STANDING
+                 "','visibility':'INCIDENT_VISIBILITY_QUIET'}");
+    post_sitrep(w);
+    open_newest_page(w);
+    outside_call(w, "AlertService/AttachAlert", "{" ONE ",'alertId':'ALT-2'}");
+    const char *const requests[][2] = {
+        {"", NULL}, {"?sitrep", NULL}, {"?runbook", NULL}, {"", "do=ack"}};
+    for (size_t i = 0; i < 4; i++) {
+        assert_int_equal(visit(w, requests[i][0], requests[i][1]), 200);
+        for (size_t k = 0; k < 6 && (!to->personal || !*requests[i][0]); k++)
+            expect_text(to, texts[k], to->personal);
+        expect_text(to, "Log in to read", !to->personal);
+    }
+    expect_text(to, "You acknowledged", true);
+}
+
+static void a_link_in_a_shared_channel_shows_no_sitrep_notes_or_runbook(void **state)
+{
+    for (size_t i = 0; i < sizeof recipients / sizeof *recipients; i++) {
+        check_link_of(*state, &recipients[i]);
+        outside_end(state);
+        outside_make(state);
+    }
+}
+
 static void a_bundles_link_shows_an_alert_that_still_needs_an_answer(void **state)
 {
     struct world *w = *state;
@@ -223,6 +319,7 @@ int main(void)
         TEST(a_private_incident_needs_a_login_until_it_is_opened),
         TEST(an_expired_link_shows_no_sitrep),
         TEST(an_alert_shows_what_fixed_it_last_time),
+        TEST(a_link_in_a_shared_channel_shows_no_sitrep_notes_or_runbook),
         TEST(a_bundles_link_shows_an_alert_that_still_needs_an_answer),
         TEST(a_browser_is_redirected_after_a_button_and_a_query_does_nothing),
     };

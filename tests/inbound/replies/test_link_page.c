@@ -26,7 +26,7 @@ static int make(void **state)
     wf__alert__init(&alert);
     wf__page__init(&page);
     beside = (struct wf_beside){0};
-    briefing = (struct wf_briefing){.severity = WF__SEVERITY__SEV2};
+    briefing = (struct wf_briefing){.personal = true, .severity = WF__SEVERITY__SEV2};
     extent_shown = NULL;
     no_quorum = false;
     alert.signal = &says;

@@ -50,7 +50,7 @@
     <p>
       An alert shows the first runbook that matches. The link in a page {service.runbooksNeedLogin
         ? 'asks for a login first'
-        : 'shows it without a login'}.
+        : 'shows it without a login, unless the page went to a shared channel'}.
     </p>
     {#if service.runbookUrl}<p>External runbook: <Address text={service.runbookUrl} /></p>{/if}
   </footer>
