@@ -67,6 +67,9 @@ static bool write_document(struct wf_api *api, struct wf_arena *a,
         return false;
     if (q->version == WF__POSTMORTEM_VERSION__PUBLIC) // the incident's title is internal
         got->postmortem->title = got->default_public_title;
+    // Text that an older release stored for both versions is internal, unless customers can read it.
+    if (q->version == WF__POSTMORTEM_VERSION__PUBLIC && !got->postmortem->on_status_site)
+        got->postmortem->separate_versions = true;
     wf_document_write(out, got->postmortem, &options);
     if (!wf_buf_cstr(out))
         no_memory(err);

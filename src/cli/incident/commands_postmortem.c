@@ -21,7 +21,7 @@
     }
 #define INTERNAL_FLAG                                                                              \
     FLAG("internal", 0, "postmortem.separate_versions", BOOL,                                      \
-         "never put this text on the status page; customers get the public sections")
+         "not needed: this text is always internal")
 
 #define NUMBER_ARG KEY_ARG("NUMBER", "action.number", NUMBER, "the action")
 #define BY_HELP    "due date: 14d, or 2026-12-24T18:00"
@@ -40,8 +40,9 @@ static const struct wf_cli_command commands[] = {
      CALL("GetPostmortem"),
      .params = PARAMS(INCIDENT_ARG, STALE_FLAG),
      .send = wf_cli_send_postmortem},
-    PART("happened", "what_happened", "Write what happened", FILE_FLAG, INTERNAL_FLAG),
-    PART("remedy", "remedy", "Write the remedy", FILE_FLAG, INTERNAL_FLAG),
+    PART("happened", "what_happened", "Write what happened, for colleagues", FILE_FLAG,
+         INTERNAL_FLAG),
+    PART("remedy", "remedy", "Write the remedy, for colleagues", FILE_FLAG, INTERNAL_FLAG),
     PART("apology", "apology", "Write the public version's apology", FILE_FLAG),
     PART("public-happened", "public_what_happened", "Write what happened, for customers",
          FILE_FLAG),
@@ -80,10 +81,8 @@ static const struct wf_cli_command commands[] = {
      .summary = "Publish or republish the post-mortem",
      CALL("PublishPostmortem"),
      .params = PARAMS(
-         INCIDENT_ARG,
-         FLAG("only", 0, "version", ENUM, "publish this version, and leave the other as it is"),
-         FLAG("status-site", 0, "on_status_site", BOOL,
-              "publish both versions; without this or --only, the public version is withdrawn"),
+         INCIDENT_ARG, FLAG("only", 0, "version", ENUM, "the version to publish (internal)"),
+         FLAG("status-site", 0, "on_status_site", BOOL, "publish both versions"),
          FLAG("notify", 0, "notify", ENUM, "send stakeholders the text (only the first time)"),
          FLAG("dry-run", 0, "dry_run", BOOL, "only show who would be sent the text")),
      .show = wf_cli_show_postmortem_publish,

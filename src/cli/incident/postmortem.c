@@ -39,11 +39,9 @@ static const char *next_step(const Wf__Postmortem *p)
         return p->on_status_site && p->public_edited
                    ? "watchfire postmortem publish {incident_id} --only public"
                    : "watchfire postmortem export {incident_id}";
-    return !*p->what_happened     ? "watchfire postmortem happened {incident_id} --internal TEXT"
-           : !*p->remedy          ? "watchfire postmortem remedy {incident_id} --internal TEXT"
-           : !p->on_status_site   ? "watchfire postmortem publish {incident_id}"
-           : p->separate_versions ? "watchfire postmortem publish {incident_id} --only internal"
-                                  : "watchfire postmortem publish {incident_id} --status-site";
+    return !*p->what_happened ? "watchfire postmortem happened {incident_id} TEXT"
+           : !*p->remedy      ? "watchfire postmortem remedy {incident_id} TEXT"
+                              : "watchfire postmortem publish {incident_id}";
 }
 
 static void put_public_version(struct wf_cli *cli, const Wf__Postmortem *p)
@@ -80,11 +78,11 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
                     &p->base);
     if (p->edited)
         fputs("It was CHANGED since.\n", cli->out);
-    if (shared && *p->apology) {
-        fputs("It has no separate public version: --status-site shows customers these sections.\n",
+    if (shared && p->on_status_site)
+        fputs("The status page has these sections as they were published. Edits stay internal.\n",
               cli->out);
+    if (shared && *p->apology)
         put_part(cli, "Apology", p->apology);
-    }
     put_part(cli, "What happened", p->what_happened);
     put_list(cli, "Timeline", p, "timeline");
     put_part(cli, "Remedy", p->remedy);

@@ -70,6 +70,7 @@ static Wf__Postmortem *first_draft(struct wf_op *op, const Wf__Incident *inc)
     p->owner = inc->commander;
     p->declared_at = inc->declared_at;
     p->drill = inc->drill;
+    p->separate_versions = wf_has_schema(op, WF_SCHEMA_9);
     p->timeline_seqs = wf_arena_calloc(op->arena, 2, sizeof *p->timeline_seqs);
     p->timeline_seqs[p->n_timeline_seqs++] =
         (uint64_t)wf_db_int(&op->s->db, 0, "SELECT min(seq) FROM events WHERE incident = ?", "i",
@@ -169,11 +170,12 @@ static Wf__Postmortem with_only(Wf__Postmortem p, uint32_t parts)
     return p;
 }
 
-// From now on, what_happened and remedy are internal. Returns SEPARATE if they were shared before.
-// The public version starts as the text that customers have read, without the edits since then.
-static uint32_t separate_versions(struct wf_op *op, Wf__Postmortem *p)
+// The versions of a post-mortem from before schema 9 may share their text. This makes what_happened and remedy
+// internal, and returns SEPARATE if they were shared. The public version starts as the text that customers have
+// read, without the edits since then. stored is the post-mortem as it was before the command.
+static uint32_t separate_versions(struct wf_op *op, Wf__Postmortem *p, const Wf__Postmortem *stored)
 {
-    const Wf__Postmortem *published = p;
+    const Wf__Postmortem *published = stored;
 
     if (p->separate_versions)
         return 0;
@@ -277,13 +279,16 @@ static uint32_t take_fields(struct wf_op *op, Wf__Postmortem *p,
                                          "timeline_seqs", "separate_versions",
                                          "public_title",  "public_what_happened",
                                          "public_remedy", NULL};
-    const Wf__Postmortem *given = r->postmortem;
+    const Wf__Postmortem *given = r->postmortem, stored = *p;
     uint32_t changed = 0;
 
     if (given->separate_versions || *given->public_title || *given->public_what_happened ||
         *given->public_remedy)
-        changed = separate_versions(op, p);
+        changed = separate_versions(op, p, &stored);
     changed |= wf_update(op, &p->base, &given->base, r->update_mask, fields);
+    if (wf_has_schema(op, WF_SCHEMA_9) && !(changed & SEPARATE) &&
+        (changed & (APOLOGY | WHAT_HAPPENED | REMEDY)))
+        changed |= separate_versions(op, p, &stored);
     op->within = "postmortem.";
     if ((changed & OWNER) && wf_need_line(op, "owner", p->owner, 1, WF_USER_NAME_MAX))
         wf_need_recipient(op, "owner", p->owner, WF__INCIDENT_ROLE__SCRIBE);
@@ -340,16 +345,27 @@ struct publication {
     Wf__StakeholderNotice notify;
 };
 
+static bool names_no_version(const Wf__PublishPostmortemRequest *r)
+{
+    return r->version == WF__POSTMORTEM_VERSION__UNSPECIFIED && !r->withdraw;
+}
+
+// In older logs, publishing without a version or on_status_site removes the public version.
+static bool withdraws_before_schema_9(struct wf_op *op, const Wf__Postmortem *p,
+                                      const Wf__PublishPostmortemRequest *r)
+{
+    return !wf_has_schema(op, WF_SCHEMA_9) && names_no_version(r) && p->on_status_site &&
+           !r->on_status_site;
+}
+
 // False after refusing.
 static bool read_publication(struct wf_op *op, const Wf__Postmortem *p,
                              const Wf__PublishPostmortemRequest *r, struct publication *out)
 {
-    bool both = r->version == WF__POSTMORTEM_VERSION__UNSPECIFIED && !r->withdraw;
-
     *out = (struct publication){
-        .internal = both || r->version == WF__POSTMORTEM_VERSION__INTERNAL,
+        .internal = names_no_version(r) || r->version == WF__POSTMORTEM_VERSION__INTERNAL,
         .public = r->on_status_site || r->version == WF__POSTMORTEM_VERSION__PUBLIC,
-        .withdraw = r->withdraw || (both && p->on_status_site && !r->on_status_site),
+        .withdraw = r->withdraw || withdraws_before_schema_9(op, p, r),
         .notify = r->notify};
     if (r->withdraw && (out->internal || out->public))
         return wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "withdraw", 0,
@@ -487,6 +503,15 @@ static bool publish(struct wf_op *op, Wf__Postmortem *p, struct publication what
     return true;
 }
 
+// In older logs, a request that 0.2.0 could have made and accepted leaves the text shared.
+static bool stays_shared_before_schema_9(struct wf_op *op, const Wf__Postmortem *p,
+                                         const Wf__PublishPostmortemRequest *r, bool takes_off)
+{
+    return !wf_has_schema(op, WF_SCHEMA_9) && names_no_version(r) &&
+           (!wf_has_schema(op, WF_SCHEMA_4) || takes_off || r->on_status_site ||
+            !is_blank(p->apology));
+}
+
 void wf_postmortem_publish(struct wf_op *op, const Wf__PublishPostmortemRequest *r)
 {
     Wf__Postmortem *p = wf_postmortem_load(op, "incident_id", r->incident_id);
@@ -496,10 +521,8 @@ void wf_postmortem_publish(struct wf_op *op, const Wf__PublishPostmortemRequest 
         !wf_need_revision(op, r->revision, p->revision) || !may_decide(op, p->owner))
         return;
     bool takes_off = only_takes_off(op, p, what);
-    // A script for 0.2.0 can make none of these requests, so it keeps its shared text.
-    if (r->version != WF__POSTMORTEM_VERSION__UNSPECIFIED || r->withdraw ||
-        (wf_has_schema(op, WF_SCHEMA_4) && !takes_off && !what.public && is_blank(p->apology)))
-        separate_versions(op, p);
+    if (!stays_shared_before_schema_9(op, p, r, takes_off))
+        separate_versions(op, p, p);
     Wf__PostmortemVersion sent = for_stakeholders(op, p, what);
     if (!(takes_off ? take_off(op, p) : publish(op, p, what)))
         return;

@@ -109,24 +109,6 @@ static void it_is_published_with_three_parts_by_its_owner(void **state)
     refused(&rig.w, "NOTHING_TO_CHANGE", "");
 }
 
-static void customers_see_only_what_was_published_for_them(void **state)
-{
-    (void)state;
-    resolved();
-    ok("ricardo", "update_postmortem", "'postmortem':{" ONE "," PARTS "}");
-    ok("ricardo", "publish_postmortem", ONE);
-    assert_string_equal(on_site(), "");
-    ok("ricardo", "publish_postmortem", ONE ",'on_status_site':true");
-    ok("sam", "update_postmortem", "'postmortem':{" ONE ",'remedy':'Blame Bob.'}");
-    assert_true(postmortem(INC)->edited);
-    assert_string_equal(on_site(), "Three regions.");
-    ok("sam", "update_postmortem", "'postmortem':{" ONE "},'update_mask':'remedy'");
-    ok("ricardo", "publish_postmortem", ONE);
-    assert_string_equal(on_site(), "");
-    assert_int_equal(recorded("took it off the status site"), 1);
-    assert_true(postmortem(INC)->edited); // without a remedy it was not published
-}
-
 // --- two versions -------------------------------------------------------------------------------
 
 #define SECRETS "'what_happened':'Bob did it.','remedy':'Blame Bob.'"
@@ -162,7 +144,7 @@ static void no_request_publishes_internal_text(void **state)
 {
     (void)state;
     resolved();
-    WRITE("'separate_versions':true,'apology':'Sorry.'," SECRETS);
+    WRITE("'apology':'Sorry.'," SECRETS);
     ask("ricardo", "publish_postmortem", BOTH);
     refused(&rig.w, "PARTS_MISSING", "");
     ask("ricardo", "publish_postmortem", PUBLIC);
@@ -208,6 +190,97 @@ static void each_version_is_published_on_its_own(void **state)
     refused(&rig.w, "NOTHING_TO_CHANGE", "not on the status page");
 }
 
+static void publishing_the_internal_version_leaves_the_public_one(void **state)
+{
+    (void)state;
+    resolved();
+    WRITE(PUBLIC_PARTS "," SECRETS);
+    ok("ricardo", "publish_postmortem", PUBLIC);
+    ok("ricardo", "publish_postmortem", ONE);
+    assert_string_equal(on_site(), "Two disks.");
+    ask("ricardo", "publish_postmortem", ONE);
+    refused(&rig.w, "NOTHING_TO_CHANGE", "");
+}
+
+// --- text that was shared before schema 9 -------------------------------------------------------
+
+static int open_at(void **state, int schema)
+{
+    int newest = world_schema;
+
+    world_schema = schema;
+    int rc = rig_open(state);
+    world_schema = newest;
+    return rc;
+}
+
+static int open_at_schema_8(void **state)
+{
+    return open_at(state, 8);
+}
+
+static void before_schema_9_publishing_shares_the_text_or_withdraws_it(void **state)
+{
+    (void)state;
+    resolved();
+    ok("ricardo", "update_postmortem", "'postmortem':{" ONE "," PARTS "}");
+    ok("ricardo", "publish_postmortem", ONE);
+    assert_string_equal(on_site(), "");
+    ok("ricardo", "publish_postmortem", ONE ",'on_status_site':true");
+    ok("sam", "update_postmortem", "'postmortem':{" ONE ",'remedy':'Blame Bob.'}");
+    assert_true(postmortem(INC)->edited);
+    assert_string_equal(on_site(), "Three regions.");
+    ok("sam", "update_postmortem", "'postmortem':{" ONE "},'update_mask':'remedy'");
+    ok("ricardo", "publish_postmortem", ONE);
+    assert_string_equal(on_site(), "");
+    assert_int_equal(recorded("took it off the status site"), 1);
+    assert_true(postmortem(INC)->edited); // without a remedy it was not published
+}
+
+static void an_upgrade_makes_a_shared_draft_internal(void **state)
+{
+    (void)state;
+    resolved();
+    WRITE("'apology':'Sorry.'," SECRETS);
+    ok(NULL, "migrate", "'schema':9");
+    ask("ricardo", "publish_postmortem", BOTH);
+    refused(&rig.w, "PARTS_MISSING", "public-happened");
+    assert_string_equal(postmortem(INC)->remedy, "Blame Bob.");
+}
+
+static void an_upgrade_keeps_published_text_and_later_edits_are_internal(void **state)
+{
+    (void)state;
+    resolved();
+    WRITE(PARTS);
+    ok("ricardo", "publish_postmortem", BOTH);
+    ok(NULL, "migrate", "'schema':9");
+    ok("ricardo", "update_postmortem", "'postmortem':{" ONE ",'owner':'sam'}");
+    assert_false(postmortem(INC)->separate_versions); // so its export still has the apology
+    WRITE(SECRETS);
+    assert_string_equal(postmortem(INC)->public_what_happened, "A region went.");
+    assert_false(postmortem(INC)->public_edited);
+    ok("ricardo", "publish_postmortem", ONE);
+    assert_string_equal(on_site(), "Three regions.");
+    WRITE("'apology':'We are sorry.'");
+    ok("ricardo", "publish_postmortem", BOTH);
+    assert_string_equal(on_site(), "Three regions.");
+    assert_int_equal(bulletins_with("Bob"), 0);
+}
+
+static void an_edit_from_before_the_upgrade_stays_internal(void **state)
+{
+    (void)state;
+    resolved();
+    WRITE(PARTS);
+    ok("ricardo", "publish_postmortem", BOTH);
+    WRITE(SECRETS);
+    ok(NULL, "migrate", "'schema':9");
+    ok("ricardo", "publish_postmortem", BOTH);
+    assert_string_equal(on_site(), "Three regions.");
+    assert_int_equal(bulletins_with("Bob"), 0);
+}
+
 static void shared_text_on_the_status_page_becomes_the_public_version(void **state)
 {
     (void)state;
@@ -237,12 +310,7 @@ static void unpublished_edits_do_not_become_the_public_version(void **state)
 
 static int open_at_schema_3(void **state)
 {
-    int newest = world_schema;
-
-    world_schema = 3;
-    int rc = rig_open(state);
-    world_schema = newest;
-    return rc;
+    return open_at(state, 3);
 }
 
 static void until_the_migration_the_old_rules_apply(void **state)
@@ -443,15 +511,20 @@ static void actions_are_listed_by_date_and_limited(void **state)
 
 int main(void)
 {
+#define AT_SCHEMA_8(name) cmocka_unit_test_setup_teardown(name, open_at_schema_8, rig_close)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(resolving_gives_it_an_owner_who_is_asked_until_it_is_published),
         PAGING_TEST(it_is_published_with_three_parts_by_its_owner),
-        PAGING_TEST(customers_see_only_what_was_published_for_them),
         PAGING_TEST(only_the_public_version_needs_an_apology),
         PAGING_TEST(no_request_publishes_internal_text),
         PAGING_TEST(each_version_is_published_on_its_own),
-        PAGING_TEST(shared_text_on_the_status_page_becomes_the_public_version),
-        PAGING_TEST(unpublished_edits_do_not_become_the_public_version),
+        PAGING_TEST(publishing_the_internal_version_leaves_the_public_one),
+        AT_SCHEMA_8(before_schema_9_publishing_shares_the_text_or_withdraws_it),
+        AT_SCHEMA_8(an_upgrade_makes_a_shared_draft_internal),
+        AT_SCHEMA_8(an_upgrade_keeps_published_text_and_later_edits_are_internal),
+        AT_SCHEMA_8(an_edit_from_before_the_upgrade_stays_internal),
+        AT_SCHEMA_8(shared_text_on_the_status_page_becomes_the_public_version),
+        AT_SCHEMA_8(unpublished_edits_do_not_become_the_public_version),
         cmocka_unit_test_setup_teardown(until_the_migration_the_old_rules_apply, open_at_schema_3,
                                         rig_close),
         PAGING_TEST(an_assignment_notifies_its_owner_without_waking_them),

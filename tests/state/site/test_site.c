@@ -435,28 +435,28 @@ static void a_drill_reaches_neither_site_nor_subscriber(void **state)
     recorded("ricardo");
 }
 
-#define PUBLISH(on)                                                                                \
-    ok("ricardo", "publish_postmortem", "'incident_id':'INC-1','on_status_site':" #on)
+#define PUBLISH()  ok("ricardo", "publish_postmortem", "'incident_id':'INC-1','version':2")
+#define WITHDRAW() ok("ricardo", "publish_postmortem", "'incident_id':'INC-1','withdraw':true")
 
 static void a_post_mortem_is_sent_once_and_can_be_taken_off(void **state)
 {
-    static const char parts[] = "'postmortem':{'incident_id':'INC-1','apology':'Sorry.','what_"
-                                "happened':'A.','remedy':'%s'}";
+    static const char parts[] = "'postmortem':{'incident_id':'INC-1','apology':'Sorry.',"
+                                "'public_what_happened':'A.','public_remedy':'%s'}";
     (void)state;
     open_to_subscribers();
     TURN(1, "RESOLVED");
     POST(1, "RESOLVED", "Over.", "");
     ADD("a@x.example", "");
     ok("ricardo", "update_postmortem", parts, "B.");
-    PUBLISH(true);
+    PUBLISH();
     until(1);
     got("a@x.example: Sorry.\n\nWhat happened\nA.\n\nWhat we are changing\nB.");
     ok("ricardo", "update_postmortem", parts, "C.");
-    PUBLISH(true);
+    PUBLISH();
     shown("1 level 0 'Disruption of Prod' Prod: Post-mortem Resolved");
     assert_non_null(strstr(facts.stories[0].posts[0]->body, "C."));
     uint64_t version = wf_state_site_version(rig.w.r);
-    PUBLISH(false);
+    WITHDRAW();
     assert_int_not_equal(wf_state_site_version(rig.w.r), version);
     shown("1 level 0 'Disruption of Prod' Prod: Resolved");
     POST(1, "UPDATE", "More.", "");
@@ -473,7 +473,8 @@ static void a_post_mortem_is_sent_once_and_can_be_taken_off(void **state)
 static void write_post_mortem(int incident, const char *remedy)
 {
     ok("ricardo", "update_postmortem",
-       "'postmortem':{'incident_id':'INC-%d','apology':'S','what_happened':'W','remedy':'%s'}",
+       "'postmortem':{'incident_id':'INC-%d','apology':'S','what_happened':'W','remedy':'R',"
+       "'public_what_happened':'W','public_remedy':'%s'}",
        incident, remedy);
 }
 
@@ -485,7 +486,7 @@ static void a_post_mortem_stays_its_incidents_after_a_merge(void **state)
     DECLARE();
     TURN(1, "RESOLVED");
     write_post_mortem(1, "R");
-    PUBLISH(true);
+    PUBLISH();
     TURN(1, "INVESTIGATING");
     POST(1, "ISSUE", "Again.", ",'title':'A'");
     ok("ricardo", "merge_incident", "'incident_id':'INC-1','into':'INC-2'");
@@ -493,7 +494,7 @@ static void a_post_mortem_stays_its_incidents_after_a_merge(void **state)
     write_post_mortem(2, "R");
     ok("ricardo", "publish_postmortem", "'incident_id':'INC-2'");
     shown("1 level 4 'A' Prod: Identified Post-mortem");
-    PUBLISH(false);
+    WITHDRAW();
     shown("1 level 4 'A' Prod: Identified");
 }
 
@@ -513,7 +514,7 @@ static void publish_in_vain(void)
     TURN(1, "RESOLVED");
     write_post_mortem(1, "Typo");
     rig.outcome = is_busy;
-    PUBLISH(true);
+    PUBLISH();
     until(1);
     got("http://h/: " SENT_PARTS "Typo");
     rig.outcome = NULL;
@@ -524,9 +525,9 @@ static void who_still_waits_for_a_post_mortem_gets_the_mended_one(void **state)
     (void)state;
     publish_in_vain();
     write_post_mortem(1, "Tipo");
-    PUBLISH(true);
+    PUBLISH();
     write_post_mortem(1, "Right");
-    PUBLISH(true);
+    PUBLISH();
     until(100);
     got("http://h/: " SENT_PARTS "Right");
 }
@@ -536,8 +537,8 @@ static void who_still_waits_gets_nothing_of_what_was_taken_off(void **state)
     (void)state;
     publish_in_vain();
     write_post_mortem(1, "Tipo");
-    PUBLISH(true);
-    PUBLISH(false);
+    PUBLISH();
+    WITHDRAW();
     until(100);
 }
 

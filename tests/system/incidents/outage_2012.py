@@ -168,6 +168,8 @@ with SlackCluster() as c:
     c.wf("postmortem apology %s We are sorry that your applications were down." % inc)
     c.wf("postmortem happened %s We lost storage and compute in the one region that ran the API." % inc)
     c.wf("postmortem remedy %s The API will run in three regions." % inc)
+    c.wf("postmortem public-happened %s We lost one region." % inc)
+    c.wf("postmortem public-remedy %s We will run in three regions." % inc)
     c.wf("action add %s 'Run the API in three regions' --owner omar --by 30d" % inc)
     c.wf("postmortem publish %s --status-site" % inc)
     document = c.wf("postmortem export " + inc)

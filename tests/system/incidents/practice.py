@@ -106,6 +106,9 @@ with Pager() as c:
     wf("postmortem remedy %s It will run in three." % inc)
     events = c.call("LogService/ListEvents", incidentId=inc)["events"]
     wf("postmortem pick %s %s" % (inc, ",".join(e["seq"] for e in events if "prompt" in e or "sitrep" in e)))
+    check("region" not in wf("postmortem export %s --only public" % inc), "the public version has internal text")
+    wf("postmortem public-happened %s A region was lost." % inc)
+    wf("postmortem public-remedy %s We will run in three." % inc)
     wf("postmortem publish %s --status-site" % inc)
     wait_for("the action's date", lambda: c.call("PostmortemService/ListActions", overdue=True).get("actions"), 60, 0.5)
     check("Actions OVERDUE: 1" in wf("overview"), "the overview")

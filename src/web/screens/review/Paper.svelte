@@ -40,7 +40,7 @@
   const published = $derived(isPublic ? postmortem.onStatusSite : postmortem.state === PostmortemState.PUBLISHED);
   const publishedAt = $derived((isPublic && postmortem.publicPublishedAt) || postmortem.publishedAt);
   const changed = $derived(published && (status.tone === 'warn' || unsaved));
-  // The CLI and 0.2.0 can write one text for both versions.
+  // A post-mortem from 0.7.0 or earlier may have one text for both versions.
   const shared = $derived(!postmortem.separateVersions && !!(postmortem.whatHappened || postmortem.remedy));
   const publishable = $derived(decides && !missing.length && !isOpen(incident) && (!published || changed));
 
@@ -120,7 +120,7 @@
         <b>Skipped:</b> <bdi>{postmortem.waivedBecause}</bdi>
       {:else}
         <b>{missing.length ? 'Draft.' : 'Ready to publish.'}</b>
-        {isPublic ? 'Customers see this version once it is published.' : shared ? '' : 'This version never goes to the status page.'}
+        {isPublic ? 'Customers see this version once it is published.' : shared && postmortem.onStatusSite ? '' : 'This version never goes to the status page.'}
       {/if}
       {#if shared && !isPublic && postmortem.onStatusSite}The status page has the same text, but edits here stay internal.{/if}
       {#if missing.length && (published || due || isPublic)}Still to write: {missing.map(({ label }) => `“${label}”`).join(', ')}.

@@ -32,7 +32,7 @@ export function textsOf(read: () => Postmortem) {
       if (typed[part.field]?.text === stored(part)) discard(part);
   });
 
-  // Each save separates the versions, so that no script can put text from here on the status page.
+  // Until an upgrade from 0.7.0 is finished, only separateVersions keeps this text off the status page.
   async function send({ field, path }: Part) {
     const mine = typed[field];
     if (!mine) return;
