@@ -337,6 +337,7 @@ static int keep_login(struct step *s, struct wf_oidc_person *p, const char *name
     c.user = name;
     c.subject_hash = (ProtobufCBinaryData){sizeof subject, subject};
     c.email = wf_oidc_verified_email(s->o, p);
+    c.claimed_email = p->email ? p->email : "";
     c.display_name = s->o->create_users && p->display_name ? p->display_name : "";
     c.group_role = p->group_role;
     c.groups = p->groups;

@@ -283,7 +283,9 @@ static void take_profile(const json_t *claims, const Wf__Oidc *o, struct wf_aren
                          struct wf_oidc_person *p)
 {
     const json_t *groups = json_object_get(claims, groups_claim(o));
-    const char *name = text_of(claims, "name");
+    const char *name = text_of(claims, "name"), *email = text_of(claims, "email");
+    if (email && strlen(email) <= WF_CONTACT_ADDRESS_MAX)
+        p->email = wf_arena_text(a, email);
     if (name && strlen(name) <= WF_NAME_MAX)
         p->display_name = wf_arena_text(a, name);
     if ((json_is_array(groups) || json_is_string(groups)) && p->sent.n_groups == 0)

@@ -35,6 +35,7 @@ struct wf_oidc_person {
     const char *subject;
     const char *claim;        // the value of the one that the settings name; NULL: it is missing
     bool verified;            // email_verified, or xms_edov
+    const char *email;        // the claim "email", verified or not; or NULL
     const char *display_name; // the claim "name", or NULL
     Wf__OidcLogin sent;       // whether there were groups, and which
     Wf__Role group_role;      // the highest role of those groups

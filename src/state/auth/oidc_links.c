@@ -3,8 +3,10 @@
 
 #include <string.h>
 
+#include "base/text/words.h"
 #include "state/auth/grants.h"
 #include "state/auth/login_email.h"
+#include "state/auth/oidc.h"
 #include "state/auth/sent_groups.h"
 #include "state/core/actors.h"
 #include "state/core/db/rows.h"
@@ -92,6 +94,34 @@ static int check_former_link(struct wf_db *db, struct wf_arena *a, const Wf__Oid
     return WF_OK;
 }
 
+// True if it is the user's login email address, or one of their verified contact methods.
+static bool has_address(struct wf_db *db, struct wf_arena *a, const char *user, const char *address)
+{
+    return sqlite3_stricmp(wf_login_email_of(db, a, user).address, address) == 0 ||
+           wf_db_int(db, 0,
+                     "SELECT 1 FROM contacts WHERE user = ? AND channel = ? AND code = 0"
+                     " AND address = ? COLLATE NOCASE",
+                     "sis", user, (int64_t)WF__CHANNEL__EMAIL, address);
+}
+
+// Refuses an account that has the name of the user c->user, but only addresses that are not theirs.
+static int check_namesake(struct wf_db *db, struct wf_arena *a, const Wf__OidcSessionCommand *c,
+                          struct wf_err *err)
+{
+    const Wf__Oidc *o = wf_oidc_read(db, a, NULL);
+    const char *email = wf_text_or(c->email, c->claimed_email);
+    const char *claim = wf_arena_printf(a, "%s%s", c->user, o ? o->suffix : "");
+
+    if (!*email || !*wf_login_email_of(db, a, c->user).address ||
+        is_known_by_name(db, c->user, CURRENT) || has_address(db, a, c->user, email) ||
+        has_address(db, a, c->user, claim))
+        return WF_OK;
+    return wf_fail(err, WF_PERMISSION_DENIED,
+                   "the user %s has another login email address. Ask an admin to set %s as the "
+                   "login email address of your user, or to invite you with it",
+                   c->user, email);
+}
+
 int wf_oidc_match(struct wf_db *db, struct wf_arena *a, const Wf__OidcSessionCommand *c,
                   struct wf_oidc_match *out, struct wf_err *err)
 {
@@ -115,7 +145,8 @@ int wf_oidc_match(struct wf_db *db, struct wf_arena *a, const Wf__OidcSessionCom
                        "the user %s is linked to another account at the provider. If your account "
                        "there was recreated, ask an admin for a new invitation, and open its link",
                        out->user);
-    return WF_OK;
+    bool by_name = !*out->email_grant;
+    return by_name && wf_schema_version(db) >= WF_SCHEMA_9 ? check_namesake(db, a, c, err) : WF_OK;
 }
 
 bool wf_need_oidc_match(struct wf_op *op, const Wf__OidcSessionCommand *c,

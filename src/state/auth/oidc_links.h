@@ -6,7 +6,8 @@
 // 2. The user whom the claim names, if they have logged in under that name before.
 // 3. The user whose login email address the provider has verified, unless they have logged in under their own name
 //    with this issuer and claim.
-// 4. The user whom the claim names, who may not exist yet.
+// 4. The user whom the claim names, who may not exist yet. From schema 9, a user who has a login email address
+//    is found only if the account's address is one of theirs.
 //
 // A login that finds a user who is linked to another account is refused. A link by rule 3 counts only while the
 // user has that login email address, and it is not suspended. A removed user's account does not become a new user.

@@ -266,6 +266,67 @@ static void another_provider_finds_users_by_their_addresses(void **state)
     IS(sign_on(3, "tia", MISSING), "tia");
 }
 
+static void a_namesake_does_not_get_the_user(void **state)
+{
+    (void)state;
+    ok("ada", "set_login_email", "'user':'ada','email':'a.lovelace@example.org'");
+    ok("ada", "set_login_email", "'user':'sam','email':'sam@contractor.example'");
+    ok("ada", "set_login_email", "'user':'tia','email':'Tia@Example.org'");
+    set_oidc(",'create_users':true");
+    IS(sign_on(1, "ada", MISSING), "");
+    refused(&rig.w, "", "another login email address");
+    IS(sign_on(2, "a.lovelace", MISSING), "ada");
+    IS(sign_on(3, "sam", MISSING), "");
+    IS(sign_on(4, "tia", MISSING), "tia");
+
+    ok("ada", "invite_user",
+       "'secret_hash':" HASH
+       ",'request':{'name':'ada2','role':'ROLE_VIEWER','email':'ada@example.org'}",
+       ++secrets);
+    IS(sign_on(1, "ada", MISSING), "ada2");
+}
+
+static void a_verified_contact_method_shows_that_the_name_is_right(void **state)
+{
+    (void)state;
+    ok("ada", "set_login_email", "'user':'sam','email':'sam@home.example'");
+    ok("ada", "create_provider",
+       "'provider':{'name':'mail','channel':'CHANNEL_EMAIL','url':'smtp://mail.example',"
+       "'sender':'pager@example.org'}");
+    int id = (int)wf_state_last_seq(rig.w.s) + 1;
+    ok("sam", "create_contact",
+       "'code':123456,'request':{'contact':{'channel':'CHANNEL_EMAIL','address':'sam@example.org'}"
+       "}");
+    assert_non_null(next_message());
+    set_oidc("");
+    IS(sign_on(1, "sam", MISSING), "");
+    ok("sam", "verify_contact", "'contact_id':'con-%d','code':'123456'", id);
+    IS(sign_on(1, "sam", MISSING), "sam");
+}
+
+static int sign_on_by_username(int account, const char *email)
+{
+    return ask(NULL, "oidc_session",
+               "'secret_hash':" HASH ",'subject_hash':" HASH ",'browser':'Edge','revision':%d,"
+               "'user':'sam','claimed_email':'%s'",
+               ++secrets, account, (int)settings()->oidc->revision, email);
+}
+
+static void the_email_claim_tells_a_username_from_a_namesakes(void **state)
+{
+    (void)state;
+    ok("ada", "set_login_email", "'user':'sam','email':'sam.lee@example.org'");
+    set_oidc(",'claim':'preferred_username'");
+    assert_int_equal(sign_on_by_username(1, "sam.other@example.org"), WF_PERMISSION_DENIED);
+    assert_int_equal(sign_on_by_username(2, "Sam.Lee@example.org"), WF_OK);
+
+    // That login says nothing about who has the name at another provider.
+    ok("ada", "set_oidc",
+       "'oidc':{'issuer':'https://new.example','client_id':'c','claim':'preferred_username'}");
+    assert_int_equal(sign_on_by_username(3, "sam.other@example.org"), WF_PERMISSION_DENIED);
+    assert_int_equal(sign_on_by_username(4, ""), WF_OK);
+}
+
 // --- upgrading ----------------------------------------------------------------------------------
 
 static int open_at_schema_7(void **state)
@@ -317,6 +378,9 @@ int main(void)
         PAGING_TEST(a_removed_user_is_not_created_again_under_another_name),
         PAGING_TEST(a_suspended_address_leads_to_no_other_user),
         PAGING_TEST(another_provider_finds_users_by_their_addresses),
+        PAGING_TEST(a_namesake_does_not_get_the_user),
+        PAGING_TEST(a_verified_contact_method_shows_that_the_name_is_right),
+        PAGING_TEST(the_email_claim_tells_a_username_from_a_namesakes),
         cmocka_unit_test_setup_teardown(an_upgrade_keeps_the_mapping_and_the_identities,
                                         open_at_schema_7, rig_close),
     };
