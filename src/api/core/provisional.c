@@ -35,19 +35,21 @@ static char *text_to_sign(const char *secret, const char *node)
     return g_strdup_printf("login %.*s %s", SIGNED_LENGTH, secret, node);
 }
 
-bool wf_login_secret_draw(const char *purpose, const struct wf_api *issuer,
+bool wf_login_secret_draw(const char *purpose, const struct wf_api *api, bool provisional,
                           char secret[WF_LOGIN_SECRET_SIZE], uint8_t hash[WF_HASH_SIZE])
 {
-    if (!wf_secret_draw(stpcpy(secret, issuer ? WF_PROVISIONAL_PREFIX : "")))
+    if (!wf_secret_draw(stpcpy(secret, provisional ? WF_PROVISIONAL_PREFIX : "")))
         return false;
-    if (issuer && issuer->o.pager_key) {
-        g_autofree char *text = text_to_sign(secret, issuer->o.node);
+    if (!provisional) {
+        wf_token_stamp(api->o.pager_key, secret);
+    } else if (api->o.pager_key) {
+        g_autofree char *text = text_to_sign(secret, api->o.node);
         secret[SIGNED_LENGTH] = '.';
-        wf_page_token(issuer->o.pager_key, 1, text, secret + SIGNED_LENGTH + 1);
+        wf_page_token(api->o.pager_key, 1, text, secret + SIGNED_LENGTH + 1);
     }
     wf_secret_hash(purpose, secret, strlen(secret), hash);
-    if (issuer)
-        wf_provisional_bind(issuer->o.node, hash);
+    if (provisional)
+        wf_provisional_bind(api->o.node, hash);
     return true;
 }
 

@@ -13,10 +13,10 @@
 bool wf_is_provisional_secret(const void *secret, size_t len);
 // Turns the hash of such a secret into the stored hash, which only this node computes.
 void wf_provisional_bind(const char *node, uint8_t hash[WF_HASH_SIZE]);
-// Draws the secret of a "cookie" or a "link", and computes its stored hash. With an issuer, the secret is provisional
-// on that node. If the node has the encryption key, the secret ends with a signature over the node's name.
+// Draws the secret of a "cookie" or a "link", and computes its stored hash. If this node has the encryption key,
+// a provisional secret ends with a signature over the node's name, and any other with the cluster's stamp.
 enum { WF_LOGIN_SECRET_SIZE = sizeof WF_PROVISIONAL_PREFIX + WF_SECRET_TEXT + WF_PAGE_TOKEN_SIZE };
-bool wf_login_secret_draw(const char *purpose, const struct wf_api *issuer,
+bool wf_login_secret_draw(const char *purpose, const struct wf_api *api, bool provisional,
                           char secret[WF_LOGIN_SECRET_SIZE], uint8_t hash[WF_HASH_SIZE]);
 // True if the signature of a provisional secret shows that this member has issued it. It may have expired since.
 bool wf_provisional_is_from(const struct wf_api *api, struct wf_bytes secret, const char *member);

@@ -167,7 +167,7 @@ static int put_message(struct wf_visit *v, int status, const char *heading, cons
 }
 
 // Offers the same link at the member that sent the page without a quorum. A server that is cut off cannot tell who
-// sent any other page that it lacks, and offers all other members. False if there is none to offer.
+// sent any other genuine page that it lacks, and offers all other members. False if there is none to offer.
 static bool put_way_to_sender(struct wf_visit *v)
 {
     const char *token = v->parts[0], *lost = acts(v) ? "Your response was not recorded. " : "";
@@ -183,7 +183,7 @@ static bool put_way_to_sender(struct wf_visit *v)
                                "Respond there to stop its pages.",
                                lost, links.all[0].name);
     } else if (page != 0 && page < WF_PROVISIONAL) {
-        links = wf_servers_for_quorum(v->api, v->arena, path);
+        links = wf_servers_for_quorum(v->api, v->arena, token, path);
         heading = "Try again on another server";
         text = wf_arena_printf(v->arena,
                                "%sThis server is cut off from the cluster, and does not know this "

@@ -61,7 +61,7 @@ struct wf_login *wf_login_draw(struct wf_visit *v, bool provisional, struct wf_e
     struct wf_login *l = wf_arena_alloc(&v->http->arena, sizeof *l);
     char *browser = wf_arena_alloc(&v->http->arena, WF_BROWSER_NAME_SIZE);
     if (!l || !browser ||
-        !wf_login_secret_draw("cookie", provisional ? v->api : NULL, l->secret, l->hash)) {
+        !wf_login_secret_draw("cookie", v->api, provisional, l->secret, l->hash)) {
         wf_fail(err, WF_INTERNAL, "no secret could be drawn");
         return NULL;
     }
@@ -257,10 +257,9 @@ static int begin_with_email(struct wf_visit *v, struct wf_err *err)
     int rc = wf_browser_check(v->http->ex, true, err);
     if (rc != WF_OK || (rc = wf_login_choose_way(v, err)) != WF_OK)
         return rc;
-    const struct wf_api *issuer = v->alone ? v->api : NULL;
-    const char *base = issuer ? wf_state_link_base(issuer->reader, v->arena, issuer->o.node,
-                                                   WF_PROVISIONAL, origin)
-                              : origin;
+    const char *base = v->alone ? wf_state_link_base(v->api->reader, v->arena, v->api->o.node,
+                                                     WF_PROVISIONAL, origin)
+                                : origin;
     c.email = WF_HOST_ASCII(g_strstrip(wf_arena_text(v->arena, wf_login_param(v->http, "email"))));
     if (!strchr(c.email, '@') || strlen(c.email) > WF_CONTACT_ADDRESS_MAX ||
         !g_utf8_validate(c.email, -1, NULL))
@@ -270,7 +269,8 @@ static int begin_with_email(struct wf_visit *v, struct wf_err *err)
     if (!admit_email_request(v))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED,
                        "too many links were requested from your network; try again in a minute");
-    if ((rc = wf_login_link_generate_at(&link, issuer, base, next[1] ? next : "", err)) != WF_OK ||
+    if ((rc = wf_login_link_generate(&link, v->api, v->alone, base, next[1] ? next : "", err)) !=
+            WF_OK ||
         (rc = wf_login_link_encrypt(&link, v->api, err)) != WF_OK)
         return rc;
     c.secret_hash = (ProtobufCBinaryData){sizeof link.hash, link.hash};
@@ -320,8 +320,7 @@ static struct wf_server_links servers_for_link(struct wf_visit *v)
 
     if (wf_is_provisional_secret(secret.data, secret.len))
         return wf_servers_for_login(v->api, v->arena, secret, path);
-    return secret.len == WF_SECRET_TEXT ? wf_servers_for_quorum(v->api, v->arena, path)
-                                        : (struct wf_server_links){.n = 0};
+    return wf_servers_for_quorum(v->api, v->arena, v->parts[0], path);
 }
 
 // False if no other member can open the link.

@@ -54,7 +54,9 @@ struct wf_server_links wf_servers_for_login(struct wf_api *api, struct wf_arena 
 }
 
 struct wf_server_links wf_servers_for_quorum(struct wf_api *api, struct wf_arena *a,
-                                             const char *path)
+                                             const char *token, const char *path)
 {
-    return wf_quorum_is_lost(api) ? all_others(api, a, path) : (struct wf_server_links){.n = 0};
+    return wf_quorum_is_lost(api) && wf_token_is_stamped(api->o.pager_key, token)
+               ? all_others(api, a, path)
+               : (struct wf_server_links){.n = 0};
 }

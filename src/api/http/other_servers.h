@@ -16,8 +16,9 @@ struct wf_server_links wf_servers_for_page(struct wf_api *api, struct wf_arena *
 // For the secret of a provisional link or session that another member has issued.
 struct wf_server_links wf_servers_for_login(struct wf_api *api, struct wf_arena *a,
                                             struct wf_bytes secret, const char *path);
-// For a link that only a quorum can check: all other members, if this server has lost its quorum.
+// For a link that needs a quorum: all other members, if this server has lost its quorum, and the link's token or
+// secret has the cluster's stamp.
 struct wf_server_links wf_servers_for_quorum(struct wf_api *api, struct wf_arena *a,
-                                             const char *path);
+                                             const char *token, const char *path);
 
 #endif

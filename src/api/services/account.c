@@ -20,7 +20,7 @@ void wf_invite_user(struct wf_api *api, struct wf_call *call, const struct wf_pr
     struct wf_login_link link;
     struct wf_err err;
 
-    if (wf_login_link_generate(&link, origin, "/welcome", &err) != WF_OK ||
+    if (wf_login_link_generate(&link, api, false, origin, "/welcome", &err) != WF_OK ||
         (request.send_email && wf_login_link_encrypt(&link, api, &err) != WF_OK)) {
         wf_api_fail(api, call, &err);
         return;

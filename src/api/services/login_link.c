@@ -13,7 +13,9 @@
 #include "delivery/notify/login_email.h"
 #include "cluster/port/address.h"
 #include "proto/wire.h"
+#include "state/members/second_address.h"
 #include "state/members/settings.h"
+#include "state/paging/spool/page_origin.h"
 
 // Unsets a value from the cluster unless the state vouches for it. The snapshot may be a second behind the state.
 // The stored value may have capitals, or end with the default port.
@@ -83,12 +85,46 @@ static char *origin_at(const struct wf_api *api, const char *host, bool cleartex
     return g_strconcat("https://", host, NULL);
 }
 
+// Ignores ports, which tunnels and containers change.
+static bool is_host_of(const char *host, const char *address)
+{
+    const char *port = strrchr(address, ':');
+    g_autofree char *name = g_strndup(address, port ? (size_t)(port - address) : strlen(address));
+
+    return *name && wf_authority_is(host, name);
+}
+
+static bool is_member_host(const struct wf_api *api, const char *host)
+{
+    struct wf_member_url members[WF_MEMBERS_MAX];
+    struct wf_arena a;
+    bool found = is_host_of(host, api->o.advertise);
+
+    if (found || !wf_arena_try_sure(&a))
+        return found;
+    size_t n = wf_state_member_urls(api->reader, &a, members);
+    for (size_t i = 0; i < n && !found; i++)
+        found = is_host_of(host, members[i].url + strlen("https://")) ||
+                is_host_of(host, wf_state_second_address(api->reader, &a, members[i].name));
+    wf_arena_free(&a);
+    return found;
+}
+
+// The plain HTTP port serves the console only to loopback names.
+static bool is_own_host(const struct wf_api *api, const char *host, bool cleartext)
+{
+    return wf_is_loopback(host) ||
+           (!cleartext &&
+            (wf_authority_is(host, wf_settings_now()->public_name) || is_member_host(api, host)));
+}
+
 char *wf_console_origin(const struct wf_api *api, const struct wf_request *r)
 {
     const char *host = wf_login_host(r);
+    bool cleartext = host && wf_exchange_is_cleartext(r->ex);
 
-    return host ? origin_at(api, host, wf_exchange_is_cleartext(r->ex))
-                : wf_console_origin_trusted(api, r);
+    return host && is_own_host(api, host, cleartext) ? origin_at(api, host, cleartext)
+                                                     : origin_at(api, api->o.advertise, false);
 }
 
 bool wf_console_origin_is_configured(void)
@@ -106,21 +142,15 @@ char *wf_console_origin_trusted(const struct wf_api *api, const struct wf_reques
     return origin_at(api, cleartext ? http_listen : api->o.advertise, cleartext);
 }
 
-int wf_login_link_generate(struct wf_login_link *out, const char *origin, const char *next,
-                           struct wf_err *err)
-{
-    return wf_login_link_generate_at(out, NULL, origin, next, err);
-}
-
-int wf_login_link_generate_at(struct wf_login_link *out, const struct wf_api *issuer,
-                              const char *origin, const char *next, struct wf_err *err)
+int wf_login_link_generate(struct wf_login_link *out, const struct wf_api *api, bool provisional,
+                           const char *origin, const char *next, struct wf_err *err)
 {
     g_autofree char *escaped = g_uri_escape_string(next, "/", false);
     char secret[WF_LOGIN_SECRET_SIZE];
 
     out->encrypted_len = 0;
-    out->provisional = issuer != NULL;
-    if (!wf_login_secret_draw("link", issuer, secret, out->hash))
+    out->provisional = provisional;
+    if (!wf_login_secret_draw("link", api, provisional, secret, out->hash))
         return wf_fail(err, WF_INTERNAL, "cannot generate a secret");
     int n = snprintf(out->url, sizeof out->url, "%s/login/link/%s%s%s", origin, secret,
                      *next ? "?next=" : "", escaped);

@@ -7,8 +7,8 @@
 #include "api/core/context.h"
 #include "delivery/notify/key.h"
 
-// Returns the console's origin for an authenticated caller, whose Host header is used where the
-// configuration has no better name. Free it with g_free().
+// Returns the console's origin for an authenticated caller. Where the configuration has no better name, the Host
+// header is used if it names loopback or a member. Free it with g_free().
 char *wf_console_origin(const struct wf_api *api, const struct wf_request *r);
 // The same for an unauthenticated client, who must not choose where a link leads.
 char *wf_console_origin_trusted(const struct wf_api *api, const struct wf_request *r);
@@ -23,12 +23,9 @@ struct wf_login_link {
     bool provisional;
 };
 
-// next: the page that opens afterwards, or "".
-int wf_login_link_generate(struct wf_login_link *out, const char *origin, const char *next,
-                           struct wf_err *err);
-// The same for a provisional link, which only the issuer opens; NULL: an ordinary link.
-int wf_login_link_generate_at(struct wf_login_link *out, const struct wf_api *issuer,
-                              const char *origin, const char *next, struct wf_err *err);
+// next: the page that opens afterwards, or "". Only this node opens a provisional link.
+int wf_login_link_generate(struct wf_login_link *out, const struct wf_api *api, bool provisional,
+                           const char *origin, const char *next, struct wf_err *err);
 // Encrypts the URL for an email, and erases it.
 int wf_login_link_encrypt(struct wf_login_link *link, const struct wf_api *api, struct wf_err *err);
 

@@ -23,10 +23,10 @@ static int generate_link(struct wf_api *api, struct wf_call *call, struct wf_log
     struct wf_arena a;
 
     if (!wf_spools_login_link(api, WF__COMMAND__REQUEST_CREATE_SESSION, &r->base))
-        return wf_login_link_generate(link, origin, r->next, err);
+        return wf_login_link_generate(link, api, false, origin, r->next, err);
     wf_arena_init_sure(&a);
     const char *base = wf_state_link_base(api->reader, &a, api->o.node, WF_PROVISIONAL, origin);
-    int rc = wf_login_link_generate_at(link, api, base, r->next, err);
+    int rc = wf_login_link_generate(link, api, true, base, r->next, err);
     wf_arena_free(&a);
     return rc;
 }

@@ -29,7 +29,7 @@ void wf_standing_judge(const struct wf_standing *st, int64_t age, bool begun, st
         snprintf(v->reason, sizeof v->reason, "its log's disk is hung");
     else if (*s->missing)
         snprintf(v->reason, sizeof v->reason,
-                 "waiting for all initial members to connect: %s is missing", s->missing);
+                 "waiting for all initial members to connect: the log names who is missing");
     else if (!*v->leader)
         snprintf(v->reason, sizeof v->reason, "no leader is known");
     else if (s->stalled)

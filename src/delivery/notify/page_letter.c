@@ -30,6 +30,8 @@ struct wf_letter wf_page_letter(const struct wf_sender_options *o, struct wf_are
         d->provider->channel == WF__CHANNEL__SLACK && wf_slack_app_token(secret, NULL);
     if (o->key && (l.public_url || socket_mode))
         l.token = wf_page_token(o->key, d->page->number, d->page->key, token);
+    if (l.token && o->port->board->schema >= WF_SCHEMA_9) // older nodes refuse a stamped token
+        wf_token_stamp(o->key, token);
     const char *base = l.token && l.public_url ? wf_state_link_base(o->reader, a, o->node,
                                                                     d->page->number, l.public_url)
                                                : NULL;

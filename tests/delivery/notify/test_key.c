@@ -65,6 +65,23 @@ static void a_token_is_good_for_one_page(void **state)
     }
 }
 
+static void a_stamp_is_checked_without_the_page(void **state)
+{
+    (void)state;
+    struct wf_pager_key k = key_of(1), other = key_of(2);
+    char token[WF_PAGE_TOKEN_SIZE];
+    assert_false(wf_token_is_stamped(&k, wf_page_token(&k, 17, "key", token)));
+    wf_token_stamp(&k, token);
+    assert_true(wf_token_is_stamped(&k, token) && wf_page_token_ok(&k, token, "key"));
+    assert_false(wf_page_token_ok(&k, token, "key after a restore"));
+    assert_false(wf_token_is_stamped(&other, token) || wf_token_is_stamped(NULL, token));
+    assert_false(wf_token_is_stamped(&k, "") || wf_token_is_stamped(&k, "12345678"));
+    for (char *p = token; *p; *p++ ^= 1) {
+        *p ^= 1;
+        assert_false(wf_token_is_stamped(&k, token) || wf_page_token_ok(&k, token, "key"));
+    }
+}
+
 static void the_file_is_whole_and_private(void **state)
 {
     (void)state;
@@ -171,6 +188,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_secret_opens_only_with_its_key_and_name),
         cmocka_unit_test(a_token_is_good_for_one_page),
+        cmocka_unit_test(a_stamp_is_checked_without_the_page),
         cmocka_unit_test(a_new_key_takes_over_and_the_old_key_still_opens),
         cmocka_unit_test(an_export_gives_another_node_all_keys),
         cmocka_unit_test(the_file_is_whole_and_private),

@@ -139,10 +139,13 @@ with Pager() as c:
     wait_for("fra to check the session", lambda: bo.at(fra).me()["status"] != 503, 60)
     check(bo.me().get("provisional"), "the session on fra is lost: %s" % bo.me())
 
-    step("the server that is cut off leads the majority's links to the others")
+    step("the server that is cut off leads the majority's links to the others, and only if they are genuine")
     for path in ordinary[2], from_majority:
         answer = Browser(c, fra).page(path)
         check(offers(answer) == leads_to(path, iad, syd), answer.text)
+        for at in -1, -12:
+            answer = Browser(c, fra).page(path[:at] + ("A" if path[at] != "A" else "B") + path[at:][1:])
+            check(not any(text in answer.text for text in (iad.name, iad.address, syd.name, SECOND)), answer.text)
     answer = borrowed.at(fra).page("/login?why=ended")
     check(not ENDED.search(answer.text) and "does not know your session" in answer.text, answer.text)
 

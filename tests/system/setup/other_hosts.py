@@ -1,7 +1,9 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Under an unknown hostname, the plain HTTP port serves a valid integration key or token, and nothing else."""
+import http.client
 import json
+import ssl
 import urllib.parse
 
 from harness.lib import check, step
@@ -36,6 +38,31 @@ def log_in():
     cookie = "%s; __Host-%s" % (cookie, cookie)
     expect(200, LIST_ALERTS, "{}", Cookie=cookie, **own)
     return cookie
+
+
+def login_links(host, tls):
+    """Returns an invitation and a login link that an admin has requested under that hostname."""
+    links = []
+    for method, request in (("AccountService/InviteUser", dict(name="bo")),
+                            ("SessionService/CreateLoginLink", {})):
+        connection = (http.client.HTTPSConnection("127.0.0.1", server.port, context=ssl._create_unverified_context())
+                      if tls else http.client.HTTPConnection("127.0.0.1", server.http_port))
+        connection.request("POST", "/watchfire.v1." + method, json.dumps(request),
+                           {"Host": host, "Authorization": "Bearer " + admin, "Content-Type": "application/json"})
+        answer = json.load(connection.getresponse())
+        check("url" in answer, str(answer))
+        links.append(urllib.parse.urlsplit(answer["url"]))
+    return links
+
+
+def check_links():
+    step("a login link is built only from a hostname of the server")
+    server.cli("user", "set", "bo", "responder")
+    for tls in False, True:
+        for url in login_links(HOST, tls):
+            check(url.hostname in ("127.0.0.1", "localhost"), url.geturl())
+            expect(200, url.path, Host=url.netloc)
+    check({url.netloc for url in login_links("localhost:9000", False)} == {"localhost:9000"}, "a tunnel is ignored")
 
 
 def check_guard(scheme):
@@ -73,7 +100,9 @@ server.cli("policy", "create", "me", "--step", "admin 5m")
 server.cli("service", "create", "shop", "--policy", "me")
 key = server.cli("key", "create", "shop", "-q")
 token = server.cli("token", "create", "prometheus", "--role", "viewer", "-q")
+admin = server.cli("token", "create", "script", "--role", "admin", "-q")
 check_guard("http://")
+check_links()
 server.stop()
 server.start("--behind-proxy", "--public-url", "https://page.example")
 check_guard("https://")
