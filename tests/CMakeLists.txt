@@ -212,6 +212,7 @@ add_test(NAME lint.linters COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/test_new_fil
 add_test(NAME lint.links COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/links.py)
 add_test(NAME lint.runbooks COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/runbooks.py)
 add_test(NAME lint.marks COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/marks.py)
+add_test(NAME lint.person_state COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/person_state.py)
 add_test(NAME lint.spec COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/spec.py)
 add_test(NAME lint.versions COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/versions.py)
 add_test(NAME lint.workflows COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/workflows.sh)

@@ -26,7 +26,7 @@ BUGS = (
     (6, "state/paging/alerts/escalation.c", "    m->state = WF__ALERT_STATE__TRIGGERED;", ""),
     (7, "state/paging/rules/step_walk.c", "w->round < policy->repeats", "w->round <= policy->repeats"),
     (8, "state/paging/rules/policy.c", "wf_alerts_look(op, service)", ""),
-    (9, "state/paging/alerts/assignees.c", "p->needed = needed &&", "p->needed = 0 &&"),
+    (9, "state/paging/alerts/assignees.c", ".needed = needed &&", ".needed = 0 &&"),
     (10, "state/paging/alerts/assignees.c", "wf_waiting_drop(op, a, NULL)", ""),
     (11, "state/paging/alerts/responses.c", "snooze_ms > 0 ? snooze_ms : wf_service", "wf_service"),
     (12, "state/paging/rules/service.c", "? ends : at", "? at : at"),

@@ -33,7 +33,7 @@ PROGRAMS = ["test_state", "test_state_paging_faults", "test_state_model", "test_
 COMPANY_SEEDS = 25  # as in tests/api/company/kinds.c
 
 # compat.replay checks the rules of old schemas, and memory and work counts change no behaviour.
-LEFT_OUT = re.compile(r"WF_SCHEMA_|is_schema_|_is_on\(|WF_ASSERT|wf_arena_back|op->work|wf_db_done")
+LEFT_OUT = re.compile(r"WF_SCHEMA_|_schema_\d|WF_ASSERT|wf_arena_back|op->work|wf_db_done")
 STATEMENT = re.compile(r"^ {4,}(?!return\b|else\b|if\b|for\b|while\b|switch\b)"
                        r"(\*?[\w.>\[\]-]+(?:\(| [|+-]?= |\+\+;))", re.M)
 CONDITION = re.compile(r"\b(?:if \(|return )")

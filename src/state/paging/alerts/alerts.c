@@ -21,6 +21,7 @@
 #include "state/paging/alerts/command_handover.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/person_state.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/not_notified.h"
 #include "state/paging/delivery/notified.h"
@@ -140,11 +141,8 @@ static void set_back(Wf__Alert *m, int64_t by)
     move_back(m->held_at, by);
     move_back(m->escalates_at, by);
     move_back(m->ack_ends_at, by);
-    for (size_t i = 0; i < m->n_people; i++) {
-        move_back(m->people[i]->paged_at, by);
-        move_back(m->people[i]->rules_from, by);
-        move_back(m->people[i]->rules_done_at, by);
-    }
+    for (size_t i = 0; i < m->n_people; i++)
+        wf_person_set_back(m->people[i], by);
 }
 
 static bool read_row(struct wf_db *db, struct wf_arena *a, int64_t number, struct wf_alert *out)
@@ -239,15 +237,13 @@ Wf__PagedPerson *wf_alert_person(const Wf__Alert *m, const char *user)
 
 Wf__PagedPerson *wf_alert_add_person(struct wf_op *op, Wf__Alert *m, const char *user)
 {
-    Wf__PagedPerson *p = WF_NEW(op->arena, Wf__PagedPerson, wf__paged_person__init);
     const Wf__PagedPerson *old = wf_alert_person(m, user);
+    Wf__PagedPerson *p = wf_person_new(op->arena, user, old);
     size_t n = 0;
 
     for (size_t i = !old && m->n_people == wf_alert_people_max(op->s->schema); i < m->n_people; i++)
         if (m->people[i] != old)
             m->people[n++] = m->people[i];
-    p->user = user;
-    p->failing = old && old->failing && !old->earlier;
     if (n < m->n_people)
         m->people[n] = p;
     else
@@ -422,7 +418,7 @@ static void complete(struct wf_state_reader *r, Wf__Alert *a)
     wf_silence_fill(r->db, &r->arena, a, &(int64_t){WF_SILENCE_STEPS});
     for (size_t i = 0; i < a->n_people; i++)
         if (wf_alert_fate(r->db, &r->arena, a, a->people[i], 0) == WF_FATE_FAILED)
-            a->people[i]->unreachable = true;
+            wf_person_apply(a->people[i], WF_PERSON_ON_UNREACHABLE);
 }
 
 int wf_query_alert(struct wf_state_reader *r, const Wf__GetAlertRequest *q, ProtobufCMessage **out,

@@ -45,18 +45,17 @@ size_t wf_alert_come_to(struct wf_op *op, struct wf_alert *a, const struct wf_ch
         p->why = wf_page_reason_sentence(op->arena, c->why[i]);
         if (c->why[i] && wf_has_schema(op, WF_SCHEMA_7))
             p->reason = wf_page_reason_copy(op->arena, c->why[i]);
-        p->paged_at = wf_arena_time(op->arena, meant);
-        p->rules_done_at = a->m->shadow ? NULL : wf_arena_time(op->arena, meant - 1);
-        p->unreachable = !wf_contacts_have_rule(own->all, own->n, a->m->urgency);
-        p->needed = needed && !p->unreachable;
-        p->pending = !a->m->shadow && !p->unreachable;
+        bool has_contact = wf_contacts_have_rule(own->all, own->n, a->m->urgency);
+        wf_person_assign(op->arena, p,
+                         (struct wf_assignment){.at = meant,
+                                                .has_contact = has_contact,
+                                                .needed = needed && has_contact,
+                                                .simulated = a->m->shadow});
         // Starting the rules again would postpone the person's page with each step and repeat. A step from a spool
         // can be the earlier one.
         if (old && wf_has_schema(op, WF_SCHEMA_7) && wf_person_rules_from(old) <= meant &&
-            awaits_first_rule(op, a, old, own)) {
-            p->rules_from = old->rules_from ? old->rules_from : old->paged_at;
-            p->rules_done_at = old->rules_done_at;
-        }
+            awaits_first_rule(op, a, old, own))
+            wf_person_keep_rules(p, old);
         wf_alert_follows(op, a, p->user);
     }
     if (c->lacks)
@@ -114,7 +113,7 @@ static wf_unix_ms follow_rules(struct wf_op *op, const struct wf_alert *a, Wf__P
         wf_unix_ms at = wf_contact_next(c, a->m->urgency, paged, done, done < paged ? 0 : op->time);
         if (at <= op->time) {
             wf_waiting_add(op, c, a, p->why, at);
-            p->unreachable = p->earlier = p->pending = false;
+            wf_person_apply(p, WF_PERSON_ON_RULE_FIRED);
         }
         next = wf_earlier(next, wf_contact_next(c, a->m->urgency, paged, op->time, op->time));
     }
@@ -122,7 +121,7 @@ static wf_unix_ms follow_rules(struct wf_op *op, const struct wf_alert *a, Wf__P
         wf_due_by(op, WF_DUE_UNREACHED, wf_due_id(op, a->number), op->time);
     wf_arena_back(op->arena, mark);
     WF_ASSERT(next > op->time); // or the alert's timer would never rest
-    p->rules_done_at = wf_arena_time(op->arena, op->time);
+    wf_person_advance_rules(op->arena, p, op->time);
     return next;
 }
 
@@ -146,7 +145,7 @@ bool wf_alert_stop_unneeded(struct wf_op *op, const struct wf_alert *a)
         Wf__PagedPerson *p = a->m->people[i];
         if (p->needed || !p->rules_done_at)
             continue;
-        p->rules_done_at = NULL;
+        wf_person_apply(p, WF_PERSON_ON_STOP);
         if (!all)
             wf_waiting_drop(op, a, p->user);
     }
@@ -158,15 +157,14 @@ bool wf_alert_stop_unneeded(struct wf_op *op, const struct wf_alert *a)
 void wf_alert_stop_person(struct wf_op *op, const struct wf_alert *a, Wf__PagedPerson *p)
 {
     if (p) {
-        p->rules_done_at = NULL;
+        wf_person_apply(p, WF_PERSON_ON_STOP);
         wf_waiting_drop(op, a, p->user);
     }
 }
 
 void wf_alert_need_nobody(Wf__Alert *m)
 {
-    for (size_t i = 0; i < m->n_people; i++)
-        m->people[i]->needed = false;
+    wf_people_apply(m, WF_PERSON_ON_NOT_NEEDED);
 }
 
 void wf_alert_hush(struct wf_op *op, struct wf_alert *a)

@@ -16,6 +16,7 @@
 #include "state/paging/alerts/command_handover.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/muster.h"
+#include "state/paging/alerts/person_state.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/outbox.h"
 
@@ -207,10 +208,8 @@ void wf_commander_call_follow(struct wf_op *op, const struct wf_alert *a)
         return;
     }
     Wf__PagedPerson *p = wf_alert_person(call.m, inc->commander);
-    if (p && p->answer != WF__ANSWER__ACKNOWLEDGE) {
-        p->answer = WF__ANSWER__ACKNOWLEDGE;
-        p->answered_at = inc->roles[0]->taken_at;
-    }
+    if (p && p->answer != WF__ANSWER__ACKNOWLEDGE)
+        wf_person_respond(p, WF__ANSWER__ACKNOWLEDGE, inc->roles[0]->taken_at);
     by.name = inc->commander;
     by.kind = WF__ACTOR_KIND__USER;
     wf_alert_end(op, &call, &by,

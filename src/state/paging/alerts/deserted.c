@@ -35,7 +35,7 @@ enum {
 
 void wf_deserted_lose(struct wf_op *op, const struct wf_alert *a, Wf__PagedPerson *p)
 {
-    p->unreachable = true;
+    wf_person_apply(p, WF_PERSON_ON_UNREACHABLE);
     wf_due_by(op, WF_DUE_UNREACHED, wf_due_id(op, a->number), op->time);
     if (!p->earlier)
         wf_alert_note(
@@ -55,7 +55,7 @@ bool wf_deserted_recover(struct wf_op *op, struct wf_alert *a)
             continue;
         op->work++;
         if (wf_alert_fate(&op->s->db, op->arena, a->m, p, op->time) == WF_FATE_ARRIVED) {
-            p->failing = p->unreachable = false;
+            wf_person_apply(p, WF_PERSON_ON_PAGE_ARRIVED);
             any = true;
         }
     }
@@ -386,7 +386,7 @@ static bool end_failed_step(struct wf_op *op, struct wf_alert *a, bool providers
         !has_next_step(op, a, n_held > 0))
         return false;
     for (size_t i = 0; i < n_held; i++)
-        held[i]->rate_limited = true;
+        wf_person_apply(held[i], WF_PERSON_ON_RATE_LIMITED);
     const char *why = "the people of its step cannot be paged any more";
     if (n_held > 0)
         why = "a rate limit would hold its page past the end of the step";
@@ -429,8 +429,8 @@ void wf_deserted_unreached(struct wf_op *op, const char *number)
         enum wf_pages_fate fate =
             p->unreachable ? WF_FATE_OPEN : wf_alert_fate(&op->s->db, op->arena, a.m, p, op->time);
         if (fate == WF_FATE_FAILED || (fate == WF_FATE_FAILING && !p->failing)) {
-            p->failing = true;
-            p->unreachable = fate == WF_FATE_FAILED;
+            wf_person_apply(p, fate == WF_FATE_FAILED ? WF_PERSON_ON_PAGES_GIVEN_UP
+                                                      : WF_PERSON_ON_PAGES_FAILING);
             changed = true;
         }
     }
@@ -480,15 +480,27 @@ static int64_t first(struct wf_op *op, const char *service, int64_t bits)
     return 0;
 }
 
-// Returns the provider and the error of the last failed attempt of the alert's last page, or NULL. Pages that
-// could have woken somebody come before emails.
+// Returns the alert's last page to a phone, or else its last chat message, or 0.
+static int64_t loudest_page(struct wf_op *op, int64_t number)
+{
+    int64_t page = last_page_to_phone(op, number);
+
+    return page != 0 ? page : last_page(op, number, ~wf_channels_quiet());
+}
+
+// Chat counted as a phone at schema 7. Before that, no channel was preferred.
+static int64_t loudest_page_before_schema_8(struct wf_op *op, int64_t number)
+{
+    return wf_has_schema(op, WF_SCHEMA_7) ? last_page(op, number, ~wf_channels_quiet()) : 0;
+}
+
+// Returns the provider and the error of the last failed attempt of the alert's loudest page, or NULL.
 static const char *last_failure(struct wf_op *op, int64_t number)
 {
     struct wf_db *db = &op->s->db;
-    int64_t page = wf_has_schema(op, WF_SCHEMA_8) ? last_page_to_phone(op, number) : 0;
+    int64_t page = wf_has_schema(op, WF_SCHEMA_8) ? loudest_page(op, number)
+                                                  : loudest_page_before_schema_8(op, number);
 
-    if (page == 0 && wf_has_schema(op, WF_SCHEMA_7))
-        page = last_page(op, number, ~wf_channels_quiet());
     if (page == 0)
         page = wf_db_int(
             db, 0, "SELECT max(page) FROM told INDEXED BY told_alive WHERE alert = ? AND live", "i",

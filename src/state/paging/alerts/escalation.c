@@ -11,10 +11,11 @@
 #include "state/paging/alerts/group_answer.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/move.h"
+#include "state/paging/alerts/person_state.h"
 #include "state/paging/alerts/primary_step.h"
 #include "state/paging/alerts/returning.h"
 #include "state/paging/alerts/steps.h"
-#include "state/paging/delivery/overrun.h"
+#include "state/paging/delivery/held_before_schema_8.h"
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/ingest/episodes.h"
 #include "state/paging/ingest/late.h"
@@ -32,6 +33,19 @@ static wf_unix_ms time_or_never(const Google__Protobuf__Timestamp *t)
     return t ? wf_timestamp_ms(t) : INT64_MAX;
 }
 
+static void page_without_steps(struct wf_op *op, struct wf_alert *a, const Wf__Policy *policy,
+                               wf_unix_ms meant)
+{
+    struct wf_chosen admins = {0};
+
+    if (wf_deserted_unroutable(op, a, &admins))
+        wf_alert_come_to(op, a, &admins, false, meant);
+    else
+        wf_alert_note_at(op, a, WF__PAGER_ACTION__NOBODY, meant,
+                         policy->name[0] != '\0' ? "pages nobody: its policy has no steps"
+                                                 : "pages nobody: its service has no policy");
+}
+
 // Takes the step that is due, and those behind it until one reaches somebody.
 static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *policy)
 {
@@ -47,23 +61,13 @@ static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *po
     wf_alert_need_nobody(m);
     if (wf_alert_return(op, a, policy, meant))
         return;
-    struct wf_chosen admins = {0};
     bool has_paged = m->n_people > 0;
-    if (policy->n_steps == 0 && has_paged)
-        wf_overrun_step_taken(op, a);
-    if (policy->n_steps == 0 && wf_deserted_unroutable(op, a, &admins)) {
-        wf_alert_come_to(op, a, &admins, false, meant);
-        return;
-    }
-    if (policy->n_steps == 0) {
-        wf_alert_note_at(op, a, WF__PAGER_ACTION__NOBODY, meant,
-                         policy->name[0] != '\0' ? "pages nobody: its policy has no steps"
-                                                 : "pages nobody: its service has no policy");
-        return;
-    }
-    wf_steps_advance(op, a, policy, meant);
+    if (policy->n_steps > 0)
+        wf_steps_advance(op, a, policy, meant);
     if (has_paged)
-        wf_overrun_step_taken(op, a);
+        wf_schema_7_step_taken(op, a);
+    if (policy->n_steps == 0)
+        page_without_steps(op, a, policy, meant);
     if (m->signal->test)
         m->escalates_at = NULL;
 }
@@ -79,8 +83,7 @@ void wf_alert_reset_steps(struct wf_op *op, struct wf_alert *a, wf_unix_ms at)
     m->merged_into = "";
     m->step = m->round = 0;
     m->n_returns_to = 0;
-    for (size_t i = 0; i < m->n_people; i++)
-        m->people[i]->earlier = true;
+    wf_people_apply(m, WF_PERSON_ON_RESTART);
 }
 
 static void begin_again(struct wf_op *op, struct wf_alert *a, wf_unix_ms at, const char *why)
@@ -280,7 +283,7 @@ static wf_unix_ms follow_deserted(struct wf_op *op, struct wf_alert *a)
     if (c.n == 0)
         return again;
     wf_alert_come_to(op, a, &c, everybody, op->time);
-    wf_overrun_step_taken(op, a);
+    wf_schema_7_step_taken(op, a);
     return wf_earlier(again, wf_alert_follow_rules(op, a));
 }
 

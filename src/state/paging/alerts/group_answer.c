@@ -9,6 +9,7 @@
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/muster.h"
+#include "state/paging/alerts/person_state.h"
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/rules/leaders.h"
 
@@ -63,8 +64,7 @@ static void copy_person(struct wf_op *op, Wf__Alert *m, const Wf__Alert *leader,
     Wf__PagedPerson *p = wf_alert_add_person(op, m, from->user);
     p->why = from->why;
     p->reason = from->reason;
-    p->answer = from->answer;
-    p->answered_at = from->answered_at;
+    wf_person_respond(p, from->answer, from->answered_at);
 }
 
 static void copy_holders(struct wf_op *op, Wf__Alert *m, const Wf__Alert *leader)

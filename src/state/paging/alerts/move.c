@@ -12,6 +12,7 @@
 #include "state/paging/alerts/deserted.h"
 #include "state/paging/alerts/escalation_parts.h"
 #include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/person_state.h"
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/ingest/episodes.h"
@@ -70,8 +71,7 @@ static void stop_paging(struct wf_op *op, struct wf_alert *a)
 {
     Wf__Alert *m = a->m;
 
-    for (size_t i = 0; i < m->n_people; i++)
-        m->people[i]->relieved = true;
+    wf_people_apply(m, WF_PERSON_ON_RELIEVED);
     wf_alert_hush(op, a);
     wf_waiting_drop_updates(op, a);
     wf_deserted_forget(op, a);

@@ -320,7 +320,8 @@ static void add_called(struct wf_db *db, struct wf_arena *a, Wf__Alert *call,
             continue;
         p->why = why;
         p->reason = NULL;
-        p->unreachable = p->unreachable || wf_alert_fate(db, a, call, p, 0) == WF_FATE_FAILED;
+        if (!p->unreachable && wf_alert_fate(db, a, call, p, 0) == WF_FATE_FAILED)
+            wf_person_apply(p, WF_PERSON_ON_UNREACHABLE);
         b->called[b->n_called++] = p;
     }
 }

@@ -12,6 +12,7 @@
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/operators.h"
+#include "state/paging/alerts/person_state.h"
 
 // The rows of a service's alert. A call has one for each person who has answered.
 #define ACKNOWLEDGED ""
@@ -193,8 +194,7 @@ static void end_answer(struct wf_op *op, struct wf_alert *a, const char *by)
     if (!p || !p->answer)
         return;
     say_why(op, a, by, "answered");
-    p->answer = WF__ANSWER__UNSPECIFIED;
-    p->answered_at = NULL;
+    wf_person_respond(p, WF__ANSWER__UNSPECIFIED, NULL);
     m->acknowledged_by = "";
     for (size_t i = 0; i < m->n_people; i++) {
         p = m->people[i];

@@ -10,6 +10,7 @@
 #include "state/paging/alerts/group_answer.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/muster.h"
+#include "state/paging/alerts/person_state.h"
 #include "state/paging/alerts/primary_step.h"
 #include "state/paging/alerts/requests.h"
 #include "state/paging/alerts/returning.h"
@@ -116,7 +117,8 @@ static void pass_on(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, W
     a->m->n_returns_to = 0;
     if (p && a->service && wf_has_schema(op, WF_SCHEMA_4)) {
         a->escalated_by = p->user;
-        p->earlier = false; // otherwise an undeliverable alert would return to them at once
+        // Otherwise an undeliverable alert would return to them at once.
+        wf_person_apply(p, WF_PERSON_ON_ESCALATED);
     }
     if (a->service || a->m->escalates_at)
         a->m->escalates_at = wf_arena_time(op->arena, wf_when(op));
@@ -157,11 +159,8 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
         p = wf_alert_add_person(op, m, by->name);
     if (p && p->answer && answer == WF__ANSWER__RESOLVE)
         wf_request_report_now(op, m);
-    if (p) {
-        p->answer = answer;
-        p->answered_at = wf_arena_time(op->arena, wf_quieted_at(op, m));
-        p->needed = p->relieved = false;
-    }
+    if (p)
+        wf_person_respond(p, answer, wf_arena_time(op->arena, wf_quieted_at(op, m)));
     if (answer == WF__ANSWER__RESOLVE) {
         wf_alert_resolve_by(op, a, by);
         return true;
@@ -186,8 +185,7 @@ void wf_alert_give(struct wf_op *op, struct wf_alert *a, const struct wf_chosen 
 
     WF_ASSERT(a->service);
     wf_alert_note_by(op, a, op->actor, WF__PAGER_ACTION__REASSIGNED, "reassigned");
-    for (size_t i = 0; i < m->n_people; i++)
-        m->people[i]->relieved = true;
+    wf_people_apply(m, WF_PERSON_ON_RELIEVED);
     wf_alert_overrule_holds(op, m);
     wf_alert_hush(op, a);
     wf_waiting_drop_updates(op, a);

@@ -8,7 +8,7 @@
 #include "state/core/due.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/returning.h"
-#include "state/paging/delivery/overrun.h"
+#include "state/paging/delivery/held_before_schema_8.h"
 #include "state/paging/rules/memo.h"
 #include "state/paging/rules/step_walk.h"
 
@@ -46,7 +46,7 @@ void wf_steps_follow_spooled_page(struct wf_op *op, struct wf_alert *a, const ch
         m->escalates_at = wf_arena_time(op->arena, end);
         wf_unix_ms due = wf_due_at(&op->s->db, WF_DUE_ALERT, wf_due_id(op, a->number));
         wf_alert_store(op, a, due != 0 ? MIN(due, end) : end);
-        wf_overrun_step_shortened(op, a);
+        wf_schema_7_step_shortened(op, a);
     }
 }
 

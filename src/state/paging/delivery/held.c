@@ -5,7 +5,7 @@
 #include "state/core/due.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/delivery/contacts.h"
-#include "state/paging/delivery/held_review.h"
+#include "state/paging/delivery/held_before_schema_8.h"
 #include "state/paging/delivery/waiting.h"
 
 _Static_assert(WF__PAGE_KIND__ALERT == 1, "WF_HELD_EVENTS says so");
@@ -48,14 +48,5 @@ void wf_held_leave(struct wf_op *op, int64_t alert)
 {
     wf_db_run(&op->s->db, "INSERT OR IGNORE INTO ledger SELECT ?1, n FROM (" WF_HELD_EVENTS ")",
               "i", alert);
-    if (!wf_has_schema(op, WF_SCHEMA_7) || wf_held_review_is_on(op))
-        return;
-    // Limits depend on the services that wait. With one fewer, the others' pages may leave sooner.
-    wf_db_run(&op->s->db,
-              WF_DUE_INSERT "SELECT ?2, contact, ?3 FROM waiting w INDEXED BY waiting_alert"
-                            " WHERE alert = ?1 AND kind = 1 AND NOT EXISTS(SELECT 1 FROM waiting"
-                            " WHERE contact = w.contact AND kind = 1 AND may_pass = w.may_pass"
-                            " AND owner = w.owner AND alert <> ?1)" WF_DUE_SOONER,
-              "iii", alert, (int64_t)WF_DUE_CONTACT, op->time);
-    wf_due_count_rows(op);
+    wf_schema_7_alert_leaves(op, alert);
 }

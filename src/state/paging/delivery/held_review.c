@@ -20,7 +20,7 @@ static bool is_needed(struct wf_op *op)
 {
     struct wf_db *db = &op->s->db;
 
-    return wf_held_review_is_on(op) && !op->dry &&
+    return wf_has_schema(op, WF_SCHEMA_8) && !op->dry &&
            wf_db_int(db, 0, "SELECT 1 FROM marks WHERE kind = ?", "i", (int64_t)WF_MARK_HELD) &&
            wf_due_at(db, WF_DUE_HELD, "") == 0;
 }

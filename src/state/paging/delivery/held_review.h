@@ -9,12 +9,6 @@
 
 #include "state/core/machine.h"
 
-// Before the pass, each change asked for its own review. Those calls remain only to replay old logs.
-static inline bool wf_held_review_is_on(const struct wf_op *op)
-{
-    return wf_has_schema(op, WF_SCHEMA_8);
-}
-
 // Schedules the pass if any page is held: at once, or a few seconds later during a storm.
 void wf_held_review_soon(struct wf_op *op);
 // The same, but outside a storm it begins in this entry, so that what it releases needs no further entry.

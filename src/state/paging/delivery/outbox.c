@@ -22,7 +22,7 @@
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/condition.h"
 #include "state/paging/delivery/contacts.h"
-#include "state/paging/delivery/held_review.h"
+#include "state/paging/delivery/held_before_schema_8.h"
 #include "state/paging/delivery/notices.h"
 #include "state/paging/delivery/page_about.h"
 #include "state/paging/delivery/provider.h"
@@ -60,8 +60,7 @@ void wf_outbox_store(struct wf_op *op, const Wf__Page *p)
 
     wf_db_run(&op->s->db, "UPDATE pages SET doc = ? WHERE id = ?", "bi", doc.data, doc.len,
               (int64_t)p->number);
-    if (p->kind == WF__PAGE_KIND__ALERT && wf_has_schema(op, WF_SCHEMA_4) && wf_way_lost(p))
-        wf_waiting_page_failed(op, p);
+    wf_before_schema_8_page_stored(op, p);
     wf_call_link_watch(op, p);
     if (p->customers_incident != 0)
         wf_due_by(op, WF_DUE_CUSTOMERS,
@@ -576,13 +575,28 @@ static void plan_retry(struct wf_op *op, const Wf__Page *p, Wf__Attempt *t,
         t->ends_turn = true;
 }
 
+// True if the failure concerns only this recipient, for now or for good.
+static bool is_recipients_fault(const Wf__OutcomeCommand *c)
+{
+    return c->recipient_specific &&
+           (c->outcome == WF__OUTCOME__REFUSED || c->outcome == WF__OUTCOME__BUSY);
+}
+
+// A temporary failure counted only at schema 7, and only for email.
+static bool is_recipients_fault_before_schema_8(const struct wf_op *op, const Wf__Page *p,
+                                                const Wf__OutcomeCommand *c)
+{
+    return is_recipients_fault(c) &&
+           (c->outcome == WF__OUTCOME__REFUSED ||
+            (p->channel == WF__CHANNEL__EMAIL && wf_has_schema(op, WF_SCHEMA_7)));
+}
+
 // Applies the details that outcomes have since schema 3. True if the provider is not to blame.
 static bool apply_details(struct wf_op *op, Wf__Page *p, Wf__Attempt *t,
                           const Wf__OutcomeCommand *c)
 {
-    int since = p->channel == WF__CHANNEL__EMAIL ? WF_SCHEMA_7 : WF_SCHEMA_8;
-    bool temporary = c->outcome == WF__OUTCOME__BUSY && wf_has_schema(op, since);
-    bool recipient = c->recipient_specific && (c->outcome == WF__OUTCOME__REFUSED || temporary);
+    bool recipient = wf_has_schema(op, WF_SCHEMA_8) ? is_recipients_fault(c)
+                                                    : is_recipients_fault_before_schema_8(op, p, c);
 
     if (!wf_has_schema(op, p->news ? WF_SCHEMA_5 : WF_SCHEMA_3))
         return false;
@@ -766,8 +780,5 @@ void wf_outbox_look_at_contact(struct wf_op *op, int64_t contact)
                              "SELECT page FROM outbox WHERE page > ? AND contact = ? ORDER BY page",
                              "ii", page, contact)) != 0)
         wf_outbox_look(op, page);
-    // What a rate limit holds may never leave now, and its step must learn that at once.
-    if (wf_has_schema(op, WF_SCHEMA_7) && !wf_held_review_is_on(op) &&
-        wf_mark(&op->s->db, WF_MARK_HELD, wf_due_id(op, contact), "") != 0)
-        wf_due_by(op, WF_DUE_CONTACT, wf_due_id(op, contact), op->time);
+    wf_schema_7_contact_changed(op, contact);
 }

@@ -13,7 +13,7 @@
 #include "state/paging/alerts/deserted.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/delivery/contacts.h"
-#include "state/paging/delivery/held_review.h"
+#include "state/paging/delivery/held_before_schema_8.h"
 #include "state/paging/delivery/lanes.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/slices.h"
@@ -213,7 +213,7 @@ bool wf_overrun_holds(struct wf_op *op, const struct wf_alert *a, const Wf__Page
            !(is_critical(a) && may_exceed_at(op, p->user) <= op->time);
 }
 
-static void set_ends(struct wf_op *op, int64_t alert, int64_t contact, wf_unix_ms ends_at)
+void wf_overrun_set_ends(struct wf_op *op, int64_t alert, int64_t contact, wf_unix_ms ends_at)
 {
     wf_db_run(&op->s->db,
               "UPDATE waiting INDEXED BY waiting_alert SET ends_at = ?"
@@ -259,11 +259,6 @@ void wf_overrun_renew(struct wf_op *op, int64_t alert)
     op->work += 1 + (unsigned)(a.m->n_people * WF_DUE_STEP / WF_ENTRY_PEOPLE);
 }
 
-static bool is_schema_7(const struct wf_op *op)
-{
-    return wf_has_schema(op, WF_SCHEMA_7) && !wf_held_review_is_on(op);
-}
-
 static void decide(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPerson *p)
 {
     wf_unix_ms deadline = wf_overrun_deadline(op, a, p->user);
@@ -275,12 +270,7 @@ static void decide(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPe
         const Wf__Contact *c = wf_memo_contact(op, wf_due_id(op, w->contact));
         if (c && w->may_pass && is_overrun(w, deadline))
             wf_waiting_pass_on_held(op, c);
-        else if (!wf_held_review_is_on(op) && w->ends_at == 0 && w->until <= deadline)
-            set_ends(op, a->number, w->contact, deadline);
-        if (w->ends_at > deadline && is_schema_7(op)) {
-            set_ends(op, a->number, w->contact, deadline);
-            wf_due_by(op, WF_DUE_CONTACT, wf_due_id(op, w->contact), op->time);
-        }
+        wf_before_schema_8_renew_row(op, a->number, w->contact, w->ends_at, w->until, deadline);
     }
     read_waits(op, a->number, p->user, &waits);
     const struct wait *held = all_overrun(&waits, deadline);
@@ -291,54 +281,8 @@ static void decide(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPe
         wf_due_by(op, WF_DUE_OVERRUN, wf_due_id(op, a->number), allowed);
         return;
     }
-    set_ends(op, a->number, held->contact, EXCEED);
+    wf_overrun_set_ends(op, a->number, held->contact, EXCEED);
     wf_due_by(op, WF_DUE_CONTACT, wf_due_id(op, held->contact), op->time);
-}
-
-// --- only for logs of schema 7 ---
-
-void wf_overrun_step_taken(struct wf_op *op, const struct wf_alert *a)
-{
-    if (is_schema_7(op) &&
-        wf_db_int(&op->s->db, 0,
-                  "SELECT 1 FROM waiting INDEXED BY waiting_alert"
-                  " WHERE alert = ? AND kind = 1 AND (ends_at > ? OR ends_at = 0)",
-                  "ii", a->number, MAX(op->time, wf_timestamp_ms(a->m->escalates_at))))
-        wf_due_by(op, WF_DUE_OVERRUN, wf_due_id(op, a->number), op->time);
-}
-
-#define ENDING_LATER " WHERE alert = ?1 AND kind = 1 AND ends_at > ?2"
-
-void wf_overrun_step_shortened(struct wf_op *op, const struct wf_alert *a)
-{
-    struct wf_db *db = &op->s->db;
-    wf_unix_ms end = wf_timestamp_ms(a->m->escalates_at);
-
-    if (!is_schema_7(op))
-        return;
-    wf_db_run(
-        db,
-        WF_DUE_INSERT
-        "SELECT ?3, contact, ?4 FROM waiting INDEXED BY waiting_alert" ENDING_LATER WF_DUE_SOONER,
-        "iiii", a->number, end, (int64_t)WF_DUE_CONTACT, op->time);
-    wf_due_count_rows(op);
-    wf_db_run(db, "UPDATE waiting INDEXED BY waiting_alert SET ends_at = ?2" ENDING_LATER, "ii",
-              a->number, end);
-}
-
-void wf_overrun_page_failed(struct wf_op *op, const Wf__Page *p)
-{
-    if (!is_schema_7(op))
-        return;
-    wf_db_run(
-        &op->s->db,
-        WF_DUE_INSERT
-        "SELECT ?, alert, ? FROM told t WHERE page = ? AND live AND rank < ? AND EXISTS(SELECT 1"
-        " FROM waiting w INDEXED BY waiting_alert CROSS JOIN contacts c ON c.id = w.contact"
-        " WHERE w.alert = t.alert AND w.kind = 1 AND ends_at = 0 AND user = ?)" WF_DUE_SOONER,
-        "iiiis", (int64_t)WF_DUE_OVERRUN, op->time, (int64_t)p->number, (int64_t)WF_RANK_LOW,
-        p->user);
-    wf_due_count_rows(op);
 }
 
 // --- timers ---

@@ -16,18 +16,12 @@
 // Returns the first value of `ends_at` for a page to that user.
 wf_unix_ms wf_overrun_deadline(const struct wf_op *op, const struct wf_alert *a, const char *user);
 
-// Gives the alert's rows that value again, unless they are to exceed the limit. They may also be passed on again if
-// their person has a new contact method.
-void wf_overrun_renew(struct wf_op *op, int64_t alert);
+// Sets `ends_at` in the alert's row for that contact method.
+void wf_overrun_set_ends(struct wf_op *op, int64_t alert, int64_t contact, wf_unix_ms ends_at);
 
-// These three act only at schema 7. Later, state/paging/delivery/held_review.h does their work.
-// Call after an alert has left a step. Pages that a limit still holds are then judged by the end of the new step.
-void wf_overrun_step_taken(struct wf_op *op, const struct wf_alert *a);
-// Call after a merge has moved the end of the step forward. This judges nobody yet, because the outcomes of spooled
-// pages may still follow: only a contact method that is really held asks the alert.
-void wf_overrun_step_shortened(struct wf_op *op, const struct wf_alert *a);
-// Call when the page fails over. Its person may now depend on what a limit holds for another contact method.
-void wf_overrun_page_failed(struct wf_op *op, const Wf__Page *p);
+// Gives the alert's rows their first value again, unless they are to exceed the limit. They may also be passed on
+// again if their person has a new contact method.
+void wf_overrun_renew(struct wf_op *op, int64_t alert);
 
 // A rate limit holds the contact method until then. Returns true if its next page exceeds the limit.
 bool wf_overrun_limited(struct wf_op *op, const Wf__Contact *c, wf_unix_ms until);

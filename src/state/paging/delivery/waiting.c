@@ -15,7 +15,7 @@
 #include "state/paging/alerts/owners.h"
 #include "state/paging/delivery/answered.h"
 #include "state/paging/delivery/contacts.h"
-#include "state/paging/delivery/held_review.h"
+#include "state/paging/delivery/held_before_schema_8.h"
 #include "state/paging/delivery/lanes.h"
 #include "state/paging/delivery/low_urgency.h"
 #include "state/paging/delivery/notified.h"
@@ -91,6 +91,18 @@ static bool joins_others(struct wf_op *op, int64_t contact, const char *owner,
     return joins;
 }
 
+// The table had no column for the deadline.
+static void add_before_schema_4(struct wf_op *op, int64_t contact, Wf__PageKind kind,
+                                enum passing may_pass, const char *owner, const struct wf_alert *a,
+                                const char *text, wf_unix_ms meant)
+{
+    wf_db_run(&op->s->db,
+              "INSERT INTO waiting VALUES(?1, ?2, ?8, ?3, ?4, ?5, ?6, ?6, ?7)"
+              " ON CONFLICT DO UPDATE SET rank = ?5, since = ?6, text = ?7, may_pass = ?8",
+              "iisiiisi", contact, (int64_t)kind, owner, a->number, wf_waiting_rank(a->m), meant,
+              text, (int64_t)may_pass);
+}
+
 static void add(struct wf_op *op, int64_t contact, Wf__PageKind kind, const struct wf_alert *a,
                 const char *text, wf_unix_ms meant, wf_unix_ms deadline)
 {
@@ -110,11 +122,7 @@ static void add(struct wf_op *op, int64_t contact, Wf__PageKind kind, const stru
         wf_db_insert(&op->s->db, &row, contact, (int64_t)kind, (int64_t)may_pass, owner, a->number,
                      wf_waiting_rank(a->m), meant, meant, text, deadline);
     else
-        wf_db_run(&op->s->db,
-                  "INSERT INTO waiting VALUES(?1, ?2, ?8, ?3, ?4, ?5, ?6, ?6, ?7)"
-                  " ON CONFLICT DO UPDATE SET rank = ?5, since = ?6, text = ?7, may_pass = ?8",
-                  "iisiiisi", contact, (int64_t)kind, owner, a->number, wf_waiting_rank(a->m),
-                  meant, text, (int64_t)may_pass);
+        add_before_schema_4(op, contact, kind, may_pass, owner, a, text, meant);
     if (!joins)
         look(op, contact);
 }
@@ -311,16 +319,7 @@ static void pass_on_urgent(struct wf_op *op, const Wf__Page *page)
                   (int64_t)wf_has_schema(op, WF_SCHEMA_7));
         if (wf_due_count_rows(op) > 0)
             look(op, next[i]);
-        if (!wf_has_schema(op, WF_SCHEMA_4) || wf_held_review_is_on(op))
-            continue;
-        // The person now depends on what waited there already.
-        wf_db_run(
-            &op->s->db,
-            "UPDATE waiting INDEXED BY waiting_alert SET ends_at = 1 WHERE contact = ? AND kind = 1"
-            " AND ends_at = 0 AND alert IN (SELECT alert FROM told WHERE page = ? AND live)",
-            "ii", next[i], (int64_t)page->number);
-        if (wf_due_count_rows(op) > 0)
-            look(op, next[i]);
+        wf_before_schema_8_passed_to(op, page, next[i]);
     }
 }
 
@@ -344,7 +343,7 @@ void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page)
 {
     wf_slices_before_page(op, page);
     pass_on_urgent(op, page);
-    wf_overrun_page_failed(op, page);
+    wf_schema_7_page_failed(op, page);
     if (!wf_has_schema(op, WF_SCHEMA_5) ||
         !wf_db_int(&op->s->db, 0, "SELECT 1 FROM told WHERE page = ? AND rank > ?", "ii",
                    (int64_t)page->number, (int64_t)LOW))
@@ -475,14 +474,6 @@ static struct wf_sent sent_to(struct wf_op *op, const Wf__Contact *c, enum count
     }
     wf_db_done(q);
     return wf_answered_since(op, c->user, (struct wf_sent){at, n});
-}
-
-void wf_waiting_page_failed(struct wf_op *op, const Wf__Page *page)
-{
-    const char *contact = wf_due_id(op, (int64_t)page->contact);
-
-    if (!wf_held_review_is_on(op) && wf_mark(&op->s->db, WF_MARK_LIMITED, contact, "") != 0)
-        look(op, (int64_t)page->contact);
 }
 
 // Begins a query for the first owner behind ?2 of whom an alert waits for the contact ?1.

@@ -48,9 +48,6 @@ void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page);
 // The same for urgent alerts that wait for a contact, which is held back. See also wf_reroute_lost_contact().
 void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c);
 
-// The page cannot have arrived so far. What waits behind it may leave.
-void wf_waiting_page_failed(struct wf_op *op, const Wf__Page *page);
-
 // Returns an alert's place among those of a page: the least is the worst.
 int64_t wf_waiting_rank(const Wf__Alert *m);
 

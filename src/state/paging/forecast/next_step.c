@@ -7,6 +7,7 @@
 #include "state/core/db/schema.h"
 #include "state/core/resources/things.h"
 #include "state/paging/alerts/deserted.h"
+#include "state/paging/alerts/person_state.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/waking.h"
 #include "state/paging/forecast/forecast.h"
@@ -73,8 +74,9 @@ static Wf__PagedPerson *after_retry(const struct wf_step_walk *w, const struct p
         return person;
     Wf__PagedPerson *copy = wf_arena_alloc(w->arena, sizeof *copy);
     *copy = *person;
-    copy->failing = wf_alert_fate(w->db, w->arena, p->alert, person, w->at) != WF_FATE_ARRIVED &&
-                    (p->user || !wf_can_be_paged(wf_reach_of(p->f, person->user, w->urgency)));
+    if (wf_alert_fate(w->db, w->arena, p->alert, person, w->at) == WF_FATE_ARRIVED ||
+        (!p->user && wf_can_be_paged(wf_reach_of(p->f, person->user, w->urgency))))
+        wf_person_apply(copy, WF_PERSON_ON_PAGE_ARRIVED);
     return copy;
 }
 
@@ -96,14 +98,16 @@ static bool is_undeliverable(const struct wf_step_walk *w, const struct preview 
             after.people[after.n_people++] = after_retry(w, p, p->alert->people[i]);
     for (size_t k = 0; k < G_N_ELEMENTS(lists); k++)
         for (size_t i = 0; i < lists[k]->n; i++) {
-            Wf__PagedPerson *person = wf_arena_message(w->arena, &wf__paged_person__descriptor);
-            person->user = lists[k]->user[i];
-            Wf__PagedPerson *old = wf_alert_person(p->alert, person->user);
-            // Whoever has failed counts again only once a page has arrived.
-            person->failing = old && !old->earlier && after_retry(w, p, old)->failing;
+            Wf__PagedPerson *old = wf_alert_person(p->alert, lists[k]->user[i]);
+            Wf__PagedPerson *person =
+                wf_person_new(w->arena, lists[k]->user[i], old ? after_retry(w, p, old) : NULL);
+            bool paged = lists[k] == &p->next.paged;
             person->reason = (Wf__PageReason *)lists[k]->why[i];
-            person->paged_at = person->rules_done_at = wf_arena_time(w->arena, w->at);
-            person->unreachable = lists[k] == &p->next.skipped;
+            wf_person_assign(w->arena, person,
+                             (struct wf_assignment){.at = w->at, .has_contact = paged});
+            if (paged)
+                wf_person_apply(person, WF_PERSON_ON_RULE_FIRED);
+            wf_person_advance_rules(w->arena, person, w->at);
             after.people[after.n_people++] = person;
         }
     return !wf_alert_reaches_somebody(w->db, w->arena, &after);

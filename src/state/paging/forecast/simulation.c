@@ -9,6 +9,7 @@
 #include "state/core/queries/reader.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
+#include "state/paging/alerts/person_state.h"
 #include "state/paging/forecast/forecast.h"
 #include "state/paging/rules/holds.h"
 #include "state/paging/rules/risks.h"
@@ -120,9 +121,11 @@ static Wf__PagedPerson *person_of(struct wf_arena *a, const struct wf_forecast *
     person->user = wf_arena_text(a, r->user);
     person->reason = wf_page_reason_copy(a, p->why);
     person->why = wf_page_reason_sentence(a, p->why);
-    person->paged_at = wf_arena_time(a, p->at);
-    person->needed = x->policy->steps[p->step]->everybody;
-    person->unreachable = !wf_is_reached(r);
+    wf_person_assign(a, person,
+                     (struct wf_assignment){.at = p->at,
+                                            .has_contact = wf_is_reached(r),
+                                            .needed = x->policy->steps[p->step]->everybody,
+                                            .simulated = true});
     page->wakes = r->level == WF_REACH_WOKEN;
     if (wf_is_reached(r)) {
         page->channel = r->channel;

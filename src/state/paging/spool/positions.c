@@ -9,6 +9,7 @@
 #include "state/core/due.h"
 #include "state/core/queries/reader.h"
 #include "state/paging/alerts/escalation.h"
+#include "state/paging/alerts/person_state.h"
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/ingest/episodes.h"
 #include "state/paging/spool/alone.h"
@@ -237,12 +238,12 @@ static bool backdate_step(struct wf_op *op, struct wf_alert *a, wf_unix_ms began
         Wf__PagedPerson *p = a->m->people[i];
         if (!p->rules_done_at || wf_timestamp_ms(p->paged_at) != taken || has_page_since(op, a, p))
             continue;
-        p->paged_at = wf_arena_time(op->arena, began);
+        wf_person_backdate(op->arena, p, began);
         if (p->rules_from) // their rules have been running since an earlier step
             continue;
-        p->rules_done_at = NULL;
+        wf_person_apply(p, WF_PERSON_ON_STOP);
         wf_waiting_drop(op, a, p->user);
-        p->rules_done_at = wf_arena_time(op->arena, began - 1);
+        wf_person_advance_rules(op->arena, p, began - 1);
         any = true;
     }
     return any;
