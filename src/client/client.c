@@ -226,7 +226,8 @@ int wf_client_new_with(struct wf_client **out, struct uv_loop_s *loop,
         return rc;
     }
     c->messages = messages;
-    snprintf(c->schema_version, sizeof c->schema_version, "%d", wf_program_schema(messages));
+    snprintf(c->schema_version, sizeof c->schema_version, "%d",
+             wf_program_schema(c->schema, messages));
     c->owns_loop = !loop;
     c->loop = loop ? loop : &c->own_loop;
     *out = c;

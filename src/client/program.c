@@ -7,6 +7,7 @@
 #include "base/version.h"
 #include "proto/downgrade.h"
 #include "net/rpc/client_codec.h"
+#include "net/rpc/schema.h"
 
 // A new member must make the struct longer. It must not use padding at the end, because that
 // padding has arbitrary content in older programs.
@@ -56,20 +57,24 @@ const ProtobufCMessageDescriptor *wf_program_type(const ProtobufCMessageDescript
     return *messages;
 }
 
-int wf_program_schema(const ProtobufCMessageDescriptor *const *messages)
+int wf_program_schema(const struct wf_schema *own,
+                      const ProtobufCMessageDescriptor *const *messages)
 {
     static const char package[] = "watchfire.v1.";
-    int newest = WF_SCHEMA_2;
-    for (; *messages && newest < WF_SCHEMA_VERSION; messages++) {
-        const ProtobufCMessageDescriptor *d = *messages;
-        if (strncmp(d->name, package, sizeof package - 1) != 0)
+    int known = WF_SCHEMA_VERSION;
+    for (; *messages; messages++) {
+        const struct wf_type *type = wf_schema_find(own, (*messages)->name);
+        if (!type || strncmp(type->c->name, package, sizeof package - 1) != 0)
             continue;
-        for (unsigned i = 0; i < d->n_fields; i++) {
-            int since = wf_proto_since(d->name, d->fields[i].id);
-            newest = since > newest ? since : newest;
+        for (unsigned i = 0; i < type->c->n_fields; i++) {
+            unsigned id = type->c->fields[i].id;
+            if (protobuf_c_message_descriptor_get_field(*messages, id))
+                continue;
+            int before = wf_proto_since(type->c->name, id) - 1;
+            known = before < known ? before : known;
         }
     }
-    return newest;
+    return known;
 }
 
 ProtobufCMessage *wf_program_message(const ProtobufCMessageDescriptor *const *messages,

@@ -22,8 +22,12 @@ void wf_program_error(struct wf_client_error *to, struct wf_client_error *from);
 const ProtobufCMessageDescriptor *wf_program_type(const ProtobufCMessageDescriptor *const *messages,
                                                   const char *name);
 
-// Returns the schema version of the newest field that the program knows.
-int wf_program_schema(const ProtobufCMessageDescriptor *const *messages);
+struct wf_schema;
+
+// Returns the newest schema version for which the program's types have all fields. own describes the library's types.
+// A program that lists only some types is therefore not taken for an old program.
+int wf_program_schema(const struct wf_schema *own,
+                      const ProtobufCMessageDescriptor *const *messages);
 
 // Convert a message to the program's layout. Frees message, which may be NULL, or returns it.
 // Returns NULL if message is NULL, if the program does not know its type, or if out of memory.

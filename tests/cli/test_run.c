@@ -466,6 +466,8 @@ static void destruction_asks_first(void **state)
     (void)state;
     assert_int_equal(RUN(NULL, "user", "remove", "chris"), WF_CLI_EXIT_USAGE);
     assert_string_equal(errors, "(without --successor, what this user created is suspended)\n"
+                                "(the consequences of this change are unknown: there is no method "
+                                "/watchfire.v1.PreviewService/PreviewChanges)\n"
                                 "chris will lose all access, and their tokens will be revoked\n"
                                 "watchfire: nothing was changed: there is no terminal to ask; "
                                 "repeat it with -y\n");

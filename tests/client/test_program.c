@@ -151,10 +151,18 @@ static void a_programs_schema_follows_its_own_descriptors(void **state)
     (void)state;
     ProtobufCMessageDescriptor layer = *wf_program_type(wf_client_messages, "watchfire.v1.Layer");
     const ProtobufCMessageDescriptor *const known[] = {&layer, NULL};
-    layer.n_fields = 9; // up to time_zone
-    assert_int_equal(wf_program_schema(known), WF_SCHEMA_4);
-    layer.n_fields--;
-    assert_int_equal(wf_program_schema(known), WF_SCHEMA_2);
+    const struct wf_schema_source source = wf_schema_embedded();
+    struct wf_schema *own;
+    struct wf_err err;
+    assert_int_equal(wf_schema_new(&source, &own, &err), WF_OK);
+    assert_int_equal(wf_program_schema(own, known), WF_SCHEMA_VERSION);
+    // The fields before time_zone, which is from schema 4.
+    const ProtobufCIntRange numbers[] = {{1, 0}, {0, 8}};
+    layer.n_fields = 8;
+    layer.n_field_ranges = 1;
+    layer.field_ranges = numbers;
+    assert_int_equal(wf_program_schema(own, known), WF_SCHEMA_3);
+    wf_schema_free(own);
 }
 
 static void on_done(void *ctx, ProtobufCMessage *response, const struct wf_client_error *err)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The console shows what a stakeholder from 0.2.0 does not get, and opts in. It also shows and removes waivers.
+// The console shows what a stakeholder that has opted out does not get, and opts in. It also shows and removes waivers.
 import assert from 'node:assert/strict';
 import { look, sees, step, until, withServer } from './harness.mjs';
 
@@ -7,17 +7,10 @@ await withServer(async (server) => {
   const call = (method, request) => server.call('ricardo', method, request);
   const page = await server.login();
   const click = (name) => page.getByRole('button', { name }).filter({ visible: true }).last().click();
-  const stakeholder = (name) => ({ stakeholder: { name, emails: [`${name}@example.org`] } });
-  await call('StakeholderService/CreateStakeholder', stakeholder('staff'));
-  const status = await page.evaluate(async (request) => {
-    const response = await fetch('/watchfire.v1.StakeholderService/CreateStakeholder', {
-      method: 'POST',
-      headers: { 'content-type': 'application/json', 'watchfire-schema': '3' },
-      body: JSON.stringify(request),
-    });
-    return response.status;
-  }, stakeholder('partner'));
-  assert.equal(status, 200);
+  const create = (name, more) =>
+    call('StakeholderService/CreateStakeholder', { stakeholder: { name, emails: [`${name}@example.org`], ...more } });
+  await create('staff');
+  await create('partner', { noLinks: true, noInternalPostmortems: true });
   const incidentId = 'INC-1';
   await call('IncidentService/DeclareIncident', { title: 'Checkout is failing', severity: 'SEVERITY_SEV1' });
   await call('IncidentService/ChangeIncidentState', { incidentId, to: 'INCIDENT_STATE_RESOLVED' });
@@ -41,8 +34,8 @@ await withServer(async (server) => {
   await look(page, 'stakeholder-opt-in');
   await click(/^Save/);
   await until('the opt-in', async () => {
-    const { condition } = (await call('StakeholderService/GetStakeholder', { name: 'partner' })).stakeholder;
-    return condition.linksNeedOptIn && !condition.internalPostmortemsNeedOptIn;
+    const { stakeholder } = await call('StakeholderService/GetStakeholder', { name: 'partner' });
+    return stakeholder.noLinks && !stakeholder.noInternalPostmortems;
   });
 
   step('a waiver is shown, and can be removed');

@@ -9,6 +9,7 @@
 #include "api/core/authorize.h"
 #include "api/core/call_work.h"
 #include "api/core/context.h"
+#include "api/core/old_clients.h"
 #include "api/core/provisional.h"
 #include "api/core/read.h"
 #include "api/core/refusals.h"
@@ -273,6 +274,8 @@ static void judge(struct wf_api *api, struct wf_call *call, const struct wf_cred
         rc = wf_identify(api, shown, &who, &err);
     if (rc == WF_OK)
         rc = wf_permit(rule, who, wf_call_request(call), &err);
+    if (rc == WF_OK)
+        rc = wf_permit_client(api, call, rule, &err);
     bool is_new = rc == WF_OK && round != ITS_TURN;
     bool works = is_new && rule->kind != WF_RULE_WRITE &&
                  (rule->kind == WF_RULE_HANDLER || wf_read_at_once(api, wf_call_request(call)));

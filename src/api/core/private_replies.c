@@ -1,20 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/core/private_replies.h"
 
+#include "api/core/old_clients.h"
 #include "api/core/spooling.h"
-#include "api/core/write.h"
 #include "base/text/utf8.h"
 #include "net/rpc/envelope.h"
 #include "proto/fields.h"
 #include "proto/wire.h"
 #include "state/core/private_texts.h"
 
-const char *wf_call_member_name(struct wf_call *call, const struct wf_principal *who)
+const char *wf_call_member_name(const struct wf_api *api, struct wf_call *call,
+                                const struct wf_principal *who)
 {
-    if (wf_call_is_enveloped(call)) // MCP also accepts ordinary tokens
-        return "";
-    int schema = wf_call_client_schema(call);
-    return schema != 0 && schema < WF_SCHEMA_6 ? "" : wf_member_name(who);
+    // MCP also accepts ordinary tokens.
+    return wf_call_is_enveloped(call) || wf_client_is_too_old(api, call) ? "" : wf_member_name(who);
 }
 
 static const char *current_member_name(struct wf_api *api, struct wf_call *call)
@@ -23,7 +22,7 @@ static const char *current_member_name(struct wf_api *api, struct wf_call *call)
     struct wf_err err;
 
     return !wf_call_over(call) && wf_api_judge_again(api, call, &who, &err) == WF_OK
-               ? wf_call_member_name(call, who)
+               ? wf_call_member_name(api, call, who)
                : "";
 }
 

@@ -6,9 +6,10 @@
 
 #include "api/core/context.h"
 
-// Returns the name by which the caller can be a member. It is "" for assistants, and for clients of releases
-// that cannot mark an incident as private. On the loop.
-const char *wf_call_member_name(struct wf_call *call, const struct wf_principal *who);
+// Returns the name by which the caller can be a member. It is "" for assistants, and for clients that are
+// too old. On the loop.
+const char *wf_call_member_name(const struct wf_api *api, struct wf_call *call,
+                                const struct wf_principal *who);
 
 // Rewrites the call's packed response for that name. On the reader's thread.
 int wf_reveal_packed(struct wf_state_reader *reader, struct wf_call *call, const char *member,

@@ -73,7 +73,7 @@ bool wf_spools_logins(const struct wf_api *api)
         return false;
     wf_board_view(api->o.port->board, &view);
     // A node that has fallen back to an older state has forgotten revocations that it once knew.
-    return board->schema >= WF_SCHEMA_7 && !view.fenced && !view.fell_back;
+    return !view.fenced && !view.fell_back;
 }
 
 bool wf_offers_provisional_logins(struct wf_api *api, struct wf_arena *a)

@@ -376,7 +376,7 @@ static void answer_on_pool(struct wf_api *api, struct wf_call *call,
         p->c.job.done = wf_pool_call_done;
         p->request = request;
         p->who = *who;
-        p->member = wf_call_member_name(call, &p->who);
+        p->member = wf_call_member_name(api, call, &p->who);
         p->cache = scans ? NULL : api->reads->of_lists;
         p->asked_at = uv_hrtime();
         p->now = wf_api_time(api);

@@ -219,8 +219,7 @@ static void count_expired_token(struct wf_api *api, const struct wf_principal *w
         {WF_METHOD_PATH(Vital, PushVital), false},
     };
     const char *path = wf_call_method(call)->path;
-    if (who->session || wf_call_metadata(call, WF_INTERACTIVE_HEADER) ||
-        api->o.port->board->schema < WF_SCHEMA_7)
+    if (who->session || wf_call_metadata(call, WF_INTERACTIVE_HEADER))
         return;
     // A token that could never send an alert must not be able to wake the operators.
     for (size_t i = 0; i < sizeof senders / sizeof *senders; i++)
@@ -264,8 +263,7 @@ void wf_note_certificate_use(struct wf_api *api, const char *user, wf_unix_ms is
 {
     struct certificate_use *all = api->refusals->certificates, *oldest = all;
     wf_unix_ms now = wf_api_time(api);
-    if (!wf_certificate_expires_soon(issued, expires, now) ||
-        api->o.port->board->schema < WF_SCHEMA_8)
+    if (!wf_certificate_expires_soon(issued, expires, now))
         return;
     for (struct certificate_use *c = all; c < all + CERTIFICATES; c++) {
         if (c->expires == expires && strcmp(c->user, user) == 0 && now - c->told < HOUR_MS)

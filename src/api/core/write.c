@@ -73,7 +73,7 @@ static int fingerprint(struct wf_api *api, const char *path, const ProtobufCMess
 }
 
 // The fingerprint of a request with a secret depends on the encryption key. A retry therefore takes the
-// fingerprint of its first attempt, which may precede a key rotation or the schema migration.
+// fingerprint of its first attempt, which may precede a key rotation.
 static int secret_fingerprint(struct wf_api *api, struct wf_call *call, const char *caller,
                               const char *id, const ProtobufCMessage *body,
                               uint8_t out[WF_HASH_SIZE])
@@ -82,7 +82,7 @@ static int secret_fingerprint(struct wf_api *api, struct wf_call *call, const ch
     const char *path = wf_call_method(call)->path;
     uint8_t plain[WF_HASH_SIZE], stored[WF_HASH_SIZE];
     int rc = fingerprint(api, path, body, out);
-    if (rc != WF_OK || !key || api->o.port->board->schema < WF_SCHEMA_4)
+    if (rc != WF_OK || !key)
         return rc;
     bool known = wf_state_request_fingerprint(api->reader, caller, id, stored);
     if (known && memcmp(stored, out, sizeof stored) == 0)
@@ -345,25 +345,11 @@ void wf_write_caller(const struct wf_api *api, const struct wf_principal *who,
 
 int wf_call_client_schema(struct wf_call *call)
 {
-    // Later releases send the header.
-    static const struct {
-        const char *user_agent;
-        int schema;
-    } releases[] = {{"watchfire/0.1.0", WF_SCHEMA_2},
-                    {"watchfire/0.2.0", WF_SCHEMA_3},
-                    {"watchfire/0.3.0", WF_SCHEMA_4}};
     const char *stated = wf_call_metadata(call, WF_SCHEMA_HEADER);
     guint64 schema;
-    if (stated)
-        return g_ascii_string_to_unsigned(stated, 10, WF_SCHEMA_2, WF_SCHEMA_VERSION - 1, &schema,
-                                          NULL)
-                   ? (int)schema
-                   : 0;
-    const char *agent = wf_call_metadata(call, "user-agent");
-    for (size_t i = 0; agent && i < G_N_ELEMENTS(releases); i++)
-        if (strcmp(agent, releases[i].user_agent) == 0)
-            return releases[i].schema;
-    return 0;
+    return stated && g_ascii_string_to_unsigned(stated, 10, 1, WF_SCHEMA_VERSION - 1, &schema, NULL)
+               ? (int)schema
+               : 0;
 }
 
 // True if the command can end somebody's access. GrantRole lowers a role, too, and a new secret
@@ -418,8 +404,7 @@ static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const stru
     // Grants rest on the certificate's serial. Notes come in thousands, and make none.
     bool note = rule->command_case == WF__COMMAND__REQUEST_ADD_NOTE;
     wf_write_caller(api, who, note ? NULL : wf_call_peer(call), &c.caller);
-    if (api->o.port->board->schema >= WF_SCHEMA_5)
-        c.caller.client_schema = (uint32_t)wf_call_client_schema(call);
+    c.caller.client_schema = (uint32_t)wf_call_client_schema(call);
     if (!wf_call_http(call)->ex) // only open connections are checked against revocations
         c.caller.good_at = 0;
     wf_date_command(&c.m, wf_api_date(api, wf_call_http(call)));
@@ -575,8 +560,7 @@ static void write_large_alert(struct wf_api *api, struct wf_call *call, const st
     if (!wf_api_arena(call, &a))
         return;
     if (r.signal)
-        r.signal = (api->o.port->board->schema >= WF_SCHEMA_3 ? wf_signal_fit
-                                                              : wf_signal_fit_v2)(&a, r.signal);
+        r.signal = wf_signal_fit(&a, r.signal);
     wf_write_with(api, call, rule, who, &(struct wf_write_extra){.body = &r.base});
     wf_arena_free(&a);
 }

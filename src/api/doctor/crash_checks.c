@@ -48,7 +48,7 @@ void wf_doctor_check_crashes(struct wf_diagnosis *d, const char *subject)
 
     wf_set_aside_read(&table);
     const char *restarts = wf_restarts_problem(&d->arena, d->api, &table);
-    if (restarts && d->api->o.port->board->schema >= WF_SCHEMA_6)
+    if (restarts)
         wf_doctor_report(d, WF_PROBLEM_SERVER_CRASHED, subject, WF_FACTS(.text = restarts), NULL)
             ->cause = "crash/" WF_RESTARTS_KEY;
     for (const struct wf_crash_row *row = table.rows; row < table.rows + table.n; row++) {
@@ -57,8 +57,6 @@ void wf_doctor_check_crashes(struct wf_diagnosis *d, const char *subject)
         Wf__DoctorFinding *f =
             wf_doctor_report(d, WF_PROBLEM_WORK_SET_ASIDE, subject,
                              WF_FACTS(.text = wf_crash_problem(&d->arena, row)), NULL);
-        if (d->api->o.port->board->schema < WF_SCHEMA_5) // older members reject unknown checks
-            f->check = WF__DOCTOR_CHECK__SETTINGS;
         f->cause = WF_DOCTOR_TEXT(d, "crash/%s", wf_crash_key(&d->arena, &row->work));
     }
 }

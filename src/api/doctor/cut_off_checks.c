@@ -53,7 +53,7 @@ void wf_doctor_check_second_addresses(struct wf_diagnosis *d, const struct wf_no
     enum network networks[WF_MEMBERS_MAX] = {NETWORK_UNKNOWN};
     bool any_private = false;
 
-    if (s->n < 2 || d->api->o.has_public_addresses || d->api->o.port->board->schema < WF_SCHEMA_8)
+    if (s->n < 2 || d->api->o.has_public_addresses)
         return;
     for (unsigned i = 0; i < s->n; i++) {
         networks[i] = network_of(s->members[i].member.address);

@@ -110,7 +110,7 @@ void wf_doctor_check_members(struct wf_diagnosis *d, const struct wf_node_ask *a
 void wf_doctor_check_paths(struct wf_diagnosis *d, const struct wf_node_ask *answer);
 
 // Returns why there are no results from a member, or about it.
-const char *wf_doctor_why_silent(const struct wf_diagnosis *d, const struct wf_member_status *m);
+const char *wf_doctor_why_silent(const struct wf_member_status *m);
 // Returns the cause of the findings that follow from an unreachable member.
 const char *wf_doctor_down_cause(struct wf_diagnosis *d, const struct wf_node_status *s,
                                  const char *member);

@@ -55,9 +55,7 @@ int wf_doctor_check_alerts(struct wf_diagnosis *d, const char **token, struct wf
     for (const struct wf_problem_alert *p = d->alerts; p; p = p->next) {
         Wf__Alert *m = p->alert;
         const struct wf_problem *row = wf_problem_by_key(m->signal->key);
-        bool has_no_streak = row == &wf_problems[WF_PROBLEM_DELETED_KEY_IN_USE] &&
-                             d->api->o.port->board->schema < WF_SCHEMA_6;
-        if (!row || !(row->listed_from_alert || has_no_streak))
+        if (!row || !row->listed_from_alert)
             continue;
         wf_state_describe(d->reader, &d->arena, &m->base, (struct wf_time_zone){0});
         Wf__DoctorFinding *f = wf_doctor_add(d, (enum wf_problem_code)(row - wf_problems),

@@ -25,14 +25,11 @@ void wf_doctor_load_reports(struct wf_diagnosis *d, const struct wf_node_ask *an
     }
 }
 
-const char *wf_doctor_why_silent(const struct wf_diagnosis *d, const struct wf_member_status *m)
+const char *wf_doctor_why_silent(const struct wf_member_status *m)
 {
     if (m->member.role == WF_SPARE)
         return "spares are not checked";
-    if (!m->connected)
-        return "it is unreachable";
-    return d->api->o.port->board->schema < WF_SCHEMA_4 ? "the upgrade is not finished"
-                                                       : "no recent results have arrived";
+    return m->connected ? "no recent results have arrived" : "it is unreachable";
 }
 
 static const char *subject_of(struct wf_diagnosis *d, const struct wf_member_status *m)
@@ -59,7 +56,7 @@ static void add_reported(struct wf_diagnosis *d, const struct wf_member_status *
     Wf__DiagnoseResponse *r = &d->response;
     if (!report || !report->diagnosed) {
         for (size_t i = 0; i < G_N_ELEMENTS(reported); i++)
-            wf_doctor_skip(d, reported[i], subject_of(d, m), wf_doctor_why_silent(d, m));
+            wf_doctor_skip(d, reported[i], subject_of(d, m), wf_doctor_why_silent(m));
         return;
     }
     for (size_t i = 0; i < report->n_findings; i++)

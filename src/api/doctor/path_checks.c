@@ -224,10 +224,10 @@ static void skip_untested_member(const struct survey *v, unsigned i)
     const Wf__PathTest *public = m->connected ? best_test(v, &like) : NULL;
     if (!address || is_open(address))
         wf_doctor_skip(d, WF__DOCTOR_CHECK__INTAKE, node,
-                       address ? address->detail : wf_doctor_why_silent(d, m));
+                       address ? address->detail : wf_doctor_why_silent(m));
     if (!address || is_open(public))
         wf_doctor_skip(d, WF__DOCTOR_CHECK__PUBLIC_URL, node,
-                       is_open(public) ? public->detail : wf_doctor_why_silent(d, m));
+                       is_open(public) ? public->detail : wf_doctor_why_silent(m));
 }
 
 static void skip_untested_url(const struct survey *v, const Wf__MemberReport *own)

@@ -141,7 +141,8 @@ static int propose(struct watch *w, struct wf_err *err)
         return rc;
     Wf__ProblemsCommand c = wf_lasting_problems(&w->streaks, &w->all, uv_now(api->o.loop),
                                                 MAX(interval + interval / 8, LASTING_MIN_MS));
-    if (view.leading && view.ready && api->o.port->board->schema >= WF_SCHEMA_5 &&
+    // Members of an unsupported release may not know a problem, and would store its alert differently.
+    if (view.leading && view.ready && api->o.port->board->schema >= WF_SCHEMA_SUPPORTED &&
         c.n_lasting + c.n_ended + c.n_working > 0)
         wf_doctor_propose(api, WF__COMMAND__REQUEST_PROBLEMS, &c);
     return WF_OK;

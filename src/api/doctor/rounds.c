@@ -120,7 +120,7 @@ static void take_report(struct wf_rounds *r, const struct job *job)
                             (struct wf_bytes){http->response.data, http->response.len}))
         r->reports[job->member] = wf_peer_reports_get(all, &r->arena, http->member, false);
     else
-        r->unsettled |= r->schema >= WF_SCHEMA_4;
+        r->unsettled = true;
 }
 
 // --- tests ---
@@ -315,14 +315,14 @@ static void test_url(struct wf_rounds *r)
     }
 }
 
-// Members of an older release would count a test alert as a request with a wrong key.
+// Members of an unsupported release may count a test alert as a request with a wrong key.
 static void start_tests(struct wf_rounds *r)
 {
     bool alone = true;
     r->phase = TESTING;
     for (unsigned i = 0; i < r->status->n; i++)
         alone = alone && !is_peer(r, i);
-    for (unsigned i = 0; i < r->status->n && r->schema >= WF_SCHEMA_4; i++)
+    for (unsigned i = 0; i < r->status->n && r->schema >= WF_SCHEMA_SUPPORTED; i++)
         if (alone ? is_self(r, i) : is_peer(r, i))
             test_member(r, i);
     for (unsigned i = 0; i < r->status->n; i++)
@@ -346,7 +346,7 @@ static const char *public_url(struct wf_rounds *r, const Wf__MemberReport *own)
 static void start_lookup(struct wf_rounds *r, const char *url)
 {
     g_autoptr(GUri) uri = url ? g_uri_parse(url, G_URI_FLAGS_ENCODED, NULL) : NULL;
-    if (!uri || !g_uri_get_host(uri) || r->schema < WF_SCHEMA_4)
+    if (!uri || !g_uri_get_host(uri) || r->schema < WF_SCHEMA_SUPPORTED)
         return;
     g_autofree char *without_password = g_uri_to_string_partial(uri, G_URI_HIDE_USERINFO);
     const char *disabled = why_disabled(r, g_uri_get_host(uri));
@@ -391,7 +391,6 @@ static void publish(struct wf_rounds *r)
     own->completed = r->request;
     wf_doctor_record_second_addresses(r->api, &r->arena, own, r->second_tests, r->n_second_tests);
     bool hurry =
-        r->schema >= WF_SCHEMA_4 &&
         wf_path_watch_look(&r->watch, r->api, &r->arena, wf_node_ask_of(r->ask), own, r->began_ms);
     r->retry_ms = r->unsettled ? MIN(MAX(2 * r->retry_ms, FIRST_RETRY_MS), interval) : 0;
     r->next_ms =
@@ -439,7 +438,7 @@ static void begin(struct wf_rounds *r, const struct wf_node_ask *answer)
     uint8_t *packed =
         wf_arena_alloc(&d.arena, protobuf_c_message_get_packed_size(&d.response.base) + 1);
     size_t len = protobuf_c_message_pack(&d.response.base, packed);
-    len = wf_proto_downgrade(type, packed, len, MAX(r->schema, WF_SCHEMA_4)).len;
+    len = wf_proto_downgrade(type, packed, len, r->schema).len;
     const Wf__DiagnoseResponse *found = wf_arena_unpack(&r->arena, type, len, packed);
     wf_arena_free(&d.arena);
     Wf__MemberReport *own = wf_report_own(r->api, &r->arena);

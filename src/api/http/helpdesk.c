@@ -33,10 +33,6 @@ static int admit(void *ctx, const char *secret, struct wf_err *err)
         rc = wf_state_routing_key(v->api->reader, a->hash, wf_api_time(v->api), &spent, err);
     if (rc != WF_OK)
         return rc;
-    if (v->api->o.port->board->schema < WF_SCHEMA_4)
-        return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_UPGRADE_PENDING,
-                              "support tickets need all servers on the new version: finish the "
-                              "upgrade first");
     rc = wf_key_check_tickets(key, spent, err);
     if (rc == WF_PERMISSION_DENIED && !v->current) // the scope may be new
         return wf_fail(err, WF_NOT_FOUND, "the server must catch up");

@@ -22,6 +22,7 @@
 #include "inbound/intake/body.h"
 #include "inbound/intake/set_aside.h"
 #include "cluster/port/address.h"
+#include "proto/downgrade.h"
 #include "state/members/acme.h"
 #include "state/paging.h"
 #include "state/paging/ingest/deleted_keys.h"
@@ -175,7 +176,7 @@ void wf_intake_note_refused_key(struct wf_api *api, struct wf_request *r,
 {
     uint64_t sender;
     if (!wf_reason_is(err->reason, WF_WHY_UNKNOWN_KEY) ||
-        api->o.port->board->schema < WF_SCHEMA_4 || !wf_state_key_was_deleted(api->reader, hash))
+        !wf_state_key_was_deleted(api->reader, hash))
         return;
     memcpy(&sender, hash, sizeof sender);
     wf_rejections_note(&api->intakes->rejections, api, sender, wf_request_route(r)->path, 0,
@@ -283,7 +284,7 @@ static int read_on_pool(struct wf_visit *v, struct wf_state_reader *reader, stru
     b->in.arena = arena;
     int rc = protocol->read(&b->in, err);
     if (rc == WF_OK)
-        wf_own_key_mask_items(&b->in, reader, v->api->o.port->board->schema);
+        wf_own_key_mask_items(&b->in, reader);
     if (rc == WF_OK && b->in.repeats && !v->alone)
         rc = keep_news(&b->admission, reader, &b->in, err);
     b->in.repeats = false; // the loop need not look again
@@ -384,8 +385,18 @@ static int report_refusal(struct wf_visit *v, struct wf_intake *in, int rc, stru
         !(v->kept = wf_arena_alloc(&v->http->arena, sizeof *err)))
         return rc;
     *(struct wf_err *)v->kept = *err; // the sender gets it once that alert is stored
-    wf_own_key_mask_items(in, v->api->reader, v->api->o.port->board->schema);
+    wf_own_key_mask_items(in, v->api->reader);
     return WF_OK;
+}
+
+// Until the migration, one action that older members do not know would hold up the alerts in its command.
+static void drop_unknown_actions(struct wf_intake *in, int schema)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < in->n_items; i++)
+        if (wf_proto_since(wf__intake_action__descriptor.name, in->items[i]->action) <= schema)
+            in->items[kept++] = in->items[i];
+    in->n_items = kept;
 }
 
 // Names the work by the sender and the body. All requests without a valid key share one name, so that
@@ -448,7 +459,6 @@ static int begin(struct wf_visit *v, struct wf_err *err)
         return wf_fail(err, WF_INTERNAL, "no random numbers from OpenSSL");
     wf_unix_ms now = wf_api_time(v->api), other = wf_api_other_time(v->api);
     struct wf_intake in = wf_intake_of(v->http, v->parts, v->head, v->arena);
-    in.schema_2 = v->api->o.port->board->schema < WF_SCHEMA_3;
     in.fresh = fresh;
     in.now = MIN(now, other);
     in.doubt_ms = MAX(now, other) - MIN(now, other);
@@ -471,7 +481,7 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     if (rc != WF_OK)
         rc = report_refusal(v, &in, rc, err);
     else if (!v->work_state) // otherwise the pool has masked them
-        wf_own_key_mask_items(&in, v->api->reader, v->api->o.port->board->schema);
+        wf_own_key_mask_items(&in, v->api->reader);
     uint64_t before;
     if (in.skewed && wf_seldom(&v->api->intakes->skewed, wf_api_now(v->api) / 1000000, &before))
         wf_log(
@@ -483,6 +493,7 @@ static int begin(struct wf_visit *v, struct wf_err *err)
         rc = keep_news(&a, v->api->reader, &in, err);
     if (rc == WF_OK && protocol == &wf_opsgenie_request)
         rc = wf_opsgenie_add_alert_id(v, a.hash, &in, err);
+    drop_unknown_actions(&in, v->api->o.port->board->schema);
     if (rc == WF_OK && a.spent)
         rc = wf_spent_key_takes(in.items, in.n_items, err);
     if (rc == WF_OK && !(v->note = wf_arena_text(&v->http->arena, in.key ? in.key : "")))

@@ -109,7 +109,6 @@ static void show(struct wf_api *api, struct wf_request *r, struct wf_login_view 
     view->provisional = wf_offers_provisional_logins(api, &a);
     view->no_quorum = !cluster.ready || view->provisional;
     view->closed = !view->provisional && wf_quorum_is_lost(api) && wf_spool_stranded(api);
-    view->admin_links = api->o.port->board->schema >= WF_SCHEMA_8;
     if (!cluster.fenced && r->ex) {
         wf_login_cookies_inspect(api, r, &a, view);
         view->certificate = certificate_owner(api, r);

@@ -326,10 +326,10 @@ static int keep_login(struct step *s, struct wf_oidc_person *p, const char *name
 {
     Wf__OidcSessionCommand c = WF__OIDC_SESSION_COMMAND__INIT;
     uint8_t subject[WF_HASH_SIZE];
-    // Before schema 8, the state would take the missing list for a loss of all groups.
+    // Members of an unsupported release may take the missing list for a loss of all groups.
     if (p->sent.groups_claim == WF__GROUPS_CLAIM__OVERAGE &&
         s->o->n_group_roles + s->o->n_group_teams > 0 &&
-        s->v->api->o.port->board->schema < WF_SCHEMA_8)
+        s->v->api->o.port->board->schema < WF_SCHEMA_SUPPORTED)
         return wf_fail(err, WF_PERMISSION_DENIED,
                        "the ID token omits your groups because there are too many: ask an admin to "
                        "have the provider send only this application's groups");

@@ -176,8 +176,7 @@ static void reply(struct wf_visit *v, const struct wf_err *err)
         status = 403;
     else if (err && wf_reason_is(err->reason, WF_WHY_UNKNOWN_ALERT))
         status = 404;
-    else if (err && err->code == WF_FAILED_PRECONDITION &&
-             !wf_reason_is(err->reason, WF_WHY_UPGRADE_PENDING))
+    else if (err && err->code == WF_FAILED_PRECONDITION)
         status = 409;
     wf_visit_reply(v->api, v->http, status, wf_opsgenie_create.type);
 }
@@ -212,11 +211,7 @@ static int begin_edit(struct wf_visit *v, struct wf_err *err)
         return wf_fail_reason(
             err, WF_RESOURCE_EXHAUSTED, WF_WHY_DAY_WRITTEN,
             "this key has used its daily quota, and can only close alerts until midnight UTC");
-    if (v->api->o.port->board->schema < WF_SCHEMA_3)
-        return wf_fail_reason(
-            err, WF_FAILED_PRECONDITION, WF_WHY_UPGRADE_PENDING,
-            "this request needs all servers on the new version: finish the upgrade first");
-    wf_own_key_mask_edit(&c.in, v->api->reader, v->api->o.port->board->schema, &command);
+    wf_own_key_mask_edit(&c.in, v->api->reader, &command);
     command.key_hash = (ProtobufCBinaryData){sizeof c.hash, c.hash};
     v->note = wf_arena_text(&v->http->arena, c.in.key);
     return v->note ? wf_visit_add(v, WF__COMMAND__REQUEST_ALERT_EDIT, &command,

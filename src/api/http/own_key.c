@@ -9,13 +9,13 @@
 #include "state/paging.h"
 #include "state/paging/triage/lookups.h"
 
-static const char *mask_name(const struct wf_intake *in, struct wf_state_reader *r, int schema,
+static const char *mask_name(const struct wf_intake *in, struct wf_state_reader *r,
                              const char *name, bool heartbeat)
 {
     const char *masked = wf_key_mask_text(in->arena, in->routing_key, name);
     uint8_t hash[WF_HASH_SIZE];
 
-    if (masked == name || (!heartbeat && schema < WF_SCHEMA_4))
+    if (masked == name)
         return name;
     wf_hash_pair(in->routing_key, strlen(in->routing_key), "", 0, hash);
     bool exists = heartbeat ? wf_lookup_has_heartbeat(r, in->arena, name)
@@ -23,7 +23,7 @@ static const char *mask_name(const struct wf_intake *in, struct wf_state_reader 
     return exists ? name : masked;
 }
 
-void wf_own_key_mask_items(struct wf_intake *in, struct wf_state_reader *r, int schema)
+void wf_own_key_mask_items(struct wf_intake *in, struct wf_state_reader *r)
 {
     for (size_t i = 0; i < in->n_items; i++) {
         Wf__IntakeItem *item = in->items[i];
@@ -33,14 +33,14 @@ void wf_own_key_mask_items(struct wf_intake *in, struct wf_state_reader *r, int 
                     item->action == WF__INTAKE_ACTION__PING_STARTED;
         item->signal->key = "";
         wf_key_mask_message(in->arena, in->routing_key, &item->base);
-        item->signal->key = mask_name(in, r, schema, name, ping);
+        item->signal->key = mask_name(in, r, name, ping);
     }
 }
 
-void wf_own_key_mask_edit(const struct wf_intake *in, struct wf_state_reader *r, int schema,
+void wf_own_key_mask_edit(const struct wf_intake *in, struct wf_state_reader *r,
                           Wf__AlertEditCommand *c)
 {
-    const char *alias = mask_name(in, r, schema, c->alias, false);
+    const char *alias = mask_name(in, r, c->alias, false);
 
     wf_key_mask_message(in->arena, in->routing_key, &c->base);
     c->alias = alias;

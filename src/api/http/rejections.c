@@ -42,7 +42,8 @@ void wf_rejections_count(struct wf_rejections *all, struct wf_api *api, enum wf_
 {
     uint8_t hash[WF_HASH_SIZE];
     uint64_t id;
-    if (count == 0 || api->o.port->board->schema < WF_SCHEMA_5 ||
+    // Members of an unsupported release may not know the kind.
+    if (count == 0 || api->o.port->board->schema < WF_SCHEMA_SUPPORTED ||
         !wf_state_streak_needs_report(api->reader, kind, name,
                                       wf_traffic_clock(api, wf_api_time(api))))
         return;
@@ -111,7 +112,7 @@ void wf_rejections_flush(struct wf_rejections *all, struct wf_api *api)
     struct wf_command command;
     char id[WF_ASSIGNED_ID_SIZE];
     wf_mono_ns now = wf_api_now(api);
-    if (all->proposing || api->o.port->board->schema < WF_SCHEMA_3)
+    if (all->proposing)
         return;
     request.rejections = list;
     for (size_t i = 0; i < WF_REJECTIONS_MAX; i++) {

@@ -301,8 +301,7 @@ void wf_preview_status(struct wf_api *api, struct wf_call *call, const struct wf
     struct wf_state_reader *real = wf_spool_view(api, wf_spool_has_incident(api, q->incident_id));
     (void)who;
     if (check_draft(q, &err) != WF_OK ||
-        wf_state_site_draft(api->reader, q, wf_call_client_schema(call), wf_api_time(api), &f,
-                            &err) != WF_OK) {
+        wf_state_site_draft(api->reader, q, wf_api_time(api), &f, &err) != WF_OK) {
         wf_api_fail(api, call, &err);
         wf_spool_unview(api, real);
         return;

@@ -7,9 +7,8 @@
 #include "base/work/set_aside.h"
 #include "state/members/set_aside_alerts.h"
 
-// The crash table's number of changes at the last report, and at the last distress page.
 struct reported {
-    uint64_t checked, paged;
+    uint64_t checked; // the crash table's number of changes at the last report
 };
 
 static void add_work(struct wf_arena *a, Wf__SetAsideCommand *c, const char *key,
@@ -24,40 +23,15 @@ static void add_work(struct wf_arena *a, Wf__SetAsideCommand *c, const char *key
     c->work = wf_arena_grow(a, c->work, c->n_work++, w);
 }
 
-static void on_proposed(struct wf_ask *ask)
-{
-    if (ask->err)
-        ((struct reported *)ask->user)->paged = 0;
-    wf_ask_free(ask);
-}
-
-static bool propose(struct wf_api *api, struct reported *last, int request_case,
-                    const void *request)
+static void propose(struct wf_api *api, const Wf__SetAsideCommand *request)
 {
     struct wf_command c;
-    wf_command_by_node(&c, api->o.node, "", request_case, request);
+    wf_command_by_node(&c, api->o.node, "", WF__COMMAND__REQUEST_SET_ASIDE, request);
     c.m.sender = api->o.node;
-    struct wf_ask *ask = wf_ask_command(&c, on_proposed, last);
+    struct wf_ask *ask = wf_ask_command(&c, wf_ask_free, NULL);
     if (ask)
         ask->own = true;
-    return wf_port_ask(api->o.port, ask) == WF_OK;
-}
-
-// Older members cannot apply a SetAsideCommand, so during an upgrade the operators get a page without
-// an alert. The state machine drops its repeats.
-static void report(struct wf_api *api, struct reported *last, const Wf__SetAsideCommand *c,
-                   bool any_off, uint64_t changes)
-{
-    if (api->o.port->board->schema >= WF_SCHEMA_5) {
-        if (wf_state_set_aside_differs(api->reader, c))
-            propose(api, last, WF__COMMAND__REQUEST_SET_ASIDE, c);
-    } else if (any_off && last->paged != changes) {
-        Wf__DistressCommand page = WF__DISTRESS_COMMAND__INIT;
-        page.text = c->work[c->n_work - 1]->summary;
-        page.poison = true;
-        if (propose(api, last, WF__COMMAND__REQUEST_DISTRESS, &page))
-            last->paged = changes;
-    }
+    (void)wf_port_ask(api->o.port, ask); // the next tick tries again
 }
 
 static void tick(struct wf_api *api, void *state)
@@ -67,7 +41,6 @@ static void tick(struct wf_api *api, void *state)
     struct wf_crash_table table;
     struct wf_view view;
     struct wf_arena a;
-    bool any_off = false;
 
     if (!api->o.polls || api->draining)
         return;
@@ -79,15 +52,14 @@ static void tick(struct wf_api *api, void *state)
     if (!view.ready || !wf_arena_try_sure(&a))
         return;
     c.node = api->o.node;
-    for (const struct wf_crash_row *row = table.rows; row < table.rows + table.n; row++) {
+    for (const struct wf_crash_row *row = table.rows; row < table.rows + table.n; row++)
         if (row->state != WF_CRASH_COUNTED)
             add_work(&a, &c, wf_crash_key(&a, &row->work), wf_crash_problem(&a, row));
-        any_off |= row->state == WF_CRASH_SET_ASIDE;
-    }
     const char *restarts = wf_restarts_problem(&a, api, &table);
-    if (restarts && api->o.port->board->schema >= WF_SCHEMA_6) // earlier, it would be urgent
+    if (restarts)
         add_work(&a, &c, WF_RESTARTS_KEY, restarts);
-    report(api, last, &c, any_off, changes);
+    if (wf_state_set_aside_differs(api->reader, &c))
+        propose(api, &c);
     wf_arena_free(&a);
 }
 

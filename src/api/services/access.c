@@ -14,7 +14,6 @@
 #include "api/services/rules.h"
 #include "proto/time.h"
 #include "proto/wire.h"
-#include "state/core/mcp_scopes.h"
 #include "watchfire/internal/v1/command.pb-c.h"
 
 static bool owns(const struct wf_principal *who, const char *owner)
@@ -89,15 +88,6 @@ void wf_create_token(struct wf_api *api, struct wf_call *call, const struct wf_p
         wf_call_refuse(
             call, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
             "challenge must have 43 characters: open the whole link that the CLI printed");
-        return;
-    }
-    for (size_t i = 0; i < c.request->n_scopes; i++) {
-        if (api->o.port->board->schema >= WF_SCHEMA_4 || !wf_is_mcp_scope(c.request->scopes[i]))
-            continue;
-        wf_call_refuse(
-            call, WF_FAILED_PRECONDITION, WF_WHY_UPGRADE_PENDING,
-            "the scope %s needs all servers on the new version: finish the upgrade first",
-            c.request->scopes[i]);
         return;
     }
     char *secret = malloc(WF_TOKEN_TEXT + 1);

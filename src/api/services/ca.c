@@ -100,8 +100,7 @@ void wf_add_ca(struct wf_api *api, struct wf_call *call, const struct wf_princip
     if (!wf_api_arena(call, &arena))
         return;
     c.request = &request;
-    // Before the migration, the write is answered with UPGRADE_PENDING.
-    if (api->o.port->board->schema >= WF_SCHEMA_4 && create_ca(api, &arena, &c, &err) != WF_OK)
+    if (create_ca(api, &arena, &c, &err) != WF_OK)
         wf_api_fail(api, call, &err);
     else
         wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who,

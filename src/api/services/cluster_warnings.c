@@ -18,7 +18,6 @@
 #include "state/paging.h"
 #include "net/tls/revoked.h"
 
-// The CLI of releases 0.1.0 and 0.2.0 looks for these words after a member's name.
 #define WF_SHUT_OUT     " was shut out: "
 #define WF_NEW_ONES_TOO ", new ones too"
 #define WF_WAS_MISLED   " was misled: "

@@ -26,7 +26,7 @@ struct wf_cluster_warnings {
 void wf_cluster_warnings(const struct wf_api *api, const struct wf_node_ask *answer,
                          struct wf_cluster_warnings *w);
 
-// Returns warning i for people, in the arena. Its text may have words that older clients look for.
+// Returns warning i for people, in the arena.
 const char *wf_cluster_warning_description(struct wf_arena *a, const struct wf_cluster_warnings *w,
                                            unsigned i);
 

@@ -12,7 +12,6 @@
 struct import_call {
     struct wf_pool_call c; // must be first
     wf_unix_ms now;
-    bool records; // the cluster's schema can store them
     struct wf_state_reader *reader;
 };
 
@@ -29,8 +28,7 @@ static void *read_state(void *ctx, const char *method, const ProtobufCMessage *r
 }
 
 // Lists the resources and changes, and adds the items that the cluster lacks to missing.
-static void put_resources(const struct import_call *call, const struct wf_import_merge *m,
-                          bool itemize, struct wf_setup *missing,
+static void put_resources(const struct wf_import_merge *m, bool itemize, struct wf_setup *missing,
                           Wf__PreviewImportResponse *response)
 {
     g_autoptr(GPtrArray) resources = g_ptr_array_new();
@@ -39,10 +37,6 @@ static void put_resources(const struct import_call *call, const struct wf_import
     for (unsigned i = 0; i < m->resources->len; i++) {
         Wf__ImportedResource *r = m->resources->pdata[i];
         const struct wf_item *item = m->items->pdata[i];
-        if (r->change && !call->records) {
-            r->change->import_record = NULL;
-            r->change = r->change->config || r->change->key ? r->change : NULL;
-        }
         if (!r->exists)
             wf_setup_add(missing, item->m)->secret = item->secret;
         if (!r->exists && !itemize)
@@ -62,7 +56,7 @@ static void respond(struct import_call *call, const struct wf_import_merge *m, b
     struct wf_setup *s = m->dump, *missing = wf_setup_like(s);
     const GPtrArray *people = wf_setup_section(s, &wf__user_contacts__descriptor)->items;
 
-    put_resources(call, m, itemize, missing, &response);
+    put_resources(m, itemize, missing, &response);
     response.schedules =
         (Wf__ScheduleComparison **)wf_setup_list(s, m->schedules, &response.n_schedules);
     response.schedules_compared = m->compared;
@@ -143,7 +137,6 @@ void wf_preview_import(struct wf_api *api, struct wf_call *call, const struct wf
         c->c.job.run = run_import;
         c->c.job.done = wf_pool_call_done;
         c->now = wf_api_time(api);
-        c->records = api->o.port->board->schema >= WF_SCHEMA_6;
     }
     wf_pool_call_submit(api, WF_POOL_FILES, c ? &c->c : NULL, call, who, info);
 }

@@ -16,7 +16,7 @@ enum { STATUS_DELAY_MS = 10000 }; // until every member has reported its switch 
 
 void wf_rotate_key(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
 {
-    if (!api->o.pager_key && api->o.port->board->schema >= WF_SCHEMA_4)
+    if (!api->o.pager_key)
         wf_call_refuse(call, WF_FAILED_PRECONDITION, WF_WHY_CONFIG,
                        "server %s has no encryption key to rotate: set pager.key_file, or use "
                        "another server",

@@ -483,10 +483,6 @@ void wf_read_as_of_now(struct wf_api *api, struct wf_call *call, const struct wf
     wf_timestamp_init(&now, now_of(api));
     if (!wf_field_message(asked, "at"))
         *(Google__Protobuf__Timestamp **)wf_field_at(&q.base, "at") = &now;
-    if (asked->descriptor == &wf__list_risks_request__descriptor) {
-        int client = wf_call_client_schema(call); // an older `oncall check` fails on any entry
-        q.risks.skip_advice |= client != 0 && client < WF_SCHEMA_6;
-    }
     wf_read_answer(api, call, &q.base, info);
 }
 

@@ -55,7 +55,7 @@ static int read_status(struct wf_api *api, struct skip_status *s, struct wf_err 
     Wf__SkipFile orders = wf_skip_store_orders(store);
     r->node = api->o.node;
     r->applied_index = api->o.port->board->applied;
-    r->upgrade_pending = api->o.port->board->schema < WF_SCHEMA_5;
+    r->upgrade_pending = api->o.port->board->schema < WF_SCHEMA_SUPPORTED;
     r->parked = store->parked;
     r->crashed_index = store->crashed_index;
     r->crashed_work = store->crashed_work.key != 0 ? &store->crashed_work : NULL;

@@ -20,13 +20,13 @@
 bool wf_cli_is_supported(struct wf_cli *cli, struct wf_setup *s, const struct wf_section *section)
 {
     ProtobufCMessage *response = NULL;
-    if (section->number < WF__CONFIG_CHANGED__THING_STAKEHOLDER)
+    if (section->number < WF__CONFIG_CHANGED__THING_STAKEHOLDER || !section->single)
         return true;
     int rc = wf_cli_look(cli, section->list_method,
                          wf_arena_message(&s->arena, section->list_request), &response, NULL);
     protobuf_c_message_free_unpacked(response, NULL);
     // Tokens from before the settings existed lack their scope.
-    return rc != WF_CLIENT_UNIMPLEMENTED && !(section->single && rc == WF_CLIENT_PERMISSION_DENIED);
+    return rc != WF_CLIENT_PERMISSION_DENIED;
 }
 
 void wf_cli_progress(struct wf_cli *cli, struct wf_progress *bar, const char *what)

@@ -24,7 +24,7 @@ int wf_cli_carry_out(struct wf_cli *cli, struct wf_apply_plan *plan);
 // Adds the file of --keys to the dump, as its last line.
 int wf_cli_add_keys(struct wf_cli *cli, const char *file, struct wf_buf *dump, struct wf_err *err);
 
-// False if the node runs a release from before this kind of resource existed. Reports nothing.
+// False if the caller's token is from before this section existed, and cannot read it. Reports nothing.
 // Requires a successful wf_cli_client().
 bool wf_cli_is_supported(struct wf_cli *cli, struct wf_setup *s, const struct wf_section *section);
 

@@ -96,10 +96,7 @@ static int keep_removals(struct wf_apply_plan *p, struct wf_cli *cli,
     do {
         Wf__ListUsersResponse *page = NULL;
         int code = wf_cli_call_unless(cli, "/watchfire.v1.UserService/ListUsers", &q.base,
-                                      (ProtobufCMessage **)&page, WF_WHY_UNKNOWN_FIELD);
-        if (code == WF_CLI_EXIT_OK && !page)
-            wf_apply_plan_warn(p, "CONSEQUENCES_UNKNOWN",
-                               "this may re-create removed users: the server is older than 0.4.0");
+                                      (ProtobufCMessage **)&page, WF_WHY_NONE);
         if (!page)
             return code;
         for (size_t i = 0; i < page->n_users; i++)

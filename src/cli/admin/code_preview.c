@@ -171,8 +171,7 @@ void wf_apply_preview(struct wf_apply_plan *p, struct wf_cli *cli)
         add_warnings(p);
     else
         wf_apply_plan_warn(p, "CONSEQUENCES_UNKNOWN",
-                           "the consequences of these changes are unknown: %s",
-                           wf_cli_preview_failure(&err));
+                           "the consequences of these changes are unknown: %s", err.message);
     wf_client_error_clear(&err);
 }
 

@@ -102,10 +102,9 @@ static int plan_batches(struct upload *u)
     int rc = wf_client_call(u->cli->client, "/watchfire.v1.ConfigService/PlanChanges", &r.base,
                             &plan, &patient, &u->err);
     u->plan = (Wf__PlanChangesResponse *)plan;
-    // An older cluster, or a caller who is not an admin: ApplyChanges names the limit that applies.
+    // For a caller who is not an admin, ApplyChanges names the limit that applies.
     bool unavailable =
-        rc == WF_CLIENT_UNIMPLEMENTED || wf_reason_is(u->err.reason, WF_WHY_UPGRADE_PENDING) ||
-        (rc == WF_CLIENT_PERMISSION_DENIED && !(u->err.detail && u->err.detail->n_violations));
+        rc == WF_CLIENT_PERMISSION_DENIED && !(u->err.detail && u->err.detail->n_violations);
     if (requested || !unavailable)
         return rc;
     wf_client_error_clear(&u->err);
@@ -231,16 +230,11 @@ static int validate_contacts(struct wf_cli *cli, const struct wf_diff *d)
     int rc = stage(cli, d, name, &u.err);
     // A caller who cannot stage changes may still be allowed to send contacts.
     bool denied = rc == WF_CLIENT_PERMISSION_DENIED;
-    bool older = wf_reason_is(u.err.reason, WF_WHY_UPGRADE_PENDING) ||
-                 wf_reason_is(u.err.reason, WF_WHY_UNKNOWN_FIELD);
-    if (older)
-        wf_cli_aside(cli, "warning: until the cluster is upgraded, the section contacts is checked "
-                          "only after the other changes are applied");
     if (rc == WF_CLIENT_OK)
         rc = plan_batches(&u);
     if (rc == WF_CLIENT_OK && !u.plan)
         rc = apply_staged(cli, &u.request, is_large(d), &response, &u.err);
-    int code = rc == WF_CLIENT_OK || denied || older ? WF_CLI_EXIT_OK : report_failure(&u);
+    int code = rc == WF_CLIENT_OK || denied ? WF_CLI_EXIT_OK : report_failure(&u);
     protobuf_c_message_free_unpacked(response, NULL);
     protobuf_c_message_free_unpacked((ProtobufCMessage *)u.plan, NULL);
     wf_client_error_clear(&u.err);

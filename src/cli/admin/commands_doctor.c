@@ -40,7 +40,7 @@ static const char *title_of(Wf__DoctorCheck check)
     for (size_t i = 0; i < G_N_ELEMENTS(checks); i++)
         if (checks[i].check == check)
             return checks[i].title;
-    if (check == WF__DOCTOR_CHECK__CRASHES) // never listed as passed: older servers lack it
+    if (check == WF__DOCTOR_CHECK__CRASHES) // never listed as passed
         return "Crashes";
     return "Other"; // a check of a newer server
 }
@@ -117,18 +117,14 @@ static bool has_passed(const Wf__DiagnoseResponse *r, Wf__DoctorCheck check)
     return true;
 }
 
-// old: the server's release lacks the newer checks.
-static void print_report(struct wf_cli *cli, const Wf__DiagnoseResponse *r, size_t critical,
-                         bool old)
+static void print_report(struct wf_cli *cli, const Wf__DiagnoseResponse *r, size_t critical)
 {
     size_t warnings = r->n_groups - critical;
     for (size_t i = 0; i < r->n_groups; i++)
         print_group(cli, r->groups[i]);
-    size_t skipped = print_skipped(cli, r) + old;
-    if (old)
-        print_line(cli, "not checked  ", "Test alerts, Settings, Operators: the server is too old");
+    size_t skipped = print_skipped(cli, r);
     for (size_t i = 0; i < G_N_ELEMENTS(checks); i++)
-        if (has_passed(r, checks[i].check) && !(old && checks[i].check >= WF__DOCTOR_CHECK__INTAKE))
+        if (has_passed(r, checks[i].check))
             print_line(cli, "ok           ", checks[i].title);
     fprintf(cli->out, "\n%s: %zu critical, %zu warning%s",
             critical ? "A page may not reach anyone tonight" : "A page would reach someone tonight",
@@ -174,18 +170,6 @@ static int run_checks(struct wf_cli *cli)
     return code;
 }
 
-static bool is_old_server(struct wf_cli *cli)
-{
-    Wf__GetServerChecksRequest request = WF__GET_SERVER_CHECKS_REQUEST__INIT;
-    Wf__ReadOptions read = WF__READ_OPTIONS__INIT;
-    ProtobufCMessage *response = NULL;
-    read.stale = true;
-    request.read = &read;
-    int rc = wf_cli_look(cli, SERVICE "GetServerChecks", &request.base, &response, NULL);
-    protobuf_c_message_free_unpacked(response, NULL);
-    return rc == WF_CLIENT_UNIMPLEMENTED;
-}
-
 // Reads all pages. Falls back to a node's local data if the cluster has no quorum.
 static int fetch(struct wf_cli *cli, ProtobufCMessage **response)
 {
@@ -223,7 +207,6 @@ static int report(struct wf_cli *cli, Wf__DiagnoseResponse all)
     struct wf_arena arena;
     size_t critical = 0;
     int code = WF_CLI_EXIT_OK;
-    bool maybe_old = all.n_groups + all.n_not_checked == 0;
     wf_arena_init_sure(&arena);
     all.next_page_token = "";
     wf_group_findings(&arena, &all);
@@ -232,7 +215,7 @@ static int report(struct wf_cli *cli, Wf__DiagnoseResponse all)
     if (!wf_cli_for_people(cli))
         code = wf_cli_show(cli, &all.base);
     else
-        print_report(cli, &all, critical, maybe_old && is_old_server(cli));
+        print_report(cli, &all, critical);
     wf_arena_free(&arena);
     bool strict = wf_cli_args_get(&cli->args, "strict") != NULL;
     return code == WF_CLI_EXIT_OK && fails(&all, strict) ? WF_CLI_EXIT_INVALID : code;

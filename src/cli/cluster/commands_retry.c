@@ -29,7 +29,7 @@ static int retry_at(struct wf_cli *cli, const char *name, const char *endpoint, 
         const Wf__RetryWorkResponse *r = wf_arena_clone(a, response);
         for (size_t i = 0; i < r->n_retried; i++)
             all->retried = wf_arena_grow(a, all->retried, all->n_retried++, r->retried[i]);
-    } else if (name && rc != WF_CLIENT_UNIMPLEMENTED) { // older releases set nothing aside
+    } else if (name) {
         wf_cli_say(cli, "Not retried on ", name);
         code = wf_cli_report_call(cli, &err, NULL);
     }

@@ -127,7 +127,7 @@ static int extend_order(struct skip *s)
     }
     if (crashed && crashed->upgrade_pending)
         return wf_fail(&s->err, WF_FAILED_PRECONDITION,
-                       "nothing can be skipped before the upgrade to 0.4.0 has finished. Until "
+                       "nothing can be skipped before the upgrade has finished. Until "
                        "then you can downgrade: see " RUNBOOK);
     if (!crashed || !crashed->crashed_work)
         return wf_fail(&s->err, WF_FAILED_PRECONDITION,

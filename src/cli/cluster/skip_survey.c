@@ -46,8 +46,6 @@ static void ask_member(struct wf_skip_survey *s, struct wf_skip_surveyed *node)
         node->status = r;
     else if (r)
         node->problem = wf_arena_printf(&s->arena, "%s answers at its address", r->node);
-    else if (s->error.code == WF_CLIENT_UNIMPLEMENTED)
-        node->problem = "it runs a version older than 0.4.0";
     else
         node->problem = wf_arena_text(&s->arena, s->error.message);
 }

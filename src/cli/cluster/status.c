@@ -60,13 +60,6 @@ static const Wf__ClusterWarning *warning_of(const status *s, const char *name, c
     return NULL;
 }
 
-// Nodes before 0.3.0 send warnings without codes. A member that they cannot reach may then be one
-// that must not be started, so no advice about it is safe.
-static bool lacks_codes(const status *s)
-{
-    return s->n_warning_details < s->n_warnings;
-}
-
 // An empty cell in the table is easily overlooked.
 static void warn_of_silent(struct wf_cli *cli, const status *s)
 {
@@ -77,8 +70,7 @@ static void warn_of_silent(struct wf_cli *cli, const status *s)
             !warning_of(s, s->members[i]->name, ONE_WAY) &&
             !warning_of(s, s->members[i]->name, SPLIT_OFF))
             wf_buf_printf(&text, "%s%s", text.len > 0 ? ", " : "no link to ", s->members[i]->name);
-    wf_buf_printf(&text, " from %s%s", s->node,
-                  lacks_codes(s) ? "" : ": start what is down, or fix the network");
+    wf_buf_printf(&text, " from %s: start what is down, or fix the network", s->node);
     const char *warning = wf_buf_cstr(&text);
     if (warning && *warning != ' ')
         put_warning(cli, warning);
@@ -358,15 +350,7 @@ static int show(const struct answers *a, bool all)
     put_other_time(cli, s);
     put_warnings_of_others(a, s);
     bool left_out = put_left_out(a, s);
-    bool any_silent = false;
-    for (size_t i = 0; i < s->n_members; i++)
-        any_silent = any_silent || is_silent(s->members[i]);
-    if (lacks_codes(s) && (lost || any_silent))
-        wf_cli_hint(cli,
-                    "this server runs an older version: for advice, run that version's\n"
-                    "watchfire cluster status, or see docs/runbooks/README.md",
-                    NULL);
-    else if (lost)
+    if (lost)
         put_lost(a, s, left_out);
     else if (s->leader[0] && s->quorum)
         put_replacement(cli, s);

@@ -3,7 +3,7 @@
 
 #include "watchfire/v1/incident.pb-c.h"
 
-// An older server has no preview, and the merge itself reports every other failure.
+// The merge itself reports every failure.
 static int confirm(struct wf_cli *cli, const Wf__MergeIncidentRequest *merge)
 {
     Wf__PreviewMergeRequest q = WF__PREVIEW_MERGE_REQUEST__INIT;

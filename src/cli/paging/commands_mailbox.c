@@ -8,7 +8,6 @@
 #include "cli/paging/runs.h"
 #include "watchfire/v1/mailbox.pb-c.h"
 
-// Nodes of version 0.3.0 run this for each email.
 static int run_parse(struct wf_cli *cli)
 {
     struct wf_mail m;

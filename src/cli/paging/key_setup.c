@@ -35,7 +35,7 @@ int wf_cli_run_key_types(struct wf_cli *cli)
 char *wf_cli_public_events_url(struct wf_cli *cli)
 {
     Wf__ListIntegrationTypesRequest request = WF__LIST_INTEGRATION_TYPES_REQUEST__INIT;
-    struct wf_client_error ignored = WF_CLIENT_ERROR_INIT; // 0.1.0 lacks the method
+    struct wf_client_error ignored = WF_CLIENT_ERROR_INIT;
     ProtobufCMessage *response = NULL;
     char *url = NULL;
     int code;

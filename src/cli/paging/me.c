@@ -53,8 +53,6 @@ int wf_cli_show_me(struct wf_cli *cli, const ProtobufCMessage *response)
     fputs("\nTo let pages through silent mode\n", cli->out);
     for (size_t i = 0; i < r->n_tips; i++)
         wf_print_section(&cli->printer, r->tips[i]->device, r->tips[i]->instructions);
-    for (size_t i = 0; r->n_tips == 0 && i < r->n_advice; i++) // from a server up to 0.4.0
-        wf_print_section(&cli->printer, NULL, r->advice[i]);
     wf_print_staleness(&cli->printer, response);
     wf_cli_hint(cli, "the card, to send to your phone: watchfire me card >watchfire.vcf", response);
     wf_cli_hint(cli, "see whether it wakes you: watchfire me test --at 03:00", response);

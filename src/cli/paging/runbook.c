@@ -88,7 +88,7 @@ int wf_cli_run_runbook_show(struct wf_cli *cli)
     return code;
 }
 
-// Returns the response, or NULL. Older servers lack these methods.
+// Returns the response, or NULL.
 static void *read_quietly(struct wf_cli *cli, const char *method, const ProtobufCMessage *request)
 {
     const struct wf_client_call_options soon = {.size = sizeof soon,

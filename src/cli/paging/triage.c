@@ -212,10 +212,8 @@ static bool send_batch(struct job *j, struct wf_client_error *err)
     q.alert_ids = j->ids + j->done;
     q.n_alert_ids = MIN(j->n - j->done, (size_t)WF_INTAKE_MAX);
     if (wf_client_call(j->cli->client, METHOD("BulkUpdateAlerts"), &q.base, &response, NULL, err) !=
-        WF_CLIENT_OK) {
-        j->singly = wf_reason_is(err->reason, WF_WHY_UPGRADE_PENDING);
-        return j->singly;
-    }
+        WF_CLIENT_OK)
+        return false;
     const Wf__BulkUpdateAlertsResponse *r = keep(j, response);
     for (size_t i = 0; i < r->n_updated && j->result.n_updated < j->n; i++)
         j->result.updated[j->result.n_updated++] = r->updated[i];

@@ -97,8 +97,7 @@ static int decompress(ProtobufCBinaryData gzip, struct wf_arena *a, struct wf_by
                           "dump: must be compressed with gzip");
 }
 
-static void convert_dump(struct wf_reader request, struct wf_arena *a, bool with_report,
-                         struct wf_buf *response)
+static void parse_import(struct wf_reader request, struct wf_arena *a, struct wf_buf *response)
 {
     wf_unix_ms now = (wf_unix_ms)wf_get_u64(&request);
     const Wf__PreviewImportRequest *q =
@@ -119,28 +118,17 @@ static void convert_dump(struct wf_reader request, struct wf_arena *a, bool with
     if (rc == WF_OK && q->backup)
         rc = wf_import_backup(setup, q->pager, &err);
     wf_parser_put_status(response, rc == WF_OK ? NULL : &err);
-    if (rc == WF_OK && with_report)
+    if (rc == WF_OK) {
         wf_report_encode(setup, response);
-    if (rc == WF_OK)
         wf_setup_encode(setup, agreeing, response);
+    }
     wf_setup_free(setup);
     wf_schema_free(schema);
-}
-
-static void parse_import_v1(struct wf_reader request, struct wf_arena *a, struct wf_buf *response)
-{
-    convert_dump(request, a, false, response);
-}
-
-static void parse_import(struct wf_reader request, struct wf_arena *a, struct wf_buf *response)
-{
-    convert_dump(request, a, true, response);
 }
 
 const struct wf_document_parser wf_document_parsers[WF_DOCUMENT_KINDS] = {
     [WF_DOCUMENT_MARKDOWN] = {NULL, parse_markdown},
     [WF_DOCUMENT_EMAIL] = {prepare_email, parse_email},
     [WF_DOCUMENT_HOLIDAYS] = {wf_sandbox_load_charsets, parse_holidays},
-    [WF_DOCUMENT_IMPORT_V1] = {prepare_import, parse_import_v1},
     [WF_DOCUMENT_IMPORT] = {prepare_import, parse_import},
 };

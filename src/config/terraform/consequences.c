@@ -47,9 +47,7 @@ static void give_up(struct wf_tf_op *op)
 {
     plan.unavailable = true;
     wf_tf_warn(op, "This plan does not show who would no longer be paged",
-               op->last_code == WF_UNIMPLEMENTED
-                   ? "Upgrade the cluster to Watchfire 0.4.0 or later."
-                   : wf_arena_printf(&op->arena, "The dry run failed: %s", op->last_error));
+               wf_arena_printf(&op->arena, "The dry run failed: %s", op->last_error));
 }
 
 // --- the dry run ---

@@ -244,7 +244,6 @@ static json_t *call(struct wf_tf_op *op, const char *method, json_t *request, bo
     ProtobufCMessage *response = NULL;
     json_t *result = NULL;
     int rc = wf_client_call(client, path, message, &response, NULL, &err);
-    op->last_code = rc;
     if (rc == WF_CLIENT_OK)
         result = wf_tf_from_message(response);
     else if (wf_reason_is(err.reason, WF_WHY_NOTHING_TO_CHANGE))
@@ -273,7 +272,6 @@ json_t *wf_tf_try(struct wf_tf_op *op, const char *method, json_t *request)
     struct wf_tf_op attempt;
     wf_tf_op_begin(&attempt, op->provider);
     json_t *response = wf_tf_keep(op, json_incref(call(&attempt, method, request, false)));
-    op->last_code = attempt.last_code;
     if (attempt.failed)
         op->last_error = wf_arena_text(&op->arena, attempt.last_error);
     wf_tf_op_end(&attempt);

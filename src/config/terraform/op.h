@@ -28,7 +28,6 @@ struct wf_tf_op {
     size_t n_diagnostics;
     bool failed;
     const char *last_error; // also of wf_tf_try()
-    int last_code;          // the gRPC status of the last call
     json_t *recorded;       // if set, writes are appended to this list instead of being sent
     // Terraform's private state: the set of personal attributes that the configuration leaves alone.
     // NULL for a new resource, and in a state from 0.3.0.
@@ -61,7 +60,7 @@ void wf_tf_configure(struct wf_tf_op *op, json_t *config);
 json_t *wf_tf_call(struct wf_tf_op *op, const char *method, json_t *request);
 // The same, but NOT_FOUND returns NULL without an error.
 json_t *wf_tf_call_if_found(struct wf_tf_op *op, const char *method, json_t *request);
-// The same, but any failure only returns NULL, and sets last_error and last_code.
+// The same, but any failure only returns NULL, and sets last_error.
 json_t *wf_tf_try(struct wf_tf_op *op, const char *method, json_t *request);
 
 #endif

@@ -111,8 +111,7 @@ static bool should_postpone(struct wf_tf_op *op, const json_t *state)
         json_array_size(calls) == 0)
         return false;
     const json_t *all = wf_tf_dry_run(op, calls, false); // refusals come first
-    return all ? !wf_tf_refusal_of(json_array_get(all, 0), &refusal)
-               : op->last_code == WF_UNIMPLEMENTED;
+    return all && !wf_tf_refusal_of(json_array_get(all, 0), &refusal);
 }
 
 static json_t *entry_of(const struct wf_tf_op *op, const json_t *state)

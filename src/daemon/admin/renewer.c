@@ -425,8 +425,7 @@ static void run_pass(struct pass *p)
     if (usable && load_ca(p, p->ca->for_nodes, &for_nodes))
         check_self(p, &for_nodes);
     update_member_lists(r);
-    if (r->port.board->schema >= WF_SCHEMA_4)
-        report(p);
+    report(p);
     for (unsigned i = 0; !p->ca->newest && for_nodes.key && i < r->cluster.n_members; i++)
         if (!r->stopping && strcmp(r->cluster.members[i].name, p->config->node.name) != 0)
             p->failed |= !check_peer(p, &for_nodes, &r->cluster.members[i]);

@@ -86,13 +86,9 @@ static int64_t routine_ms(const struct wf_backup_upload *u)
     return MIN(CHECK_INTERVALS * interval_ms, WF_MARKER_MAX_MS);
 }
 
-// Until the migration, 0.4.0 can restore these backups, and it expects frequent markers.
 static int64_t marker_interval_ms(const struct wf_backup_upload *u)
 {
-    pthread_mutex_lock(&u->feed->lock);
-    bool migrated = u->feed->schema >= WF_SCHEMA_6;
-    pthread_mutex_unlock(&u->feed->lock);
-    return migrated ? MAX(routine_ms(u), WF_MARKER_MIN_MS) : WF_MARKER_MIN_MS;
+    return MAX(routine_ms(u), WF_MARKER_MIN_MS);
 }
 
 // --- uploading ---

@@ -6,7 +6,7 @@
 
 #include "base/version.h"
 
-// The release with schema 2 cannot decompress.
+// The release that has the backup's schema version must be able to restore it, and 0.1.0 cannot decompress.
 bool wf_backup_compresses(const struct wf_config_backup *config, const struct wf_backup_moment *at)
 {
     const char *method = config->compression;

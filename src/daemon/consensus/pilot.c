@@ -8,6 +8,7 @@
 #include "base/telemetry/log.h"
 #include "base/version.h"
 #include "proto/command.h"
+#include "proto/downgrade.h"
 #include "state/members/invitations.h"
 #include "state/members/liveness.h"
 #include "state/members/stand_ins.h"
@@ -136,6 +137,15 @@ static uint32_t conditions_of(const struct wf_gossip_seen *g, const Wf__MemberVe
     return v->disk_low ? g->conditions & WF_NODE_NO_INODES : 0;
 }
 
+// True if all members know the verdict's field. The pilot's commands pass no port, which would remove it otherwise.
+static bool can_record(const struct pilot_look *l, const char *field)
+{
+    const ProtobufCMessageDescriptor *d = &wf__member_verdict__descriptor;
+
+    return wf_proto_since(d->name, protobuf_c_message_descriptor_get_field_by_name(d, field)->id) <=
+           wf_state_schema(l->p->state);
+}
+
 // Fills in the verdict that belongs on record. True if that is news.
 static bool judge(const struct pilot_look *l, unsigned i, Wf__MemberVerdict *v)
 {
@@ -155,7 +165,7 @@ static bool judge(const struct pilot_look *l, unsigned i, Wf__MemberVerdict *v)
     if (m->one_way && m->member.role != WF_VOTER &&
         (v->health == WF__MEMBER_HEALTH__UP || v->health == WF__MEMBER_HEALTH__UDP_IMPAIRED))
         v->health = WF__MEMBER_HEALTH__ASYMMETRIC;
-    if (m->rolled_back_at > was.rolled_back_ms && wf_state_schema(l->p->state) >= WF_SCHEMA_4)
+    if (m->rolled_back_at > was.rolled_back_ms && can_record(l, "rolled_back_ms"))
         v->rolled_back_ms = m->rolled_back_at;
     if (g->clock_known && l->p->now_ms - n->skewed_at >= STEADY_MS)
         v->skew_ms = n->skewed ? g->clock_ahead_ms : 0;
@@ -173,10 +183,9 @@ static bool judge(const struct pilot_look *l, unsigned i, Wf__MemberVerdict *v)
         v->stands_still = m->stands_still && !v->apart && v->health != WF__MEMBER_HEALTH__DOWN;
     }
     // A leader that has started since the member's exit has not heard the reason.
-    if (g->boot != 0 && wf_state_schema(l->p->state) >= WF_SCHEMA_5)
+    if (g->boot != 0 && can_record(l, "conditions"))
         v->conditions = conditions_of(g, v);
-    if (is_absent(v->health) && l->p->now_ms < n->excuse_until &&
-        wf_state_schema(l->p->state) >= WF_SCHEMA_5)
+    if (is_absent(v->health) && l->p->now_ms < n->excuse_until && can_record(l, "conditions"))
         v->conditions |= is_absent(was.health) ? was.conditions & WF_NODE_EXCUSED : n->excuse;
     return v->health != was.health || (v->skew_ms != 0) != (was.skew_ms != 0) ||
            v->digest_differs != was.digest_differs || v->disk_low != was.disk_low ||

@@ -452,8 +452,8 @@ static void beat(void *ctx)
     if (view.fenced || !follow(m))
         return;
     WF_WORKING_ON(&job);
-    if (view.ready && !wf_is_set_aside(&job) &&
-        m->thread.port.board->schema >= (m->o.host == WF_MANAGED_MAIN ? WF_SCHEMA_3 : WF_SCHEMA_4))
+    // A cluster of an unsupported release may be unable to store the certificate.
+    if (view.ready && !wf_is_set_aside(&job) && m->thread.port.board->schema >= WF_SCHEMA_SUPPORTED)
         advance(m);
 }
 

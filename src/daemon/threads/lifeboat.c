@@ -187,13 +187,11 @@ static void follow_time(struct wf_lifeboat *b, struct wf_gasp_moment *m)
     m->time_unknown = sources.cluster_unknown;
 }
 
-// Before schema 3 the cluster does not label repeats after a short outage, so nodes do not page early.
 static void follow_gossip(const struct wf_lifeboat *b, struct wf_gasp_moment *m)
 {
     enum { LEADER_SILENT_MS = 1000 };
     struct wf_minority minority = wf_liaison_minority(b->o.liaison);
-    if (minority.size == 0 || wf_config_sets_last_gasp(b->o.config) ||
-        b->port.board->schema < WF_SCHEMA_3)
+    if (minority.size == 0 || wf_config_sets_last_gasp(b->o.config))
         return;
     m->survivors = minority.size;
     m->rank = minority.rank;

@@ -12,17 +12,15 @@ static void turn(void *ctx)
     if (!n->drained)
         wf_sender_turn(n->sender);
     if (n->drain_until && !n->drained &&
-        ((wf_sender_idle(n->sender) && wf_outbound_sender_idle(n->outbound)) ||
-         uv_now(&n->thread.loop) > n->drain_until)) {
+        (wf_sender_idle(n->sender) || uv_now(&n->thread.loop) > n->drain_until)) {
         n->drained = true;
         wf_thread_done(&n->thread);
     }
 }
 
-static bool close_senders(void *ctx)
+static bool close_sender(void *ctx)
 {
     struct wf_notifier *n = ctx;
-    wf_outbound_sender_close(n->outbound);
     wf_sender_close(n->sender);
     n->sender = NULL;
     return true;
@@ -31,10 +29,8 @@ static bool close_senders(void *ctx)
 static void beat(void *ctx)
 {
     struct wf_notifier *n = ctx;
-    if (!n->drained) {
+    if (!n->drained)
         wf_sender_beat(n->sender);
-        wf_outbound_sender_beat(n->outbound);
-    }
     if (n->sounder)
         wf_sounder_beat(n->sounder);
     wf_beacon_beat(n->beacon);
@@ -44,7 +40,6 @@ static void step(void *ctx, enum wf_ending step)
 {
     struct wf_notifier *n = ctx;
     if (n->sounder) {
-        wf_outbound_sender_drain(n->outbound);
         wf_sounder_close(n->sounder);
         wf_beacon_close(n->beacon);
         n->sounder = NULL;
@@ -63,8 +58,7 @@ static void step(void *ctx, enum wf_ending step)
 static uint64_t idle_until(void *ctx)
 {
     struct wf_notifier *n = ctx;
-    bool polls_outbound = n->thread.board->schema < WF_SCHEMA_5;
-    if (polls_outbound || !wf_outbound_sender_idle(n->outbound) || wf_sender_needs_beats(n->sender))
+    if (wf_sender_needs_beats(n->sender))
         return 0;
     return MIN(wf_sounder_due(n->sounder), wf_beacon_due(n->beacon));
 }
@@ -75,7 +69,7 @@ static const struct wf_thread_work work = {.name = "notify",
                                            .beat = beat,
                                            .idle_until = idle_until,
                                            .step = step,
-                                           .close = close_senders};
+                                           .close = close_sender};
 
 // A file that cannot be read would fail every provider, also those that do not need it.
 static const char *readable_ca(const char *path)
@@ -102,7 +96,7 @@ int wf_notifier_open(struct wf_notifier *n, const struct wf_config *config, stru
                                   .key = key,
                                   .programs = config->pager.programs,
                                   .ca = readable_ca(config->pager.provider_ca)};
-    if (!(n->sender = wf_sender_new(&o)) || !(n->outbound = wf_outbound_sender_new(&o)) ||
+    if (!(n->sender = wf_sender_new(&o)) ||
         !(n->sounder = wf_sounder_new(&o, config->pager.provider_probe_seconds)) ||
         !(n->beacon = wf_beacon_new(&o, config->node.region, config->pager.heartbeat_seconds)))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");

@@ -7,7 +7,6 @@
 #include "daemon/runtime/config.h"
 #include "daemon/runtime/thread.h"
 #include "delivery/notify/beacon.h"
-#include "delivery/notify/outbound/legacy_sender.h"
 #include "delivery/notify/sender.h"
 #include "delivery/notify/sounder.h"
 
@@ -19,7 +18,6 @@ struct wf_notifier {
     struct wf_beacon *beacon;   // likewise
     uint64_t drain_until;       // the loop's time; 0: it does not drain
     bool drained;
-    struct wf_outbound_sender *outbound; // only before schema 5; closed with the sender
 };
 
 // Everything must outlive the notifier; key may be NULL. After a failure the process has to end.

@@ -33,11 +33,10 @@ Wf__SpooledPost *wf_gasp_draft(struct wf_gasp *g, const Wf__Command *c, Wf__Spoo
                   c->request_case == WF__COMMAND__REQUEST_CHAT;
     int growth = WF_TITLE_MAX + 2 * WF_POST_LINE_MAX + (status ? 3 : 1) * LIST;
     _Static_assert(WF_TITLE_MAX + LIST >= WF_BODY_MAX + 4 * WF_NAME_MAX, "room for a change");
-    int schema = wf_state_schema(g->copy->state);
-    bool may_post =
-        wf_is_post_at((int)c->request_case, schema) || c->request_case == WF__COMMAND__REQUEST_CHAT;
+    // A chat command may be a status post.
+    int request_case = status ? WF__COMMAND__REQUEST_POST_STATUS : (int)c->request_case;
 
-    if (!may_post || g->alone.pages_only || schema < WF_SCHEMA_6)
+    if (!wf_is_post_at(request_case, wf_state_schema(g->copy->state)) || g->alone.pages_only)
         return NULL;
     Wf__SpooledPost *post = wf_arena_message(&g->arena, &wf__spooled_post__descriptor);
     post->node = g->alone.node;

@@ -13,7 +13,6 @@ struct wf_document_limits wf_document_limits(enum wf_document_kind kind)
         [WF_DOCUMENT_MARKDOWN] = {"markdown", WF_PARSE_MARKDOWN_CPU_MS, WF_PARSE_MARKDOWN_MIB},
         [WF_DOCUMENT_EMAIL] = {"email", WF_PARSE_EMAIL_CPU_MS, WF_PARSE_EMAIL_MIB},
         [WF_DOCUMENT_HOLIDAYS] = {"holidays", WF_PARSE_HOLIDAYS_CPU_MS, WF_PARSE_HOLIDAYS_MIB},
-        [WF_DOCUMENT_IMPORT_V1] = {"import", WF_PARSE_IMPORT_CPU_MS, WF_PARSE_IMPORT_MIB},
         [WF_DOCUMENT_IMPORT] = {"import2", WF_PARSE_IMPORT_CPU_MS, WF_PARSE_IMPORT_MIB},
     };
     struct wf_document_limits limits = all[kind];

@@ -33,9 +33,7 @@ enum wf_document_kind {
     WF_DOCUMENT_EMAIL,
     // The time (64 bits) and a ParseHolidaysRequest -> a status and a ParseHolidaysResponse.
     WF_DOCUMENT_HOLIDAYS,
-    // The time and a PreviewImportRequest -> a status and a setup (config/code/setup_transfer.h).
-    WF_DOCUMENT_IMPORT_V1,
-    // The same, with a report between the status and the setup. Only 0.4.0 asks for the kind above.
+    // The time and a PreviewImportRequest -> a status, a report and a setup (config/code/setup_transfer.h).
     WF_DOCUMENT_IMPORT,
     WF_DOCUMENT_KINDS
 };

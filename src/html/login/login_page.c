@@ -132,12 +132,11 @@ static void put_servers(struct page *p)
     p->blue = true;
 }
 
-// Returns what to ask an admin for, as HTML. Invitations need a quorum. NULL: an admin cannot help.
+// Returns what to ask an admin for, as HTML. Invitations need a quorum.
 static const char *admin_help(const struct wf_login_view *v)
 {
-    if (!v->provisional)
-        return "an invitation";
-    return v->admin_links ? "a link from <code>watchfire login --user NAME</code>" : NULL;
+    return v->provisional ? "a link from <code>watchfire login --user NAME</code>"
+                          : "an invitation";
 }
 
 static void put_email(struct page *p)
@@ -173,10 +172,7 @@ static void put_token(struct page *p)
                   "type=\"password\" placeholder=\"wf_…\" autocomplete=\"current-password\" "
                   "required></label>\n<button class=\"%s\">Log in with the token</button>\n",
                   look(p));
-    if (admin_help(p->v))
-        wf_buf_printf(p->out, "<small>No token? Ask an admin for %s, or see", admin_help(p->v));
-    else
-        wf_buf_puts(p->out, "<small>No token? See");
+    wf_buf_printf(p->out, "<small>No token? Ask an admin for %s, or see", admin_help(p->v));
     wf_buf_printf(p->out,
                   " the <a href=\"/docs/operate/login.md\">other ways to log in</a>.</small>"
                   "</form>%s\n",
@@ -194,8 +190,7 @@ static void put_confirmation(struct page *p)
                   " has an account, a login link is on its way. It works once, for %d minutes. "
                   "Links go only to an account's login address, not to its contact methods.",
                   WF_LOGIN_EMAIL_SECONDS / 60);
-    if (admin_help(p->v))
-        wf_buf_printf(p->out, " If nothing arrives, ask an admin for %s.", admin_help(p->v));
+    wf_buf_printf(p->out, " If nothing arrives, ask an admin for %s.", admin_help(p->v));
     wf_buf_puts(p->out, "</p>\n<a class=\"link\"");
     put_href(p, "/login");
     wf_buf_puts(p->out, "Use another address</a>\n");

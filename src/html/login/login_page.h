@@ -35,7 +35,6 @@ struct wf_login_view {
     enum wf_login_cause cause;
     bool no_quorum;
     bool closed;                 // no new login works until the quorum is back
-    bool admin_links;            // an admin can create a link to a provisional session
     bool provisional;            // a login here opens a provisional session
     bool session_is_provisional; // the browser's
     bool email;                  // login links can be emailed

@@ -105,7 +105,7 @@ int wf_intake_ping(struct wf_intake *in, const char *name, const char *word, str
     else
         r.outcome = outcome_of_body(in);
     read_query(in, &r);
-    if (r.outcome == LOGGED || (r.outcome == STARTED && (in->schema_2 || !wf_name_ok(name))))
+    if (r.outcome == LOGGED || (r.outcome == STARTED && !wf_name_ok(name)))
         return WF_OK;
     if (!wf_name_ok(name))
         return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME,

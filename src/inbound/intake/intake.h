@@ -31,7 +31,6 @@ struct wf_intake {
     struct wf_bytes body;
     size_t body_max;   // after decompression; 0: WF_HOOK_BYTES_MAX
     bool body_skipped; // the body was larger than that, and is not here
-    bool schema_2;     // the cluster does not know PING_STARTED and UPDATE yet
     wf_unix_ms now;
     int64_t doubt_ms;               // it may be later by so much
     struct wf_past_ends *past_ends; // kept from one request to the next; may be NULL

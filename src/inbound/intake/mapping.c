@@ -105,8 +105,6 @@ static void describe(struct wf_intake *in, const struct wf_mapping *m, json_t *r
 
 static void add_update(struct wf_intake *in, const struct wf_mapping *m, json_t *root, Wf__Signal s)
 {
-    if (in->schema_2)
-        return;
     describe(in, m, root, &s);
     wf_intake_add(in, WF__INTAKE_ACTION__UPDATE, &s);
     in->items[in->n_items - 1]->raises_severity = true;

@@ -90,7 +90,7 @@ static int update_of(struct wf_intake *in, json_t *root, struct wf_err *err)
     s.key = in->key;
     s.summary = wf_intake_member(in, root, "message");
     s.details = wf_intake_member(in, root, "description");
-    if (!in->schema_2 && (*s.summary || *s.details))
+    if (*s.summary || *s.details)
         wf_intake_add(in, WF__INTAKE_ACTION__UPDATE, &s);
     return WF_OK;
 }
@@ -122,7 +122,7 @@ static int read_action(struct wf_intake *in, Wf__IntakeAction action, struct wf_
         return rc;
     wf_intake_add(in, action, &s);
     struct wf_err ignored; // an unreadable note must not keep the alert open
-    if (!in->schema_2 && in->body.len > 0)
+    if (in->body.len > 0)
         (void)wf_intake_alert_body(in, WF_JSON_MEMORY_MAX, note_of, &ignored);
     return WF_OK;
 }

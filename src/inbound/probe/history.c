@@ -256,7 +256,7 @@ void wf_history_count(struct wf_history *h, const char *region, uint64_t made, b
     hour[passed ? PASSED : FAILED]++;
     hour[MICROS] += passed ? latency_us : 0;
     t.hours = s.hours;
-    t.n_hours = h->hourly ? HOUR_VALUES : 0;
+    t.n_hours = HOUR_VALUES;
     while (t.n_hours > 0 && t.hours[t.n_hours - 1] == 0)
         t.n_hours--;
     t.made = made;

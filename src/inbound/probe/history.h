@@ -23,7 +23,6 @@ struct wf_history {
     struct wf_tally_cache *cache; // required with dir
     wf_unix_ms time;              // the cluster's
     bool behind;                  // the node may have missed a removal, and so takes no tallies
-    bool hourly;                  // count by hour, too; older nodes reject such tallies
     struct wf_db db;
     bool failed;              // and is left alone until the next summary
     bool complained;          // and has not worked since

@@ -514,8 +514,7 @@ static void judge_vital(struct wf_lookout *l, struct wf_vital_watch *w)
     struct wf_gauge gauge = {.vital = v};
     wf_glance_measure(l->o.glance, &gauge, l->now);
     const Wf__VitalReading *reading = wf_gauge_read(&l->arena, &gauge, l->history.time);
-    measured.one_region =
-        l->o.port->board->schema >= WF_SCHEMA_5 && wf_glance_one_region_fails(l->o.glance, v);
+    measured.one_region = wf_glance_one_region_fails(l->o.glance, v);
     Wf__ProbeAction wanted = wf_vital_action(
                         v, wf_vital_alert_level(reading->level, measured.one_region)),
                     open = w->alert.action;
@@ -607,7 +606,6 @@ void wf_lookout_beat(struct wf_lookout *l, int64_t now)
     l->led_at = l->view.leader[0] ? now : l->led_at;
     l->history.time = wf_board_time(l->o.port->board);
     l->history.behind = !l->view.ready;
-    l->history.hourly = l->o.port->board->schema >= WF_SCHEMA_3;
     if (reads) {
         l->read_at = now + READ_MS;
         wf_lookout_read_state(l);

@@ -353,7 +353,6 @@ void wf_chat_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *delive
         find_incident(db, a, delivery->page->post);
     if (!wf_is_chat(delivery->page->channel) || (!acts && !m))
         return;
-    delivery->legacy_buttons = wf_schema_version(db) < WF_SCHEMA_4;
     if (!acts && m->for_commander && *m->requested_by && m->worded_from && !m->resolved_at &&
         !*m->incident_id) {
         delivery->card = WF_NEW(a, Wf__ChatCard, wf__chat_card__init);
@@ -361,7 +360,7 @@ void wf_chat_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *delive
         wf_chat_button(a, delivery->card, wf_arena_printf(a, "Declare incident (SEV%d)", severity),
                        "declare %s sev%d", m->worded_from->id, severity);
     }
-    if (delivery->legacy_buttons ||
+    if (wf_schema_version(db) < WF_SCHEMA_4 ||
         (!acts && (m->kind != WF__ALERT_KIND__HANDOFF || m->resolved_at)))
         return;
     struct draft d = begin(db, a, acts ? post->incident : wf_incident_number(m->incident_id));

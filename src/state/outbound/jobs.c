@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/outbound/jobs.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "domain/pager/bulletin.h"
-#include "domain/pager/delivery/channel.h"
 #include "domain/pager/event_type.h"
 #include "state/auth/grants.h"
 #include "state/auth/access.h"
@@ -20,16 +18,6 @@
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/provider.h"
 #include "state/paging/spool/updates.h"
-
-bool wf_outbound_next_lane(struct wf_state_reader *r, char lane[WF_LANE_SIZE])
-{
-    struct wf_err err;
-
-    wf_arena_reset(&r->arena);
-    const char *next = wf_outbound_lane_after(r->db, &r->arena, lane);
-    snprintf(lane, WF_LANE_SIZE, "%s", next ? next : "");
-    return wf_reader_finish(r, WF_OK, &err) == WF_OK && next;
-}
 
 // An incident's event has the same ID whenever it is queued, by the cluster or by a node without a quorum.
 static const char *stable_id(struct wf_arena *a, const struct wf_outbound_row *row,
@@ -90,28 +78,6 @@ static void read_webhook(struct wf_db *db, struct wf_arena *a, struct wf_outboun
     job->webhook = (void *)wf_thing_find(db, a, &wf_kind_webhook, job->row.of.name);
 }
 
-// Attempts go through the email providers in turn, by priority.
-static void choose_email_provider(struct wf_db *db, struct wf_arena *a, struct wf_outbound_job *job)
-{
-    const Wf__Provider *all[WF_PROVIDERS_MAX];
-    size_t n = 0;
-    sqlite3_stmt *q =
-        wf_db_query(db, "SELECT name FROM providers WHERE channel = ? ORDER BY name LIMIT ?", "ii",
-                    (int64_t)WF__CHANNEL__EMAIL, (int64_t)WF_PROVIDERS_MAX);
-
-    while (wf_db_next(db, q)) {
-        const Wf__Provider *p = (void *)wf_thing_find(db, a, &wf_kind_provider, wf_db_text(q, 0));
-        if (!p)
-            continue;
-        size_t i = n++;
-        for (; i > 0 && all[i - 1]->rank > p->rank; i--)
-            all[i] = all[i - 1];
-        all[i] = p;
-    }
-    job->provider = n > 0 ? all[job->row.attempts % n] : NULL;
-    job->other_providers = job->row.attempts + 1 < n;
-}
-
 static void read_names(struct wf_db *db, struct wf_arena *a, struct wf_outbound_job *job)
 {
     const Wf__Incident *inc = job->about.incident;
@@ -133,20 +99,11 @@ static void read_stakeholder(struct wf_db *db, struct wf_arena *a, const char *p
     read_names(db, a, job);
     if (job->stakeholder && job->about.incident && job->about.event->seq == job->row.seq)
         job->link_holder = wf_update_link_holder(db, a, job->stakeholder, job->row.seq);
-    if (provider) {
-        job->provider = (void *)wf_thing_find(db, a, &wf_kind_provider, provider);
-    } else if (strcmp(job->row.lane, WF_LANE_EMAIL) == 0) {
-        choose_email_provider(db, a, job);
-    } else {
-        const Wf__Provider *p =
-            (void *)wf_thing_find(db, a, &wf_kind_provider, job->row.lane + strlen(WF_LANE_CHAT));
-        job->provider = p && !p->disabled && wf_channel_of(p->channel)->chat_prefix ? p : NULL;
-    }
+    job->provider = (void *)wf_thing_find(db, a, &wf_kind_provider, provider);
     if (job->provider)
         job->secrets[job->n_secrets++].sealed = wf_provider_secret(db, a, job->provider->name);
 }
 
-// provider NULL: it is chosen as before schema 5.
 static bool read_job(struct wf_state_reader *r, int64_t id, const char *provider,
                      struct wf_outbound_job *out)
 {
@@ -169,21 +126,5 @@ bool wf_outbound_job(struct wf_state_reader *r, int64_t id, const char *provider
     bool found = read_job(r, id, provider, out);
     struct wf_err err;
 
-    return wf_reader_end(r, begun, WF_OK, &err) == WF_OK && found;
-}
-
-bool wf_outbound_next_job(struct wf_state_reader *r, const char *lane, wf_unix_ms now,
-                          struct wf_outbound_job *out)
-{
-    struct wf_err err;
-    bool begun = wf_reader_begin(r);
-    // A time beyond the longest pause means that the cluster's clock was set back.
-    int64_t id =
-        wf_db_int(r->db, 0,
-                  "SELECT id FROM (SELECT id, next_at FROM outbound WHERE lane = ? AND next_at > 0"
-                  " ORDER BY next_at, id LIMIT 1) WHERE next_at NOT BETWEEN ? AND ?",
-                  "sii", lane, now + 1, now + (WF_RETRY_AFTER_MAX_S + 60) * INT64_C(1000));
-
-    bool found = read_job(r, id, NULL, out);
     return wf_reader_end(r, begun, WF_OK, &err) == WF_OK && found;
 }

@@ -17,7 +17,6 @@ struct wf_outbound_job {
     bool suspended;
     const Wf__Webhook *webhook;   // NULL for a stakeholder
     const Wf__Provider *provider; // for a stakeholder; NULL: none is enabled
-    bool other_providers;         // before schema 5: the next attempt would use an untried one
     const char *commander;        // the display name, or NULL
 
     const Wf__Stakeholder *stakeholder; // NULL for a webhook
@@ -35,12 +34,5 @@ struct wf_outbound_job {
 // Reads the delivery of an OUTBOUND page, for an attempt through that provider. False if it was cancelled.
 bool wf_outbound_job(struct wf_state_reader *r, int64_t id, const char *provider,
                      struct wf_outbound_job *out);
-
-// For the leader's sender, before schema 5:
-// Replaces lane with the next lane that has deliveries. After the last, it is "" and the result is false.
-bool wf_outbound_next_lane(struct wf_state_reader *r, char lane[WF_LANE_SIZE]);
-// Reads the lane's next delivery. False if none is due.
-bool wf_outbound_next_job(struct wf_state_reader *r, const char *lane, wf_unix_ms now,
-                          struct wf_outbound_job *out);
 
 #endif

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The deliveries that are due to subscriptions: webhooks, stakeholders and primary pagers. The outbox
-// sends them (state/outbound/rounds.h); before schema 5, the leader does (delivery/notify/outbound/legacy_sender.h).
+// sends them (state/outbound/rounds.h). Before schema 5, they wait for the migration.
 //
 // - A recipient gets its events in order: only its oldest delivery has a next_at.
 // - A lane is a webhook, a chat provider, a part of a primary pager's alerts, or all email.

@@ -190,7 +190,7 @@ uint64_t wf_state_site_add_pending(struct wf_state_reader *r, struct wf_state_re
 }
 
 static void read_draft(struct wf_state_reader *r, const Wf__PreviewStatusPostRequest *q,
-                       int client_schema, const Wf__Incident *inc, struct wf_site_facts *f)
+                       const Wf__Incident *inc, struct wf_site_facts *f)
 {
     Wf__StatusPost post = WF__STATUS_POST__INIT;
     Wf__Site *site = wf_site_read(r->db, &r->arena);
@@ -202,8 +202,7 @@ static void read_draft(struct wf_state_reader *r, const Wf__PreviewStatusPostReq
     post.body = q->body;
     post.component_groups = own ? q->component_groups : inc->component_groups;
     post.n_component_groups = own ? q->n_component_groups : inc->n_component_groups;
-    if (!own &&
-        (wf_is_private(inc) || wf_components_are_kept(wf_schema_version(r->db), client_schema)))
+    if (!own && (wf_is_private(inc) || wf_components_are_kept(wf_schema_version(r->db), 0)))
         post.component_groups = wf_components_kept(r->db, &r->arena, inc, &post.n_component_groups);
     post.next_update_at = q->next_update_at;
     post.states = q->states;
@@ -228,8 +227,7 @@ static void read_draft(struct wf_state_reader *r, const Wf__PreviewStatusPostReq
 }
 
 int wf_state_site_draft(struct wf_state_reader *r, const Wf__PreviewStatusPostRequest *q,
-                        int client_schema, wf_unix_ms now, struct wf_site_facts *out,
-                        struct wf_err *err)
+                        wf_unix_ms now, struct wf_site_facts *out, struct wf_err *err)
 {
     bool begun = wf_reader_begin(r);
     uint64_t number;
@@ -239,7 +237,7 @@ int wf_state_site_draft(struct wf_state_reader *r, const Wf__PreviewStatusPostRe
 
     *out = (struct wf_site_facts){.now = now, .as_of = now};
     if (inc)
-        read_draft(r, q, client_schema, inc, out);
+        read_draft(r, q, inc, out);
     return wf_reader_end(r, begun, rc, err);
 }
 

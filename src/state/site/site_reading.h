@@ -22,8 +22,7 @@ int wf_state_site(struct wf_state_reader *r, struct wf_site_facts *out, struct w
 // Reads the same with one story only: the incident's, with the draft as if it were posted now. If the
 // site is off, out->site has no url and the draft's groups.
 int wf_state_site_draft(struct wf_state_reader *r, const Wf__PreviewStatusPostRequest *q,
-                        int client_schema, wf_unix_ms now, struct wf_site_facts *out,
-                        struct wf_err *err);
+                        wf_unix_ms now, struct wf_site_facts *out, struct wf_err *err);
 
 // Returns how old the copy at the second home may be.
 int64_t wf_site_within_ms(const Wf__Site *site);

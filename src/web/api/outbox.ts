@@ -25,8 +25,9 @@ let busy = false;
 
 // Only a note that has waited carries its time, since the browser's clock may be wrong. The cluster refuses a request ID
 // with other content only if it has the note already.
-async function send(note: Note, dated = clock() - note.at > RETRY_MS): Promise<void> {
+async function send(note: Note): Promise<void> {
   const { requestId, incidentId, text, at, withoutQuorum } = note;
+  const dated = clock() - at > RETRY_MS;
   try {
     await incidents.addNote(
       {
@@ -40,8 +41,6 @@ async function send(note: Note, dated = clock() - note.at > RETRY_MS): Promise<v
     );
   } catch (error) {
     if (passing(error)) return pause(RETRY_MS);
-    if ((dated || withoutQuorum) && reasonOf(error) === 'UPGRADE_PENDING')
-      return send({ ...note, withoutQuorum: false }, dated && !!withoutQuorum);
     if (reasonOf(error) !== 'REQUEST_ID_REUSED') return outbox.put({ ...note, refused: explain(error) });
   }
   outbox.remove(requestId);

@@ -19,7 +19,7 @@ const nameOf = ([method]: Call): string => `${method.parent.name}/${method.name}
 const encode = ([{ input }, request]: Call): Uint8Array => toBinary(input, create(input, { ...request }));
 export const isWarning = ({ severity }: Consequence): boolean => severity === ConsequenceSeverity.WARNING;
 
-// Returns null if the consequences are unknown, for example because the server is busy or older.
+// Returns null if the consequences are unknown, for example because the server is busy.
 export async function consequencesOf(
   changes: Changes,
   options?: { signal: AbortSignal },

@@ -11,7 +11,7 @@
 #include "delivery/notify/outbound/update_token.h"
 #include "outside.h"
 #include "html/standalone/updates_page.h"
-#include "state/outbound/jobs.h"
+#include "../../state/outbound/next_job.h"
 
 #define CALL(...)      outside_call(w, __VA_ARGS__)
 #define UPDATE(fields) CALL("StakeholderService/UpdateStakeholder", fields)
@@ -38,7 +38,7 @@ static void take_link(void)
     world_pass(w, 1000);
     // Without an email provider, the update waits for a retry.
     wf_unix_ms now = wf_clock_unix_ms() + w->ahead_ms + WF_OUTBOUND_PAUSE_MAX_MS;
-    assert_true(wf_outbound_next_job(w->api->reader, WF_LANE_EMAIL, now, &job));
+    assert_true(outbound_next_job(w->api->reader, WF_LANE_EMAIL, now, &job));
     assert_int_not_equal(job.link_holder, 0);
     wf_arena_init_sure(&a);
     snprintf(link_path, sizeof link_path, "/u/%s",

@@ -379,34 +379,18 @@ static void a_new_account_has_lost_no_way_to_be_woken(void **state)
     assert_has(rig.answer, "RISK_KIND_ONLY_EMAIL");
 }
 
-static const char *risks_for_client(const char *header, const char *value)
-{
-    struct wf_exchange *ex = fake_new("POST", "/watchfire.v1.ScheduleService/ListRisks", 20);
-
-    fake_header(ex, "content-type", "application/json");
-    fake_header(ex, header, value);
-    assert_true(fake_run(rig.w->rpc, ex, "{}", 2));
-    world_turn(rig.w);
-    assert_int_equal(ex->status, 200);
-    const char *text = TEXT("%s", fake_text(ex));
-    fake_close(ex, WF_OK);
-    return text;
-}
-
-// Before 0.5.0, `oncall check` exits with 8 if the list has any entry.
-static void older_clients_get_risks_without_advice(void **state)
+static void risks_can_be_listed_without_advice(void **state)
 {
     (void)state;
     add_email("mo");
     must("Policy/UpdatePolicy", "'policy':{'name':'ops','steps':[{'users':['mo']}]}");
     must("Schedule/DeleteSchedule", "'name':'ops'");
-    assert_has(risks_for_client("watchfire-schema", "5"), "RISK_KIND_ONE_PROVIDER");
+    must("Schedule/ListRisks", "'skipAdvice':true");
+    assert_has(rig.answer, "RISK_KIND_ONE_PROVIDER");
     must("Provider/CreateProvider", "'provider':{'name':'spare','channel':'CHANNEL_EMAIL',"
                                     "'url':'smtp://spare.test','sender':'pager@mail.test'}");
-    assert_has(risks_for_client("watchfire-schema", "6"), "RISK_KIND_ONLY_EMAIL");
-    assert_null(strstr(risks_for_client("watchfire-schema", "5"), "RISK_KIND"));
-    assert_null(strstr(risks_for_client("user-agent", "watchfire/0.3.0"), "RISK_KIND"));
-    assert_has(risks_for_client("user-agent", "Mozilla/5.0"), "RISK_KIND_ONLY_EMAIL");
+    must("Schedule/ListRisks", "'skipAdvice':false");
+    assert_has(rig.answer, "RISK_KIND_ONLY_EMAIL");
     must("Schedule/ListRisks", "'skipAdvice':true");
     assert_null(strstr(rig.answer, "RISK_KIND"));
 }
@@ -683,7 +667,7 @@ int main(void)
         TEST(routes_are_followed),
         TEST(every_turn_of_a_round_robin_counts),
         TEST(a_new_account_has_lost_no_way_to_be_woken),
-        TEST(older_clients_get_risks_without_advice),
+        TEST(risks_can_be_listed_without_advice),
         TEST(chained_routes_are_followed),
         TEST(long_suppression),
         TEST(a_route_within_a_service_matches_an_alert_once),

@@ -35,7 +35,6 @@ static void get_trio(struct wf_call *call)
     warning.node = trio_warned;
     warning.description = "words that no client reads";
     a.n_warnings = a.n_warning_details = warning.code != NULL;
-    a.n_warning_details = trio_warned ? a.n_warning_details : 0; // as before 0.3.0
     a.warnings = &warning.description;
     a.warning_details = &details;
     m[2].connected &= !trio_sold;
@@ -196,8 +195,6 @@ static void a_misled_member_is_to_be_replaced_and_not_started(void **state)
                            "watchfire cluster replace syd-1 NEW --dir DIR\n"));
     assert_null(strstr(errors, "start syd-1"));
     assert_null(strstr(errors, "fix the network"));
-    assert_non_null(strstr(advice_after(NULL, "NODE_QUARANTINED"), "runs an older version"));
-    assert_null(strstr(errors, "start syd-1"));
 }
 
 static void a_new_certificate_is_advised_only_for_whom_there_is(void **state)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Writes against a server without PreviewService, such as release 0.3.0.
+// Writes against a server whose dry runs fail.
 #include "check.h"
 
 #include <string.h>
@@ -24,7 +24,7 @@ static void a_failed_dry_run_does_not_stop_the_write(void **state)
     deletions = 0;
     assert_int_equal(RUN(NULL, "service", "delete", "shop", "-y"), WF_CLI_EXIT_OK);
     assert_int_equal(deletions, 1);
-    assert_string_equal(errors, "");
+    assert_non_null(strstr(errors, "consequences of this change are unknown"));
 }
 
 static void a_requested_dry_run_never_becomes_a_write(void **state)

@@ -149,7 +149,7 @@ static void a_card_says_why_its_alert_pages_no_more(void **state)
     assert_true(!compose() && strstr(e.body, "Merged into: ALT-2"));
 }
 
-static const char *slack_card(const char *secret, bool legacy)
+static const char *slack_card(const char *secret)
 {
     static Wf__ChatPost post = WF__CHAT_POST__INIT;
     struct wf_fate f = {0};
@@ -157,7 +157,6 @@ static const char *slack_card(const char *secret, bool legacy)
     post.card = true;
     s.page.kind = WF__PAGE_KIND__CHAT;
     s.page.post = &post;
-    s.d.legacy_buttons = legacy;
     struct wf_letter l = sample_letter(&s, &a);
     l.secret = secret;
     e = (struct wf_dispatch){0};
@@ -165,13 +164,12 @@ static const char *slack_card(const char *secret, bool legacy)
     return e.body;
 }
 
-static void during_an_upgrade_old_nodes_can_read_slacks_buttons(void **state)
+static void slack_has_buttons_only_if_their_clicks_can_be_trusted(void **state)
 {
     (void)state;
-    assert_non_null(strstr(slack_card("xoxb-1 signing", true), "\"name\":\"ack\""));
-    assert_non_null(strstr(slack_card("xoxb-1 xapp-1", true), "\"action_id\":\"ack\""));
-    assert_non_null(strstr(slack_card("xoxb-1 signing", false), "\"action_id\":\"ack\""));
-    assert_null(strstr(slack_card("xoxb-1", false), "\"ack\""));
+    assert_non_null(strstr(slack_card("xoxb-1 xapp-1"), "\"action_id\":\"ack\""));
+    assert_non_null(strstr(slack_card("xoxb-1 signing"), "\"action_id\":\"ack\""));
+    assert_null(strstr(slack_card("xoxb-1"), "\"ack\""));
 }
 
 static struct wf_fate judge(Wf__Channel channel, int status, const char *text)
@@ -305,8 +303,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(a_card_says_why_its_alert_pages_no_more, begin, end),
-        cmocka_unit_test_setup_teardown(during_an_upgrade_old_nodes_can_read_slacks_buttons, begin,
-                                        end),
+        cmocka_unit_test_setup_teardown(slack_has_buttons_only_if_their_clicks_can_be_trusted,
+                                        begin, end),
         cmocka_unit_test_setup_teardown(an_incidents_mails_are_one_thread, begin, end),
         cmocka_unit_test_setup_teardown(texts_stay_texts, begin, end),
         cmocka_unit_test_setup_teardown(names_stay_names, begin, end),

@@ -18,7 +18,6 @@ struct request {
     const struct wf_protocol *protocol;
     const char *body; // with ' for "
     const char *parts[3], *query, *authorization, *content_type;
-    bool schema_2;
 };
 
 static int admit(void *ctx, const char *key, struct wf_err *err)
@@ -51,7 +50,6 @@ static int post(struct request r)
                             .authorization = r.authorization,
                             .body = {(uint8_t *)body, strlen(body)},
                             .content_type = r.content_type,
-                            .schema_2 = r.schema_2,
                             .fresh = "fresh",
                             .admit = admit};
     int rc = r.protocol->read(&in, &err);
@@ -229,9 +227,6 @@ static void a_ping_says_how_a_job_has_ended(void **state)
     assert_string_equal(got->details + WF_BODY_MAX - 4, "full");
     assert_int_equal(SEND(wf_healthchecks_ping, "", .parts = {"K", "job", "start"}), 200);
     assert_item(0, PING_STARTED, "job");
-    assert_int_equal(
-        SEND(wf_healthchecks_ping, "", .parts = {"K", "job", "start"}, .schema_2 = true), 200);
-    assert_int_equal(in.n_items, 0);
     assert_int_equal(SEND(wf_healthchecks_ping, "", .parts = {"K", "job", "256"}), 200);
     assert_item(0, PING_FAILED, "job");
     assert_int_equal(SEND(wf_healthchecks_ping, "", .parts = {"K", "\xff"}), 404);
@@ -478,8 +473,6 @@ static void a_zabbix_update_opens_nothing(void **state)
     SEND(wf_hook_named, comment, .parts = {"zabbix", "K"});
     assert_item(0, UPDATE, "zabbix/7");
     assert_true(in.items[0]->raises_severity && got->severity == WF__ALERT_SEVERITY__CRITICAL);
-    assert_int_equal(SEND(wf_hook_named, comment, .parts = {"zabbix", "K"}, .schema_2 = true), 200);
-    assert_int_equal(in.n_items, 0);
     SEND(wf_hook_named, "{'id':'7','value':'1','update':'0'}", .parts = {"zabbix", "K"});
     assert_item(0, TRIGGER, "zabbix/7");
 }

@@ -107,14 +107,12 @@ static void hours_reach_other_nodes_and_span_midnight(void **state)
 {
     enum { HOUR_MS = 3600000 };
     (void)state;
-    syd.hourly = true;
     for (uint32_t hour = 0; hour <= 24; hour++, syd.time += HOUR_MS) {
         fra.time = syd.time;
         wf_history_count(&syd, "syd", MADE, true, 1000 * hour);
         wf_history_count(&syd, "syd", MADE, true, 3000 * hour);
         wf_history_count(&syd, "syd", MADE, false, 5000000);
     }
-    wf_history_count(&fra, "fra", MADE, true, 1000); // as before schema 3
     syd_tells(true);
     Wf__GetProbeResponse r = days();
     assert_int_equal(r.n_hours, 3);
@@ -239,7 +237,6 @@ static void a_day_of_100_probes_writes_under_30_mb(void **state)
 {
     uint32_t seed = 1;
     (void)state;
-    fra.hourly = true;
     for (int i = 0; i < WF_DAY_MS / WF_TALLY_FLUSH_MS; i++, fra.time += WF_TALLY_FLUSH_MS) {
         for (uint64_t made = 1; made <= 300; made++) {
             seed = seed * 1664525 + 1013904223;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/version.h"
+#include "next_job.h"
 #include "paging_rig.h"
 #include "state/outbound/jobs.h"
 #include "state/paging/delivery/outbox.h"
@@ -26,7 +27,7 @@ static struct wf_outbound_job job;
 static const char *due(const char *lane, int64_t s)
 {
     until(s);
-    return wf_outbound_next_job(rig.w.r, lane, rig.began + s * 1000, &job) ? job.about.type : "";
+    return outbound_next_job(rig.w.r, lane, rig.began + s * 1000, &job) ? job.about.type : "";
 }
 
 // From schema 5, ends the page that sends the delivery.

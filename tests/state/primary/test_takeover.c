@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "domain/pager/forward_key.h"
+#include "../outbound/next_job.h"
 #include "paging_rig.h"
 #include "proto/time.h"
 #include "state/primary/link.h"
@@ -42,8 +43,8 @@ static void sends(const char *wanted, const char *result)
     struct wf_outbound_job job;
     char lane[WF_LANE_SIZE] = "";
 
-    while (wf_outbound_next_lane(rig.w.r, lane))
-        while (wf_outbound_next_job(rig.w.r, lane, rig.w.now, &job)) {
+    while (outbound_next_lane(rig.w.r, lane))
+        while (outbound_next_job(rig.w.r, lane, rig.w.now, &job)) {
             const struct wf_primary_job *request = wf_primary_read_job(rig.w.r, &job);
             assert_int_equal(request->sealed.len, 3);
             wf_buf_putc(&actions, "TAR"[request->action - WF__PAGER_ACTION__FORWARD_TRIGGER]);

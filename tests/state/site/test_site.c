@@ -466,7 +466,7 @@ static void a_post_mortem_is_sent_once_and_can_be_taken_off(void **state)
     Wf__PreviewStatusPostRequest draft = WF__PREVIEW_STATUS_POST_REQUEST__INIT;
     draft.incident_id = "INC-2";
     DECLARE();
-    assert_int_equal(wf_state_site_draft(rig.w.r, &draft, 0, rig.w.now, &facts, NULL), WF_OK);
+    assert_int_equal(wf_state_site_draft(rig.w.r, &draft, rig.w.now, &facts, NULL), WF_OK);
     assert_int_equal(facts.stories[0].n, 1);
 }
 

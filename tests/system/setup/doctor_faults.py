@@ -418,7 +418,7 @@ def service_has_no_policy():
 
 
 def check_old_time_zone_rules():
-    step("old time zone rules are shown, and fail neither this CLI nor that of 0.5.0")
+    step("old time zone rules are shown, and do not fail the command")
     index, old = pathlib.Path("/usr/share/zoneinfo/tzdata.zi"), c.dir / "tzdata.zi"
     old.write_text(re.sub(r"version \S+", "version 2019a", index.read_text(), count=1))
     subprocess.run(["mount", "--bind", old, index], check=True)
@@ -426,10 +426,6 @@ def check_old_time_zone_rules():
            "--start", "2026-01-05T09:00")
     wait_until("old rules", lambda report: [f["code"] for f in report["findings"]] == ["TIME_ZONES_OUTDATED"] * 3)
     check("tzdata 2019a" in cli.ok("doctor", "--strict"), "the old rules are not shown")
-    answer = subprocess.check_output([
-        "curl", "-sS", "--noproxy", "*", "--cacert", c.ca, "--cert", c.admin[0], "--key", c.admin[1], "--json", "{}",
-        "-H", "watchfire-schema: 6", "https://%s/watchfire.v1.DoctorService/Diagnose" % a.admin])
-    check(json.loads(answer).keys() == {"read"}, "a CLI of 0.5.0 would fail on %s" % answer)
 
 
 with Deployment() as c:

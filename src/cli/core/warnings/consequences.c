@@ -36,11 +36,6 @@ int wf_cli_refusal_code(const Wf__PreviewChangesResponse *r)
                : (int)wf_cli_exit_of_call((int)first->status_code, first->refusal->reason);
 }
 
-const char *wf_cli_preview_failure(const struct wf_client_error *err)
-{
-    return err->code == WF_CLIENT_UNIMPLEMENTED ? "the server is older than 0.4.0" : err->message;
-}
-
 // Returns NULL after a failure. A timeout of 0 is the client's.
 static Wf__PreviewChangesResponse *preview(struct wf_cli *cli, const ProtobufCMessage *request,
                                            bool as_admin, unsigned timeout_ms,
@@ -163,7 +158,7 @@ static bool is_shown(const struct wf_cli *cli, const Wf__Consequence *c)
            !(c->added && response_has(cli, "risks"));
 }
 
-// `settings set --domain none` has a question of its own, which also works with older servers.
+// `settings set --domain none` has a question of its own.
 static bool was_confirmed(const struct wf_cli *cli, const Wf__Consequence *c)
 {
     return c->kind == WF__CONSEQUENCE_KIND__SETTING_REMOVED && !cli->yes && c->n_fields > 0 &&
@@ -202,10 +197,8 @@ static void announce_failure(struct wf_cli *cli, const struct wf_client_error *e
                            wf_reason_is(err->reason, WF_WHY_CONNECT_FAILED) ||
                            wf_reason_is(err->reason, WF_WHY_NO_QUORUM);
 
-    if (!write_fails_too && wf_cli_for_people(cli) &&
-        (cli->terminal_err || err->code != WF_CLIENT_UNIMPLEMENTED))
-        wf_cli_aside(cli, "the consequences of this change are unknown: %s",
-                     wf_cli_preview_failure(err));
+    if (!write_fails_too && wf_cli_for_people(cli))
+        wf_cli_aside(cli, "the consequences of this change are unknown: %s", err->message);
 }
 
 int wf_cli_review(struct wf_cli *cli, const ProtobufCMessage *request, const char *concern)

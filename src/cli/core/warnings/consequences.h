@@ -25,7 +25,4 @@ bool wf_cli_may_ask(const struct wf_cli *cli);
 // Returns an exit code for the refusals in a response, or WF_CLI_EXIT_OK if it has none.
 int wf_cli_refusal_code(const Wf__PreviewChangesResponse *r);
 
-// Says why a call of PreviewChanges failed. The result may point into err.
-const char *wf_cli_preview_failure(const struct wf_client_error *err);
-
 #endif

@@ -50,18 +50,9 @@ static const char *text_of(const struct wf_letter *l, bool has_buttons)
                            *lines ? "\n" : "", lines);
 }
 
-// Nodes of 0.2.0 read no Block Kit buttons, but Socket Mode delivers no others.
-static bool needs_legacy_buttons(const struct wf_letter *l)
-{
-    return is_slack(l) && l->delivery->legacy_buttons && !strstr(l->secret, " xapp-");
-}
-
 // inbound/replies/chat_input.h reads what comes back.
 static json_t *button(const struct wf_letter *l, const char *word, const char *label)
 {
-    if (needs_legacy_buttons(l))
-        return json_pack("{ss ss ss ss}", "type", "button", "name", word, "text", label, "value",
-                         l->token);
     if (is_slack(l))
         return wf_slack_button(word, label, l->token);
     return json_pack("{ss ss ss s{ss+ s{ss ss}}}", "type", "button", "id", word, "name", label,
@@ -75,8 +66,7 @@ static json_t *alert_actions(const struct wf_letter *l, bool heard)
     const Wf__Delivery *d = l->delivery;
     const Wf__Alert *a = d->alert;
     bool card = wf_page_is_card(d), call = !*a->service;
-    bool direct =
-        is_slack(l) && !needs_legacy_buttons(l) && (*d->address == 'U' || *d->address == 'W');
+    bool direct = is_slack(l) && (*d->address == 'U' || *d->address == 'W');
     json_t *actions = wf_card_actions(l, d->card);
     if (!heard || !l->token || (!card && !l->words.button) || l->provider->one_way ||
         a->state == WF__ALERT_STATE__RESOLVED || !(card || direct))
@@ -108,11 +98,6 @@ static json_t *content_of(const struct wf_letter *l, bool heard)
                                       wf_chat_lines(l, 0, wf_card_escape, link_syntax(l), TEXT_MAX))
                           : NULL;
     json_t *actions = alert_actions(l, heard);
-    if (card && needs_legacy_buttons(l)) {
-        json_object_set_new(content, "callback_id", json_string("alert"));
-        json_object_set_new(content, "actions", actions);
-        actions = NULL;
-    }
     json_t *all =
         wf_chat_attachments(l,
                             a->state == WF__ALERT_STATE__RESOLVED    ? WF__CHAT_TONE__HEALTHY

@@ -24,7 +24,8 @@ struct wf_work wf_outbound_work(const struct wf_outbound_job *job)
                                      job->stakeholder ? job->stakeholder->revision : 0);
 }
 
-bool wf_outbound_is_deferred(const struct wf_outbound_job *job)
+// True if the delivery waits without a time limit while its work is set aside.
+static bool is_deferred(const struct wf_outbound_job *job)
 {
     return job->webhook != NULL;
 }
@@ -57,8 +58,7 @@ static const char *update_link(const struct wf_sender_options *o, struct wf_aren
     const struct wf_settings *settings = wf_settings_now();
     const char *base = settings->public_url ? settings->public_url : settings->console_url;
 
-    // Until the migration, the link could reach a node that does not serve it.
-    if (!base || !o->key || o->port->board->schema < WF_SCHEMA_4)
+    if (!base || !o->key)
         job->link_holder = 0;
     if (job->link_holder == 0)
         return console_link(a, job);
@@ -85,7 +85,7 @@ void wf_outbound_request(const struct wf_sender_options *o, struct wf_arena *a,
 
     if (is_set_aside(job)) {
         wf_fate_set(f, WF__OUTCOME__UNREACHABLE, WF_SET_ASIDE_TEXT);
-        f->deferred = wf_outbound_is_deferred(job);
+        f->deferred = is_deferred(job);
         return;
     }
     *secret = '\0';

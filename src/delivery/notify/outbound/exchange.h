@@ -11,8 +11,6 @@
 // What a crash is blamed on: while a job is read, and from then on.
 extern const struct wf_work wf_outbound_reading;
 struct wf_work wf_outbound_work(const struct wf_outbound_job *job);
-// True if the delivery waits without a time limit while its work is set aside.
-bool wf_outbound_is_deferred(const struct wf_outbound_job *job);
 
 // Fills e, or gives f an outcome if nothing can be sent. e may point into secret, which the caller
 // wipes afterwards. Call it between wf_markdown_begin() and wf_markdown_end().

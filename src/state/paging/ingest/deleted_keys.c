@@ -6,6 +6,7 @@
 #include "proto/names.h"
 #include "state/core/queries/reader.h"
 #include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/core/streaks.h"
 #include "state/paging/alerts/owners.h"
 
@@ -149,7 +150,8 @@ struct wf_deleted_key wf_state_deleted_key(struct wf_state_reader *r, struct wf_
 bool wf_state_key_was_deleted(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE])
 {
     struct wf_err err;
-    bool found = wf_db_int(r->db, 0, "SELECT 1 FROM deleted_keys WHERE secret_hash = ?", "b", hash,
+    bool found = wf_schema_version(r->db) >= WF_SCHEMA_4 &&
+                 wf_db_int(r->db, 0, "SELECT 1 FROM deleted_keys WHERE secret_hash = ?", "b", hash,
                            (size_t)WF_HASH_SIZE);
 
     return wf_reader_finish(r, WF_OK, &err) == WF_OK && found;

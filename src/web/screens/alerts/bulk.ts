@@ -41,7 +41,7 @@ function updateOne(alertId: string, { action, duration, targets, into, service, 
   }
 }
 
-// Sends batches until the queue is empty. Stops early if the cluster loses its quorum or is being upgraded.
+// Sends batches until the queue is empty. Stops early if the cluster loses its quorum.
 async function updateInBatches(queue: string[], change: Change, outcome: Outcome) {
   const lost = new AbortController();
   const unsubscribe = link.subscribe(({ state }) => state === 'no quorum' && lost.abort());
@@ -56,7 +56,7 @@ async function updateInBatches(queue: string[], change: Change, outcome: Outcome
       outcome.failures.push(...failures);
     }
   } catch (error) {
-    if (!lost.signal.aborted && !['NO_QUORUM', 'UPGRADE_PENDING'].includes(reasonOf(error))) throw error;
+    if (!lost.signal.aborted && reasonOf(error) !== 'NO_QUORUM') throw error;
     // The single requests take the batch's place, so its outcome no longer matters.
     const batch = journal.value.at(-1);
     if (batch?.method === 'BulkUpdateAlerts') journal.remove(batch.requestId);

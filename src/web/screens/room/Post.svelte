@@ -5,7 +5,7 @@
   import { IncidentState, type GetBriefResponse, type Incident } from '$proto/incident_pb';
   import { PostKind } from '$proto/stakeholder_pb';
   import { StatusKind, StatusService, type PreviewStatusPostResponse, type StatusEntry, type StatusPost } from '$proto/status_pb';
-  import { client, reasonOf } from '../../api/client';
+  import { client } from '../../api/client';
   import { pieces, rewrite } from '../../api/draft';
   import { isOpen, isPrivate } from '../../api/incident';
   import { link } from '../../api/link';
@@ -145,14 +145,7 @@
   });
 
   async function post(overrideFindings: boolean) {
-    const request = { ...asCommander(incident), ...content(), overrideFindings };
-    await status.postStatus(request).catch((error) => {
-      // Until an upgrade from 0.3.0 is finished, a post without components gets the incident's.
-      // During an upgrade from 0.2.0, a post can have no states.
-      const needsStates = recovered ? incident.componentGroups.length : choice.fields.states.length;
-      if (needsStates || request.outage || reasonOf(error) !== 'UPGRADE_PENDING') throw error;
-      return status.postStatus({ ...request, states: undefined });
-    });
+    await status.postStatus({ ...asCommander(incident), ...content(), overrideFindings });
     choice.drop();
     drop();
   }

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "../../outbound/next_job.h"
 #include "paging_rig.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/primary/link.h"
@@ -64,8 +65,8 @@ bool outside_respond(void)
         ok(NULL, "mailbox", "'name':'m','generation':%lld", outside.generation);
         outside.polled_at = rig.w.now;
     }
-    while (model.primary.mode != NO_PRIMARY && wf_outbound_next_lane(rig.w.r, lane))
-        for (; wf_outbound_next_job(rig.w.r, lane, rig.w.now, &job); any = true)
+    while (model.primary.mode != NO_PRIMARY && outbound_next_lane(rig.w.r, lane))
+        for (; outbound_next_job(rig.w.r, lane, rig.w.now, &job); any = true)
             answer_request(&job);
     return any;
 }

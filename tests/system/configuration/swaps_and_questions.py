@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Where 0.4.0 chose a new behaviour, programs for 0.3.0 and programs for 0.4.0 both get what they expect."""
+"""Deleting half of a swap, and which commands ask a question of a person but not of a script."""
 import contextlib
 import json
 import os
@@ -15,26 +15,6 @@ from harness.lib import Cli, Cluster, check, step
 from harness.pages import PATIENCE_S, Pager
 
 NOT_FOUND, DENIED = 4, 5
-
-
-def call_as(schema, method, **request):
-    with contextlib.closing(pager.connect(c.nodes[0], PATIENCE_S)) as connection:
-        connection.request("POST", "/watchfire.v1." + method, json.dumps(request),
-                           {"Content-Type": "application/json", **({"Watchfire-Schema": schema} if schema else {})})
-        return json.load(connection.getresponse())
-
-
-def status_updates():
-    step("a component that an update omits recovers only for clients before 0.4.0, in the preview too")
-    cli.ok("site", "create", "status", "https://status.example.org", "--group", "Billing,Search")
-    for schema, kept in ("2", False), ("4", False), ("5", True), (None, True):
-        post = dict(incidentId=cli.ok("incident", "declare", "Outage", "-q").strip(), kind="issue", body="It fails.")
-        call_as(schema, "StatusService/PostStatus", **post, states=dict(majorOutage=["Billing"]))
-        post["states"] = dict(degraded=["Search"])
-        preview = call_as(schema, "StatusService/PreviewStatusPost", **post)["html"]
-        check(("Major outage" in preview) == kept, f"schema {schema}: {preview}")
-        posted = call_as(schema, "StatusService/PostStatus", **post)["post"]
-        check(("Billing" in posted["componentGroups"]) == kept, f"schema {schema}: {posted}")
 
 
 def swaps():
@@ -114,6 +94,5 @@ def questions():
 with Cluster(1) as c:
     c.start()
     pager, cli = Pager(c), Cli(c)
-    status_updates()
     swaps()
     questions()
