@@ -1,9 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""A marker in every text of a private incident reaches no non-member, by any method, route, receiver or file.
-
-With --release, the release's CLI is one of the callers, and its server must refuse the declaration.
-"""
+"""A marker in every text of a private incident reaches no non-member, by any method, route, receiver or file."""
 import gzip
 import http.client
 import json
@@ -12,7 +9,6 @@ import re
 import shlex
 import ssl
 import subprocess
-import sys
 import uuid
 
 from google.protobuf import json_format, message_factory
@@ -262,30 +258,11 @@ def call_every_tool(caller):
         no_marker(tool["name"], result)
 
 
-def command(caller, line, program=None):
-    done = subprocess.run([program or watchfire.binary("watchfire"), "--config", "/dev/null", "-e", node.admin, "--ca",
+def command(caller, line):
+    done = subprocess.run([watchfire.binary("watchfire"), "--config", "/dev/null", "-e", node.admin, "--ca",
                            c.ca, "--token", caller.token, *shlex.split(line)], stdin=subprocess.DEVNULL,
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=120)
     return done.stdout.decode(errors="replace")
-
-
-def check_release():
-    program, member = common.RELEASE.build / "watchfire", Caller("bob")
-    for line in "overview", "incident list", "incident show 2", "brief 2", "sitrep list 2", "log show 2 --all":
-        output = command(member, line, program)
-        check("Private incident" in output, output)
-        no_marker(line, output)
-    for method in new_writes.methods(common.RELEASE.sources).values():
-        data = json.dumps({k: v for k, v in about.items() if k in method.input_type.fields_by_name})
-        if method.name != "WatchEvents":  # never ends
-            no_marker(method.name, command(member, f"api {method.name} -d '{data}'", program))
-    with Cluster(1) as old:
-        old.program = str(common.RELEASE.build / "watchfired")
-        old.start()
-        for flag in "--private", "--no-announce":
-            code, _, error = Cli(old)("incident", "declare", MARKER, flag)
-            check(code != 0 and "older" in error, error)
-        check(Cli(old).ok("incident", "list", "-q").split() == ["INC-1"], "the release has created an incident")
 
 
 def sent_to_everyone():
@@ -387,10 +364,6 @@ def check_opening():
         wait_for(title, lambda: all(title in str(sent) for sent in sent_to_everyone().values()), 120)
     wait_for("the search", lambda: viewer.call("SearchEvents", query=MARKER + " correction").hits, 60)
     check(viewer.call("VerifyLog").valid, "the log does not verify")
-    if "--release" in sys.argv:
-        export = pathlib.Path(c.home, "log.export")
-        cli.ok("log", "export", str(export))
-        subprocess.run([common.RELEASE.build / "watchfire", "log", "verify", export], check=True)
 
 
 table = subprocess.check_output([watchfire.binary("interfaces", "tests/baseline")], text=True)
@@ -412,7 +385,7 @@ with SlackCluster() as c, HttpMock() as hook:
     ada_in_slack = set_up()
     members = {user: Caller(user) for user in ("ada", "bob", "cy")}
     ada, admin, viewer, nobody = members["ada"], Caller("boss"), Caller("vic"), Caller("")
-    assistant, older = Caller("ada", "--scope", "mcp:write"), Caller("bob", **{"watchfire-schema": "5"})
+    assistant, older = Caller("ada", "--scope", "mcp:write"), Caller("bob", **{"watchfire-schema": "7"})
     c.init("--ca", c.made, "--add-user", "eve")
     others = [Caller("eve", certificate=c.user("eve")),
               Caller("ada", "--scope", "mcp:read", "--scope", "IncidentService")]
@@ -435,9 +408,6 @@ with SlackCluster() as c, HttpMock() as hook:
     step("MCP, also with a member's ordinary token")
     call_every_tool(assistant)
     call_every_tool(ada)
-    if "--release" in sys.argv:
-        step("the release's CLI and server")
-        check_release()
     step("receivers, logs, metrics, exports and tables")
     check_receivers_and_files()
     step("an admin joins, and redacts")

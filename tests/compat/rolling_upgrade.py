@@ -1,6 +1,9 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""A cluster of a release is upgraded node by node, while alerts page and the release's CLI is in use."""
+"""A cluster of a release is upgraded node by node, and loses no page, webhook or update.
+
+The release's CLI is in use throughout. After the migration, an unsupported CLI only sends and answers alerts.
+"""
 import contextlib
 import itertools
 import json
@@ -14,11 +17,17 @@ from unittest import mock
 
 import common
 import new_writes
+from harness.http_mock import HttpMock
 from harness.lib import Cli, InitCluster, check, step, wait_for, watchfire
 from harness.pages import PATIENCE_S, Pager
+from harness.providers import World
 
 OLD, NEW = str(common.RELEASE.build / "watchfired"), watchfire.binary("watchfired")
 OLD_SCHEMA, NEW_SCHEMA = common.RELEASE.schema, common.SCHEMA
+SUPPORTED = OLD_SCHEMA >= NEW_SCHEMA - 1
+HAS_OUTBOUND = OLD_SCHEMA >= 3  # webhooks and stakeholders
+OUTBOUND_MAY_WAIT = OLD_SCHEMA < 5  # for the migration
+STAFF = "staff@example.org"
 ALERTS_PER_PHASE = 6
 EXIT_TOO_OLD = 67
 RESOURCES = """
@@ -48,6 +57,32 @@ def send_alerts(services):
             pager.post(f"/hooks/alertmanager/{number:032}", dict(version="4", status="firing", alerts=[alert]),
                        pager.connect(c.nodes[number % 3]))
             time.sleep(0.15)
+        if HAS_OUTBOUND and number % 2:
+            post_update(f"update-{number}-of-the-outage")
+
+
+def subscribe():
+    provider, secret = world.provider("email", "email")
+    pager.call("ProviderService/CreateProvider", provider=provider)
+    pager.call("ProviderService/SetProviderSecret", name="email", secret=secret)
+    pager.call("StakeholderService/CreateStakeholder", stakeholder=dict(name="staff", emails=[STAFF]))
+    pager.call("WebhookService/CreateWebhook", webhook=dict(
+        name="tickets", url=hook.url, events=["alert.triggered", "alert.acknowledged"]))
+
+
+def post_update(text):
+    pager.call("IncidentService/PostSitrep", incidentId=outage, whatIsBroken=text, impact="Everybody",
+               beingDone="A rollback", who="root")
+    updates.add(text)
+
+
+def undelivered():
+    """Returns the webhooks and updates that their receivers still lack."""
+    if not HAS_OUTBOUND:
+        return []
+    arrived = {(body["type"], body["alert"]["id"]) for body in (request.json() for request in list(hook.requests))}
+    emails = " ".join(message.text for message in world.messages() if message.to == STAFF)
+    return sorted(webhooks - arrived) + [text for text in sorted(updates) if text not in emails]
 
 
 def use_cli(cli):
@@ -59,28 +94,44 @@ def use_cli(cli):
     cli.ok("alert", "list")
 
 
-def use_old_cli(done):
-    use_cli(old_cli)
+def keep_using(cli, done):
+    use_cli(cli)
     while not done.wait(0.3):
-        use_cli(old_cli)
+        use_cli(cli)
 
 
-def apply_and_export(cli, number):
+def check_refused_cli():
+    for command in ("note", "add", c.incident, "lost"), ("schedule", "delete", "primary", "-y"), ("export",):
+        code, _, error = old_cli(*command)
+        check(code != 0 and "upgrade the client" in error, f"{command}: {error}")
+    number = new_service()
+    old_cli.ok("alert", "trigger", f"s{number}", "Sent by the old CLI")
+    alert = wait_for("its page", lambda: pager.pages(f"user{number}"), PATIENCE_S)[0]["alert"]["id"]
+    for command in ("alert", "list"), ("alert", "show", alert), ("ack", alert), ("alert", "resolve", alert):
+        old_cli.ok(*command)
+    old_cli.ok("page", f"user{number}", "Called by the old CLI")
+    old_cli.ok("incident", "declare", "Declared by the old CLI")
+    old_cli.ok("cluster", "status")
+
+
+def apply_and_export(cli, exporter, number):
     """The old CLI refuses to export a resource with an unknown field, so ordinary use must not set any."""
     path = pathlib.Path(c.home, "resources.yaml")
     path.write_text(RESOURCES.replace("N", str(number)))
     cli.ok("apply", str(path), "-y")
     wait_for("a job to start", lambda: c.get(fra, f"/ping/{number:032}/job-{number}/start", PATIENCE_S)[0] == 200)
-    check(f"name: job-{number}" in old_cli.ok("export"), "the export lacks the heartbeat")
+    check(f"name: job-{number}" in exporter.ok("export"), "the export lacks the heartbeat")
 
 
 @contextlib.contextmanager
 def phase(title, schema=OLD_SCHEMA):
     """Runs its block under load. Afterwards every alert must have paged, and all nodes must have one digest."""
     step(title)
+    # Each CLI is fully usable only with a cluster of its own release, or of the one before or after it.
+    clis = [old_cli, new_cli] if SUPPORTED else [old_cli if schema == OLD_SCHEMA else new_cli]
     services, done = [new_service() for _ in range(ALERTS_PER_PHASE)], threading.Event()
     with ThreadPoolExecutor() as pool:
-        jobs = [pool.submit(send_alerts, services), pool.submit(use_old_cli, done)]
+        jobs = [pool.submit(send_alerts, services), pool.submit(keep_using, clis[0], done)]
         try:
             yield
         finally:
@@ -90,9 +141,18 @@ def phase(title, schema=OLD_SCHEMA):
     for number in services:
         page = wait_for(f"the page of service s{number}", lambda: pager.pages(f"user{number}"), PATIENCE_S)[0]
         wait_for("the old CLI to acknowledge", lambda: old_cli("ack", page["alert"]["id"])[0] == 0, PATIENCE_S)
-    use_cli(new_cli)
-    apply_and_export(old_cli, services[1])
-    apply_and_export(new_cli, services[2])
+        webhooks.update((event, page["alert"]["id"]) for event in ("alert.triggered", "alert.acknowledged"))
+    new_cli.ok("cluster", "status")
+    use_cli(clis[-1])
+    for cli, number in zip(clis, services[1:]):
+        apply_and_export(cli, clis[0], number)
+    if schema == OLD_SCHEMA and OUTBOUND_MAY_WAIT:
+        print(f"{len(undelivered())} webhooks and updates are waiting")
+    else:
+        try:
+            wait_for("every webhook and update", lambda: not undelivered(), PATIENCE_S)
+        finally:
+            check(not undelivered(), f"these have not arrived: {undelivered()}")
     c.settle()
     for node in c.nodes:
         # The cluster repairs a node that diverges, so equal digests alone prove too little.
@@ -137,25 +197,22 @@ def refuse_new_writes(node):
     return pending
 
 
-def send_new_sections():
-    step("an old node accepts the empty sections that an upgraded node exports")
-    path = pathlib.Path(c.home, "new-sections.yaml")
-    path.write_text("stakeholders: []\nwebhooks: []\n")
-    new_cli.ok("apply", str(path), "-y", "--prune")
-    path.write_text("webhooks: [{name: tickets}]\n")
-    code, _, error = new_cli("apply", str(path), "-y")
-    check(code == 1 and "older than this CLI" in error, error)
-
-
 with mock.patch.dict(os.environ, WF_BUILD=str(common.RELEASE.build)):
     c = InitCluster()
     old_cli = Cli(c)
-with c:
+with c, HttpMock() as hook:
+    world = World(c.home)
+    for member in c.nodes:
+        config = pathlib.Path(member.config)
+        config.write_text(config.read_text().replace("pager:\n", f"pager:\n  provider_ca: {world.ca}\n"))
     c.start()
     fra, iad, syd = c.nodes
     pager, new_cli, notes = Pager(c), Cli(c), []
-    if OLD_SCHEMA < 3:
-        send_new_sections()
+    webhooks, updates = set(), set()
+    if HAS_OUTBOUND:
+        subscribe()
+        outage = old_cli.ok("incident", "declare", "Checkout fails", "-q").strip()
+        old_cli.ok("incident", "confirm", outage)
     old_cli.ok("schedule", "create", "primary", "-u", "root", "--every", "week", "--since", "2026-01-05T00:00",
                "--zone", "UTC")
 
@@ -175,6 +232,8 @@ with c:
         install(syd, NEW)
         install(iad, NEW)
         c.lead(fra)
+    with phase("an upgraded node leads; what it cannot send waits for the migration"):
+        c.lead(syd)
     with phase("upgrade the last node; the cluster migrates", NEW_SCHEMA):
         install(fra, NEW)
         wait_for("the migration", lambda: common.stored_schema(fra.data) == NEW_SCHEMA, PATIENCE_S)
@@ -186,13 +245,17 @@ with c:
             c.start_node(syd)
             c.wait()
 
+    if not SUPPORTED:
+        step("the release's CLI sends and answers alerts, and is otherwise told to upgrade")
+        check_refused_cli()
+
     step("no write waits for the migration any more")
     for method, fields in waiting:
         check("UPGRADE_PENDING" not in write(fra, method, fields)[1], f"{method} still refuses {fields}")
     c.settle()
 
-    step("every node has each acknowledged write once, and the old CLI verifies the event log")
+    step("every node has each acknowledged write once, and the event log is valid")
     for member in c.nodes:
         check(c.notes(member) == notes, member.name + " has other notes")
-    old_cli.ok("log", "verify")
-    print(f"{len(pager.pages())} pages, {len(notes)} rounds of CLI commands")
+    (old_cli if SUPPORTED else new_cli).ok("log", "verify")
+    print(f"{len(pager.pages())} pages, {len(webhooks)} webhooks, {len(updates)} updates, {len(notes)} CLI rounds")
