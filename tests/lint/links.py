@@ -40,7 +40,7 @@ def redirect_faults(docs, rows):
         if target in old or any(broken(index, [target])):
             yield f"{address} leads to {target}, which has moved or does not exist"
         if kept and not (exists and (docs / address).read_text().startswith("# Moved\n")):
-            yield f"a release prints docs/{address}: keep a page there with the title Moved"
+            yield f"stored text cites docs/{address}: keep a page there with the title Moved"
         if exists and not kept:
             yield f"{address} still exists: delete it or its row"
 
