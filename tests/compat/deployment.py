@@ -76,7 +76,7 @@ class Deployment:
         self.build, self.offset = pathlib.Path(build), now - real_time()
         self.home = pathlib.Path(procs.directory("wf-compat-"))
         self.folder = self.home / "acme"
-        self.processes = {}
+        self.processes, self.addresses = {}, dict(NODES)
         self.connections = {node: {} for node in self.nodes}  # the idle connection of each user
         self.webhook = http.server.ThreadingHTTPServer(("127.0.0.1", WEBHOOK_PORT), Webhook)
         self.webhook.pages, self.webhook.events, self.webhook.unavailable = [], [], {"/backlog"}
@@ -96,6 +96,11 @@ class Deployment:
 
     def now(self):
         return real_time() + self.offset
+
+    def add_node(self, node, address):
+        """Includes a node that has joined in requests and in settle()."""
+        self.nodes = [*self.nodes, node]
+        self.addresses[node], self.connections[node] = address, {}
 
     def config(self, node):
         return self.folder / "nodes" / node / "watchfired.yaml"
@@ -136,10 +141,14 @@ class Deployment:
     def start(self, *flags):
         for node in self.nodes:
             self.launch(node, *flags)
-        for node, process in self.processes.items():
-            wait_for(node + " to be ready",
-                     lambda: not process.alive() or self.http("/readyz", node=node).status == 200, PATIENCE_S)
-            check(process.alive(), f"{node} exited with {process.child.returncode}")
+        for node in self.processes:
+            self.wait_until_ready(node)
+
+    def wait_until_ready(self, node):
+        process = self.processes[node]
+        wait_for(node + " to be ready",
+                 lambda: not process.alive() or self.http("/readyz", node=node).status == 200, PATIENCE_S)
+        check(process.alive(), f"{node} exited with {process.child.returncode}")
 
     def unpack(self, release):
         subprocess.run(["tar", "-x", "--no-same-owner", "-f", release.fixtures / "cluster.tar.xz", "-C", self.home],
@@ -159,7 +168,7 @@ class Deployment:
         tls.verify_flags = X509_V_FLAG_NO_CHECK_TIME
         if user:
             tls.load_cert_chain(self.folder / "users" / user / "user.pem", self.folder / "users" / user / "user.key")
-        return http.client.HTTPSConnection(NODES[node], context=tls, timeout=30)
+        return http.client.HTTPSConnection(self.addresses[node], context=tls, timeout=30)
 
     def http(self, path, body=None, node="fra-1", user=None, keep_alive=False, **headers):
         """The status is 503 if the node does not answer. user names a client certificate."""

@@ -146,6 +146,13 @@ def check_schema6(d, facts):
         check(expected in done.stdout + done.stderr, done.stdout + done.stderr)
 
 
+def check_schema8(d, facts):
+    step("the second address is kept, and the moved alert is still found by its first service's key")
+    check("127.0.0.2:7413" in str(d.call("Cluster/GetClusterStatus", {})), "the second address is gone")
+    d.event(facts["keys"]["queue"], "moved", "resolve")
+    wait_for("the resolve", lambda: "resolvedAt" in d.alert("moved"), PATIENCE_S)
+
+
 def check_spooled_schema7(d, facts):
     step("the role that was taken without a quorum is kept, and the provisional session still works")
     for posts in facts["merged_posts"], facts["spooled_posts"]:
@@ -194,6 +201,8 @@ def test_contents(release, facts):
             check_schema5(d, facts)
         if release.schema >= 6:
             check_schema6(d, facts)
+        if release.schema >= 8:
+            check_schema8(d, facts)
 
         step("the migrated data directories open again")
         d.stop()
@@ -281,10 +290,11 @@ def test_yaml(release, facts):
         check("Nothing to change" in done.stdout + done.stderr, done.stdout + done.stderr)
 
 
-enter_private_network()
-expected = recording.load(common.RELEASE.fixtures / "expected.json.xz")
-test_contents(common.RELEASE, expected)
-test_spools(common.RELEASE, expected)
-test_restore(common.RELEASE, expected, "backup.db")
-test_restore(common.RELEASE, expected, "nodes/fra-1/data/backups")
-test_yaml(common.RELEASE, expected)
+if __name__ == "__main__":
+    enter_private_network()
+    expected = recording.load(common.RELEASE.fixtures / "expected.json.xz")
+    test_contents(common.RELEASE, expected)
+    test_spools(common.RELEASE, expected)
+    test_restore(common.RELEASE, expected, "backup.db")
+    test_restore(common.RELEASE, expected, "nodes/fra-1/data/backups")
+    test_yaml(common.RELEASE, expected)
