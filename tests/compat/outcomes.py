@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""user_script.py has the same outcomes on a release and on this build, except those in allowed_differences.toml."""
+"""user_script.py has the same outcomes on the latest release and on this build, except allowed_differences.toml."""
 import fnmatch
 import functools
 import json
@@ -84,14 +84,12 @@ def compare(command, old, new):
 
 
 class Allowances:
-    """The items of allowed_differences.toml for the release under test."""
+    """The items of allowed_differences.toml."""
 
     def __init__(self):
-        entries = tomllib.loads((common.HERE / "allowed_differences.toml").read_text())["allowed"]
-        commits = {release.commit for release in common.RELEASES}
+        entries = tomllib.loads((common.HERE / "allowed_differences.toml").read_text()).get("allowed", [])
         for entry in entries:
-            check(entry["reason"] and entry["releases"] and commits >= set(entry["releases"]), f"invalid: {entry}")
-        entries = [entry for entry in entries if common.RELEASE.commit in entry["releases"]]
+            check(entry.get("reason"), f"allowed_differences.toml gives no reason for {entry}")
         self.phrases = [pair for entry in entries for pair in entry.get("reworded", {}).items()]
         self.paths = [(command, path) for entry in entries
                       for command, paths in entry.get("commands", {}).items() for path in paths]

@@ -53,7 +53,7 @@ class Session:
     """outcomes maps each command, as the script has it, to dict(exit, reasons, json, messages)."""
 
     def __init__(self, server):
-        self.server, self.home, self.schema = server, server.home, common.RELEASE.schema
+        self.server, self.home = server, server.home
         self.variables, self.outcomes, self.received = {}, {}, {}
 
     def run(self, lines, stdin="", **variables):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What users of each release may have automated. outcomes.py runs it; "!" marks a command that may fail on a release.
+"""What users of the latest release may have automated. outcomes.py runs it; "!" marks a command that may fail on the release.
 
 Each person gets at most one alert and one update about it, because rate limits would delay further messages.
 Add commands freely. Changing a command so that a new build passes hides a break.
@@ -10,15 +10,15 @@ import re
 import old_pager
 from deployment import WEBHOOK_PORT, WEBHOOK_SECRET
 
-CHANNELS = dict(ada="webhook", bob="exec", cat="webhook", dan="exec", eve="webhook", fay="exec", gus="webhook")
+CHANNELS = dict(ada="webhook", bob="exec", cat="webhook", dan="exec", eve="webhook", fay="exec", gus="webhook",
+                lee="webhook")
 CHECKLIST = "code docs staging alerts logs tls credentials launch board scaling healing".split()
 
 
 def add_person(s, name):
     s.run(f"user set {name} commander --display {name.title()}")
     contact = s.run(f"contact add {CHANNELS[name]} {name} --user {name}")["contact"]["id"]
-    title = s.last_title(name)
-    code = title.split()[-1] if s.schema < 4 else re.sub(r"\D", "", title)  # as each release's demo finds it
+    code = re.sub(r"\D", "", s.last_title(name))  # as the release's demo finds it
     s.run(f"contact verify ${name} $code", code=code, **{name: contact})
 
 
@@ -167,7 +167,7 @@ def administration(s):
     s.run("! oidc set https://127.0.0.1:7443 --client watchfire --suffix @example.org --token $token", stdin="secret")
 
 
-def since_schema3(s):
+def webhooks_and_invitations(s):
     s.run(f"webhook create tickets http://127.0.0.1:{WEBHOOK_PORT}/tickets --event alert.resolved")
     s.run("webhook secret tickets", stdin=WEBHOOK_SECRET)
     (s.home / "admin.yaml").write_text(
@@ -183,7 +183,7 @@ def since_schema3(s):
     s.run_for_event("alert resolve ALT-4")
 
 
-def since_schema4(s):
+def runbooks_and_integrations(s):
     (s.home / "disk.md").write_text("Free some **space**.\n")
     s.run("""
         runbook create disk --service db --title "Disk is full" --file disk.md
@@ -205,7 +205,7 @@ def since_schema4(s):
     """)
 
 
-def since_schema5(s):
+def dry_runs_and_components(s):
     s.run("""
         provider disable hook --dry-run
         ! policy delete web --dry-run
@@ -228,7 +228,7 @@ def since_schema5(s):
     s.run("! settings backup-key --import", stdin="not a key")
 
 
-def since_schema6(s):
+def private_incidents_and_imports(s):
     old_pager.write_dump(s.home / "dump.jsonl")
     old_pager.write_history(s.home / "history.jsonl")
     s.run("""
@@ -268,7 +268,7 @@ def since_schema6(s):
     s.run("probe credentials shop --proxy-username watchfire --proxy-password-file -", stdin="secret")
 
 
-def since_schema7(s):
+def rotations_and_merges(s):
     s.run("""
         service update reports --fixed-responder runtime
         ! service update web --never-urgent --dry-run
@@ -289,17 +289,40 @@ def since_schema7(s):
     """)
 
 
+def moved_alert(s):
+    """Runs early, because self-monitoring later opens alerts at varying times, which take numbers."""
+    add_person(s, "lee")
+    s.run("""
+        policy create queue --step "lee 2h"
+        service create queue --policy queue
+    """)
+    s.variables["alert"] = s.run('alert trigger trial "The queue is long" --severity critical')["alert"]["id"]
+    s.run("""
+        ! alert move ALT-99 web
+        ! alert move ALT-1 trial
+        alert move $alert queue
+        alert snooze $alert 'tomorrow 9am'
+    """)
+
+
+def addresses_and_outage_times(s):
+    s.run("""
+        cluster set-second-address fra-1 127.0.0.2:7411
+        provider update script --summary-only
+        settings set --incident-call-url https://meet.example.org/incidents
+        incident declare "Uploads fail" --severity sev3 --group API
+        ic quiet INC-6
+        status post INC-6 issue "Uploads fail." --start 2024-06-14T09:00Z
+        incident resolve INC-6
+        status post INC-6 resolved "Uploads work again." --end 2024-06-14T10:00Z
+        status edit INC-6 2 --start 2024-06-14T08:00Z
+        status list INC-6
+    """)
+
+
 def operate(s):
     """Runs after configure(), on the same server or after its upgrade."""
-    for part in alerts, schedules, incident, administration:
+    for part in (alerts, moved_alert, schedules, incident, administration, webhooks_and_invitations,
+                 runbooks_and_integrations, dry_runs_and_components, private_incidents_and_imports,
+                 rotations_and_merges, addresses_and_outage_times):
         part(s)
-    if s.schema >= 3:
-        since_schema3(s)
-    if s.schema >= 4:
-        since_schema4(s)
-    if s.schema >= 5:
-        since_schema5(s)
-    if s.schema >= 6:
-        since_schema6(s)
-    if s.schema >= 7:
-        since_schema7(s)
