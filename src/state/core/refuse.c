@@ -34,7 +34,9 @@ static bool put(struct wf_op *op, enum wf_code code, enum wf_reason reason, cons
 {
     Wf__Result *r = &op->result;
 
-    WF_ASSERT(code != WF_OK && r->code == WF_OK);
+    WF_ASSERT(code != WF_OK);
+    if (r->code != WF_OK) // an abort would stop every server that applies this command
+        return false;
     r->code = code;
     r->messages = wf_arena_grow(op->arena, NULL, 0, sentence(op, fmt, ap));
     r->n_messages = 1;
@@ -95,8 +97,8 @@ static bool put_at(struct wf_op *op, enum wf_code code, enum wf_reason reason, c
     if (r->code == WF_OK) {
         put(op, code, reason, fmt, ap);
     } else {
-        WF_ASSERT(d->n_violations == r->n_messages); // otherwise the rule has already ended
-        if (is_told(op, path))
+        bool only_fields_so_far = d->n_violations == r->n_messages;
+        if (!only_fields_so_far || is_told(op, path))
             return false;
         r->messages = wf_arena_grow(op->arena, r->messages, r->n_messages, sentence(op, fmt, ap));
         r->n_messages++;

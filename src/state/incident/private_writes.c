@@ -276,7 +276,8 @@ static void run_page(struct wf_op *op, void (*rule)(struct wf_op *op))
         wf_need_line(op, "why", op->cmd->call_people->why, 1, WF_SUMMARY_MAX);
         wf_need_url(op, "url", op->cmd->call_people->url, 0);
     }
-    if (spooled && spooled->declared_ms != time_declared(&op->s->db, op->arena, incident))
+    if (wf_fits(op) && spooled &&
+        spooled->declared_ms != time_declared(&op->s->db, op->arena, incident))
         wf_refuse(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_INCIDENT,
                   "a restore has lost the private incident INC-%" PRIu64, incident);
     const char *text = spooled ? spooled->text : take_page_text(op->arena, op->cmd);

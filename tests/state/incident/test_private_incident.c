@@ -3,9 +3,11 @@
 #include "world.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "base/limits/state.h"
 #include "state/core/events/events.h"
+#include "state/core/machine.h"
 #include "state/core/private_texts.h"
 
 static int declare_private(struct world *w, const char *title, uint8_t seed)
@@ -335,6 +337,40 @@ static void an_unfinished_upgrade_refuses_the_declaration(void **state)
     world_close(&w);
 }
 
+static void a_spooled_page_with_a_bad_text_and_a_lost_incident_is_refused(void **state)
+{
+    Wf__CallPeopleRequest call = WF__CALL_PEOPLE_REQUEST__INIT;
+    Wf__PrivatePage page = WF__PRIVATE_PAGE__INIT;
+    Wf__SpoolItem item = WF__SPOOL_ITEM__INIT, *items = &item;
+    Wf__SpoolCommand spool = WF__SPOOL_COMMAND__INIT;
+    struct world w;
+
+    (void)state;
+    setup(&w);
+    int64_t texts = stored_texts(&w);
+    call.incident_id = INC;
+    call.targets = (const char *[]){"user:sam"};
+    call.n_targets = 1;
+    call.why = "two\nlines";
+    page.text = "secret";
+    page.declared_ms = w.now - 1000; // another incident had this number
+    item.id = WF_PROVISIONAL + 1;
+    item.at_ms = w.now;
+    item.region = "syd";
+    item.person = "ricardo";
+    item.good_at = UINT64_MAX;
+    item.issued_ms = INT64_MAX;
+    item.private_page = &page;
+    item.command.data = world_pack(&w, "ricardo", &call.base, &item.command.len);
+    spool.items = &items;
+    spool.n_items = 1;
+    assert_int_equal(world_node(&w, &spool.base), WF_OK);
+    assert_int_equal(stored_texts(&w), texts);
+    assert_false(wf_incident_has_member(&w.s->db, 1, "sam"));
+    free(item.command.data);
+    world_close(&w);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -350,6 +386,7 @@ int main(void)
         cmocka_unit_test(a_refusal_quotes_no_placeholder),
         cmocka_unit_test(the_postmortem_of_an_opened_incident_ends_with_its_resolution),
         cmocka_unit_test(an_unfinished_upgrade_refuses_the_declaration),
+        cmocka_unit_test(a_spooled_page_with_a_bad_text_and_a_lost_incident_is_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
