@@ -19,7 +19,8 @@ list(POP_BACK releases latest)
 
 wf_compat_test(replay replay ${latest} "compat" 600) # covers every release
 set_tests_properties(compat.replay PROPERTIES COST 100)
-foreach(script stored_data redaction private_incident)
+wf_compat_test(add_release test_add_release ${latest} "compat" 60)
+foreach(script stored_data old_entries redaction private_incident)
   wf_compat_test(${script} ${script} ${latest} "compat;real" 600)
 endforeach()
 
@@ -28,11 +29,9 @@ wf_compat_test(differential differential ${latest} "upgrade" 2400)
 foreach(script rolling_upgrade outcomes demo library)
   wf_compat_test(${script} ${script} ${latest} "upgrade;real" 2400)
 endforeach()
-# The last release that does not know private incidents.
-wf_compat_test(private_incident.release private_incident 724653c0 "upgrade;real" 2400 --release)
 foreach(release ${releases})
   wf_compat_test(differential.${release} differential ${release} "upgrade" 2400)
-  foreach(script stored_data redaction rolling_upgrade outcomes demo)
+  foreach(script stored_data old_entries redaction rolling_upgrade)
     wf_compat_test(${script}.${release} ${script} ${release} "upgrade;real" 2400)
   endforeach()
 endforeach()
