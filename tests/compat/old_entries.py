@@ -74,8 +74,8 @@ def join(d, facts, old_snapshots):
     (join_by_invitation if "ca_dir" in d.config("fra-1").read_text() else join_with_offline_ca)(d)
     d.wait_until_ready(NEW_NODE)
     d.settle()
-    wait_for("the encryption key", lambda: not d.call("Encryption/GetKeyRotation", {}, NEW_NODE).get("membersWithoutKey"),
-             PATIENCE_S)
+    wait_for("the encryption key",
+             lambda: not d.call("Encryption/GetKeyRotation", {}, NEW_NODE).get("membersWithoutKey"), PATIENCE_S)
     check(snapshots(d.data("fra-1")) <= old_snapshots, "the leader has a new snapshot, and may have sent no old entry")
     check_contents(d, facts, NEW_NODE)
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What users of the latest release may have automated. outcomes.py runs it; "!" marks a command that may fail on the release.
+"""What users of the latest release may have automated. outcomes.py runs it; "!" marks a command that may fail.
 
 Each person gets at most one alert and one update about it, because rate limits would delay further messages.
 Add commands freely. Changing a command so that a new build passes hides a break.

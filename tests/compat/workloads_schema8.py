@@ -347,7 +347,8 @@ class PagingRules(workloads_schema7.PagingRules):
             log_in("dan", "", "robert@example.org")
             change()
         for user in PEOPLE:  # the sessions of people in a rotation last longer
-            self.send("ada", create_session=dict(secret_hash=self.secret(), browser="Firefox", request=dict(owner=user)))
+            self.send("ada", create_session=dict(secret_hash=self.secret(), browser="Firefox",
+                                                 request=dict(owner=user)))
         self.advance(15 * DAY_S)
 
 
