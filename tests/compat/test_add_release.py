@@ -31,7 +31,7 @@ class AddRelease(unittest.TestCase):
     def test_two_releases(self):
         old, schema = self.release.version, self.release.schema
         steps = self.text("src/state/core/db/schema.c").count("\n    {\n")
-        (self.root / "docs/new-page.md").touch()
+        (self.root / "docs" / "new-page.md").touch()
         (self.root / "deploy/addresses").write_text(f"1{old}.1 watchfire:{old}\n")
         with (self.root / "tests/compat/allowed_differences.toml").open("a") as allowed:
             allowed.write('\n[[allowed]]\nreason = "Reworded."\n')

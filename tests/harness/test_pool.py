@@ -81,7 +81,7 @@ class Pool(unittest.TestCase):
 
     def test_names_and_folders(self):
         for name, selected, other in (("state.paging", "state.paging", "state.paging_chat"),
-                                      ("compat.demo", "compat.demo", "compat.demo.8e970c2b"),
+                                      ("compat.redaction", "compat.redaction", "compat.redaction.8e970c2b"),
                                       ("state", "state.twin_short", "state.sums"),
                                       ("state.*", "state.sums", "tls.listener"),
                                       ("src/net/", "tls.listener", "state.twin"),
