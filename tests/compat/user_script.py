@@ -122,7 +122,10 @@ def incident(s):
         postmortem remedy INC-1 "We add a canary."
         postmortem apology INC-1 "We are sorry."
         action add INC-1 "Add a canary" --owner hal --by 30d
-        postmortem publish INC-1 --status-site
+        ! postmortem publish INC-1 --status-site
+        postmortem public-happened INC-1 "Orders failed for an hour."
+        postmortem public-remedy INC-1 "We test releases on a few orders first."
+        postmortem publish --status-site INC-1
         action list
         incident list
     """)
