@@ -27,25 +27,6 @@ enum {
 
 enum mark { IN_URL = 1, HIDE = 2, DROP = 4, KEEP = 8 };
 
-// These say that there is no value, or are accounts that every system has.
-static const char no_values[] = "true false null nil none yes no on off unknown undefined empty "
-                                "missing expired invalid required redacted hidden n/a ok enabled "
-                                "disabled";
-static const char system_accounts[] =
-    "root admin administrator default system nobody guest anonymous postgres mysql redis www-data "
-    "ubuntu git";
-// After "token: ", these begin an error message.
-static const char message_words[] =
-    "a an the not is has was cannot can't could couldn't unable failed failure fails error errors "
-    "denied refused rejected revoked expires expiring timeout timed connection context dial read "
-    "write open get post permission access unauthorized forbidden unexpected bad wrong incorrect "
-    "too request rpc http status signature token authentication certificate eof";
-static const char auth_schemes[] =
-    "bearer basic token digest negotiate ntlm oauth apikey api-key key geniekey splunk ssws bot";
-// Before a colon, these name what follows, as in "node:rabbit@mq-1". They are no user with a password.
-static const char address_tags[] = "mailto sip sips xmpp node unit name service instance host "
-                                   "source from to owner by peer cluster job";
-
 struct wf_known_value {
     const char *text;
     size_t length;
@@ -168,8 +149,8 @@ static void remember(struct wf_filter *f, const char *value, size_t n)
 {
     enum { DISTINCTIVE = 8 };
 
-    if (f->n_known == KNOWN_MAX || is_among(value, n, no_values) ||
-        is_among(value, n, system_accounts) || count_of(value, n, ispunct) == n)
+    if (f->n_known == KNOWN_MAX || is_among(value, n, wf_no_values) ||
+        is_among(value, n, wf_system_accounts) || count_of(value, n, ispunct) == n)
         return;
     for (size_t i = 0; i < f->n_known; i++)
         if (f->known[i]->length == n && memcmp(f->known[i]->text, value, n) == 0)
@@ -213,7 +194,7 @@ static size_t match_known(const struct scan *t, size_t at, const struct wf_known
         return k->whole_word && is_word_character(s[n]) ? 0 : n;
     bool cut = is_cut_here(s + n) || (at + n >= SHORTEST_CUT && (!s[n] || s[n] == '\n')) ||
                (n >= LONG_START && is_one_of(s[n], " :"));
-    return cut && n >= KNOWN_MIN && ((unsigned char)s[n] & 0xc0) != 0x80 ? n : 0;
+    return cut && n >= KNOWN_MIN ? n : 0;
 }
 
 static void scan_known(struct scan *t)
@@ -269,16 +250,21 @@ static size_t userinfo_length(const char *s, size_t n, bool web)
         authority++;
     const char *colon = *s == '[' ? NULL : memchr(s, ':', authority);
     const char *at = memrchr(s, '@', authority);
-    if (!colon || is_port(s, colon, n, web))
+    // A host has dots or is in lower case. A token in base64 may contain "/".
+    bool token = !colon && !at && !memchr(s, '.', authority) &&
+                 count_of(s, authority, isupper) > 0 && count_of(s, authority, islower) > 0 &&
+                 strcspn(s, "@") < strcspn(s, "?#.");
+    if (!token && (!colon || is_port(s, colon, n, web)))
         return at ? (size_t)(at - s) : 0;
     for (size_t i = 0; i < n; i++) {
-        if (length > 0 && is_one_of(s[i], "?#,;") && (s[i + 1] == '/' || begins_pair(s + i + 1)))
+        if (length > 0 && is_one_of(s[i], "?#,;") && strcspn(s + length, "./:") < i - length &&
+            (s[i + 1] == '/' || begins_pair(s + i + 1)))
             break;
         if (s[i] == '@' && (length == 0 || !is_one_of(s[i - 1], "/'(")))
             length = i;
     }
     // Without an "@", the text may have been cut in the password.
-    bool cut = !s[n] || s[n] == '\n' || memmem(s, n, "...", strlen("..."));
+    bool cut = colon && (!s[n] || s[n] == '\n' || memmem(s, n, "...", strlen("...")));
     return length == 0 && cut && authority == n && colon + 1 < s + n &&
                    !memchr(s, '.', (size_t)(colon - s))
                ? n
@@ -296,7 +282,7 @@ static void scan_userinfo(struct scan *t)
                strncmp(p + n, "://", strlen("://")) != 0)
             n++;
         n = userinfo_length(p, n, web);
-        if (n == 0 || is_among(p, n, system_accounts))
+        if (n == 0 || is_among(p, n, wf_system_accounts))
             continue;
         const char *colon = memchr(p, ':', n);
         size_t password = colon ? (size_t)(colon + 1 - t->s) : from;
@@ -321,7 +307,7 @@ static void scan_bare_userinfo(struct scan *t)
             continue;
         for (const char *p = s; p + 1 < at; p++) {
             if (*p == ':' && p > user && p[1] != '\\' &&
-                !is_among(user, (size_t)(p - user), address_tags)) {
+                !is_among(user, (size_t)(p - user), wf_address_tags)) {
                 hide(t, (size_t)(p + 1 - t->s), (size_t)(at - t->s), false);
                 break;
             }
@@ -341,6 +327,13 @@ struct pair {
     char sign; // '=', ':', '>' or ' '
     bool begins_line, in_sentence;
 };
+
+static bool name_contains(const struct scan *t, const struct pair *p, const char *part)
+{
+    return strcasestr(
+               wf_arena_copy(t->filter->arena, t->s + p->name.from, p->name.to - p->name.from),
+               part) != NULL;
+}
 
 // Returns where the value begins, or 0 if no sign follows the name.
 static size_t read_sign(const struct scan *t, struct pair *p)
@@ -438,9 +431,10 @@ static bool is_sensitive_word(const struct scan *t, const struct pair *p, struct
     const char *s = t->s + word.from, *after = t->s + word.to;
     size_t n = word.to - word.from, digits = count_of(s, n, isdigit);
     bool number = digits > 0 && strspn(s, DIGITS ".%") >= n, colon = p->sign == ':';
+    bool passphrase = p->begins_line && name_contains(t, p, "pass") && !p->class.ambiguous;
     bool goes_on = after[0] == ' ' && is_alnum(after[1]);
 
-    if (is_among(s, n, no_values) || (colon && is_among(s, n, message_words)))
+    if (is_among(s, n, wf_no_values) || (colon && !passphrase && is_among(s, n, wf_error_words)))
         return false;
     if (!p->class.ambiguous && !p->class.plural)
         return p->class.kind != WF_NAME_PERSON || !number || digits == n;
@@ -506,14 +500,13 @@ static size_t hide_value(struct scan *t, struct pair *p)
     v.to = quoted ? end_of_quoted(t, v.from++) : end_of_value(t, v.from, BLANKS);
     size_t scheme = strcspn(s + v.from, BLANKS);
     if (p->class.kind == WF_NAME_SECRET && s[v.from + scheme] == ' ' &&
-        (!quoted || v.from + scheme < v.to) && is_among(s + v.from, scheme, auth_schemes) &&
-        strcasestr(wf_arena_copy(t->filter->arena, s + p->name.from, p->name.to - p->name.from),
-                   "auth")) {
+        (!quoted || v.from + scheme < v.to) && is_among(s + v.from, scheme, wf_auth_schemes) &&
+        name_contains(t, p, "auth")) {
         v.from += scheme + 1;
         v.to = quoted ? v.to : end_of_value(t, v.from, BLANKS);
         p->class.ambiguous = false;
     }
-    if (v.to <= v.from || is_among(s + v.from, v.to - v.from, no_values) ||
+    if (v.to <= v.from || is_among(s + v.from, v.to - v.from, wf_no_values) ||
         is_key_name(s + p->name.from, p->name.to - p->name.from, s + v.from, v.to - v.from) ||
         (!quoted && !is_sensitive_word(t, p, v)))
         return p->value;
@@ -533,7 +526,8 @@ static size_t hide_parameter(struct scan *t, const struct pair *p)
     char first = before(t, p->name.from);
     size_t to = p->value;
 
-    if (s[p->name.to] != '=' || !is_one_of(first, "?&;#,=/") || is_one_of(s[to], QUOTES "~="))
+    if (s[p->name.to + (first == '[')] != '=' || !is_one_of(first, "?&;#,=/[") ||
+        is_one_of(s[to], QUOTES "~="))
         return p->name.to;
     // A decoded value may contain the separators of its own URL, but the first scan has seen it whole.
     while (to < t->n && has_mark(t, to, IN_URL) && !is_one_of(s[to], first == ';' ? ";" : "&#"))
@@ -541,7 +535,7 @@ static size_t hide_parameter(struct scan *t, const struct pair *p)
     to = t->link ? to : without_closing_punctuation(t, p->value, to);
     bool code = !p->class.kind && to - p->value >= CODE_MIN; // of OAuth, or of Azure Functions
     if ((!p->class.kind && !code) || to == p->value ||
-        is_among(s + p->value, to - p->value, no_values) ||
+        is_among(s + p->value, to - p->value, wf_no_values) ||
         is_among(s + p->value, to - p->value, "all $__all"))
         return to;
     hide(t, p->value, to, false);
@@ -609,18 +603,23 @@ static void scan_vendors_tokens(struct scan *t)
     }
 }
 
+static void scan_after_phrase(struct scan *t, const char *phrase)
+{
+    enum { SECRET_MIN = 8 };
+
+    for (const char *p = t->s; (p = strcasestr(p, phrase));) {
+        p += strlen(phrase);
+        size_t from = (size_t)(p - t->s), n = end_of_value(t, from, BLANKS) - from;
+        if (n >= SECRET_MIN && count_of(p + 1, n - 1, islower) < n - 1) // not an ordinary word
+            hide(t, from, from + n, true);
+    }
+}
+
 static void scan_formats(struct scan *t)
 {
-    enum { BEARER_MIN = 8 };
-
     scan_vendors_tokens(t);
-    for (const char *p = t->s; (p = strcasestr(p, "bearer "));) {
-        size_t from = (size_t)(p - t->s) + strlen("bearer "), to = end_of_token(t, from);
-        if (to - from >= BEARER_MIN &&
-            count_of(t->s + from + 1, to - from - 1, islower) < to - from - 1)
-            hide(t, from, to, true);
-        p = t->s + from;
-    }
+    scan_after_phrase(t, "bearer ");
+    scan_after_phrase(t, "password is ");
     for (const char *p = t->s; (p = strstr(p, " -u "));) { // curl
         size_t from = (size_t)(p - t->s) + strlen(" -u ");
         from += is_one_of(t->s[from], QUOTES);
@@ -695,8 +694,10 @@ static const char *apply(const struct wf_filter *f, const char *text, bool link)
     }
     char *out = wf_arena_alloc(f->arena, (n / 2 + 1) * sizeof WF_HIDDEN + 1), *to = out;
     bool hiding = false;
+    uint8_t marks = 0;
     for (size_t i = 0; i < n; i++) {
-        uint8_t marks = t.marks[i] & KEEP ? 0 : t.marks[i];
+        if (((unsigned char)text[i] & 0xc0) != 0x80) // a character is hidden whole, or not at all
+            marks = t.marks[i] & KEEP ? 0 : t.marks[i];
         if (!(marks & (HIDE | DROP)))
             *to++ = text[i];
         else if (!(marks & DROP) && !hiding)
@@ -750,7 +751,7 @@ static bool is_place(struct wf_arena *a, const Wf__Alert *m, const char *value)
     return strcmp(m->service, value) == 0;
 }
 
-static void learn_label(struct wf_filter *f, const Wf__Alert *m, const Wf__Label *l)
+static void learn_label(struct wf_filter *f, const Wf__Label *l)
 {
     enum { LABEL_MIN = 3, NUMBER_MIN = 4 };
     struct wf_name_class c = wf_classify_name(l->name, strlen(l->name));
@@ -764,12 +765,11 @@ static void learn_label(struct wf_filter *f, const Wf__Alert *m, const Wf__Label
                                                                : LABEL_MIN;
         wf_filter_learn(f, value);
         if (!c.kind || n < least || (c.plural && number) ||
-            is_key_name(l->name, strlen(l->name), value, n) ||
-            (c.kind == WF_NAME_PERSON && is_place(f->arena, m, value)))
+            is_key_name(l->name, strlen(l->name), value, n))
             continue;
         remember(f, value, n);
         if (space && strlen(space) > KNOWN_MIN &&
-            is_among(value, (size_t)(space - value), auth_schemes))
+            is_among(value, (size_t)(space - value), wf_auth_schemes))
             remember(f, space + 1, strlen(space + 1));
     }
 }
@@ -777,11 +777,12 @@ static void learn_label(struct wf_filter *f, const Wf__Alert *m, const Wf__Label
 void wf_filter_learn_alert(struct wf_filter *f, const Wf__Alert *m)
 {
     const Wf__Signal *s = m->signal;
+    size_t kept = f->n_known;
 
     if (!s)
         return;
     for (size_t i = 0; i < s->n_labels; i++)
-        learn_label(f, m, s->labels[i]);
+        learn_label(f, s->labels[i]);
     const char *texts[] = {s->summary,
                            s->source,
                            s->url,
@@ -790,4 +791,8 @@ void wf_filter_learn_alert(struct wf_filter *f, const Wf__Alert *m)
                            m->latest ? m->latest->details : ""};
     for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
         wf_filter_learn(f, texts[i]);
+    for (size_t i = kept; i < f->n_known; i++)
+        if (!is_place(f->arena, m, f->known[i]->text))
+            f->known[kept++] = f->known[i];
+    f->n_known = kept;
 }

@@ -39,6 +39,22 @@ static const char secret_keys[] =
     "api access secret private license account app application signing encryption master routing "
     "integration";
 
+const char wf_no_values[] = "true false null nil none yes no on off unknown undefined empty "
+                            "missing expired invalid required redacted hidden n/a ok enabled "
+                            "disabled";
+const char wf_system_accounts[] =
+    "root admin administrator default system nobody guest anonymous postgres mysql redis www-data "
+    "ubuntu git";
+const char wf_error_words[] =
+    "a an the not is has was cannot can't could couldn't unable failed failure fails error errors "
+    "denied refused rejected revoked expires expiring timeout timed connection context dial read "
+    "write open get post permission access unauthorized forbidden unexpected bad wrong incorrect "
+    "too request rpc http status signature token authentication certificate eof secrets";
+const char wf_auth_schemes[] =
+    "bearer basic token digest negotiate ntlm oauth apikey api-key key geniekey splunk ssws bot";
+const char wf_address_tags[] = "mailto sip sips xmpp node unit name service instance host "
+                               "source from to owner by peer cluster job";
+
 const struct wf_token_format wf_token_formats[] = {
     {"eyJ", .dotted = true},
     {"AKIA", .plain = true},

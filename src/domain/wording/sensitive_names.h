@@ -25,6 +25,19 @@ struct wf_name_class {
 struct wf_name_class wf_classify_name(const char *name, size_t length);
 bool wf_name_is_sensitive(const char *name);
 
+// Lists of words for wf_word_among().
+
+// These say that there is no value.
+extern const char wf_no_values[];
+// Accounts that every system has.
+extern const char wf_system_accounts[];
+// After "token: ", these begin an error message.
+extern const char wf_error_words[];
+// These stand between "Authorization: " and the secret.
+extern const char wf_auth_schemes[];
+// Before a colon, these name what follows, as in "node:rabbit@mq-1". They are no user with a password.
+extern const char wf_address_tags[];
+
 struct wf_token_format {
     const char *prefix;
     bool dotted;     // it has a dot. Graph links have JSON in base64, which also begins like a JWT

@@ -100,6 +100,8 @@ static void values_after_their_names_are_hidden(void **state)
         {"password: correct horse battery\njob: x", "password: [hidden]\njob: x"},
         {"password:\n  pear\njob: x", "password:\n  [hidden]\njob: x"},
         {"api_key: \njob: export", NULL},
+        {"The password is pear-4711.", "The password is [hidden]."},
+        {"password: open sesame", "password: [hidden]"},
         {"API Key: pear, job: x", "API Key: [hidden], job: x"},
         {"- **Password:** pear", "- **Password:** [hidden]"},
         {"host=db password=p,e;a&r user=maria port=5",
@@ -151,6 +153,10 @@ static void credentials_in_addresses_are_hidden(void **state)
         {"https://app:12/pear@api.example/x", "https://[hidden]@api.example/x"},
         {"amqp://app:12/pear@mq", "amqp://[hidden]@mq"},
         {"smtp://ada@corp.example:pe/ar@mail:25", "smtp://[hidden]@mail:25"},
+        {"https://app:p@e?a=r@db.example/x", "https://[hidden]@db.example/x"},
+        {"https://Pe4/ar+@git.example/x", "https://[hidden]@git.example/x"},
+        {"https://a/?filter[email]=m&user%5Bpassword%5D=p&v=2",
+         "https://a/?filter[email]=[hidden]&user%5Bpassword%5D=[hidden]&v=2"},
         {"redis://:pear@cache", "redis://[hidden]@cache"},
         {"https://pear@git.example/a.git", "https://[hidden]@git.example/a.git"},
         {"https://a:b@h/?to=x@y, https://c:d@i", "https://[hidden]@h/?to=x@y, https://[hidden]@i"},
@@ -179,7 +185,7 @@ static void ordinary_text_stays(void **state)
         {"user: high latency"},
         {"password-reset: job is late"},
         {"cannot refresh token: connection refused"},
-        {"Token: expired"},
+        {"Token: expired. The password is incorrect"},
         {"sessions=12034 max_tokens: 4096 user=45.2% system=3%"},
         {"/etc/passwd: changed, arn:aws:secretsmanager:eu:1:secret:prod/db"},
         {"rabbit@mq-1 node:rabbit@mq-1 mailto:a@b.example getty@tty1.service"},
@@ -225,12 +231,14 @@ static void learned_values_are_hidden_without_their_names(void **state)
         {"Maria@Shop.example paid; maria%40shop.example", "[hidden] paid; [hidden]"},
         {"bob and bobcat", "[hidden] and bobcat"},
         {"quince-42 and plum-4711 and fig-0815", "[hidden] and [hidden] and [hidden]"},
-        {"acme orders on postgres in shop-tls, node.kubernetes.io/unreachable"},
+        {"épear-7", "é[hidden]"},
+        {"acme-1 orders on postgres in shop-tls, node.kubernetes.io/unreachable"},
     };
 
     (void)state;
-    learn("Tenant acme\napiKey: quince-42\ndsn: mysql://a:plum-4711@db\nauth: {\"a\":\"fig-0815\"}",
-          "user_id=acme|api_token=hunter22|email=maria@shop.example|user=bob|db_user=orders|"
+    learn("Tenant acme-1 map[user:acme-1]\ntoken=%A9pear-7\napiKey: quince-42\ndsn: "
+          "mysql://a:plum-4711@db\nauth: {\"a\":\"fig-0815\"}",
+          "user_id=acme-1|api_token=hunter22|email=maria@shop.example|user=bob|db_user=orders|"
           "datname=orders|"
           "username=postgres|secret_name=shop-tls|key=node.kubernetes.io/unreachable");
     expect(wf_filter_text, rows, COUNT(rows));
