@@ -49,6 +49,7 @@
 #include "state/paging/delivery/shift_warnings.h"
 #include "state/paging/delivery/slices.h"
 #include "state/paging/delivery/stand_down.h"
+#include "state/paging/rules/cause_tables.h"
 #include "state/paging/spool/needless_pages.h"
 #include "state/paging/ingest/late_firing.h"
 #include "state/paging/rules/clocks.h"
@@ -137,6 +138,9 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_LEASE] = wf_lease_fall_due,
     [WF_DUE_SILENCE] = wf_silence_fall_due,
     [WF_DUE_FOLLOWERS] = wf_leaders_fall_due,
+    [WF_DUE_CAUSE] = wf_cause_fall_due,
+    [WF_DUE_SYMPTOMS] = wf_symptoms_fall_due,
+    [WF_DUE_DEPENDENTS] = wf_dependents_fall_due,
     [WF_DUE_LATE_FIRING] = wf_late_firing_fall_due,
     [WF_DUE_FLAPPING] = wf_flapping_fall_due,
     [WF_DUE_OLD] = wf_retention_fall_due,

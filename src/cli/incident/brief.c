@@ -8,6 +8,7 @@
 #include "cli/incident/health.h"
 #include "cli/incident/runs.h"
 #include "cli/paging/alert.h"
+#include "cli/paging/outage.h"
 #include "domain/pager/unreached_text.h"
 #include "proto/time.h"
 #include "watchfire/v1/incident.pb-c.h"
@@ -208,6 +209,9 @@ static void put_brief(struct wf_cli *cli, const Wf__GetBriefResponse *b)
         wf_cli_put_called(cli, b->called, b->n_called);
     }
     put_list(cli, "Alerts", &b->base, "alerts");
+    if (b->n_outages > 0)
+        fputc('\n', cli->out);
+    wf_cli_put_outages(cli, b->outages, b->n_outages);
     put_list(cli, "Recent deploys", &b->base, "changes");
     put_sitrep(cli, b);
     put_status(cli, b);

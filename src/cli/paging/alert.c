@@ -126,10 +126,17 @@ static bool waits_for_support_hours(const Wf__Alert *a)
     return a->ack_hold && a->ack_hold->kind == WF__HOLD_KIND__SUPPORT_HOURS;
 }
 
+static bool waits_for_cause(const Wf__Alert *a)
+{
+    return a->symptom && a->symptom->pages_at;
+}
+
 static const char *when_it_pages_again(const Wf__Alert *a)
 {
     if (waits_for_support_hours(a))
         return "{ack_hold.ends_at}, when the support hours begin";
+    if (waits_for_cause(a))
+        return "{symptom.pages_at}, if nobody acts again";
     return a->ack_hold ? "after {ack_hold.cause}" : "{ack_ends_at}";
 }
 
@@ -144,8 +151,12 @@ static void put_facts(struct wf_cli *cli, const Wf__Alert *a)
     } facts[] = {
         {*a->service && !over, "State",
          *a->acknowledged_by ? "{state} by {acknowledged_by}" : "{state}"},
-        {true, "Silenced by", a->hold ? "{hold.cause}" : ""},
-        {true, "Until", a->hold ? "{hold.ends_at}" : ""},
+        {!waits_for_cause(a), "Silenced by", a->hold ? "{hold.cause}" : ""},
+        {!waits_for_cause(a), "Until", a->hold ? "{hold.ends_at}" : ""},
+        {a->symptom, "Symptom", "{symptom.description}"},
+        {a->symptom, "Cause", "{symptom.cause_id}: {symptom.cause_summary}"},
+        {a->hold && waits_for_cause(a), "Pages", "{symptom.pages_at}, if nobody acts again"},
+        {a->symptoms, "Symptoms", "{symptoms.alerts} waiting: watchfire alert symptoms {id}"},
         {*a->no_quorum, "No quorum", "shown from the spool of region {no_quorum}"},
         {a->shadow, "Shadow mode", "it pages nobody"},
         {true, "Triggered", "{triggered_at}"},
@@ -270,6 +281,11 @@ static int show_ack(struct wf_cli *cli, const ProtobufCMessage *response)
     if (waits_for_support_hours(a))
         wf_cli_line(cli,
                     "The acknowledgement holds until the support hours begin, {ack_hold.ends_at}",
+                    &a->base);
+    else if (a->ack_hold && a->ack_hold->kind == WF__HOLD_KIND__DEPENDENCY)
+        wf_cli_line(cli,
+                    "The acknowledgement holds while somebody works on {ack_hold.alert_id} "
+                    "({ack_hold.name})",
                     &a->base);
     else if (a->ack_hold)
         wf_cli_line(cli, "The acknowledgement holds during {ack_hold.cause}", &a->base);

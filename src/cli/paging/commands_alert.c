@@ -4,6 +4,7 @@
 #include "cli/core/input/team_flags.h"
 #include "cli/event/runs.h"
 #include "cli/paging/declare.h"
+#include "cli/paging/outage.h"
 #include "cli/paging/runs.h"
 #include "cli/paging/triage.h"
 #include "watchfire/v1/alert.pb-c.h"
@@ -126,6 +127,33 @@ static const struct wf_cli_command commands[] = {
      .done = "{alert.id} is merged into {alert.merged_into}",
      .next = "watchfire alert show {alert.merged_into}",
      .run = wf_cli_run_merge},
+    {.noun = "alert",
+     .verb = "hold",
+     .summary = "Name the cause of an outage, so that other services' alerts wait for it",
+     ALERT_CALL("HoldAlerts"),
+     .params = PARAMS({.name = "ALERT",
+                       .field = "alert_ids",
+                       .kind = WF_PARAM_ALERT,
+                       .many = true,
+                       .help = "the symptoms (all urgent alerts within 15 minutes of the cause)"},
+                      NEED_FLAG("behind", 0, "behind", ALERT, "the cause, which keeps paging")),
+     .id = "cause.id",
+     .show = wf_cli_show_hold},
+    {.noun = "alert",
+     .verb = "release",
+     .summary = "Page for alerts that wait for a cause",
+     ALERT_CALL("ReleaseAlerts"),
+     .params = PARAMS(NEED_FLAG("behind", 0, "behind", ALERT, "the cause"),
+                      FLAG("team", 0, "team", STRING, "only the alerts of this team's services"),
+                      FLAG("service", 0, "services", LIST, "only the alerts of these services")),
+     .id = "released",
+     .show = wf_cli_show_release},
+    {.noun = "alert",
+     .verb = "symptoms",
+     .summary = "Show an alert's cause and symptoms by team, and when each would page",
+     ALERT_CALL("GetOutage"),
+     .params = PARAMS(ALERT_ARG, STALE_FLAG),
+     .show = wf_cli_show_outage},
     {.noun = "alert",
      .verb = "unack",
      .alias = "unacknowledge",

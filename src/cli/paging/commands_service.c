@@ -61,8 +61,11 @@ static int show_live(struct wf_cli *cli, const ProtobufCMessage *response)
         CLEARABLE_FLAG("wait-before-paging", "service.wait_before_paging", MINUTES, "none",        \
                        "page only if the alert is still open after this time (none)"),             \
         CLEARABLE_FLAG("depends-on", "service.depends_on", LIST, "none",                           \
-                       "suppress new alerts while these services are paging (none)"),              \
-        FLAG("inhibit-for", 0, "service.inhibit_for", MINUTES, "maximum suppression time (30m)"),  \
+                       "its alerts wait while somebody works on an alert of these (none)"),        \
+        FLAG("inhibit-for", 0, "service.inhibit_for", MINUTES,                                     \
+             "the longest wait for a cause (30m, or 1d in a wide outage)"),                        \
+        CLEARABLE_FLAG("inhibit-equal", "service.inhibit_equal", LIST, "none",                     \
+                       "its alerts hold only alerts with the same values of these labels (none)"), \
         CLEARABLE_FLAG("group-by", "service.group_by", LIST, "none",                               \
                        "group alerts with equal values of these labels, and page once (none)"),    \
         CLEARABLE_FLAG("fixed-responder", "service.fixed_responders", LIST, "none",                \

@@ -28,6 +28,7 @@
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/ingest/episodes.h"
+#include "state/paging/rules/cause_tables.h"
 #include "state/paging/rules/holds.h"
 #include "state/probes/vital.h"
 #include "state/cluster/requests.h"
@@ -69,6 +70,7 @@ static bool raise_schema(struct wf_op *op, uint32_t schema)
     bool had_promises = wf_has_schema(op, WF_SCHEMA_4);
     bool had_rounds = wf_has_schema(op, WF_SCHEMA_5);
     bool had_entry_reminders = wf_has_schema(op, WF_SCHEMA_8);
+    bool had_causes = wf_has_schema(op, WF_SCHEMA_9);
     wf_schema_raise(&s->db, (int)schema);
     s->schema = (int)schema;
     if (!had_promises && wf_has_schema(op, WF_SCHEMA_4))
@@ -77,6 +79,8 @@ static bool raise_schema(struct wf_op *op, uint32_t schema)
         wf_outbound_migrated(op);
     if (!had_entry_reminders && wf_has_schema(op, WF_SCHEMA_8))
         wf_open_entries_migrated(op);
+    if (!had_causes && wf_has_schema(op, WF_SCHEMA_9))
+        wf_causes_migrated(op);
     return true;
 }
 

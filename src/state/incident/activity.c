@@ -7,6 +7,7 @@
 #include "proto/time.h"
 #include "state/core/db/marks.h"
 #include "state/core/db/rows.h"
+#include "state/core/due.h"
 #include "state/core/hooks.h"
 #include "state/incident/incident.h"
 
@@ -31,6 +32,12 @@ static void note(struct wf_op *op, uint64_t number, const Wf__Actor *by, bool op
     struct wf_bytes doc = wf_row_pack(op->arena, &inc->base);
     wf_db_run(db, "UPDATE incidents SET doc = ? WHERE id = ?", "bi", doc.data, doc.len,
               (int64_t)number);
+    // Its alerts that are causes hold their symptoms for longer now (state/paging/rules/causes.h).
+    wf_db_run(db,
+              WF_DUE_INSERT
+              "SELECT ?, alert, ? FROM causes WHERE incident = ? AND incident > 0" WF_DUE_SOONER,
+              "iii", (int64_t)WF_DUE_CAUSE, op->time, (int64_t)number);
+    wf_due_count_rows(op);
     if (wf_timestamp_ms(inc->next_sitrep_due_at) <= op->time) // the reminder may be ringing
         op->s->hooks->summons_look(op, inc);
 }

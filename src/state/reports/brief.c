@@ -8,6 +8,7 @@
 #include "state/incident/membership.h"
 #include "state/incident/notes.h"
 #include "state/paging/alerts/muster.h"
+#include "state/paging/triage/outage.h"
 #include "state/paging/triage/service_changes.h"
 #include "state/practice/alert_timeline.h"
 
@@ -92,6 +93,7 @@ void wf_brief_fill(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__
     links(db, a, (int64_t)incident, b);
     b->n_changes = wf_changes_of_incident(db, a, incident, &b->changes);
     wf_muster_brief(db, a, incident, b);
+    b->n_outages = wf_outages_of_incident(db, a, incident, &b->outages);
     timeline(db, a, (int64_t)incident, b);
     b->n_alert_timeline = wf_timeline_of_alerts(
         db, a, wf_arena_printf(a, "INC-%llu", (unsigned long long)incident), &b->alert_timeline);

@@ -297,8 +297,8 @@ static char *trim(char *text)
 }
 
 // Append one value, or several with commas between them.
-static int append_list(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f, const char *text,
-                       struct wf_err *err)
+static int append_list(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f,
+                       enum wf_cli_kind kind, const char *text, struct wf_err *err)
 {
     struct wf_daily_window days;
     if (msg->descriptor == &wf__hours__descriptor && wf_parse_weekdays(text, &days))
@@ -310,7 +310,8 @@ static int append_list(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f,
         if (!*item)
             continue;
         void *at = append(msg, f);
-        rc = at ? set_scalar(at, f, WF_PARAM_STRING, item, err) : no_memory(err);
+        rc = at ? set_scalar(at, f, kind == WF_PARAM_ALERT ? kind : WF_PARAM_STRING, item, err)
+                : no_memory(err);
     }
     free(copy);
     return rc;
@@ -350,7 +351,8 @@ int wf_cli_request_set(ProtobufCMessage *msg, const char *path, enum wf_cli_kind
     if (!wf_utf8_valid(text, strlen(text)))
         return wf_fail(err, WF_INVALID_ARGUMENT, "the text is not UTF-8");
     if (f->label == PROTOBUF_C_LABEL_REPEATED)
-        return (kind == WF_PARAM_FORM ? append_form : append_list)(msg, f, text, err);
+        return kind == WF_PARAM_FORM ? append_form(msg, f, text, err)
+                                     : append_list(msg, f, kind, text, err);
     if (msg->descriptor == &wf__layer__descriptor && f->descriptor == &wf__turn_unit__descriptor &&
         isdigit((unsigned char)*text))
         return set_shift_length((Wf__Layer *)msg, text, err);

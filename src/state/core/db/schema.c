@@ -528,7 +528,25 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
     },
     {
         // Schema 9
-        NULL,
+        // state/paging/rules/cause_tables.h
+        "CREATE TABLE causes(alert INTEGER PRIMARY KEY, service TEXT NOT NULL,"
+        " labels INTEGER NOT NULL, phase INTEGER NOT NULL, severity INTEGER NOT NULL,"
+        " shadow INTEGER NOT NULL, incident INTEGER NOT NULL, opened_at INTEGER NOT NULL,"
+        " began_at INTEGER NOT NULL, paging_at INTEGER NOT NULL, sending_at INTEGER NOT NULL,"
+        " woken_at INTEGER NOT NULL, active_at INTEGER NOT NULL, ended_at INTEGER NOT NULL,"
+        " until INTEGER NOT NULL, expected INTEGER NOT NULL) STRICT",
+        "CREATE INDEX causes_of ON causes(service, labels, phase, severity, began_at)",
+        "CREATE INDEX causes_in ON causes(incident) WHERE incident > 0",
+        "CREATE TABLE named_causes(service TEXT NOT NULL, cause INTEGER NOT NULL,"
+        " user TEXT NOT NULL, seq INTEGER NOT NULL, at INTEGER NOT NULL,"
+        " PRIMARY KEY(service, cause)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX named_causes_of ON named_causes(cause)",
+        "CREATE TABLE symptoms(alert INTEGER NOT NULL, cause INTEGER NOT NULL,"
+        " service TEXT NOT NULL, urgent INTEGER NOT NULL, named INTEGER NOT NULL,"
+        " held_at INTEGER NOT NULL, ended_at INTEGER NOT NULL, PRIMARY KEY(alert, cause)) STRICT,"
+        " WITHOUT ROWID",
+        "CREATE INDEX symptoms_of ON symptoms(cause, urgent, service)",
+        "CREATE INDEX symptoms_waiting ON symptoms(cause, service) WHERE ended_at = 0",
     },
 };
 

@@ -9,6 +9,7 @@
 #include "state/core/resources/things.h"
 #include "state/incident/incident.h"
 #include "state/paging/alerts/muster.h"
+#include "state/paging/rules/causes.h"
 #include "state/paging/rules/holds.h"
 #include "state/paging/rules/route.h"
 #include "state/paging/rules/service.h"
@@ -70,9 +71,10 @@ wf_unix_ms wf_ack_hold_follow(struct wf_op *op, struct wf_alert *a)
         !wf_has_schema(op, WF_SCHEMA_4))
         return INT64_MAX;
     wf_unix_ms ends = m->ack_ends_at ? wf_timestamp_ms(m->ack_ends_at) : op->time;
-    Wf__Hold *h = incident_hold(op, a);
-    if (!h && was && was->kind == WF__HOLD_KIND__INCIDENT)
+    Wf__Hold *incident = incident_hold(op, a);
+    if (!incident && was && was->kind == WF__HOLD_KIND__INCIDENT)
         ends = MAX(ends, op->time + MIN(AFTER_INCIDENT_MS, wf_service_ack_ms(a->service)));
+    Wf__Hold *h = incident && !wf_cause_is_neglected(op, a) ? incident : wf_cause_hold_late(op, a);
     h = h ? h : wf_holds_maintenance(op, a, MAX(ends, op->time));
     m->ack_hold = h = h ? h : support_hours_hold(op, a, MAX(ends, op->time));
     if (!h && ends <= op->time && only_flaps(op, a))

@@ -2,6 +2,8 @@
 // Keeps an acknowledgement, snooze or merge from expiring, since schema 4:
 //
 // - while the alert belongs to an open incident with a commander, and for a minute afterwards;
+//   from schema 9, not if alerts wait for it and the commander has gone silent (state/paging/rules/causes.h);
+// - from schema 9, while it is a symptom;
 // - during the maintenance of its service;
 // - from schema 8, outside the support hours, unless its severity is always urgent.
 //

@@ -19,6 +19,7 @@
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/ingest/episodes.h"
+#include "state/paging/rules/cause_tables.h"
 #include "state/paging/rules/restriction.h"
 #include "state/paging/rules/route.h"
 #include "state/paging/rules/service.h"
@@ -341,6 +342,7 @@ void wf_alert_withdraw_ack(struct wf_op *op, struct wf_alert *a, const char *by)
     if (a->m->state != WF__ALERT_STATE__ACKNOWLEDGED)
         return;
     wf_episode_wants(op, a->m, op->time);
+    wf_symptom_release(op, a->number, true);
     op->s->hooks->primary_release(op, a); // its incident there stays acknowledged
     wf_alert_begin_again(op, a, wf_arena_printf(op->arena, "%s unacknowledged it", by), true);
 }

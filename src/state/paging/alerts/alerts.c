@@ -30,6 +30,7 @@
 #include "state/paging/forecast/next_step.h"
 #include "state/paging/ingest/late.h"
 #include "state/paging/ingest/routing_keys.h"
+#include "state/paging/rules/cause_tables.h"
 #include "state/paging/rules/holds.h"
 #include "state/paging/rules/memo.h"
 #include "state/paging/rules/service.h"
@@ -38,6 +39,7 @@
 #include "state/paging/spool/alone.h"
 #include "state/paging/spool/positions.h"
 #include "state/paging/spool/spooled.h"
+#include "state/paging/triage/symptoms.h"
 
 #define NO_SUCH_ALERT "there is no alert \"%s\": see watchfire alert list"
 
@@ -373,6 +375,7 @@ void wf_alerts_set_back(struct wf_op *op, int64_t by)
     wf_slices_drain(op);
     wf_db_run(db, "UPDATE open_alerts SET ahead = ahead + ?", "i", by);
     wf_db_run(db, "UPDATE leaders SET at = at - ?", "i", by);
+    wf_causes_set_back(op, by);
     wf_db_run(db, "UPDATE waiting SET since = since - ?1, meant_at = meant_at - ?1", "i", by);
     wf_db_run(db, "UPDATE told SET since = since - ?1, at = at - ?1 WHERE live", "i", by);
     wf_db_run(db, "UPDATE pages SET made_at = made_at - ? WHERE made_at > ?", "ii", by, op->time);
@@ -415,6 +418,7 @@ static void complete(struct wf_state_reader *r, Wf__Alert *a)
         a->signal->runbook_url = s->runbook_url;
     wf_not_notified_fill(r->db, &r->arena, a, &(int){WF_NOT_NOTIFIED_ROWS});
     a->commander_status = wf_commander_status(r->db, &r->arena, a);
+    wf_symptoms_fill(r->db, &r->arena, a);
     wf_silence_fill(r->db, &r->arena, a, &(int64_t){WF_SILENCE_STEPS});
     for (size_t i = 0; i < a->n_people; i++)
         if (wf_alert_fate(r->db, &r->arena, a, a->people[i], 0) == WF_FATE_FAILED)

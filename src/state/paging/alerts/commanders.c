@@ -19,6 +19,7 @@
 #include "state/paging/alerts/person_state.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/outbox.h"
+#include "state/paging/rules/cause_tables.h"
 
 enum { FIVE_MINUTES_MS = 5 * 60 * 1000 };
 
@@ -284,6 +285,7 @@ void wf_five_minutes_fall_due(struct wf_op *op, const char *alert)
 
     if (!who || who->answer != WF__ANSWER__ACKNOWLEDGE || m->merged_into[0] != '\0' ||
         incident_of(db, op->arena, m) ||
+        (wf_causes_exist(op) && wf_symptom_cause(db, wf_alert_number(alert)) != 0) ||
         !wf_commander_callable(db, op->arena, m, who->user, op->time))
         return;
     int64_t ago = op->time - wf_mark(db, WF_MARK_REMINDED, who->user, "");

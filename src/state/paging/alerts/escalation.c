@@ -19,6 +19,7 @@
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/ingest/episodes.h"
 #include "state/paging/ingest/late.h"
+#include "state/paging/rules/cause_tables.h"
 #include "state/paging/rules/holds.h"
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/memo.h"
@@ -208,6 +209,7 @@ static wf_unix_ms follow_holds(struct wf_op *op, struct wf_alert *a)
 void wf_alert_overrule_holds(struct wf_op *op, Wf__Alert *m)
 {
     m->escalated_seq = op->s->meta.last_seq;
+    wf_symptom_release(op, wf_alert_number(m->id), false);
     wf_episode_wants(op, m, wf_taken(op));
     if (m->hold)
         m->held_at = wf_arena_time(op->arena, op->time);

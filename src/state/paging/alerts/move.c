@@ -17,6 +17,7 @@
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/ingest/episodes.h"
 #include "state/paging/ingest/late.h"
+#include "state/paging/rules/cause_tables.h"
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/memo.h"
 #include "state/paging/rules/restriction.h"
@@ -90,6 +91,7 @@ static void move(struct wf_op *op, struct wf_alert *a, const Wf__Service *to, co
     wf_unix_ms rises;
 
     stop_paging(op, a);
+    wf_symptom_release(op, a->number, false);
     change_service(op, a, to);
     m->urgency = wf_holds_urgency(op, to, m->signal, op->time, &rises);
     Wf__PagerRecord *r = wf_alert_record(op, a, WF__PAGER_ACTION__MOVED, 0);

@@ -9,6 +9,7 @@
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/ingest/episodes.h"
 #include "state/paging/ingest/late.h"
+#include "state/paging/rules/cause_tables.h"
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/memo.h"
 
@@ -36,6 +37,9 @@ void wf_alert_worsened(struct wf_op *op, struct wf_alert *a, bool became_urgent)
                      wf_taken(op));    // a delayed acknowledgement was meant for the milder alert
     wf_leaders_release(op, a->number); // a group has one severity
     op->s->hooks->primary_worsened(op, a);
+    wf_symptom_release(op, a->number, false);
+    if (wf_has_schema(op, WF_SCHEMA_9))
+        m->worsened_at = wf_arena_time(op->arena, wf_when(op));
     if (m->hold) {
         m->n_returns_to = 0; // it will start at the first step
         return;

@@ -4,6 +4,7 @@
 #include <sys/param.h>
 
 #include "domain/pager/delivery/channel.h"
+#include "domain/pager/delivery/way.h"
 #include "proto/time.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
@@ -132,4 +133,40 @@ bool wf_alert_reaches_somebody(struct wf_db *db, struct wf_arena *a, const Wf__A
             return true;
     }
     return false;
+}
+
+#define BY_PHONE(table)                                                                            \
+    " FROM " table " CROSS JOIN contacts c ON c.id = contact"                                      \
+    " WHERE alert = ?1 AND NOT ?2 >> channel & 1"
+
+bool wf_alert_is_waking(struct wf_db *db, int64_t alert, wf_unix_ms since)
+{
+    return wf_db_int(
+        db, 0,
+        "SELECT 1" BY_PHONE("waiting") " AND kind = ?4"
+                                       " UNION ALL SELECT 1" BY_PHONE("told") " AND at >= ?3",
+        "iiii", alert, wf_channels_quiet() | wf_channels_workplace(), since,
+        (int64_t)WF__PAGE_KIND__ALERT);
+}
+
+wf_unix_ms wf_alert_woke_at(struct wf_db *db, struct wf_arena *a, int64_t alert, wf_unix_ms since)
+{
+    enum { PAGES_MAX = 100 };
+    struct wf_arena_mark mark = wf_arena_here(a);
+    sqlite3_stmt *q = wf_db_query(db,
+                                  "SELECT (SELECT doc FROM pages WHERE id = page), at" BY_PHONE(
+                                      "told") " AND at >= ?3"
+                                              " ORDER BY page LIMIT ?4",
+                                  "iiii", alert, wf_channels_quiet() | wf_channels_workplace(),
+                                  since, (int64_t)PAGES_MAX);
+    wf_unix_ms at = 0;
+
+    while (at == 0 && wf_db_next(db, q)) {
+        const Wf__Page *p = wf_row_doc(db, a, &wf__page__descriptor, q);
+        if (p && p->kind == WF__PAGE_KIND__ALERT && wf_way_arrived(p))
+            at = sqlite3_column_int64(q, 1);
+        wf_arena_back(a, mark);
+    }
+    wf_db_done(q);
+    return at;
 }

@@ -5,6 +5,7 @@
 #include "base/text/span.h"
 #include "domain/pager/match/signal.h"
 #include "proto/time.h"
+#include "state/core/db/schema.h"
 #include "state/core/resources/display_names.h"
 #include "state/core/queries/reader.h"
 #include "state/core/db/rows.h"
@@ -82,6 +83,11 @@ static void note_delays(struct simulation *s, const struct wf_forecast *x)
         const Wf__Hold *h = x->holds[i];
         const char *name =
             title(s, h->kind == WF__HOLD_KIND__SILENCE ? "silence" : "service", h->name);
+        if (h->kind == WF__HOLD_KIND__DEPENDENCY && wf_schema_version(s->db) >= WF_SCHEMA_9) {
+            NOTE(s, "waits for %s of %s until %s, if nobody acts again", h->alert_id, name,
+                 wf_rfc3339(wf_timestamp_ms(h->ends_at) / 1000 * 1000, (char[WF_RFC3339_SIZE]){0}));
+            continue;
+        }
         struct wf_case c = {.arena = s->arena,
                             .wait_route = *h->route ? title(s, "route", h->route) : NULL};
         add_note(

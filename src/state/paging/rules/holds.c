@@ -7,6 +7,7 @@
 #include "base/limits/alerts.h"
 #include "base/limits/state.h"
 #include "proto/time.h"
+#include "state/core/db/schema.h"
 #include "state/core/due.h"
 #include "state/core/hooks.h"
 #include "state/core/db/rows.h"
@@ -18,6 +19,7 @@
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/ingest/heartbeat.h"
 #include "state/paging/ingest/lease.h"
+#include "state/paging/rules/cause_tables.h"
 #include "state/paging/rules/flapping.h"
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/service.h"
@@ -119,7 +121,11 @@ static bool has_begun(const Wf__Alert *m)
 
 static void note_hold(struct wf_op *op, const struct wf_alert *a, const Wf__Hold *h)
 {
-    wf_alert_note(op, a, WF__PAGER_ACTION__SUPPRESSED, wf_hold_words(op->arena, h));
+    Wf__Hold shown = *h;
+
+    if (h->kind == WF__HOLD_KIND__DEPENDENCY && wf_has_schema(op, WF_SCHEMA_9))
+        shown.ends_at = NULL; // a second service's symptoms raise the limit
+    wf_alert_note(op, a, WF__PAGER_ACTION__SUPPRESSED, wf_hold_words(op->arena, &shown));
     wf_operators_note_hold(op, a->m, h);
 }
 
@@ -138,7 +144,9 @@ Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
     if (!h && c.steps < 0 && m->step == 0)
         wf_alert_note(op, a, WF__PAGER_ACTION__UNMATCHED,
                       "is not silenced: the silences take too long to match");
-    if (!h && (wf_suppression(op, m) || !(has_begun(m) || op->s->hooks->primary_has_begun(op, a))))
+    bool judged =
+        !h && (wf_suppression(op, m) || !(has_begun(m) || op->s->hooks->primary_has_begun(op, a)));
+    if (judged)
         h = (timed ? wf_holds_early
                    : wf_leaders_hold)(&c, a->number, wf_timestamp_ms(m->triggered_at), m->urgency);
     Wf__Hold *next_ping =
@@ -149,7 +157,12 @@ Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
     if (h && (!m->hold || m->hold->kind != h->kind || strcmp(m->hold->name, h->name) != 0 ||
               strcmp(m->hold->route, h->route) != 0))
         note_hold(op, a, h);
-    return h || has_begun(m) ? h : op->s->hooks->primary_hold(op, a);
+    if (!h && !has_begun(m))
+        h = op->s->hooks->primary_hold(op, a);
+    // Its cause may have come later. An alert that was judged above has no cause.
+    if (!h && !judged && (h = wf_cause_hold_late(op, a)))
+        note_hold(op, a, h);
+    return h;
 }
 
 Wf__Hold *wf_holds_maintenance(struct wf_op *op, const struct wf_alert *a, wf_unix_ms at)
@@ -202,6 +215,7 @@ void wf_holds_store(struct wf_op *op, const struct wf_alert *a)
     if (a->m->state != WF__ALERT_STATE__ACKNOWLEDGED)
         a->m->ack_hold = NULL;
     wf_leaders_store(op, a);
+    wf_causes_store(op, a);
     if (a->m->state != WF__ALERT_STATE__RESOLVED)
         return;
     if (op->s->may_have.routes)
@@ -276,9 +290,13 @@ void wf_holds_load(struct wf_state *s)
                                     "i", (int64_t)WF_MARK_UNENDED);
     s->may_have.routes =
         wf_db_int(&s->db, 0, "SELECT 1 FROM routes UNION ALL SELECT 1 FROM routed", "");
+    bool dependencies = wf_db_int(
+        &s->db, 0, "SELECT 1 FROM named WHERE user > 'service/' AND user < 'service0' AND kind = ?",
+        "i", (int64_t)WF__CONFIG_CHANGED__THING_SERVICE);
+    bool has_causes = wf_schema_version(&s->db) >= WF_SCHEMA_9;
     s->may_have.leaders =
-        wf_db_int(&s->db, 0,
-                  "SELECT 1 FROM leaders UNION ALL SELECT 1 FROM followers UNION ALL"
-                  " SELECT 1 FROM named WHERE user > 'service/' AND user < 'service0' AND kind = ?",
-                  "i", (int64_t)WF__CONFIG_CHANGED__THING_SERVICE);
+        (dependencies && !has_causes) ||
+        wf_db_int(&s->db, 0, "SELECT 1 FROM leaders UNION ALL SELECT 1 FROM followers", "");
+    s->may_have.causes =
+        dependencies || (has_causes && wf_db_int(&s->db, 0, "SELECT max(alert) FROM causes", ""));
 }

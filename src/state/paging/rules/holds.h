@@ -2,7 +2,7 @@
 // What keeps an alert from paging (docs/guides/alert-rules.md). It is worked out anew whenever the alert is looked
 // at. The rules:
 //
-// - A silence holds any alert. Maintenance, a group and a dependency stop none that is paging.
+// - A silence holds any alert. Maintenance and a group stop none that is paging, and a cause only once it is answered.
 // - Since schema 4, maintenance also holds an alert that was quiet and would page again.
 // - Escalating or reassigning overrules all of them, except a silence that is made or changed later.
 // - Matching has a number of steps. When they are used up, the alert pages.

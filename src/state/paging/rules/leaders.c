@@ -19,6 +19,8 @@
 #include "state/paging/hotlines/calls.h"
 #include "state/paging/ingest/mailbox.h"
 #include "state/paging/ingest/episodes.h"
+#include "state/paging/rules/causes.h"
+#include "state/paging/rules/dependencies.h"
 #include "state/paging/rules/restriction.h"
 
 enum { INHIBIT_S = 1800, WINDOW_S = 600, LONGEST_S = 86400 };
@@ -46,6 +48,8 @@ static int64_t first_leader(struct wf_case *c, sqlite3_stmt *q)
     return leader;
 }
 
+// --- dependencies before schema 9 ---------------------------------------------------------------
+
 static int64_t urgent_leader(struct wf_case *c, const char *service, bool shadow)
 {
     return first_leader(c, wf_db_query(c->db,
@@ -54,94 +58,16 @@ static int64_t urgent_leader(struct wf_case *c, const char *service, bool shadow
                                        "si", service, urgency_key(WF__URGENCY__HIGH, shadow)));
 }
 
-// --- dependencies -------------------------------------------------------------------------------
-
-// A service, and behind it what it depends on, the nearest first.
-struct needed {
-    size_t n;
-    const char *name[1 + WF_DEPENDS_ALL_MAX];
-    size_t by[1 + WF_DEPENDS_ALL_MAX];
-    bool more;
-    const char *cycle; // "web > db > web", or NULL
-};
-
-static void walk(struct wf_db *db, struct wf_arena *a, const Wf__Service *first, struct needed *w)
-{
-    *w = (struct needed){.n = 1, .name = {first->name}};
-    for (size_t i = 0; i < w->n && !w->more; i++) {
-        const Wf__Service *s =
-            i == 0 ? first : (Wf__Service *)wf_thing_find(db, a, &wf_kind_service, w->name[i]);
-        for (size_t d = 0; s && d < s->n_depends_on; d++) {
-            size_t k = 0;
-            while (k < w->n && strcmp(w->name[k], s->depends_on[d]) != 0)
-                k++;
-            if (k == 0) {
-                for (w->cycle = first->name; i > 0; i = w->by[i])
-                    w->cycle = wf_arena_printf(a, "%s > %s", w->name[i], w->cycle);
-                w->cycle = wf_arena_printf(a, "%s > %s", first->name, w->cycle);
-                return;
-            }
-            if (k > WF_DEPENDS_ALL_MAX) {
-                w->more = true;
-            } else if (k == w->n) {
-                w->name[k] = s->depends_on[d];
-                w->by[w->n++] = i;
-            }
-        }
-    }
-}
-
-static bool need_list(struct wf_op *op, const char *field, const char **names, size_t n, int max)
-{
-    return n <= (size_t)max ? wf_need_names(op, field, names, n)
-                            : wf_refuse_field(op, WF_WHY_TOO_MANY, field, max,
-                                              "%s has %zu names, at most %d", field, n, max);
-}
-
-bool wf_depends_on_more(const Wf__Service *s, const Wf__Service *old)
-{
-    size_t kept = 0;
-
-    for (size_t i = 0; old && i < old->n_depends_on; i++)
-        for (size_t k = 0; k < s->n_depends_on; k++)
-            kept += strcmp(old->depends_on[i], s->depends_on[k]) == 0;
-    return kept < s->n_depends_on;
-}
-
-void wf_leaders_check(struct wf_op *op, const Wf__Service *s)
-{
-    struct wf_db *db = &op->s->db;
-    struct needed w;
-    int64_t ms;
-
-    wf_need_duration(op, "inhibit_for", s->inhibit_for, INHIBIT_S, 1, LONGEST_S, &ms);
-    wf_need_duration(op, "group_window", s->group_window, WINDOW_S, 1, LONGEST_S, &ms);
-    need_list(op, "group_by", s->group_by, s->n_group_by, WF_MATCHERS_MAX);
-    if (!need_list(op, "depends_on", s->depends_on, s->n_depends_on, WF_DEPENDS_MAX) ||
-        !wf_depends_on_more(s,
-                            (Wf__Service *)wf_thing_find(db, op->arena, &wf_kind_service, s->name)))
-        return;
-    walk(db, op->arena, s, &w);
-    op->work += (unsigned)w.n / 2; // a change set has many of these
-    if (w.cycle)
-        wf_refuse_field(op, WF_WHY_DEPENDENCY_CYCLE, "depends_on", 0,
-                        "%s would depend on itself (%s): remove one of these dependencies", s->name,
-                        wf_arena_cut(op->arena, w.cycle, WF_LABEL_VALUE_MAX));
-    else if (w.more)
-        wf_refuse_field(op, WF_WHY_TOO_MANY, "depends_on", WF_DEPENDS_ALL_MAX,
-                        "it would depend on more than %d services, including indirect dependencies",
-                        WF_DEPENDS_ALL_MAX);
-}
-
-static Wf__Hold *inhibition(struct wf_case *c, wf_unix_ms since)
+// Any urgent leader of a dependency held a new alert. state/paging/rules/causes.h has today's rules.
+static Wf__Hold *dependency_hold_before_schema_9(struct wf_case *c, wf_unix_ms since)
 {
     const Wf__Service *s = c->service;
     wf_unix_ms ends = since + (s->inhibit_for ? wf_duration_ms(s->inhibit_for) : INHIBIT_S * 1000);
-    struct needed w;
+    struct wf_dependencies w;
 
     if (s->n_depends_on == 0 || c->at >= ends || c->at < since) // the last: time was set back
         return NULL;
-    walk(c->db, c->arena, s, &w);
+    wf_dependencies_of(c->db, c->arena, s, &w);
     c->steps -= (int64_t)(w.n * (4 * WF_ROW_STEPS + w.n * WF_DEPENDS_MAX / 2));
     for (size_t i = 1; i < w.n; i++) {
         int64_t leader = urgent_leader(c, w.name[i], false);
@@ -153,6 +79,12 @@ static Wf__Hold *inhibition(struct wf_case *c, wf_unix_ms since)
     return NULL;
 }
 
+static bool leads_dependents_before_schema_9(struct wf_op *op, const Wf__Service *s)
+{
+    return !wf_has_schema(op, WF_SCHEMA_9) &&
+           wf_thing_named_by(op, &wf_kind_service, s->name, &wf_kind_service, "");
+}
+
 // --- groups -------------------------------------------------------------------------------------
 
 // A job fails once and may run again in a day, so its alert must not end with another job's.
@@ -161,6 +93,30 @@ static bool is_labelled_heartbeat(struct wf_db *db, const Wf__Signal *s)
     return s->n_labels > 1 && strcmp(s->labels[0]->name, "heartbeat") == 0 &&
            strncmp(s->key, "heartbeat/", strlen("heartbeat/")) == 0 &&
            wf_schema_version(db) >= WF_SCHEMA_4;
+}
+
+void wf_leaders_check(struct wf_op *op, const Wf__Service *s)
+{
+    int64_t ms;
+
+    wf_need_duration(op, "inhibit_for", s->inhibit_for, INHIBIT_S, 1, LONGEST_S, &ms);
+    wf_need_duration(op, "group_window", s->group_window, WINDOW_S, 1, LONGEST_S, &ms);
+    wf_need_name_list(op, "group_by", s->group_by, s->n_group_by, WF_MATCHERS_MAX);
+    wf_need_name_list(op, "inhibit_equal", s->inhibit_equal, s->n_inhibit_equal, WF_MATCHERS_MAX);
+    wf_dependencies_check(op, s);
+}
+
+void wf_hash_labels(struct wf_hash *h, const char *service, const Wf__Signal *signal,
+                    const char *const *names, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        const char *value = wf_label_of(service, signal, names[i]);
+        wf_hash_update(h, names[i], strlen(names[i]) + 1);
+        wf_hash_update(h, value, strlen(value) + 1);
+        const Wf__Label *l = wf_label_find(signal, names[i]);
+        for (size_t k = 0; l && k < l->n_more_values; k++)
+            wf_hash_update(h, l->more_values[k], strlen(l->more_values[k]) + 1);
+    }
 }
 
 // Writes what is the same for the alerts of a group.
@@ -175,14 +131,7 @@ static void likeness(struct wf_db *db, const Wf__Service *s, const Wf__Signal *s
     wf_hash_u64(&h, (uint64_t)signal->severity);
     if (is_labelled_heartbeat(db, signal))
         wf_hash_update(&h, signal->key, strlen(signal->key) + 1);
-    for (size_t i = 0; i < s->n_group_by; i++) {
-        const char *value = wf_label_of(s->name, signal, s->group_by[i]);
-        wf_hash_update(&h, s->group_by[i], strlen(s->group_by[i]) + 1);
-        wf_hash_update(&h, value, strlen(value) + 1);
-        const Wf__Label *l = wf_label_find(signal, s->group_by[i]);
-        for (size_t k = 0; l && k < l->n_more_values; k++)
-            wf_hash_update(&h, l->more_values[k], strlen(l->more_values[k]) + 1);
-    }
+    wf_hash_labels(&h, s->name, signal, s->group_by, s->n_group_by);
     wf_hash_final(&h, out);
 }
 
@@ -229,8 +178,10 @@ Wf__Hold *wf_leaders_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf
                    "sibiii", s->name, urgency_key(urgency, s->shadow), like, sizeof like,
                    since - window, since + window, alert));
     }
-    return leader != 0 ? wf_hold_new(c, WF__HOLD_KIND__GROUP, s->name, leader, 0)
-                       : inhibition(c, since);
+    if (leader != 0)
+        return wf_hold_new(c, WF__HOLD_KIND__GROUP, s->name, leader, 0);
+    return wf_schema_version(c->db) >= WF_SCHEMA_9 ? wf_cause_hold(c, since)
+                                                   : dependency_hold_before_schema_9(c, since);
 }
 
 // --- leaders and followers ----------------------------------------------------------------------
@@ -259,22 +210,28 @@ static bool is_stale(struct wf_op *op, const Wf__Alert *m)
            wf_timestamp_ms(p->answered_at) < wf_episode_doubted_until(&op->s->db, m);
 }
 
+bool wf_may_stand_in(struct wf_op *op, const Wf__Alert *m)
+{
+    return !m->signal->test && !is_stale(op, m) && !wf_may_be_decoy(op, m) &&
+           !wf_is_hotline_alert(&op->s->db, m->signal) && !wf_is_unfiltered_email(op, m->signal);
+}
+
 static bool leads(struct wf_op *op, const struct wf_alert *a)
 {
     return (is_attended(op, a->m) || wf_at_primary_step(op, a->m) ||
             wf_acknowledged_in_primary(op, a->m)) &&
-           !a->m->signal->test && !is_stale(op, a->m) &&
            (has_group(a->service, a->m->signal) ||
-            wf_thing_named_by(op, &wf_kind_service, a->service->name, &wf_kind_service, "")) &&
-           !wf_may_be_decoy(op, a->m) && !wf_is_hotline_alert(&op->s->db, a->m->signal) &&
-           !wf_is_unfiltered_email(op, a->m->signal);
+            leads_dependents_before_schema_9(op, a->service)) &&
+           wf_may_stand_in(op, a->m);
 }
 
 void wf_leaders_store(struct wf_op *op, const struct wf_alert *a)
 {
     struct wf_db *db = &op->s->db;
     const Wf__Alert *m = a->m;
-    int64_t leader = m->hold ? wf_alert_number(m->hold->alert_id) : 0;
+    bool follows =
+        m->hold && (m->hold->kind == WF__HOLD_KIND__GROUP || !wf_has_schema(op, WF_SCHEMA_9));
+    int64_t leader = follows ? wf_alert_number(m->hold->alert_id) : 0;
     uint8_t like[WF_HASH_SIZE];
 
     if (!a->service || (!op->s->may_have.leaders && a->service->n_group_by == 0 && leader == 0))

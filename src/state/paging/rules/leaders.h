@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Alerts that page in place of others: of their group, or of services that depend on theirs. An
+// Alerts that page in place of others of their group. For dependencies, see state/paging/rules/causes.h. An
 // alert leads while it is acknowledged, or has reached somebody and still escalates. One that is held
 // back or merged leads nobody, so alerts never wait for each other. Nor does one that may be a decoy (state/paging/alerts/quiet.h), or
 // that may have been over since its acknowledgement (state/paging/ingest/episodes.h).
@@ -11,8 +11,11 @@
 
 // Checks a service's dependencies and groups.
 void wf_leaders_check(struct wf_op *op, const Wf__Service *s);
-// True if s has a dependency that old lacks. old may be NULL.
-bool wf_depends_on_more(const Wf__Service *s, const Wf__Service *old);
+// False if the alert may be a decoy, a test or over, so that no other alert may wait for it.
+bool wf_may_stand_in(struct wf_op *op, const Wf__Alert *m);
+// Adds the signal's values for these labels to the hash.
+void wf_hash_labels(struct wf_hash *h, const char *service, const Wf__Signal *signal,
+                    const char *const *names, size_t n);
 
 // Writes the key that the alerts of one group share. False if the alert joins no group.
 bool wf_group_key(const struct wf_case *c, uint8_t key[WF_HASH_SIZE]);

@@ -14,6 +14,7 @@
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/ingest/routing_keys.h"
+#include "state/paging/rules/cause_tables.h"
 #include "state/paging/rules/holds.h"
 #include "state/paging/rules/service_names.h"
 
@@ -429,8 +430,9 @@ void wf_restrictions_look(struct wf_op *op)
 {
     struct wf_db *db = &op->s->db;
 
-    if (wf_restrictions_exist(db) && (wf_db_int(db, 0, "SELECT 1 FROM silences", "") ||
-                                      (wf_has_schema(op, WF_SCHEMA_5) &&
-                                       wf_db_int(db, 0, "SELECT max(alert) FROM followers", ""))))
+    if (wf_restrictions_exist(db) &&
+        (wf_db_int(db, 0, "SELECT 1 FROM silences", "") || wf_has_causes(op) ||
+         (wf_has_schema(op, WF_SCHEMA_5) &&
+          wf_db_int(db, 0, "SELECT max(alert) FROM followers", ""))))
         wf_holds_look(op, "");
 }

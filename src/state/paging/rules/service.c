@@ -18,6 +18,7 @@
 #include "state/paging/ingest/deleted_keys.h"
 #include "state/paging/ingest/heartbeat.h"
 #include "state/paging/rules/clocks.h"
+#include "state/paging/rules/dependencies.h"
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/lifecycle.h"
 #include "state/paging/rules/memo.h"
@@ -101,7 +102,8 @@ static void change_rules(struct wf_op *op, const Wf__Service *old, const Wf__Ser
     if (old && wf_depends_on_more(old, s)) // alerts further up may wait for what it needed
         wf_holds_look(op, "");
     for (size_t i = 0; i < s->n_depends_on; i++) { // their open alerts may lead now
-        op->s->may_have.leaders = true;
+        op->s->may_have.leaders |= !wf_has_schema(op, WF_SCHEMA_9);
+        op->s->may_have.causes = true;
         wf_alerts_look(op, s->depends_on[i]);
     }
 }

@@ -169,6 +169,11 @@ static void move_rows(struct wf_op *op, const char *from, const char *to)
 
     for (size_t i = 0; i < sizeof statements / sizeof *statements; i++)
         wf_db_run(db, statements[i], "ss", from, to);
+    if (wf_has_schema(op, WF_SCHEMA_9)) {
+        wf_db_run(db, "UPDATE OR REPLACE named_causes SET service = ?2 WHERE service = ?1", "ss",
+                  from, to);
+        wf_db_run(db, "UPDATE causes SET service = ?2 WHERE service = ?1", "ss", from, to);
+    }
     const char *pager = wf_thing_named_by(op, &wf_kind_service, to, &wf_kind_primary_pager, "");
     if (pager)
         wf_db_run(db, "UPDATE OR REPLACE primary_secrets SET slot = ? WHERE pager = ? AND slot = ?",

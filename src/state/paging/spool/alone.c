@@ -121,6 +121,8 @@ bool wf_alone_settles(int due_kind)
     case WF_DUE_PAGE:
     case WF_DUE_SILENCE:
     case WF_DUE_FOLLOWERS:
+    case WF_DUE_CAUSE:
+    case WF_DUE_SYMPTOMS:
     case WF_DUE_QUIET:
     case WF_DUE_WIDE:
     case WF_DUE_FULL:

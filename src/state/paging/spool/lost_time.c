@@ -5,6 +5,7 @@
 #include "state/core/db/rows.h"
 #include "state/paging/delivery/slices.h"
 #include "state/paging/ingest/episodes.h"
+#include "state/paging/rules/cause_tables.h"
 
 // A code lasts a day at most, and a phone hardly has a block of them in use (domain/pager/delivery/throttle.h).
 // The first block is for ordinary days; incarnations take turns with the others.
@@ -36,7 +37,7 @@ void wf_lost_time_end(struct wf_op *op)
 {
     mark(&op->s->db, op->s->meta.incarnation, op->time);
     wf_episodes_doubt_all(op->s);
-    if (wf_db_int(&op->s->db, 0, "SELECT 1 FROM leaders", ""))
+    if (wf_db_int(&op->s->db, 0, "SELECT 1 FROM leaders", "") || wf_has_causes(op))
         wf_alerts_look(op, "*");
 }
 

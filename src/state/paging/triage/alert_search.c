@@ -25,6 +25,7 @@
 #include "state/paging/rules/silence.h"
 #include "state/paging/triage/alert_scan.h"
 #include "domain/wording/alerts.h"
+#include "state/paging/triage/symptoms.h"
 
 enum { WORDS_MAX = 16, TEAM_CACHE = 1024, UNLIMITED_BYTES = 128 * 1024 };
 // A sort key is the alert's number, with its rank above these bits. It fits a page token.
@@ -359,6 +360,7 @@ static void fill_page(struct search *s, struct wf_page *page, Wf__ListAlertsResp
         if (!m)
             continue;
         wf_not_notified_fill(r->db, &r->arena, m, &budget);
+        wf_symptoms_fill(r->db, &r->arena, m);
         wf_silence_fill(r->db, &r->arena, m, &steps);
         if (!wf_page_take(page, &m->base, key))
             continue;

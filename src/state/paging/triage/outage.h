@@ -1,9 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads causes and their symptoms.
+// An outage as people see it: its causes with their symptoms by team, and the services that began alerting together.
 #ifndef WF_STATE_PAGING_TRIAGE_OUTAGE_H
 #define WF_STATE_PAGING_TRIAGE_OUTAGE_H
 
 #include "state/core/queries/reader.h"
+
+// Returns the cause with its symptoms, or NULL if it has had none.
+Wf__Outage *wf_outage_of_cause(struct wf_db *db, struct wf_arena *a, int64_t cause);
+// Writes the outages of the incident's alerts, and returns their number.
+size_t wf_outages_of_incident(struct wf_db *db, struct wf_arena *a, uint64_t incident,
+                              Wf__Outage ***out);
+// Returns what GetOutage answers for the alert.
+Wf__GetOutageResponse *wf_outage_around(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m);
 
 int wf_query_outage(struct wf_state_reader *r, const Wf__GetOutageRequest *q,
                     ProtobufCMessage **out, struct wf_err *err);
