@@ -239,7 +239,7 @@ static int show_one(struct wf_cli *cli, const ProtobufCMessage *response)
         CLEARABLE_FLAG("on-unknown", "probe.on_unknown", ENUM, "default",                          \
                        "the action to take (ticket)"),                                             \
         CLEARABLE_FLAG("on-flapping", "probe.on_flapping", ENUM, "default",                        \
-                       "the action to take (ticket)"),                                             \
+                       "the action to take (page for crashes if down pages, else ticket)"),        \
         FLAG("canary", 0, "probe.canary", BOOL,                                                    \
              "use as a canary: a region that fails all canaries does not vote"),                   \
         OWNER_FLAGS("probe"),                                                                      \

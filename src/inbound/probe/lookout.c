@@ -338,6 +338,7 @@ static Wf__ProbeCondition *condition_of(struct wf_lookout *l, const struct wf_pr
     Wf__ProbeCondition *c = wf_arena_message(&l->arena, &wf__probe_condition__descriptor);
     c->verdict = w->target.ruling.verdict;
     c->feared_down = w->target.ruling.feared;
+    c->crashing = w->target.ruling.crashing && c->verdict == WF__PROBE_VERDICT__FLAPPING;
     if (l->merged_at != 0 && l->now - l->merged_at < WF_MERGE_MS) // a spool may still come
         c->since = wf_arena_time(&l->arena, l->history.time);
     c->n_votes = wf_poll_votes(&l->poll, &w->target, votes).regions;
@@ -411,7 +412,8 @@ static void judge(struct wf_lookout *l, struct wf_probe_watch *w)
     Wf__ProbeAction wanted = wf_probe_action(r->probe, c);
     bool untidy = (c->verdict != WF__PROBE_VERDICT__FLAPPING && !same_votes(c, r->condition)) ||
                   (r->open > wanted && wf_probe_is_sure(c->verdict));
-    bool due = c->verdict != r->condition->verdict || c->feared_down != r->condition->feared_down;
+    bool due = c->verdict != r->condition->verdict || c->feared_down != r->condition->feared_down ||
+               c->crashing != r->condition->crashing;
     w->differs = due || untidy || r->open < wanted;
     due |= lasts(l, &w->untidy_at, untidy, PATIENT_MS);
     due &= wf_ration_allows(&w->ration, r, c, l->now);
@@ -446,6 +448,8 @@ static void judge_all(struct wf_lookout *l, bool all)
         struct wf_probe_watch *w = watch_at(l, i % l->poll.n);
         const struct wf_ruling *r = &w->target.ruling;
         unsigned before = l->proposals;
+        // The migration itself pages nobody: that takes another crash.
+        w->target.ruling.crashing &= l->o.port->board->schema >= WF_SCHEMA_9;
         n[r->verdict ? r->verdict : r->settled]++;
         if (!r->verdict)
             w->untidy_at = w->unopened_at = w->unpaged_at = 0;

@@ -67,6 +67,9 @@ static bool update_watch(struct wf_lookout *l, struct wf_probe_watch *w,
     free_message(copied ? w->record.credentials : credentials);
     if (!copied)
         return false;
+    // Whoever has fixed the target and resolved its alert is paged only if it crashes again.
+    if (w->record.open == WF__PROBE_ACTION__PAGE && r->open != WF__PROBE_ACTION__PAGE)
+        w->target.ruling.crashing = false;
     snprintf(w->maker, sizeof w->maker, "%s", r->maker);
     w->record = (struct wf_probe_record){w->record.probe, condition, r->made,
                                          r->open,         w->maker,  credentials};

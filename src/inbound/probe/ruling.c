@@ -62,19 +62,19 @@ static int64_t hold_ms(const struct wf_ruling *r)
     return MAX(usual_hold_ms(r), r->down_after_ms + recheck_ms);
 }
 
-static void add_fall(struct wf_ruling *r, struct wf_ruling_fall fall)
+static void add_fall(struct wf_ruling_fall falls[WF_FLAP_FALLS], struct wf_ruling_fall fall)
 {
-    memmove(r->falls + 1, r->falls, sizeof r->falls - sizeof *r->falls);
-    r->falls[0] = fall;
+    memmove(falls + 1, falls, (WF_FLAP_FALLS - 1) * sizeof *falls);
+    falls[0] = fall;
 }
 
 // Outages below a long down_after may not fit in the window. They count if they take a quarter of
 // the time.
-static bool falls_often(const struct wf_ruling *r, int64_t now)
+static bool falls_often(const struct wf_ruling_fall falls[WF_FLAP_FALLS], int64_t now)
 {
-    int64_t oldest = r->falls[WF_FLAP_FALLS - 1].at, hidden_ms = 0;
+    int64_t oldest = falls[WF_FLAP_FALLS - 1].at, hidden_ms = 0;
     for (size_t i = 0; i < WF_FLAP_FALLS; i++)
-        hidden_ms += r->falls[i].hidden_ms;
+        hidden_ms += falls[i].hidden_ms;
     return oldest != 0 && now - oldest < MAX(WF_FLAP_WINDOW_MS, 4 * hidden_ms);
 }
 
@@ -83,17 +83,30 @@ static bool is_worse(const struct wf_ruling *r)
     return r->seen > r->settled && r->seen != WF__PROBE_VERDICT__UNKNOWN;
 }
 
+// One region's bad network also makes a probe flap, so the outages of the target itself are counted apart.
+static void end_crash(struct wf_ruling *r, bool hidden, int64_t now)
+{
+    int64_t hidden_ms = hidden ? MAX(now - r->down_at, r->every_ms) : 0;
+    add_fall(r->crashes, (struct wf_ruling_fall){r->down_at, hidden_ms});
+    r->crashing |= falls_often(r->crashes, now);
+    r->crash_ended_at = now;
+    r->down_at = 0;
+}
+
 // Flapping begins when the target is back, so that it keeps an alert open and holds none back.
 static void settle(struct wf_ruling *r, int64_t now)
 {
     bool falls = r->settled && is_worse(r);
     bool hidden = r->pending_at != 0 && r->seen == MAX(r->settled, WF__PROBE_VERDICT__UP);
     if (hidden) // a failed check stands for its whole interval
-        add_fall(r, (struct wf_ruling_fall){r->pending_at, MAX(now - r->pending_at, r->every_ms)});
+        add_fall(r->falls,
+                 (struct wf_ruling_fall){r->pending_at, MAX(now - r->pending_at, r->every_ms)});
     else if (falls && !r->fallen)
-        add_fall(r, (struct wf_ruling_fall){.at = now});
-    if ((hidden || r->seen < r->settled) && falls_often(r, now))
+        add_fall(r->falls, (struct wf_ruling_fall){.at = now});
+    if ((hidden || r->seen < r->settled) && falls_often(r->falls, now))
         r->flapping = true;
+    if (r->down_at != 0 && r->seen < WF__PROBE_VERDICT__DOWN)
+        end_crash(r, hidden, now);
     r->pending_at = 0;
     if (r->seen != r->settled)
         r->fallen = falls;
@@ -125,6 +138,8 @@ void wf_ruling_step(struct wf_ruling *r, struct wf_vote_count c, int64_t now)
     if (is_open(c, r->all) && now - r->complete_at < 2 * r->timeout_ms + HEAR_MS)
         return;
     int64_t lasted = now - r->seen_at;
+    if (seen == WF__PROBE_VERDICT__DOWN && r->down_at == 0)
+        r->down_at = r->seen_at;
     if (r->pending_at == 0 && is_worse(r) && wf_ruling_wait_ends(r) != 0 &&
         lasted >= usual_hold_ms(r))
         r->pending_at = r->seen_at;
@@ -132,5 +147,6 @@ void wf_ruling_step(struct wf_ruling *r, struct wf_vote_count c, int64_t now)
         return;
     settle(r, now);
     r->flapping &= lasted < WF_FLAP_CALM_MS;
+    r->crashing &= r->flapping && now - r->crash_ended_at < WF_FLAP_CALM_MS;
     r->verdict = r->flapping && is_damped(r, lasted) ? WF__PROBE_VERDICT__FLAPPING : seen;
 }

@@ -42,6 +42,10 @@ struct wf_ruling {
     } falls[WF_FLAP_FALLS]; // newest first
     bool fallen;            // partial, and then down, is one fall
     bool flapping;
+
+    struct wf_ruling_fall crashes[WF_FLAP_FALLS]; // the outages in which it was seen down
+    int64_t down_at, crash_ended_at; // when the current one began, or 0; when the last one ended
+    bool crashing; // these alone are flapping. The owner may clear it, until the next crash
 };
 
 // Returns up, partial, down or unknown.

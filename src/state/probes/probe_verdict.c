@@ -77,7 +77,7 @@ static const char *summary_of(struct wf_arena *a, const Wf__ProbeCondition *c)
                                           voters(a, c, WF__VOTE__EXPIRING, true))
                         : "up";
     case WF__PROBE_VERDICT__FLAPPING:
-        return "flapping: it fails again and again";
+        return c->crashing ? "flapping: it keeps going down" : "flapping: it fails again and again";
     case WF__PROBE_VERDICT__UNKNOWN:
         if (eligible == 0 && lacks_credentials(c))
             return "not checked: its credentials are missing";
@@ -99,10 +99,13 @@ static Wf__ProbeAction or_ticket(Wf__ProbeAction given)
 Wf__ProbeAction wf_probe_action(const Wf__Probe *p, const Wf__ProbeCondition *c)
 {
     Wf__ProbeAction down = p->on_down ? p->on_down : WF__PROBE_ACTION__PAGE;
+    // Nodes report crashing since schema 9.
+    bool pages_for_crashes = c->crashing && !p->on_flapping && down == WF__PROBE_ACTION__PAGE;
+    Wf__ProbeAction flapping = pages_for_crashes ? down : or_ticket(p->on_flapping);
     Wf__ProbeAction action = c->verdict == WF__PROBE_VERDICT__DOWN       ? down
                              : c->verdict == WF__PROBE_VERDICT__PARTIAL  ? or_ticket(p->on_partial)
                              : c->verdict == WF__PROBE_VERDICT__UNKNOWN  ? or_ticket(p->on_unknown)
-                             : c->verdict == WF__PROBE_VERDICT__FLAPPING ? or_ticket(p->on_flapping)
+                             : c->verdict == WF__PROBE_VERDICT__FLAPPING ? flapping
                                                                          : WF__PROBE_ACTION__NOTE;
 
     if (p->service[0] == '\0')
@@ -235,6 +238,7 @@ static bool fits(struct wf_op *op, const Wf__ProbeCondition *c)
 static bool is_news(struct wf_arena *a, const Wf__ProbeCondition *old, const Wf__ProbeCondition *c)
 {
     return old->verdict != c->verdict || old->feared_down != c->feared_down ||
+           (c->crashing && !old->crashing) ||
            !count(old, WF__VOTE__EXPIRING) != !count(c, WF__VOTE__EXPIRING) ||
            (c->verdict == WF__PROBE_VERDICT__PARTIAL &&
             strcmp(voters(a, old, WF__VOTE__FAILS, false), voters(a, c, WF__VOTE__FAILS, false)) !=

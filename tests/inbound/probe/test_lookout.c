@@ -325,6 +325,62 @@ static void an_alert_that_a_user_resolves_is_reopened(void **state)
     assert_int_equal(w.targets[599].open, WF__PROBE_ACTION__PAGE);
 }
 
+static void set_schema(int schema)
+{
+    for (struct node *n = w.nodes; n < w.nodes + NODES; n++)
+        n->hub.board.schema = schema;
+}
+
+// Each outage is shorter than down_after.
+static void crash(int times)
+{
+    for (int i = 0; i < times; i++) {
+        set_all(WF_CHECK_CLOSED);
+        run(20000);
+        set_all(0);
+        run(20000);
+    }
+}
+
+static void begin_with_down_after(int schema)
+{
+    static Google__Protobuf__Duration minute = GOOGLE__PROTOBUF__DURATION__INIT;
+
+    begin(1, 100);
+    minute.seconds = 60;
+    w.targets[0].probe.down_after = &minute;
+    set_schema(schema);
+    reaches(&COMMITTED(UP), 1, 30);
+}
+
+static void a_crashing_target_pages_and_again_only_after_another_crash(void **state)
+{
+    (void)state;
+    begin_with_down_after(WF_SCHEMA_9);
+    crash(2);
+    assert_int_equal(w.targets[0].open, WF__PROBE_ACTION__NOTE);
+    crash(1);
+    assert_int_equal(w.targets[0].open, WF__PROBE_ACTION__PAGE);
+    w.targets[0].open = WF__PROBE_ACTION__NOTE; // somebody has fixed it, and resolves the alert
+    run(90000);
+    assert_int_equal(w.targets[0].open, WF__PROBE_ACTION__TICKET);
+    crash(1);
+    assert_int_equal(w.targets[0].open, WF__PROBE_ACTION__PAGE);
+    assert_int_equal(COMMITTED(DOWN), 0);
+}
+
+static void the_migration_pages_for_no_earlier_crash(void **state)
+{
+    (void)state;
+    begin_with_down_after(WF_SCHEMA_8);
+    crash(3);
+    set_schema(WF_SCHEMA_9);
+    run(90000);
+    assert_int_equal(w.targets[0].open, WF__PROBE_ACTION__TICKET);
+    crash(1);
+    assert_int_equal(w.targets[0].open, WF__PROBE_ACTION__PAGE);
+}
+
 static void without_a_quorum_all_failures_reach_degraded_mode(void **state)
 {
     (void)state;
@@ -363,6 +419,9 @@ int main(int argc, char **argv)
     const struct CMUnitTest small[] = {
         cmocka_unit_test_teardown(slow_commits_are_not_filled_with_retries, tear_down),
         cmocka_unit_test_teardown(an_alert_that_a_user_resolves_is_reopened, tear_down),
+        cmocka_unit_test_teardown(a_crashing_target_pages_and_again_only_after_another_crash,
+                                  tear_down),
+        cmocka_unit_test_teardown(the_migration_pages_for_no_earlier_crash, tear_down),
         cmocka_unit_test_teardown(a_recheck_ends_an_outdated_verdict_long_before_the_next_check,
                                   tear_down),
         cmocka_unit_test_teardown(without_a_quorum_all_failures_reach_degraded_mode, tear_down),

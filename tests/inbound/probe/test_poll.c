@@ -333,6 +333,26 @@ static void flapping_keeps_an_alert_and_holds_none_back(void **state)
     is(0, UP);
 }
 
+static void only_outages_of_the_target_itself_are_crashes(void **state)
+{
+    (void)state;
+    begin("abc", 1, 1000);
+    for (int i = 0; i < WF_FLAP_FALLS; i++) {
+        w.failing[0] = 1; // one region's network
+        run(30000);
+        w.failing[0] = 0;
+        run(8000);
+    }
+    is(0, FLAPPING);
+    for (int i = 0; i < WF_FLAP_FALLS; i++) {
+        assert_false(LAST->targets[0].ruling.crashing);
+        flap();
+    }
+    assert_true(LAST->targets[0].ruling.crashing);
+    run(WF_FLAP_CALM_MS);
+    assert_false(LAST->targets[0].ruling.crashing);
+}
+
 static void an_overtaken_vote_or_a_strangers_changes_nothing(void **state)
 {
     struct wf_heard_ballot h = {{.vote = WF__VOTE__FAILS}, 2000, 0, 1};
@@ -363,6 +383,7 @@ int main(void)
         cmocka_unit_test(one_makers_probes_take_no_vote_from_anothers),
         cmocka_unit_test(canaries_take_a_vote_unless_they_fail_everywhere),
         cmocka_unit_test(flapping_keeps_an_alert_and_holds_none_back),
+        cmocka_unit_test(only_outages_of_the_target_itself_are_crashes),
         cmocka_unit_test(an_overtaken_vote_or_a_strangers_changes_nothing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -345,11 +345,38 @@ static void a_flapping_probe_that_goes_down_pages_again(void **state)
     got("2010 sam SMS ALT-1");
 }
 
+static void crashing(void)
+{
+    ok(NULL, "probe_verdict",
+       "'revision':%llu,'changed':{'probe':'shop','condition':{'verdict':'PROBE_VERDICT_FLAPPING',"
+       "'crashing':true}}",
+       (unsigned long long)list()->probes[0]->revision);
+}
+
+static void a_crashing_target_pages_unless_somebody_chose_otherwise(void **state)
+{
+    (void)state;
+    shop();
+    set("'on_flapping':'PROBE_ACTION_TICKET'");
+    crashing();
+    ok("sam", "update_probe",
+       "'probe':{'name':'shop','on_down':'PROBE_ACTION_TICKET'},'update_mask':'onDown,onFlapping'");
+    crashing();
+    until(10);
+    assert_int_equal(recorded("no contact for low urgency"), 1);
+    ok("sam", "update_probe", "'probe':{'name':'shop'},'update_mask':'onDown'");
+    verdict("FLAPPING", "PASSES");
+    until(20);
+    crashing();
+    got("20 sam SMS ALT-1");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_flapping_probe_that_recovers_pages_no_more),
         PAGING_TEST(a_flapping_probe_that_goes_down_pages_again),
+        PAGING_TEST(a_crashing_target_pages_unless_somebody_chose_otherwise),
         PAGING_TEST(a_ticket_becomes_a_page_and_only_a_sure_verdict_ends_it),
         PAGING_TEST(the_last_vantage_pages_and_a_pause_ends_that),
         PAGING_TEST(failures_are_listed_with_their_alerts),

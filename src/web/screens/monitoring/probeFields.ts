@@ -53,7 +53,7 @@ const onePerLine = (key: 'headers' | 'jsonConditions') =>
   }) as const;
 
 const action = (
-  key: 'onDown' | 'onPartial' | 'onUnknown' | 'onFlapping',
+  key: 'onDown' | 'onPartial' | 'onUnknown',
   label: string,
   usual = ProbeAction.TICKET,
 ): Field<Probe> => ({
@@ -288,7 +288,14 @@ const alerting: Field<Probe>[] = [
   action('onDown', 'When down', ProbeAction.PAGE),
   action('onPartial', 'When partly down'),
   action('onUnknown', 'When too few regions report'),
-  action('onFlapping', 'When flapping'),
+  {
+    kind: 'choice',
+    key: 'onFlapping',
+    label: 'When flapping',
+    half: true,
+    hint: 'By default, a target that keeps going down pages if "When down" does.',
+    choices: [{ value: ProbeAction.UNSPECIFIED, label: 'Default' }, ...actionChoices],
+  },
   {
     kind: 'toggle',
     key: 'canary',
