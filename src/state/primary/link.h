@@ -24,6 +24,8 @@ enum wf_primary_flag {
     WF_PRIMARY_AMBIGUOUS = 2048,     // its incident may be that of another alert with its title
     WF_PRIMARY_INCIDENT_OVER = 4096, // its incident is resolved
     WF_PRIMARY_BY_PERSON = 8192,     // a person has resolved it there
+    // Since schema 9:
+    WF_PRIMARY_CONTESTED = 16384, // several alerts or incidents fitted when one of them was bound
 };
 
 struct wf_primary_link {

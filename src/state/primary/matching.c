@@ -2,6 +2,7 @@
 #include "state/primary/matching.h"
 
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "state/core/db/rows.h"
 #include "state/paging/rules/service_aliases.h"
@@ -85,11 +86,13 @@ int64_t wf_primary_bind_by_title(struct wf_op *op, const struct wf_keyless_incid
     struct wf_primary_link l, best = {0};
     int64_t alerts[WF_PRIMARY_MATCHES_MAX], least = INT64_MAX;
     size_t n = may_be_over(db, incident) ? 0 : candidates(db, incident, alerts);
+    int64_t contested =
+        WF_PRIMARY_AMBIGUOUS | (wf_has_schema(op, WF_SCHEMA_9) ? WF_PRIMARY_CONTESTED : 0);
 
     for (size_t i = 0; i < n && wf_primary_link_read(db, op->arena, alerts[i], &l); i++) {
         int64_t distance = llabs(l.opened_at - incident->created_at) / SAME_TIME_MS;
-        if (n > 1 && !(l.flags & WF_PRIMARY_AMBIGUOUS)) {
-            l.flags |= WF_PRIMARY_AMBIGUOUS;
+        if (n > 1 && (l.flags & contested) != contested) {
+            l.flags |= contested;
             wf_primary_link_store(db, &l);
         }
         if (distance < least) {
@@ -101,11 +104,30 @@ int64_t wf_primary_bind_by_title(struct wf_op *op, const struct wf_keyless_incid
               best.alert != 0 ? INT64_C(0) : incident->title, incident->ref);
     if (best.alert == 0)
         return 0;
-    if (least > WF_PRIMARY_EARLY_MS / SAME_TIME_MS || wf_primary_early_incident(op, &best) != 0)
+    if (least > WF_PRIMARY_EARLY_MS / SAME_TIME_MS)
         best.flags |= WF_PRIMARY_AMBIGUOUS;
+    if (wf_primary_early_incident(op, &best) != 0)
+        best.flags |= contested;
     wf_primary_link_store(db, &best);
     wf_primary_link_bind(db, best.alert, incident->ref);
     return best.alert;
+}
+
+bool wf_primary_is_contested(struct wf_op *op, const struct wf_primary_link *l,
+                             wf_unix_ms created_at)
+{
+    int64_t reach = llabs(l->opened_at - created_at) + SAME_TIME_MS;
+
+    if (!wf_has_schema(op, WF_SCHEMA_9) || l->flags & WF_PRIMARY_FORWARDS)
+        return false;
+    // The incident may have come before its own alert, which then has none, or a doubtful one.
+    return l->flags & WF_PRIMARY_CONTESTED ||
+           wf_db_int(
+               &op->s->db, 0,
+               "SELECT 1 FROM primary_links WHERE by_title = ? AND closed_at = 0"
+               " AND alert <> ? AND (incident = 0 OR flags & ?) AND opened_at BETWEEN ? AND ?",
+               "iiiii", l->by_title, l->alert, (int64_t)WF_PRIMARY_CONTESTED, created_at - reach,
+               created_at + MIN(reach, WF_PRIMARY_EARLY_MS));
 }
 
 int64_t wf_primary_early_incident(struct wf_op *op, const struct wf_primary_link *l)

@@ -28,6 +28,9 @@ struct wf_keyless_incident {
 
 // Binds the incident to an open alert with its title, and returns that alert. 0: none fits yet.
 int64_t wf_primary_bind_by_title(struct wf_op *op, const struct wf_keyless_incident *incident);
+// True if the alert's keyless incident, which was created then, could belong to another alert. False before schema 9.
+bool wf_primary_is_contested(struct wf_op *op, const struct wf_primary_link *l,
+                             wf_unix_ms created_at);
 // Returns an open, unbound incident that was reported before this alert and has its title, or 0.
 int64_t wf_primary_early_incident(struct wf_op *op, const struct wf_primary_link *l);
 

@@ -92,6 +92,14 @@ static Wf__PrimaryAction follow_incident(struct wf_op *op, const struct event *e
     return e->action;
 }
 
+// True for a response that could be meant for another alert. It must not keep this alert from paging.
+static bool is_contested(struct wf_op *op, const struct event *e, const struct wf_primary_link *l)
+{
+    return e->by_title && e->action != WF__PRIMARY_ACTION__OPENED &&
+           e->action != WF__PRIMARY_ACTION__UNACKNOWLEDGED &&
+           wf_primary_is_contested(op, l, e->created_at);
+}
+
 // Ends an acknowledgement that came from the primary pager. An incident's commander postpones that.
 static void end_acknowledgement(struct wf_op *op, struct wf_alert *a)
 {
@@ -133,6 +141,8 @@ static void apply_to_alert(struct wf_op *op, const struct event *e, int64_t numb
         a.m->state == WF__ALERT_STATE__ACKNOWLEDGED && strcmp(a.m->acknowledged_by, vendor) == 0;
     if (!is_about(op, e, &l) && (!acknowledged || e->action == WF__PRIMARY_ACTION__ACKNOWLEDGED))
         return;
+    bool contested = is_contested(op, e, &l);
+    l.flags |= contested ? WF_PRIMARY_AMBIGUOUS : 0; // so it resolves nothing
     Wf__PrimaryAction action = follow_incident(op, e, a.m, &l);
     // If nobody has seen the incident there, a timer's resolve must not keep the backup from paging.
     bool resolves = action == WF__PRIMARY_ACTION__RESOLVED ||
@@ -147,7 +157,14 @@ static void apply_to_alert(struct wf_op *op, const struct event *e, int64_t numb
              !group_grew_since(op, number, e->at))
         l.flags |= WF_PRIMARY_BY_PERSON;
     wf_primary_link_store(&op->s->db, &l);
-    if (action == WF__PRIMARY_ACTION__ACKNOWLEDGED) {
+    if (action == WF__PRIMARY_ACTION__ACKNOWLEDGED && contested) {
+        wf_alert_say(op, &a, &wf_the_pager, WF__PAGER_ACTION__PRIMARY_PAGER,
+                     wf_arena_printf(op->arena,
+                                     "A response in %s does not count for %s, because it could "
+                                     "belong to another alert with the same summary",
+                                     vendor, a.m->id));
+        wf_alert_go_on(op, &a);
+    } else if (action == WF__PRIMARY_ACTION__ACKNOWLEDGED) {
         if (e->at >= wf_episode_wanted_at(op, a.m))
             respond(op, e, &a, WF__ANSWER__ACKNOWLEDGE);
     } else if (resolves && !fired_since) {

@@ -581,17 +581,59 @@ static void incidents_with_one_title_keep_their_alerts(void **state)
     got("300 sam NTFY ALT-1");
 }
 
-static void an_ambiguous_incident_resolves_no_alert(void **state)
+static void respond_to_one_of_two_incidents(const char *action)
 {
-    (void)state;
     following();
     fire_as("a", "ERROR");
     fire_as("b", "ERROR");
     REPORT("OPENED", "Q1");
     REPORT("OPENED", "Q2");
-    REPORT("RESOLVED", "Q2");
+    REPORT(action, "Q2");
+}
+
+static void an_ambiguous_response_counts_for_no_alert(void **state)
+{
+    (void)state;
+    respond_to_one_of_two_incidents("ACKNOWLEDGED");
+    REPORT("RESOLVED", "Q1");
+    assert_int_equal(recorded("could belong to another alert"), 2);
+    until(300);
+    got("300 sam NTFY ALT-1+1");
+}
+
+static void an_ambiguous_resolve_acknowledges_in_schema_8(void **state)
+{
+    (void)state;
+    respond_to_one_of_two_incidents("RESOLVED");
     STATE(1, SILENCED);
     STATE(2, ACKNOWLEDGED);
+}
+
+static void an_incident_that_precedes_its_alert_answers_for_no_older_alert(void **state)
+{
+    (void)state;
+    following();
+    fire_as("a", "ERROR"); // never reaches the primary pager
+    until(60);
+    REPORT("OPENED", "Q1", .created_s = 60);
+    until(61);
+    fire_as("b", "ERROR");
+    REPORT("RESOLVED", "Q1", .created_s = 60);
+    STATE(1, SILENCED);
+    STATE(2, SILENCED);
+}
+
+static void a_much_later_alert_casts_no_doubt_on_an_incident(void **state)
+{
+    (void)state;
+    following();
+    fire_as("a", "ERROR");
+    REPORT("OPENED", "Q1");
+    until(30);
+    fire_as("b", "ERROR");
+    REPORT("ACKNOWLEDGED", "Q1");
+    STATE(1, ACKNOWLEDGED);
+    STATE(2, SILENCED);
 }
 
 static void an_incident_does_not_pass_to_the_next_alert(void **state)
@@ -643,6 +685,14 @@ static void a_service_can_be_renamed_in_either_pager(void **state)
 static int open_at_schema_4(void **state)
 {
     world_schema = 4;
+    int rc = rig_open(state);
+    world_schema = WF_SCHEMA_VERSION;
+    return rc;
+}
+
+static int open_at_schema_8(void **state)
+{
+    world_schema = 8;
     int rc = rig_open(state);
     world_schema = WF_SCHEMA_VERSION;
     return rc;
@@ -720,7 +770,11 @@ int main(void)
         PAGING_TEST(an_election_does_not_end_the_wait),
         PAGING_TEST(a_page_in_degraded_mode_ends_the_wait_and_is_not_repeated),
         PAGING_TEST(incidents_with_one_title_keep_their_alerts),
-        PAGING_TEST(an_ambiguous_incident_resolves_no_alert),
+        PAGING_TEST(an_ambiguous_response_counts_for_no_alert),
+        PAGING_TEST(an_incident_that_precedes_its_alert_answers_for_no_older_alert),
+        PAGING_TEST(a_much_later_alert_casts_no_doubt_on_an_incident),
+        cmocka_unit_test_setup_teardown(an_ambiguous_resolve_acknowledges_in_schema_8,
+                                        open_at_schema_8, rig_close),
         PAGING_TEST(an_incident_does_not_pass_to_the_next_alert),
         PAGING_TEST(a_forwarded_incident_can_be_renamed),
         PAGING_TEST(a_service_can_be_renamed_in_either_pager),
