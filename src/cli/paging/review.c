@@ -37,8 +37,17 @@ static void append_flag(GString *command, const char *flag, const char *value)
         g_string_append_printf(command, " --%s %s", flag, wf_name_ok(value) ? value : quoted);
 }
 
-static void print_route(struct wf_cli *cli, const Wf__RouteProposal *x)
+static void print_command(struct wf_cli *cli, const Wf__ReviewedAlert *alert, const char *command)
 {
+    if (*alert->whom_to_ask)
+        wf_cli_put_clean(cli->out, "  ", alert->whom_to_ask, cli->printer.width);
+    else
+        wf_cli_put_clean(cli->out, "  ", command, 0);
+}
+
+static void print_route(struct wf_cli *cli, const Wf__ReviewedAlert *alert)
+{
+    const Wf__RouteProposal *x = alert->route_proposal;
     const Wf__Route *r = x->route;
     g_autoptr(GString) command = g_string_new("watchfire route create ");
 
@@ -56,7 +65,7 @@ static void print_route(struct wf_cli *cli, const Wf__RouteProposal *x)
                            WF_SPAN(wf_duration_ms(r->wait_before_paging)));
     wf_cli_put_clean(cli->out, "  ", x->advice, cli->printer.width);
     wf_cli_put_clean(cli->out, "  ", x->scope, cli->printer.width);
-    wf_cli_put_clean(cli->out, "  ", command->str, 0);
+    print_command(cli, alert, command->str);
 }
 
 static void print_service_change(struct wf_cli *cli, const Wf__ReviewedAlert *alert)
@@ -71,7 +80,7 @@ static void print_service_change(struct wf_cli *cli, const Wf__ReviewedAlert *al
         return;
     g_autofree char *command =
         g_strdup_printf("watchfire service update %s %s --dry-run", alert->service, flags);
-    wf_cli_put_clean(cli->out, "  ", command, 0);
+    print_command(cli, alert, command);
 }
 
 static void print_alert(struct wf_cli *cli, const Wf__ReviewedAlert *alert)
@@ -86,7 +95,7 @@ static void print_alert(struct wf_cli *cli, const Wf__ReviewedAlert *alert)
             f->disturbed_nights, f->previous_disturbed_nights, f->interruptions,
             f->previous_interruptions);
     if (alert->route_proposal)
-        print_route(cli, alert->route_proposal);
+        print_route(cli, alert);
     else
         print_service_change(cli, alert);
 }

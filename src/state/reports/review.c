@@ -19,6 +19,7 @@ static const int64_t WEEK_MS = 7 * WF_DAY_MS;
 struct review {
     struct wf_disturbances all;
     Wf__GetPagerReviewResponse *r;
+    const char *user;           // who asks
     GHashTable *people, *teams; // Wf__ReviewFigures, by the address of their name
     GHashTable *alerts;         // struct wf_noisy_alert, by key
     int64_t newest;             // the highest alert number in the period
@@ -150,6 +151,7 @@ static Wf__ReviewedAlert *reviewed(struct review *v, struct wf_noisy_alert *nois
     row->advice = wf_describe_advice(r, noisy->service, evidence);
     if (row->proposal)
         row->proposal->scope = wf_describe_scope(r, evidence);
+    row->whom_to_ask = wf_describe_whom_to_ask(r, v->user, evidence);
     row->route_proposal = evidence->route;
     if (row->route_proposal) {
         row->route_proposal->advice = wf_describe_route_advice(&r->arena, evidence);
@@ -235,7 +237,7 @@ int wf_review_report(struct wf_tally *t, const char *user, const Wf__GetPagerRev
     g_autoptr(GHashTable) people = g_hash_table_new(NULL, NULL);
     g_autoptr(GHashTable) teams = g_hash_table_new(NULL, NULL);
     g_autoptr(GHashTable) alerts = g_hash_table_new(g_int64_hash, g_int64_equal);
-    struct review v = {.r = r, .people = people, .teams = teams, .alerts = alerts};
+    struct review v = {.r = r, .user = user, .people = people, .teams = teams, .alerts = alerts};
     wf_unix_ms earliest = wf_timestamp_ms(r->previous_starts_at);
 
     r->total = WF_NEW(a, Wf__ReviewFigures, wf__review_figures__init);

@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "proto/time.h"
+#include "state/core/actors.h"
 #include "state/core/resources/display_names.h"
+#include "state/core/resources/ownership.h"
 
 enum { MINUTE_MS = 60000, BRIEF_MINUTES = 60, EXAMPLE_BYTES = 80 };
 
@@ -227,4 +229,45 @@ const char *wf_describe_route_scope(struct wf_state_reader *r, const char *servi
                            "people, and no other alert of %s is delayed.",
                            wf_display_name_of(r->db, a, "service", e->route->route->service),
                            e->route_condition, wf_display_name_of(r->db, a, "service", service));
+}
+
+static bool may_change(struct wf_db *db, const char *user, const Wf__Service *s)
+{
+    struct wf_user_row u;
+
+    return wf_user_find(db, user, &u) &&
+           (u.role == WF__ROLE__ADMIN ||
+            (u.role >= WF__ROLE__RESPONDER &&
+             (strcmp(s->manager, user) == 0 || wf_team_has(db, s->owner_team, user))));
+}
+
+const char *wf_describe_whom_to_ask(struct wf_state_reader *r, const char *user,
+                                    const struct wf_evidence *e)
+{
+    struct wf_arena *a = &r->arena;
+    const char *services[] = {e->route      ? e->route->route->service
+                              : e->proposal ? e->proposal->service->name
+                                            : "",
+                              e->route ? e->route->route->to_service : ""};
+    const Wf__Service *foreign = NULL;
+
+    for (size_t i = 0; i < G_N_ELEMENTS(services); i++) {
+        const Wf__Service *s = (void *)wf_thing_find(r->db, a, &wf_kind_service, services[i]);
+        if (!s || may_change(r->db, user, s))
+            continue;
+        if (i > 0 && strcmp(services[0], s->name) != 0) // the route needs both services
+            return wf_arena_printf(
+                a, "Ask an admin, or an owner of both %s and %s, to make this change.",
+                wf_display_name_of(r->db, a, "service", services[0]),
+                wf_display_name_of(r->db, a, "service", s->name));
+        foreign = s;
+    }
+    if (!foreign)
+        return "";
+    const char *owner =
+        *foreign->owner_team
+            ? wf_arena_printf(a, "team %s",
+                              wf_display_name_of(r->db, a, "team", foreign->owner_team))
+            : wf_display_name_of(r->db, a, "user", foreign->manager);
+    return wf_arena_printf(a, "Ask %s%san admin to make this change.", owner, *owner ? " or " : "");
 }

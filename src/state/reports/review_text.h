@@ -25,5 +25,8 @@ const char *wf_describe_scope(struct wf_state_reader *r, const struct wf_evidenc
 const char *wf_describe_route_advice(struct wf_arena *a, const struct wf_evidence *e);
 const char *wf_describe_route_scope(struct wf_state_reader *r, const char *service,
                                     const struct wf_evidence *e);
+// ReviewedAlert.whom_to_ask, for that caller.
+const char *wf_describe_whom_to_ask(struct wf_state_reader *r, const char *user,
+                                    const struct wf_evidence *e);
 
 #endif

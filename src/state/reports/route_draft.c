@@ -9,6 +9,7 @@
 #include "state/core/resources/things.h"
 #include "state/paging/rules/service.h"
 #include "state/reports/past_routing.h"
+#include "state/reports/route_matchers.h"
 
 enum {
     ALERTS_ROUTED = 100,  // routing an alert can read 256 routes, so only the newest are routed
@@ -32,86 +33,9 @@ static bool is_noisy(const struct draft *d, const struct wf_past_alert *p)
 
 // --- matchers -----------------------------------------------------------------------------------
 
-static const char *matcher(struct wf_arena *a, const char *label, const char *sign,
-                           const char *value)
+static const char *shared_label(const struct draft *d, const char *label)
 {
-    g_autoptr(GString) text = g_string_new("");
-
-    g_string_printf(text, "%s%s\"", label, sign);
-    for (const char *c = value; *c; c++) {
-        if (strchr("\\\"\n", *c))
-            g_string_append_c(text, '\\');
-        g_string_append_c(text, *c == '\n' ? 'n' : *c);
-    }
-    g_string_append_c(text, '"');
-    return wf_arena_text(a, text->str);
-}
-
-// Returns a matcher for the latest alert's value of that label.
-static const char *same_label(const struct draft *d, const char *label)
-{
-    return matcher(d->a, label, "=", wf_label_of("", d->latest->m->signal, label));
-}
-
-// Returns a matcher for the latest alert's summary with any numbers, as wf_noise_key() reads them.
-static const char *similar_summary(const struct draft *d)
-{
-    g_autoptr(GString) pattern = g_string_new("");
-
-    for (const char *c = d->latest->m->signal->summary; *c;) {
-        if (g_ascii_isdigit(*c)) {
-            g_string_append(pattern, "[0-9][0-9.,]*");
-            c += strspn(c, "0123456789.,");
-            continue;
-        }
-        if (strchr("\\.+*?()|[]{}^$", *c))
-            g_string_append_c(pattern, '\\');
-        g_string_append_c(pattern, *c++);
-    }
-    return matcher(d->a, "summary", "=~", pattern->str);
-}
-
-// True if every occurrence of the noisy alert matches. With `alone`, no other alert may match.
-static bool matches(const struct draft *d, const char *text, bool alone)
-{
-    if (wf_matcher_fault(text))
-        return false;
-    for (size_t i = 0; i < d->w->alerts->len; i++) {
-        const struct wf_past_alert *p = d->w->alerts->pdata[i];
-        int64_t steps = WF_ROUTE_STEPS / 2; // the service's other routes need the rest
-        if (!is_noisy(d, p) && !alone)
-            continue;
-        enum wf_match match =
-            wf_matchers_test(&text, 1, "", p->m->signal, WF_ANY_RECIPIENT, &steps);
-        if (steps < 0 || (match == WF_MATCH_YES) != is_noisy(d, p))
-            return false;
-    }
-    return true;
-}
-
-// Returns the label that names the alert's rule or monitor, or NULL. Other labels, such as a host, may
-// single out the alert in this period only by chance.
-static const char *naming_label(const Wf__Signal *s)
-{
-    static const char *const labels[] = {"alertname", "heartbeat", "probe", "vital"};
-
-    for (size_t i = 0; i < G_N_ELEMENTS(labels); i++)
-        if (wf_label_find(s, labels[i]))
-            return labels[i];
-    return NULL;
-}
-
-// Returns the plainest matcher that singles out the alert, or NULL.
-static const char *identity_of(const struct draft *d)
-{
-    const char *label = naming_label(d->latest->m->signal);
-    const char *candidates[] = {label ? same_label(d, label) : NULL, same_label(d, "summary"),
-                                similar_summary(d)};
-
-    for (size_t i = 0; i < G_N_ELEMENTS(candidates); i++)
-        if (candidates[i] && matches(d, candidates[i], true))
-            return candidates[i];
-    return NULL;
+    return wf_shared_label_matcher(&(struct wf_occurrences){d->w, d->latest}, label);
 }
 
 static void add_matcher(struct draft *d, const char *text)
@@ -126,6 +50,24 @@ static void add_matcher(struct draft *d, const char *text)
     }
     all[r->n_matchers++] = text;
     r->matchers = all;
+}
+
+// Adds the matchers that single out the alert, and returns them as a phrase. NULL if there are none.
+static const char *add_identity(struct draft *d)
+{
+    const char *matchers[WF_MATCHERS_MAX + 1], *phrase = NULL;
+    size_t n = wf_identifying_matchers(&(struct wf_occurrences){d->w, d->latest}, matchers);
+
+    // The same rule often has a critical threshold too, which must still page at once.
+    if (n > 0 && (matchers[n] = shared_label(d, "severity")))
+        n++;
+    for (size_t i = 0; i < n; i++) {
+        add_matcher(d, matchers[i]);
+        phrase = i == 0 ? matchers[i]
+                        : wf_arena_printf(d->a, "%s%s %s", phrase, i + 1 < n ? "," : " and",
+                                          matchers[i]);
+    }
+    return phrase;
 }
 
 static bool matchers_fit(const Wf__Route *r)
@@ -269,9 +211,10 @@ static bool narrow(struct draft *d, const Wf__Route *today)
         return true;
     // A route by label cannot have a wait, so this one names the label's value and its service.
     const Wf__Label *label = wf_label_find(d->latest->m->signal, today->to_label);
-    const char *value = same_label(d, today->to_label);
-    add_matcher(d, value);
-    return (!label || label->n_more_values == 0) && matches(d, value, false);
+    const char *value = shared_label(d, today->to_label);
+    if (value)
+        add_matcher(d, value);
+    return value && (!label || label->n_more_values == 0);
 }
 
 static const struct wf_past_alert *latest_of(const struct draft *d)
@@ -294,23 +237,15 @@ bool wf_draft_route(struct wf_what_if *w, uint64_t noise_key, struct wf_route_dr
     if (!way.last && wf_past_was_routed(d.db, d.a, d.latest->number))
         return false;
     const Wf__Route *today = final_route(&way);
-    const char *identity = identity_of(&d);
     d.route = WF_NEW(d.a, Wf__Route, wf__route__init);
     d.route->service = w->service->name;
     d.route->owner_team = w->service->owner_team;
-    if (!identity || (today && !narrow(&d, today)))
+    const char *condition = !today || narrow(&d, today) ? add_identity(&d) : NULL;
+    if (!condition)
         return false;
-    *out = (struct wf_route_draft){d.route, identity, wf_service_wait_ms(way.target)};
-    add_matcher(&d, identity);
-
-    // The same rule often has a critical threshold too, which must still page at once.
-    const char *severity = same_label(&d, "severity");
-    if (matches(&d, severity, false)) {
-        add_matcher(&d, severity);
-        out->condition = wf_arena_printf(d.a, "%s and %s", identity, severity);
-    }
+    *out = (struct wf_route_draft){d.route, condition, wf_service_wait_ms(way.target)};
     const Wf__Signal *s = d.latest->m->signal;
-    const char *label = naming_label(s);
+    const char *label = wf_naming_label(s);
     const char *title = label ? wf_label_of("", s, label) : s->summary;
     d.route->name = name_of(&d, title);
     d.route->display_name =

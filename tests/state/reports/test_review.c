@@ -348,6 +348,7 @@ static void an_applied_change_is_not_proposed_again(void **state)
 
 #define LABEL(name, value) "{'name':'" name "','value':'" value "'}"
 #define BACKUP_LABELS      ",'labels':[" LABEL("alertname", "BackupLate") "," LABEL("team", "db") "]"
+#define BACKUP_SUMMARY     "summary=\"Backup job late\" severity=\"error\""
 
 static void play_backups(int64_t monday)
 {
@@ -449,7 +450,7 @@ static void a_route_by_label_gets_a_narrower_route_before_it(void **state)
     add_route("by-team", "'to_label':'team'");
     play_backups(MONDAY);
     assert_string_equal(proposed_route(), "a-staging-wait-backuplate@0 web>db/ team=\"db\" "
-                                          "alertname=\"BackupLate\" severity=\"error\"");
+                                          "alertname=\"BackupLate\" " BACKUP_SUMMARY);
     assert_route_works("Backup job late", play_backups);
 #define BACKUP_WITH(labels) ",'labels':[" LABEL("alertname", "BackupLate") labels "]"
     assert_string_equal(fate_of("Backup job late", BACKUP_LABELS), "db/ waits");
@@ -468,7 +469,7 @@ static void a_proposed_route_keeps_the_policy_of_todays_route(void **state)
     add_route("databases", "'matchers':['team=db'],'policy':'dba'");
     play_backups(MONDAY);
     assert_string_equal(proposed_route(), "0-wait-backuplate@0 web>/dba team=db "
-                                          "alertname=\"BackupLate\" severity=\"error\"");
+                                          "alertname=\"BackupLate\" team=\"db\" " BACKUP_SUMMARY);
     assert_route_works("Backup job late", play_backups);
     assert_string_equal(fate_of("Backup job late", BACKUP_LABELS), "web/dba waits");
 }
@@ -482,8 +483,9 @@ static void a_service_whose_own_routes_apply_gets_the_route_last(void **state)
     ok("ada", "create_route",
        "'route':{'name':'z','service':'db','matchers':['a=b'],'policy':'p','position':2000}");
     play_backups(MONDAY);
-    assert_string_equal(proposed_route(),
-                        "wait-backuplate@2001 db>/ alertname=\"BackupLate\" severity=\"error\"");
+    assert_string_equal(
+        proposed_route(),
+        "wait-backuplate@2001 db>/ alertname=\"BackupLate\" team=\"db\" " BACKUP_SUMMARY);
     assert_route_works("Backup job late", play_backups);
 }
 
@@ -512,6 +514,80 @@ static void a_summary_is_matched_as_text_with_any_numbers(void **state)
     assert_non_null(strstr(proposed_route(), " summary=~"));
     assert_route_works("Disk C:\\ (\"sys\")", play_disks);
     assert_int_equal(pages_of("Data disk"), 1);
+}
+
+// Plays a week in which one alert clears quickly every night, and creates its route. # is the day's number.
+static void play_nights(const char *summary_format, const char *more_format)
+{
+    for (int day = 0; day < 4; day++) {
+        char digit[] = {(char)('0' + day), '\0'};
+        g_autoptr(GString) summary = g_string_new(summary_format);
+        g_autoptr(GString) more = g_string_new(more_format);
+        g_string_replace(summary, "#", digit, 0);
+        g_string_replace(more, "#", digit, 0);
+        signal_at(MONDAY + day * DAY + 3 * HOUR, "TRIGGER", "n", summary->str, more->str);
+        signal_at(MONDAY + day * DAY + 3 * HOUR + 100, "RESOLVE", "n", "", "");
+    }
+    until(MONDAY + WEEK);
+    Wf__CreateRouteRequest create = WF__CREATE_ROUTE_REQUEST__INIT;
+    Wf__Command c = WF__COMMAND__INIT;
+    assert_non_null(REVIEW()->alerts[0]->route_proposal);
+    create.route = REVIEW()->alerts[0]->route_proposal->route;
+    c.request_case = WF__COMMAND__REQUEST_CREATE_ROUTE;
+    c.create_route = &create;
+    apply_as_ada(&c);
+}
+
+#define RULE_ON(host, value)                                                                       \
+    ",'labels':[" LABEL("alertname", "Errors") "," LABEL("instance", host) "," LABEL("value",      \
+                                                                                     value) "]"
+
+static void a_route_spares_the_same_rule_for_other_hosts(void **state)
+{
+    (void)state;
+    set_up();
+    play_nights("High error rate", RULE_ON("web-#:9100", "1#.5"));
+    assert_string_equal(fate_of("High error rate", RULE_ON("web-1:9100", "70")), "web/ waits");
+    assert_string_equal(fate_of("High error rate", RULE_ON("web-7:9100", "11.5")), "web/");
+    assert_string_equal(fate_of("High error rate", RULE_ON("payments", "11.5")), "web/");
+}
+
+static void a_route_spares_other_hosts_in_the_summary_and_the_source(void **state)
+{
+    (void)state;
+    set_up();
+    play_nights("Disk 2 on db# is 9#% full", ",'source':'10.0.0.#'");
+    assert_string_equal(fate_of("Disk 2 on db1 is 85% full", ",'source':'10.0.0.1'"), "web/ waits");
+    assert_string_equal(fate_of("Disk 2 on db7 is 91% full", ",'source':'10.0.0.1'"), "web/");
+    assert_string_equal(fate_of("Disk 3 on db1 is 91% full", ",'source':'10.0.0.1'"), "web/");
+    assert_string_equal(fate_of("Disk 2 on db1 is 91% full", ",'source':'10.0.0.7'"), "web/");
+}
+
+static const char *whom_to_ask(const char *user)
+{
+    Wf__GetPagerReviewRequest q = WF__GET_PAGER_REVIEW_REQUEST__INIT;
+    struct wf_report_ask as = *ASK;
+    ProtobufCMessage *response;
+
+    as.user = user;
+    while (next_message())
+        continue;
+    assert_int_equal(wf_state_report(rig.w.r, &as, &q.base, &response, &rig.w.err), WF_OK);
+    return ((const Wf__GetPagerReviewResponse *)response)->alerts[0]->whom_to_ask;
+}
+
+static void only_those_who_may_apply_a_proposal_are_offered_it(void **state)
+{
+    (void)state;
+    set_up();
+    ok("ada", "create_team", "'team':{'name':'dbs','members':['sam']}");
+    ok("ada", "update_service", "'service':{'name':'web','team':'dbs'}");
+    play_backups(MONDAY);
+    assert_string_equal(whom_to_ask("ada"), "");
+    assert_non_null(strstr(whom_to_ask("sam"), " or an admin to make this change."));
+    ok("ada", "update_service", "'service':{'name':'web','owner_team':'dbs'}");
+    assert_string_equal(whom_to_ask("sam"), "");
+    assert_string_equal(whom_to_ask("tia"), "Ask team dbs or an admin to make this change.");
 }
 
 static void no_route_is_proposed_that_could_change_or_miss_the_alerts_way(void **state)
@@ -711,6 +787,9 @@ int main(void)
         PAGING_TEST(an_applied_change_is_not_proposed_again),
         PAGING_TEST(a_route_cures_the_nightly_job_and_delays_no_other_alert),
         PAGING_TEST(a_route_spares_the_critical_form_of_its_alert),
+        PAGING_TEST(a_route_spares_the_same_rule_for_other_hosts),
+        PAGING_TEST(a_route_spares_other_hosts_in_the_summary_and_the_source),
+        PAGING_TEST(only_those_who_may_apply_a_proposal_are_offered_it),
         PAGING_TEST(an_applied_route_is_reported_as_the_current_setting),
         PAGING_TEST(a_route_by_label_gets_a_narrower_route_before_it),
         PAGING_TEST(a_proposed_route_keeps_the_policy_of_todays_route),

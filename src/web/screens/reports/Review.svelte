@@ -75,7 +75,9 @@
                 {#if alert.routeProposal || alert.advice}
                   <div class="advice">
                     <p>{alert.routeProposal?.advice ?? `${alert.advice} ${alert.proposal?.scope ?? ''}`}</p>
-                    {#if (alert.routeProposal || alert.proposal) && me.responds}
+                    {#if alert.whomToAsk}
+                      <small>{alert.whomToAsk}</small>
+                    {:else if (alert.routeProposal || alert.proposal) && me.responds}
                       <button class={{ go: i === 0 }} onclick={() => (proposing = alert)}>Review this change</button>
                     {/if}
                   </div>
