@@ -33,6 +33,7 @@
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/muster.h"
+#include "state/paging/alerts/no_steps.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/alerts/requests.h"
@@ -80,6 +81,7 @@
 #include "state/practice/rotation.h"
 #include "state/primary/takeover.h"
 #include "state/primary/webhooks.h"
+#include "state/probes/vital.h"
 #include "state/reports/archiving.h"
 #include "state/redaction/redaction.h"
 #include "state/reports/retention.h"
@@ -134,6 +136,8 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_OVERRUN] = wf_overrun_fall_due,
     [WF_DUE_HELD] = wf_held_review_fall_due,
     [WF_DUE_DESERTED] = wf_deserted_fall_due,
+    [WF_DUE_NO_STEPS] = wf_no_steps_fall_due,
+    [WF_DUE_VITAL] = wf_vital_fall_due,
     [WF_DUE_PING] = wf_heartbeat_expect,
     [WF_DUE_LEASE] = wf_lease_fall_due,
     [WF_DUE_SILENCE] = wf_silence_fall_due,
@@ -192,6 +196,7 @@ const struct wf_hooks wf_state_hooks = {
     .ledger_record = wf_ledger_record,
     .muster_declared = wf_muster_declared,
     .muster_declaring = wf_muster_declaring,
+    .no_steps_event = wf_no_steps_event,
     .owners = wf_owners,
     .owners_admins = wf_owners_admins,
     .owners_raise = wf_owners_raise,

@@ -13,6 +13,7 @@
 #include "state/paging/delivery/chat_refusals.h"
 #include "state/paging/ingest/deleted_keys.h"
 #include "state/probes/probe.h"
+#include "state/probes/vital.h"
 
 enum { DEFAULT_INTERVAL_MS = 60000, FIRST_VERDICT_MS = 300000 };
 
@@ -179,23 +180,55 @@ static void check_probe(struct wf_diagnosis *d, const Wf__Probe *p)
         f->alerting = WF__DOCTOR_ALERTING__OWN_ALERT;
 }
 
+static bool feeds_a_metric(const struct wf_gauge *metrics, size_t n, const char *probe)
+{
+    for (size_t i = 0; i < n; i++)
+        for (size_t k = 0; k < metrics[i].vital->n_probes; k++)
+            if (strcmp(metrics[i].vital->probes[k], probe) == 0)
+                return true;
+    return false;
+}
+
+static bool is_down_unheard(const Wf__Probe *p)
+{
+    return !*p->service && !p->canary && p->on_down != WF__PROBE_ACTION__NOTE &&
+           (p->condition->verdict == WF__PROBE_VERDICT__DOWN || p->condition->crashing);
+}
+
+static void report_missing_service(struct wf_diagnosis *d, const Wf__Probe *p)
+{
+    wf_doctor_report(
+        d, WF_PROBLEM_PROBE_WITHOUT_SERVICE, WF_DOCTOR_TEXT(d, "probe %s", p->name), NULL,
+        WF_DOCTOR_TEXT(d,
+                       "run `watchfire probe update %s --service SERVICE`, or set `--on-down note` "
+                       "if it needs no alert",
+                       p->name));
+}
+
 int wf_doctor_check_traffic(struct wf_diagnosis *d, const char **token, struct wf_err *err)
 {
     Wf__ListProbesRequest request = WF__LIST_PROBES_REQUEST__INIT;
+    struct wf_gauge metrics[WF_VITALS_MAX];
     ProtobufCMessage *response;
+    size_t n_metrics;
 
     request.page_size = WF_PAGE_SIZE_MAX;
     request.page_token = wf_arena_text(&d->arena, *token);
     for (enum wf_streak_kind kind = WF_STREAK_DELETED_KEY;
          !*request.page_token && kind < WF_STREAK_KINDS; kind++)
         check_streaks(d, kind);
-    int rc = wf_state_query(d->reader, &request.base, &response, err);
-    if (rc != WF_OK)
+    int rc = wf_state_vitals(d->reader, &d->arena, metrics, &n_metrics, err);
+    if (rc != WF_OK || (rc = wf_state_query(d->reader, &request.base, &response, err)) != WF_OK)
         return rc;
     const Wf__ListProbesResponse *list = (const void *)response;
-    for (size_t i = 0; i < list->n_probes; i++)
-        if (list->probes[i]->condition)
-            check_probe(d, list->probes[i]);
+    for (size_t i = 0; i < list->n_probes; i++) {
+        const Wf__Probe *p = list->probes[i];
+        if (!p->condition)
+            continue;
+        check_probe(d, p);
+        if (is_down_unheard(p) && !feeds_a_metric(metrics, n_metrics, p->name))
+            report_missing_service(d, p);
+    }
     *token = list->next_page_token;
     return WF_OK;
 }

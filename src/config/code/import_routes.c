@@ -11,6 +11,7 @@ const Wf__Service *wf_import_suppressed(struct wf_importer *im, const Wf__Servic
     Wf__Service *s = wf_import_find(im, &wf__service__descriptor, id);
     if (!s)
         s = wf_import_service(im, id, id);
+    s->never_urgent = true; // or the operators would be told that it has no steps
     s->team = owner->team;
     s->owner_team = owner->owner_team;
     im->about = about;

@@ -45,12 +45,17 @@ static const char *beyond(struct wf_arena *a, int64_t value, const char *low, co
     return wf_gauge_parse(high, &n) && value > n ? wf_arena_printf(a, "above %s", high) : NULL;
 }
 
+int64_t wf_gauge_fresh_ms(const Wf__Vital *v)
+{
+    return v->fresh_for ? wf_duration_ms(v->fresh_for) : WF_GAUGE_FRESH_S * 1000;
+}
+
 // A probe without results hides no trouble that the others show.
 static Wf__VitalLevel judge(struct wf_arena *a, const struct wf_gauge *g, wf_unix_ms now,
                             const char **why)
 {
     const Wf__Vital *v = g->vital;
-    int64_t fresh_ms = v->fresh_for ? wf_duration_ms(v->fresh_for) : WF_GAUGE_FRESH_S * 1000;
+    int64_t fresh_ms = wf_gauge_fresh_ms(v);
     bool fresh = g->known && (!g->pushed_at ||
                               (g->pushed_at >= now - fresh_ms && g->pushed_at <= now + fresh_ms));
 

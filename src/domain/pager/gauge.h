@@ -24,6 +24,9 @@ struct wf_gauge {
 // Reads a number such as "-99.95". False if it is none, or too large.
 bool wf_gauge_parse(const char *text, int64_t *out);
 
+// How long a pushed value counts.
+int64_t wf_gauge_fresh_ms(const Wf__Vital *v);
+
 // Requires an arena that does not fail. The result points into the vital.
 Wf__VitalReading *wf_gauge_read(struct wf_arena *a, const struct wf_gauge *g, wf_unix_ms now);
 

@@ -133,6 +133,7 @@ static const struct {
     {WF_PROBLEM_SECOND_ADDRESS_FAILING,
      "{its} second address {text} does not work from {other_id}<: {detail}>"},
     {WF_PROBLEM_PROBE_NOT_RUNNING, "{it} does not run<: {detail}>"},
+    {WF_PROBLEM_PROBE_WITHOUT_SERVICE, "{it} is down, and pages nobody because it has no service"},
     {WF_PROBLEM_BACKUPS_UNSAFE, "{?other_id=none}{it} makes no backups"},
     {WF_PROBLEM_BACKUPS_UNSAFE,
      "{?other_id=migration}{its} backup from before the schema migration is missing"},

@@ -99,6 +99,7 @@ void wf_cluster_migrate(struct wf_op *op, const Wf__MigrateCommand *c)
     bool upgrades = op->s->schema < WF_SCHEMA_4;
     bool from_4 = op->s->schema == WF_SCHEMA_4;
     bool before_8 = op->s->schema < WF_SCHEMA_8;
+    bool watched_pushes = wf_has_schema(op, WF_SCHEMA_9);
     char schema[16];
 
     snprintf(schema, sizeof schema, "%u", c->schema);
@@ -120,6 +121,8 @@ void wf_cluster_migrate(struct wf_op *op, const Wf__MigrateCommand *c)
     }
     if (before_8 && wf_has_schema(op, WF_SCHEMA_8)) // for state/site/site_reading.c
         wf_mark_set(&op->s->db, WF_MARK_UPGRADED, "8", "", op->time);
+    if (!watched_pushes && wf_has_schema(op, WF_SCHEMA_9))
+        wf_vitals_migrated(op);
 }
 
 void wf_cluster_genesis(struct wf_op *op, const Wf__GenesisCommand *c)

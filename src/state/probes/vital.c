@@ -2,9 +2,11 @@
 #include "state/probes/vital.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "state/auth/access.h"
 #include "proto/time.h"
+#include "state/core/due.h"
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
@@ -26,6 +28,35 @@ static struct wf_gauge last_pushed(struct wf_db *db, const Wf__Vital *v)
                              .known = at != 0,
                              .value = wf_mark(db, WF_MARK_VITAL, v->name, "value"),
                              .pushed_at = at};
+}
+
+// --- values that stop arriving -------------------------------------------------------------------
+
+void wf_vital_fall_due(struct wf_op *op, const char *name)
+{
+    // Pushes need a quorum, so after an outage the job gets time for its next push, once.
+    enum { OUTAGE_GRACE_MS = 600000, REOPEN_MS = 3600000 };
+    const Wf__Vital *v = (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_vital, name);
+
+    if (!v)
+        return;
+    struct wf_gauge g = last_pushed(&op->s->db, v);
+    int64_t fresh_ms = wf_gauge_fresh_ms(v);
+    if (op->due_at == g.pushed_at + fresh_ms + 1 && wf_due_is_late(op, fresh_ms))
+        wf_due_set(op, WF_DUE_VITAL, name, op->time + MIN(fresh_ms, OUTAGE_GRACE_MS));
+    else if (wf_vital_report_stale(op, &g))
+        wf_due_set(op, WF_DUE_VITAL, name, op->time + REOPEN_MS);
+    else
+        wf_vital_expect_push(op, &g);
+}
+
+void wf_vitals_migrated(struct wf_op *op)
+{
+    wf_db_run(&op->s->db,
+              WF_DUE_INSERT
+              "SELECT ?, name, ? FROM marks WHERE kind = ? AND part = 'at'" WF_DUE_SOONER,
+              "iii", (int64_t)WF_DUE_VITAL, op->time, (int64_t)WF_MARK_VITAL);
+    wf_due_count_rows(op);
 }
 
 // --- the last hour -------------------------------------------------------------------------------
@@ -171,6 +202,7 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     wf_mark_set(&op->s->db, WF_MARK_VITAL, v->name, "is", 1);
     struct wf_gauge g = last_pushed(&op->s->db, v);
     wf_vital_alert_follow(op, &g);
+    wf_vital_expect_push(op, &g);
 }
 
 const struct wf_kind wf_kind_vital = {
@@ -212,6 +244,7 @@ void wf_vital_push(struct wf_op *op, const Wf__PushVitalRequest *r)
     wf_mark_set(&op->s->db, WF_MARK_VITAL, r->name, "at", op->time);
     remember(op, r->name, g.value);
     wf_vital_alert_follow(op, &g);
+    wf_vital_expect_push(op, &g);
     Wf__PushVitalResponse *answer =
         WF_NEW(op->arena, Wf__PushVitalResponse, wf__push_vital_response__init);
     answer->reading = wf_gauge_read(op->arena, &g, op->time);

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The alerts of health metrics.
 #include <string.h>
+#include <sys/param.h>
 
+#include "base/text/span.h"
 #include "domain/pager/match/signal.h"
 #include "state/auth/grants.h"
+#include "state/core/due.h"
 #include "state/core/resources/ownership.h"
 #include "state/core/queries/reader.h"
 #include "state/core/resources/things.h"
@@ -77,6 +80,74 @@ void wf_vital_alert_follow(struct wf_op *op, const struct wf_gauge *g)
     follow(op, g, false);
 }
 
+static const char *stale_key_of(struct wf_arena *a, const Wf__Vital *v)
+{
+    return wf_arena_printf(a, "%s/stale", key_of(a, v));
+}
+
+static bool watches_pushes(const Wf__Vital *v)
+{
+    return v->source == WF__VITAL_SOURCE__PUSHED && *v->service &&
+           wf_vital_action(v, WF__VITAL_LEVEL__BAD) != WF__PROBE_ACTION__NOTE;
+}
+
+static wf_unix_ms stale_at(const struct wf_gauge *g)
+{
+    return g->pushed_at + wf_gauge_fresh_ms(g->vital) + 1;
+}
+
+void wf_vital_expect_push(struct wf_op *op, const struct wf_gauge *g)
+{
+    const Wf__Vital *v = g->vital;
+
+    if (!wf_has_schema(op, WF_SCHEMA_9) || !watches_pushes(v) || !g->known)
+        return;
+    wf_due_set(op, WF_DUE_VITAL, v->name, MAX(stale_at(g), op->time));
+    if (op->time < stale_at(g))
+        wf_monitor_alert_end(op, v->service, stale_key_of(op->arena, v),
+                             "the health metric has a fresh value again");
+}
+
+bool wf_vital_report_stale(struct wf_op *op, const struct wf_gauge *g)
+{
+    const Wf__Vital *v = g->vital;
+    Wf__Signal s = WF__SIGNAL__INIT;
+
+    if (!watches_pushes(v) || !g->known || op->time < stale_at(g))
+        return false;
+    const Wf__VitalReading *r = wf_gauge_read(op->arena, g, op->time);
+    s.key = stale_key_of(op->arena, v);
+    s.summary = wf_arena_printf(op->arena, "%s has had no new value for over %s", r->display_name,
+                                WF_SPAN(wf_gauge_fresh_ms(v)));
+    s.details = wf_arena_printf(op->arena,
+                                "Its last value was %s%s%s. Its thresholds alert nobody until the "
+                                "next value arrives: check the job that pushes it.",
+                                r->value, *r->unit ? " " : "", r->unit);
+    s.ticket = true;
+    s.severity = WF__ALERT_SEVERITY__WARNING;
+    wf_monitor_labels_set(op->arena, &s, "vital", v->name, v->labels, v->n_labels);
+    wf_monitor_alert_follow(op,
+                            &(struct wf_monitor_finding){.service = v->service,
+                                                         .signal = wf_signal_fit_v2(op->arena, &s),
+                                                         .wanted = WF__PROBE_ACTION__TICKET});
+    return true;
+}
+
+static void stale_alert_changed(struct wf_op *op, const Wf__Vital *before, const Wf__Vital *after)
+{
+    const char *key = stale_key_of(op->arena, before);
+
+    if (after && watches_pushes(after) && strcmp(before->service, after->service) == 0) {
+        wf_monitor_relabel(op, wf_route_open(&op->s->db, before->service, key), "vital",
+                           after->name, after->labels, after->n_labels);
+        return;
+    }
+    wf_due_set(op, WF_DUE_VITAL, before->name, 0);
+    wf_monitor_alert_end(
+        op, before->service, key,
+        wf_arena_printf(op->arena, "%s changed or deleted its health metric", op->display));
+}
+
 void wf_vital_alert_changed(struct wf_op *op, const Wf__Vital *before, const Wf__Vital *after)
 {
     // Whoever only takes their own probe out does not vouch for the metric.
@@ -89,6 +160,8 @@ void wf_vital_alert_changed(struct wf_op *op, const Wf__Vital *before, const Wf_
         return;
     if (!after || !*after->service)
         wf_grant_forget(op, WF_GRANT_VITAL, before->name);
+    if (wf_has_schema(op, WF_SCHEMA_9))
+        stale_alert_changed(op, before, after);
     const char *key = key_of(op->arena, before);
     if (after && strcmp(before->service, after->service) == 0) {
         int64_t alert = wf_route_open(&op->s->db, before->service, key);

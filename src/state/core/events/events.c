@@ -114,6 +114,7 @@ uint64_t wf_event_append(struct wf_op *op, uint64_t incident, Wf__Event *e)
         op->s->hooks->chat_announce(op, incident, e);
     op->s->hooks->outbound_event(op, e);
     op->s->hooks->requests_follow_event(op, incident, e);
+    op->s->hooks->no_steps_event(op, e);
     op->result.seq = e->seq;
     return e->seq;
 }

@@ -154,7 +154,7 @@ static Wf__Service *renamed(struct wf_arena *a, const Wf__Service *old, const ch
     return s;
 }
 
-// The timers for a full service and for undeliverable alerts stay, and resolve the alerts about the old name.
+// The timers for a full service, undeliverable alerts and missing steps stay, and resolve the alerts about the old name.
 static void move_rows(struct wf_op *op, const char *from, const char *to)
 {
     static const char *const statements[] = {
@@ -185,6 +185,15 @@ static void move_rows(struct wf_op *op, const char *from, const char *to)
     wf_due_set(op, WF_DUE_RESUME, from, 0);
     if (wf_due_at(db, WF_DUE_DESERTED, from) != 0)
         wf_due_by(op, WF_DUE_DESERTED, to, wf_due_at(db, WF_DUE_DESERTED, from));
+    if (wf_due_at(db, WF_DUE_NO_STEPS, from) == 0)
+        return;
+    // Its alerts are reported again under the new name.
+    wf_db_run(
+        db,
+        "REPLACE INTO marks(kind, name, part, n) SELECT kind, ?, iif(part = 'told', n, part), 1"
+        " FROM marks WHERE kind = ? AND name = ?",
+        "sis", to, (int64_t)WF_MARK_NO_STEPS, from);
+    wf_due_by(op, WF_DUE_NO_STEPS, to, wf_due_at(db, WF_DUE_NO_STEPS, from));
 }
 
 static void move_alert(struct wf_op *op, int64_t number, const char *from, const Wf__Service *to)

@@ -71,6 +71,13 @@ static void send_event(int status)
          status);
 }
 
+static void alert_without_steps(bool broken)
+{
+    no_policy(broken);
+    if (broken)
+        send_event(202);
+}
+
 static const char *base64(struct wf_bytes bytes)
 {
     g_autofree char *text = g_base64_encode(bytes.data, bytes.len);
@@ -275,6 +282,22 @@ static void probe_not_running(bool broken)
             revision);
 }
 
+static void probe_without_service(bool broken)
+{
+    char revision[24];
+    if (!broken) {
+        call("ProbeService/UpdateProbe", "{'probe':{'name':'shop','onDown':'PROBE_ACTION_NOTE'}}");
+        return;
+    }
+    world_value(
+        call("ProbeService/CreateProbe", "{'probe':{'name':'shop','url':'https://shop.test'}}"),
+        "revision", revision, sizeof revision);
+    command("fra-1", "probeVerdict",
+            "{'revision':%s,'changed':{'probe':'shop','condition':{'verdict':'PROBE_VERDICT_DOWN',"
+            "'votes':[{'region':'fra','node':'fra-1','vote':'VOTE_FAILS'}]}}}",
+            revision);
+}
+
 static void no_canary(bool broken)
 {
     if (broken)
@@ -423,6 +446,7 @@ static void hotline_wrong_url(bool broken)
 const struct problem_case receiving_cases[] = {
     CASE(NO_SERVICE, ADVICE, no_service, "no service"),
     CASE(NO_POLICY, ADVICE, no_policy, "service runtime"),
+    CASE(ALERT_WITHOUT_STEPS, OWN_ALERT, alert_without_steps, "is urgent and paged nobody"),
     CASE(NO_RUNBOOK, ADVICE, no_runbook, "service db"),
     CASE(SHADOW_MODE, ADVICE, shadow_mode, "service runtime"),
     CASE(ROUTED_TO_SHADOW, ADVICE, routed_to_shadow, "routes alerts to db"),
@@ -443,6 +467,7 @@ const struct problem_case receiving_cases[] = {
     CASE(PROBE_REGION_IMPAIRED, OWN_ALERT, probe_region_impaired, "syd"),
     CASE(NO_CANARY, ADVICE, no_canary, "no probe is a canary"),
     CASE(PROBE_NOT_RUNNING, LOW, probe_not_running, "probe shop", add_probe),
+    CASE(PROBE_WITHOUT_SERVICE, LOW, probe_without_service, "probe shop"),
     CASE(MAILBOX_NO_SECRET, URGENT, mailbox_no_secret, "mailbox inbox", add_mailbox),
     CASE(MAILBOX_UNREADABLE, URGENT, mailbox_unreadable, "the login failed", add_mailbox),
     CASE(MAILBOX_SENDER_REFUSED, LOW, mailbox_sender_refused, "mailbox inbox", add_mailbox),
