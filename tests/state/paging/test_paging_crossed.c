@@ -67,6 +67,7 @@ static void a_merge_into_what_pages_nobody_is_only_an_acknowledgement(void **sta
     until(2000);
     got("0 sam NTFY ALT-2");
     got("1800 sam NTFY ALT-2");
+    recorded("ada (admin of the cluster): no contact"); // for the alert about missing steps
 }
 
 static void an_alert_that_gets_worse_is_routed_again(void **state)

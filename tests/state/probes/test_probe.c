@@ -363,7 +363,8 @@ static void a_crashing_target_pages_unless_somebody_chose_otherwise(void **state
        "'probe':{'name':'shop','on_down':'PROBE_ACTION_TICKET'},'update_mask':'onDown,onFlapping'");
     crashing();
     until(10);
-    assert_int_equal(recorded("no contact for low urgency"), 1);
+    assert_int_equal(alert(1)->urgency, WF__URGENCY__LOW);
+    recorded("no contact for low urgency");
     ok("sam", "update_probe", "'probe':{'name':'shop'},'update_mask':'onDown'");
     verdict("FLAPPING", "PASSES");
     until(20);

@@ -29,6 +29,7 @@ static void stays_open_until_resolved(const char *key)
     until(1060);
     shown(OVER);
     recorded("nobody");
+    recorded("ada (admin of the cluster): no contact"); // for the alert about missing steps
 }
 
 static void a_silence_resolves_no_post(void **state)
@@ -88,6 +89,7 @@ static void a_silence_prevents_the_post_until_it_ends(void **state)
     until(7260);
     shown(OPEN);
     recorded("nobody");
+    recorded("ada (admin of the cluster): no contact"); // for the alert about missing steps
 }
 
 static void an_alert_silenced_before_the_outage_keeps_no_post_open(void **state)
@@ -126,6 +128,7 @@ static void a_restored_alert_is_not_posted_when_its_silence_ends(void **state)
     until(9000);
     shown("");
     recorded("nobody");
+    recorded("ada (admin of the cluster): no contact"); // for the alert about missing steps
 }
 
 static void a_first_post_keeps_the_automatic_posts_components(void **state)
@@ -136,6 +139,7 @@ static void a_first_post_keeps_the_automatic_posts_components(void **state)
     POST(1, "UPDATE", "Still.", "");
     shown("1 level 3 'Disruption of Prod' Prod: Update Investigating");
     recorded("nobody");
+    recorded("ada (admin of the cluster): no contact"); // for the alert about missing steps
 }
 
 int main(void)

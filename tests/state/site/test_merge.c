@@ -230,6 +230,7 @@ static void the_automatic_post_knows_of_merged_components(void **state)
     shown("2 level 0 'Disruption of Prod' Prod: Moved Update | 1 level 3 'Disruption of Dev' Prod "
           "Dev: Update Update");
     recorded("nobody");
+    recorded("ada (admin of the cluster): no contact"); // for the alert about missing steps
 }
 
 static void before_the_migration_the_preview_warns(void **state)

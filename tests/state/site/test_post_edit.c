@@ -82,6 +82,7 @@ static void the_automatic_post_resolves_after_a_withdrawal(void **state)
     assert_int_equal(wf_state_site(rig.w.r, &facts, NULL), WF_OK);
     assert_int_equal(facts.stories[0].posts[0]->kind, WF__BULLETIN_KIND__RESOLVED);
     recorded("nobody");
+    recorded("ada (admin of the cluster): no contact"); // for the alert about missing steps
 }
 
 static void unsent_mail_has_the_edited_text_and_no_withdrawn_post(void **state)

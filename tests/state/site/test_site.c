@@ -130,6 +130,7 @@ static void an_alert_that_lasts_is_posted_and_resolved(void **state)
     shown("1 level 0 'Potential platform errors' Prod: Resolved Investigating");
     assert_int_equal(recorded("posted by itself"), 2);
     recorded("nobody");
+    recorded("ada (admin of the cluster): no contact"); // for the alert about missing steps
 }
 
 static void announce_maintenance(const char *groups, int from_s, int until_s)
@@ -171,6 +172,7 @@ static void only_an_alert_that_outlasts_maintenance_is_posted(void **state)
     posted_automatically(NULL);
     until(660);
     posted_automatically("Prod");
+    recorded("ada (admin of the cluster): no contact"); // for the alert about missing steps
 }
 
 static void an_alert_that_ends_with_the_maintenance_is_never_posted(void **state)
@@ -186,6 +188,7 @@ static void an_alert_that_ends_with_the_maintenance_is_never_posted(void **state
     until(1000);
     posted_automatically(NULL);
     assert_int_equal(recorded("posted by itself"), 0);
+    recorded("ada (admin of the cluster): no contact"); // for the alert about missing steps
 }
 
 static void components_without_maintenance_are_posted(void **state)
@@ -201,6 +204,7 @@ static void components_without_maintenance_are_posted(void **state)
     intake("RESOLVE", "a");
     until(720);
     posted_automatically(NULL);
+    recorded("ada (admin of the cluster): no contact"); // for the alert about missing steps
 }
 
 static void future_maintenance_holds_no_post(void **state)
@@ -211,6 +215,7 @@ static void future_maintenance_holds_no_post(void **state)
     fire("a");
     until(60);
     posted_automatically("Prod");
+    recorded("ada (admin of the cluster): no contact"); // for the alert about missing steps
 }
 
 static void maintenance_and_the_automatic_post_follow_a_rename(void **state)
@@ -224,6 +229,7 @@ static void maintenance_and_the_automatic_post_follow_a_rename(void **state)
     posted_automatically(NULL);
     until(660);
     posted_automatically("Live");
+    recorded("ada (admin of the cluster): no contact"); // for the alert about missing steps
 }
 
 static void people_take_the_automatic_post_over(void **state)
@@ -240,6 +246,7 @@ static void people_take_the_automatic_post_over(void **state)
     until(400);
     shown("1 level 4 'Disruption of Prod' Prod: Identified Investigating");
     recorded("nobody");
+    recorded("ada (admin of the cluster): no contact"); // for the alert about missing steps
 }
 
 static void an_old_alert_does_not_hide_a_new_one(void **state)
@@ -263,6 +270,7 @@ static void an_old_alert_does_not_hide_a_new_one(void **state)
     until(260);
     shown("2 level 3 'Potential platform errors' Prod: Investigating | " OVER);
     recorded("nobody");
+    recorded("ada (admin of the cluster): no contact"); // for the alert about missing steps
 }
 
 static void other_alerts_and_silenced_ones_are_not_posted(void **state)
@@ -279,6 +287,7 @@ static void other_alerts_and_silenced_ones_are_not_posted(void **state)
     until(660);
     shown("1 level 3 'Potential platform errors': Investigating");
     recorded("nobody");
+    recorded("ada (admin of the cluster): no contact"); // for the alert about missing steps
 }
 
 // --- maintenance, and the second home ---

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/alerts/no_steps.h"
 
+#include "base/limits/state.h"
 #include "state/core/db/marks.h"
 #include "state/core/due.h"
 #include "state/paging/alerts/owners.h"

@@ -112,7 +112,7 @@ static void the_next_firing_is_routed_anew(void **state)
 {
     (void)state;
     steal();
-    ok("ada", "create_service", "'service':{'name':'dev'}");
+    ok("ada", "create_service", "'service':{'name':'dev','stage':'STAGE_DEVELOPMENT'}");
     ok("ada", "create_route",
        "'route':{'name':'r','service':'web','matchers':['env=dev'],'to_service':'dev'}");
     ok(THIEF, "trigger_alert", DEV);

@@ -220,6 +220,7 @@ static void the_handoff_message_has_alerts_silences_and_the_note(void **state)
     assert_false(alert(1)->snoozed);
     assert_int_equal(handoff()->snoozed_count, 1);
     (void)recorded("pages nobody");
+    recorded("ada (admin of the cluster): no contact"); // for the alert about missing steps
 }
 
 static void an_sms_begins_with_the_shift_and_has_the_note(void **state)
