@@ -71,12 +71,31 @@ static void an_offer_waits_only_for_other_offers(void **state)
     got("70 sam VOICE ALT-4");
 }
 
+static void a_notice_about_a_test_delays_none_about_an_alert(void **state)
+{
+    (void)state;
+    int phone = contact("sam", "NTFY", "");
+    ok("sam", "update_contact", "'contact':{'id':'con-%d'},'update_mask':'noUpdates'", phone);
+    steps(STEP("sam", 86400));
+    test_alert();
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    got("0 sam NTFY ALT-2");
+    act("ada", "resolve", 1);
+    until(10);
+    assert_non_null(next_message());
+    act("ada", "acknowledge", 2);
+    until(20);
+    assert_non_null(next_message());
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_drill_uses_up_no_window),
         PAGING_TEST(a_test_delays_no_alert_and_waits_for_alerts),
         PAGING_TEST(an_offer_waits_only_for_other_offers),
+        PAGING_TEST(a_notice_about_a_test_delays_none_about_an_alert),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -325,7 +325,8 @@ static void nor_do_the_people_of_an_earlier_policy(void **state)
     steps(STEP("sam", 86400));
     fire("a");
     until(100);
-    steps(TEAM_STEP(86400));
+    ok("ada", "create_policy", "'policy':{'name':'q','steps':[" TEAM_STEP(86400) "]}");
+    ok("ada", "update_service", "'service':{'name':'web','policy':'q'}");
     until(110);
     team("update_team", "'tia'");
     until(1000);
@@ -571,6 +572,22 @@ static void an_alert_of_low_urgency_is_left_alone(void **state)
     name_failures();
 }
 
+static void the_history_blames_no_provider_for_a_deleted_contact_method(void **state)
+{
+    (void)state;
+    int phone = contact("sam", "SMS", "");
+    contact("tia", "SMS", "");
+    steps(STEP("sam", 3600) "," STEP("tia", 3600));
+    fire("a");
+    until(10);
+    ok("sam", "delete_contact", "'contact_id':'con-%d'", phone);
+    until(20);
+    got("0 sam SMS ALT-1");
+    got("10 tia SMS ALT-1");
+    assert_int_equal(recorded("does not wait: the people of its step cannot be paged any more"), 1);
+    name_failures();
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -603,6 +620,7 @@ int main(void)
         PAGING_TEST(a_page_that_arrives_at_last_ends_the_search),
         PAGING_TEST(the_last_page_is_cancelled_with_its_contact),
         PAGING_TEST(an_alert_of_low_urgency_is_left_alone),
+        PAGING_TEST(the_history_blames_no_provider_for_a_deleted_contact_method),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -232,6 +232,25 @@ static void a_later_email_does_not_stop_the_retry_of_a_failed_sms(void **state)
     assert_int_equal(recorded("ALT-2 cannot reach ada"), 1); // the operators' alert
 }
 
+static void the_operators_hear_why_the_sms_failed_although_an_email_came_later(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", "");
+    contact("sam", "EMAIL", BOTH_RULES);
+    steps(STEP("sam", 1800));
+    rig.outcome_fields = ",'detail':'number blocked'";
+    fire_without_sms();
+    until(60);
+    got("0 sam SMS ALT-1");
+    got("0 sam EMAIL ALT-1");
+    assert_string_equal(alert(2)->worded_from->detail, "sms: number blocked");
+    recorded("has failed");
+    recorded("no provider is left");
+    recorded("cannot reach");
+    while (next_message())
+        continue;
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, setup, rig_close)
@@ -247,6 +266,8 @@ int main(void)
         TEST(low_urgency_messages_take_no_turn_of_urgent_retries),
         TEST(a_second_rule_does_not_reopen_a_failing_phone),
         TEST(a_later_email_does_not_stop_the_retry_of_a_failed_sms),
+        cmocka_unit_test_setup_teardown(
+            the_operators_hear_why_the_sms_failed_although_an_email_came_later, setup, rig_close),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -355,6 +355,24 @@ static void a_call_has_ten_seconds(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, rig_close)
 
+static void a_delayed_escalation_counts_although_a_colleague_has_escalated_since(void **state)
+{
+    (void)state;
+    contact("sam", "NTFY", "");
+    contact("tia", "NTFY", "");
+    contact("chris", "NTFY", "");
+    steps(STEP("sam", 3600) "," STEP("tia", 3600) "," STEP("chris", 3600));
+    fire("a");
+    until(20);
+    act("ada", "escalate", 1);
+    until(25);
+    SAID(15);
+    act("sam", "escalate", 1);
+    got("0 sam NTFY ALT-1");
+    got("20 tia NTFY ALT-1");
+    got("25 chris NTFY ALT-1");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -380,6 +398,7 @@ int main(void)
         TEST(a_chat_command_has_an_age),
         TEST(an_old_ping_ends_no_newer_failure),
         TEST(a_call_has_ten_seconds),
+        PAGING_TEST(a_delayed_escalation_counts_although_a_colleague_has_escalated_since),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
