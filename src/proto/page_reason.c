@@ -7,7 +7,8 @@
 #define KIND(name) WF__PAGE_REASON_KIND__##name
 
 static const char STEP[] = "step ", REQUESTED[] = " calls", REASSIGNED[] = " reassigned it",
-                  ROUND_ROBIN[] = ", by turns", RETURNED[] = ", still has it";
+                  ROUND_ROBIN[] = ", by turns", RETURNED[] = ", still has it",
+                  MOVED[] = ", moved by ";
 
 // A text that ends in a space is followed by the name or the role.
 static const char *const texts[] = {
@@ -31,7 +32,7 @@ static const char *const texts[] = {
     [KIND(ADMIN)] = "admin of the cluster",
     [KIND(POLICY_DELETED)] = "admin; the alert's escalation policy was deleted",
     [KIND(NOT_ROUTED)] = "admin; the alert's labels are incomplete and no route matches",
-    [KIND(VOLUNTEER)] = "responded without a page",
+    [KIND(VOLUNTEER)] = "volunteered for it",
 };
 enum { KINDS = sizeof texts / sizeof *texts };
 
@@ -56,7 +57,8 @@ static const char *how_chosen(struct wf_arena *a, const Wf__PageReason *r)
     const char *by = *r->requested_by ? r->requested_by : r->reassigned_by;
 
     if (r->step > 0)
-        return wf_arena_printf(a, "%s%d, %s%s%s", STEP, r->step, basis, r->name, turns);
+        return wf_arena_printf(a, "%s%d, %s%s%s%s%s", STEP, r->step, basis, r->name, turns,
+                               *r->moved_by ? MOVED : "", r->moved_by);
     if (*by)
         return wf_arena_printf(a, "%s%s%s%s%s", by, *r->requested_by ? REQUESTED : REASSIGNED,
                                *basis ? ", " : "", basis, r->name);
@@ -108,6 +110,11 @@ const Wf__PageReason *wf_page_reason_convert(const char *sentence,
     char *head = memcpy(buffer->text, sentence, length + 1);
     wf__page_reason__init(r);
     r->returned = cut_suffix(head, RETURNED);
+    char *moved = strstr(head, MOVED);
+    if (moved) {
+        *moved = '\0';
+        r->moved_by = moved + strlen(MOVED);
+    }
     r->round_robin = cut_suffix(head, ROUND_ROBIN);
     char *comma = strstr(head, ", "), *space = strchr(head, ' ');
     const char *rest = comma ? comma + strlen(", ") : "";

@@ -32,6 +32,9 @@ static void sentences_stay_as_released(void **state)
                    "ada reassigned it, for web");
     check_sentence(WF_PAGE_REASON(&arena, UNSPECIFIED, .reassigned_by = "key-3"),
                    "key-3 reassigned it");
+    check_sentence(WF_PAGE_REASON(&arena, ON_CALL, .name = "db", .step = 1, .round_robin = true,
+                                  .moved_by = "bo", .returned = true),
+                   "step 1, on call in db, by turns, moved by bo, still has it");
     check_sentence(WF_PAGE_REASON(&arena, ROLE_OFFERED, .role = "Ops (db, cache)"),
                    "offered Ops (db, cache)");
 }

@@ -10,6 +10,7 @@
 #define LONG        "<{?unpageable} for more than a week>."
 #define UNHEARD     "<{?unpageable}, and a responder gets no low-urgency messages at all>."
 #define LOW_URGENCY " will wake nobody" PERIOD ": they will have low urgency" UNHEARD
+#define ALERT_IDS   "< ({alert_ids})>"
 #define PEOPLE      "< No longer paged: {before:user}.>< Newly paged: {after:user}.>"
 
 // {1} is the resource, such as "service Shop", or the ID of a user or channel.
@@ -45,6 +46,10 @@ static const struct wf_phrase phrases[] = {
           "<{?cause=NO_CONTACT_METHOD}they have no contact method for urgent pages>"
           "<{?cause=PROVIDER_FAILING}every provider for their contact methods is failing>"
           "<{?cause=NO_PROVIDER}no provider can send to their contact methods>."},
+    {"*", "{?kind=OPEN_ALERTS_PAGE}{?alert_count=1}An open alert" ALERT_IDS " will page <{after:user}><{!after}people> immediately: they are new in a step of {1} that is already due."},
+    {"*", "{?kind=OPEN_ALERTS_PAGE}{alert_count} open alerts< (such as {alert_ids})> will page <{after:user}><{!after}people> immediately: they are new in a step of {1} that is already due."},
+    {"*", "{?kind=OPEN_ALERTS_RESTART}{?alert_count=1}An open alert" ALERT_IDS " will start again at step 1< and page {after:user} immediately>, because of the change to {1}."},
+    {"*", "{?kind=OPEN_ALERTS_RESTART}{alert_count} open alerts< (such as {alert_ids})> will start again at step 1< and page {after:user} immediately>, because of the change to {1}."},
     {"*", "{?kind=GAP}Nobody will be on call in {1}<{!starts_at} from now>" PERIOD "."},
     {"*", "{?kind=IMMEDIATE_HANDOFF}{after:user} will be on call in {1} immediately<, instead of {before:user}>."},
     {"*", "{?kind=SHIFTS_CHANGED}Shifts in {1} will change from {starts_at:moment}: {after:user} will be on call< instead of {before:user}>."},

@@ -18,6 +18,8 @@
 static const struct wf_phrase page_reasons[] = {
     {NULL, "{?to_person}{?returned}the alert is still yours, and still open"},
     {NULL, "{?returned}still has the alert"},
+    {NULL,
+     "moved here by {moved_by:user}, step {step}<{?kind=ON_CALL}, on call in {name:schedule}>"},
     {NULL, "{?to_person}{?kind=NAMED}{!round_robin}step {step} of the escalation policy"},
     {NULL, "{?to_person}{?kind=NAMED}step {step}, round robin"},
     {NULL, "{?to_person}{?kind=NAMED}requested by {requested_by:user}"},

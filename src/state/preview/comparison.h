@@ -47,4 +47,9 @@ bool wf_find_lost_source_pages(struct wf_survey_diff *c);
 // For the services that a silence suppresses entirely.
 bool wf_find_silenced_pages(struct wf_survey_diff *c);
 
+// Each reports the open alerts that page somebody at once. For a policy that is edited or deleted.
+void wf_find_alerts_paged_by_policy(struct wf_survey_diff *c);
+// For a service that may get another policy. It must exist before and after.
+void wf_find_alerts_paged_by_service(struct wf_survey_diff *c);
+
 #endif

@@ -347,6 +347,8 @@ static void compare_policy(struct wf_survey_diff *c)
 {
     Wf__Consequence *m;
 
+    if (c->was)
+        wf_find_alerts_paged_by_policy(c);
     if (!c->was || !c->is)
         return;
     const Wf__Policy *p = (Wf__Policy *)c->is->thing;
@@ -377,6 +379,8 @@ static void compare_service(struct wf_survey_diff *c)
 {
     struct wf_destination own = {c->is ? c->is->name : c->was->name, ""};
 
+    if (c->was && c->is)
+        wf_find_alerts_paged_by_service(c);
     if (wf_report_routed_losses(c) ||
         (!c->was && !c->after->routes_by_label && strcmp(own.service, WF_OWNERS_SERVICE) != 0))
         return;

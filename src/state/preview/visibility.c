@@ -79,6 +79,7 @@ bool wf_preview_may_read(const struct wf_principal *who, const char *kind)
         {"user", WF_METHOD_PATH(User, ListUsers)},
         {"user", WF_METHOD_PATH(Schedule, ListRisks)},
         {"user", WF_METHOD_PATH(Contact, ListContacts)},
+        {"alert", WF_METHOD_PATH(Alert, ListAlerts)},
         {"override", WF_METHOD_PATH(Schedule, GetShifts)},
         {"integration", WF_METHOD_PATH(Service, ListRoutingKeys)},
         {"channel", WF_METHOD_PATH(Provider, ListProviders)},
@@ -98,6 +99,8 @@ bool wf_preview_filter(const struct wf_principal *who, Wf__Consequence *c)
         c->n_before = c->n_after = 0;
     if (!wf_preview_may_read(who, "service"))
         c->n_services = 0;
+    if (!wf_preview_may_read(who, "alert"))
+        c->n_alert_ids = 0;
     if (!wf_preview_may_read(who, "route"))
         c->label = "";
     return wf_preview_may_read(who, c->resource_kind);

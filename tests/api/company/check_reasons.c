@@ -49,7 +49,7 @@ static void check_return(const struct track *t)
 
     EACH (p, a, people) {
         // If their step fails at once, the policy follows at once.
-        bool holds = p->reason && is_on_duty(a, p) && can_be_woken(p->user, false) &&
+        bool holds = (!p->reason || is_on_duty(a, p)) && can_be_woken(p->user, false) &&
                      !(unpredictable_users() & user_bit(p->user));
         EACH_WAY (c, p->user)
             holds &= limit_ends(c, false) <= seen.since + MINUTE;
@@ -120,8 +120,9 @@ static void remember_answer(struct track *t)
     for (size_t i = 0; policy && i < policy->n_steps; i++)
         wants_everybody |= policy->steps[i]->everybody;
     EACH (p, a, people) // a snooze leaves the alert with them
-        is_others |= p != by && p->reason && (p->answer || *p->reason->reassigned_by);
-    bool is_theirs = by->reason && (by->answer == WF__ANSWER__ACKNOWLEDGE || !is_others);
+        is_others |= p != by && (p->answer || (p->reason && *p->reason->reassigned_by));
+    bool is_theirs = (by->reason || can_be_woken(by->user, false)) &&
+                     (by->answer == WF__ANSWER__ACKNOWLEDGE || !is_others);
     t->answer.holders = is_theirs && !wants_everybody ? user_bit(by->user) : 0;
 }
 

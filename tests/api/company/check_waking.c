@@ -363,6 +363,13 @@ static void check_move(struct track *t, const Wf__Policy *policy)
         t->was.state == WF__ALERT_STATE__ACKNOWLEDGED && t->was.escalates_at != 0;
     int64_t longest = 5 * MINUTE; // after a reassignment
 
+    // The running wait keeps its end, and whoever is new in the alert's step joins its people.
+    if (keeps_place_after_edit(t) && !has_moved(t)) {
+        EACH (p, a, people)
+            if ((newly_paged(t) & user_bit(p->user)) && (uint32_t)p->reason->step == a->step)
+                t->step_people |= user_bit(p->user);
+        return;
+    }
     EACH (step, policy, steps)
         longest = MAX(longest, length_of(step->wait, 0));
     REQUIRE(time_of(a->escalates_at) <= seen.since + longest + tolerance(), "A/wrong-wait",
@@ -374,7 +381,7 @@ static void check_move(struct track *t, const Wf__Policy *policy)
         if (was_paging && t->was.escalates_at != 0 && seen.changed_at <= t->was.until)
             check_end_of_step(t, policy);
         if (a->escalates_at && a->step > 0 && a->step <= policy->n_steps && !retried &&
-            !was_partly_acknowledged)
+            !was_partly_acknowledged && !keeps_place_after_edit(t))
             check_steps_taken(t, policy);
     }
     find_step_people(t, policy);
@@ -496,8 +503,8 @@ static void check_steps(struct track *t, const Wf__Policy *policy)
         t->last_step_since = seen.since;
     int64_t fails = judge_step(t);
     // Repeats that are added after the last one start nothing again.
-    bool had_ended =
-        t->was.state == WF__ALERT_STATE__TRIGGERED && t->was.escalates_at == 0 && !has_moved(t);
+    bool had_ended = t->was.state == WF__ALERT_STATE__TRIGGERED && t->was.escalates_at == 0 &&
+                     (!has_moved(t) || keeps_place_after_edit(t));
     REQUIRE(a->escalates_at ||
                 (a->step >= policy->n_steps && (a->round >= policy->repeats || had_ended)) ||
                 !is_overdue(t->urgent_since),

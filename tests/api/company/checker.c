@@ -82,6 +82,7 @@ static void remember(struct track *t)
     const Wf__Alert *a = t->alert;
     const Wf__Service *s = service_named(a->service);
 
+    remember_configuration(t);
     t->was.state = a->state;
     t->was.step = a->step;
     t->was.round = a->round;
@@ -108,6 +109,7 @@ void check_period(void)
         t->alert = a;
         check_answer(t);
         check_merge(t);
+        check_changes(t);
         check_waking(t);
         check_messages(t);
         check_statements(t);

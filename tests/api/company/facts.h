@@ -26,11 +26,14 @@ struct track {
             int32_t step;
         } paged[USERS_MAX];
         user_set failing;
-    } was;                // in the period before
-    user_set step_people; // whom its present step has paged
-    bool step_holds;      // they had been woken, or were still to be
-    bool step_is_silent;  // a rate limit held all their messages
-    bool limited;         // a rate limit has held one of its messages
+        Wf__Urgency urgency;
+        const char *service, *policy; // interned
+        guint steps;                  // a hash of the policy's
+    } was;                            // in the period before
+    user_set step_people;             // whom its present step has paged
+    bool step_holds;                  // they had been woken, or were still to be
+    bool step_is_silent;              // a rate limit held all their messages
+    bool limited;                     // a rate limit has held one of its messages
     bool operators_told;
     int64_t urgent_since, last_step_since, failed_at;
     int64_t low_urgency_until;
@@ -51,6 +54,11 @@ struct track {
     bool may_vanish; // without a command
 };
 struct track *track_of(const Wf__Alert *a);
+// True if the steps of its policy were edited in this period, and its own step is still there.
+bool keeps_place_after_edit(const struct track *t);
+// Checks what an edit of its policy, or a move to another service, has done to it.
+void check_changes(const struct track *t);
+void remember_configuration(struct track *t);
 
 // What the accepted commands have done to the alerts with one key.
 struct commands {

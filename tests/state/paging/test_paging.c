@@ -124,13 +124,14 @@ static void b08_another_policy_begins_at_once(void **state)
     until(70);
     ok("ada", "update_policy", "'policy':{'name':'p','display_name':'Only words'}");
     until(100);
-    steps(STEP("chris", 86400));
+    steps(STEP("chris", 300) "," STEP("tia", 86400));
     until(1000);
     ok("ada", "create_policy", "'policy':{'name':'q','steps':[%s]}", STEP("sam", 86400));
     ok("ada", "update_service", "'service':{'name':'web','policy':'q'}");
     until(2000);
     got("0 sam SMS ALT-1");
     got("100 chris SMS ALT-1");
+    got("300 tia SMS ALT-1");
     got("1000 sam SMS ALT-1");
 }
 

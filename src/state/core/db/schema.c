@@ -547,6 +547,9 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " WITHOUT ROWID",
         "CREATE INDEX symptoms_of ON symptoms(cause, urgent, service)",
         "CREATE INDEX symptoms_waiting ON symptoms(cause, service) WHERE ended_at = 0",
+        // state/paging/rules/former_steps.h
+        "CREATE TABLE former_steps(policy TEXT, print INTEGER, step INTEGER, seq INTEGER NOT NULL,"
+        " doc BLOB NOT NULL, PRIMARY KEY(policy, print, step)) STRICT, WITHOUT ROWID",
     },
 };
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Moves an open alert on in time: its steps, its urgency, its suppression and its expiry.
+// Moves an open alert on in time: its steps, its urgency and its suppression.
 #include "base/assert.h"
 #include "proto/time.h"
 #include "state/core/due.h"
@@ -12,6 +12,7 @@
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/move.h"
 #include "state/paging/alerts/person_state.h"
+#include "state/paging/alerts/policy_edit.h"
 #include "state/paging/alerts/primary_step.h"
 #include "state/paging/alerts/returning.h"
 #include "state/paging/alerts/steps.h"
@@ -26,8 +27,6 @@
 #include "state/paging/rules/merging.h"
 #include "state/paging/rules/service.h"
 #include "state/paging/spool/positions.h"
-
-enum { CALL_MS = 24 * 3600 * 1000, TEST_MS = 15 * 60 * 1000 };
 
 static wf_unix_ms time_or_never(const Google__Protobuf__Timestamp *t)
 {
@@ -124,7 +123,7 @@ static void wait_for_maintenance(struct wf_op *op, struct wf_alert *a)
 {
     if (a->escalated_by && wf_has_schema(op, WF_SCHEMA_7)) // a person overrules maintenance
         return;
-    if (!a->m->hold && (a->m->hold = wf_holds_restart(op, a)))
+    if (!a->m->hold && !wf_move_keeps_paging(op, a->m) && (a->m->hold = wf_holds_restart(op, a)))
         suppress(op, a, NULL);
 }
 
@@ -154,7 +153,8 @@ static wf_unix_ms follow_hours(struct wf_op *op, struct wf_alert *a)
     wf_unix_ms rises;
 
     if ((m->state == WF__ALERT_STATE__ACKNOWLEDGED && time_or_never(m->escalates_at) > op->time) ||
-        (m->urgency == WF__URGENCY__HIGH && !wf_suppression(op, m)))
+        (m->urgency == WF__URGENCY__HIGH &&
+         (!wf_suppression(op, m) || wf_move_keeps_paging(op, m))))
         return INT64_MAX;
     Wf__Urgency was = m->urgency;
     m->urgency = wf_holds_urgency(op, a->service, m->signal, op->time, &rises);
@@ -170,8 +170,7 @@ static wf_unix_ms follow_hours(struct wf_op *op, struct wf_alert *a)
     return rises;
 }
 
-// True if nobody is paged for the alert yet. For one in a group, the first one pages.
-static bool is_unheard(const Wf__Alert *m)
+bool wf_alert_is_unheard(const Wf__Alert *m)
 {
     return m->hold && m->hold->kind != WF__HOLD_KIND__GROUP && !wf_stays_in_primary(m->hold);
 }
@@ -190,7 +189,7 @@ static wf_unix_ms follow_holds(struct wf_op *op, struct wf_alert *a)
     Wf__Alert *m = a->m;
     const Wf__Hold *was = m->hold, *suppression = wf_suppression(op, m);
 
-    if (is_unheard(m))
+    if (wf_alert_is_unheard(m))
         m->held_at = wf_arena_time(op->arena, op->time);
     if (m->state == WF__ALERT_STATE__ACKNOWLEDGED && time_or_never(m->escalates_at) > op->time)
         return INT64_MAX;
@@ -248,11 +247,11 @@ static wf_unix_ms follow_policy(struct wf_op *op, struct wf_alert *a)
 
     if (m->shadow && !a->service->shadow)
         leave_shadow(op, a);
+    wf_policy_edit_follow(op, a);
     wf_unix_ms extended = wf_ack_hold_follow(op, a);
     if (time_or_never(m->ack_ends_at) <= op->time)
         end_acknowledgement(op, a);
-    else if (a->print != 0 && a->print != kept->print &&
-             (m->state == WF__ALERT_STATE__TRIGGERED || m->escalates_at))
+    else if (a->print != 0 && a->print != kept->print && wf_alert_follows_steps(m))
         begin_again(op, a, op->time, "its policy has changed");
     wf_unix_ms rises = stays_urgent ? INT64_MAX : follow_hours(op, a);
     wf_unix_ms held = follow_holds(op, a);
@@ -289,19 +288,6 @@ static wf_unix_ms follow_deserted(struct wf_op *op, struct wf_alert *a)
     return wf_earlier(again, wf_alert_follow_rules(op, a));
 }
 
-wf_unix_ms wf_alert_expires_at(const struct wf_alert *a)
-{
-    if (a->m->signal->test)
-        return a->m->acknowledged_at ? wf_timestamp_ms(a->m->acknowledged_at)
-                                     : wf_timestamp_ms(a->m->triggered_at) + TEST_MS;
-    if (a->m->leased || (a->service && !a->service->idle_timeout) ||
-        (a->m->state == WF__ALERT_STATE__SILENCED && is_unheard(a->m)))
-        return INT64_MAX;
-    wf_unix_ms heard = wf_timestamp_ms(a->m->repeated_at), held = wf_timestamp_ms(a->m->held_at);
-    return (heard > held ? heard : held) +
-           (a->service ? wf_duration_ms(a->service->idle_timeout) : CALL_MS);
-}
-
 void wf_alert_catch_up(struct wf_op *op, struct wf_alert *a)
 {
     Wf__Alert *m = a->m;
@@ -317,7 +303,7 @@ void wf_alert_catch_up(struct wf_op *op, struct wf_alert *a)
         due = wf_earlier(due, follow_deserted(op, a));
     due =
         wf_earlier(due, wf_earlier(time_or_never(m->escalates_at), time_or_never(m->ack_ends_at)));
-    wf_alert_store(op, a, wf_earlier(due, wf_alert_expires_at(a)));
+    wf_alert_store(op, a, wf_earlier(due, wf_alert_expires_at(op, a)));
 }
 
 void wf_alert_go_on(struct wf_op *op, struct wf_alert *a)
@@ -360,7 +346,7 @@ void wf_alert_fall_due(struct wf_op *op, const char *number)
 
     if (!wf_alert_load(op, wf_due_number(number), &a) || a.m->state == WF__ALERT_STATE__RESOLVED)
         return;
-    wf_unix_ms end = wf_alert_expires_at(&a);
+    wf_unix_ms end = wf_alert_expires_at(op, &a);
     if (a.m->signal->test && end <= op->time) {
         wf_alert_end(op, &a, &wf_the_pager, "it was a test");
         return;
@@ -374,7 +360,7 @@ void wf_alert_fall_due(struct wf_op *op, const char *number)
     if (wf_leaders_resolve_along(op, &a))
         return;
     wf_decoy_look(op, &a);
-    if (wf_alert_expires_at(&a) <= op->time)
+    if (wf_alert_expires_at(op, &a) <= op->time)
         wf_alert_resolve_by(op, &a, &wf_the_pager);
     else
         wf_alert_catch_up(op, &a);

@@ -44,10 +44,15 @@ void wf_alert_need_nobody(Wf__Alert *m);
 void wf_alert_reset_steps(struct wf_op *op, struct wf_alert *a, wf_unix_ms at);
 // Lets the alert page, whatever suppresses it.
 void wf_alert_overrule_holds(struct wf_op *op, Wf__Alert *m);
-// Returns when the alert is resolved by its idle timeout, or because it is a test; or INT64_MAX.
-wf_unix_ms wf_alert_expires_at(const struct wf_alert *a);
+// True if nobody is paged for the alert yet. For one in a group, the first one pages.
+bool wf_alert_is_unheard(const Wf__Alert *m);
 // Does what is due for an open alert, and stores it. Unlike wf_alert_go_on(), it leaves nothing to a later tick.
 void wf_alert_catch_up(struct wf_op *op, struct wf_alert *a);
+
+// --- expiry.c ---
+
+// Returns when the alert is resolved by its idle timeout, or because it is a test; or INT64_MAX.
+wf_unix_ms wf_alert_expires_at(struct wf_op *op, const struct wf_alert *a);
 
 // --- responses.c ---
 

@@ -22,8 +22,9 @@ void wf_group_answer_leave(struct wf_op *op, struct wf_alert *a)
     bool answered = m->state == WF__ALERT_STATE__ACKNOWLEDGED && !m->escalates_at &&
                     wf_alert_person(m, m->acknowledged_by);
 
-    if (!wf_has_schema(op, WF_SCHEMA_8) || m->kind || !a->service || a->service->n_group_by == 0 ||
-        !(answered || m->n_returns_to > 0) || !wf_leaders_has_followers(op, a->number))
+    if (!wf_has_schema(op, WF_SCHEMA_8) || m->kind || !a->service ||
+        (a->service->n_group_by == 0 && !*m->moved_group) || !(answered || m->n_returns_to > 0) ||
+        !wf_leaders_has_followers(op, a->number))
         m->n_returns_to = 0;
     else if (answered)
         m->group_ack_ends_at = m->ack_ends_at ? m->ack_ends_at : wf_arena_time(op->arena, op->time);
@@ -44,6 +45,7 @@ static bool is_next_in_group(struct wf_op *op, const struct wf_alert *a, const W
     struct wf_case other = own;
     uint8_t own_key[WF_HASH_SIZE], other_key[WF_HASH_SIZE];
 
+    other.alert = leader;
     other.signal = leader->signal;
     other.policy = leader->policy;
     if (!wf_group_key(&own, own_key) || !wf_group_key(&other, other_key) ||

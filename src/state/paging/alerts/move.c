@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "base/limits/alerts.h"
+#include "proto/time.h"
 #include "state/core/hooks.h"
 #include "state/core/near.h"
 #include "state/core/refuse.h"
@@ -15,11 +17,10 @@
 #include "state/paging/alerts/person_state.h"
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/delivery/waiting.h"
-#include "state/paging/ingest/episodes.h"
-#include "state/paging/ingest/late.h"
 #include "state/paging/rules/cause_tables.h"
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/memo.h"
+#include "state/paging/rules/merging.h"
 #include "state/paging/rules/restriction.h"
 #include "state/paging/rules/service.h"
 #include "state/paging/rules/service_names.h"
@@ -77,23 +78,86 @@ static void stop_paging(struct wf_op *op, struct wf_alert *a)
     wf_waiting_drop_updates(op, a);
     wf_deserted_forget(op, a);
     op->s->hooks->primary_release(op, a);
-    wf_episode_wants(op, m, wf_taken(op));
-    if (m->hold)
-        m->held_at = wf_arena_time(op->arena, op->time);
-    m->hold = NULL;
-    m->escalated_seq = 0;
+    wf_alert_overrule_holds(op, m);
 }
 
+static struct wf_case case_of(struct wf_op *op, const struct wf_alert *a)
+{
+    return (struct wf_case){.db = &op->s->db,
+                            .arena = op->arena,
+                            .service = a->service,
+                            .signal = a->m->signal,
+                            .at = op->time,
+                            .steps = WF_SILENCE_STEPS,
+                            .policy = a->m->policy,
+                            .alert = a->m};
+}
+
+// Returns the name under which the alert's group stays together, or "" if its service does not group it.
+static const char *group_of(struct wf_op *op, const struct wf_alert *a)
+{
+    const Wf__Alert *m = a->m;
+    struct wf_case c = case_of(op, a);
+    uint8_t key[WF_HASH_SIZE];
+
+    if (*m->moved_group)
+        return m->moved_group;
+    if (m->hold && m->hold->kind == WF__HOLD_KIND__GROUP)
+        return m->hold->alert_id;
+    return wf_group_key(&c, key) ? m->id : "";
+}
+
+// Puts the alert behind the first alert of its group, if that is in the new service already.
+static void rejoin_group(struct wf_op *op, struct wf_alert *a)
+{
+    Wf__Alert *m = a->m;
+    struct wf_case c = case_of(op, a);
+    Wf__Hold *h = *m->moved_group
+                      ? wf_leaders_hold(&c, a->number, wf_timestamp_ms(m->triggered_at), m->urgency)
+                      : NULL;
+
+    if (!h || h->kind != WF__HOLD_KIND__GROUP)
+        return;
+    m->hold = h;
+    wf_alert_note(op, a, WF__PAGER_ACTION__SUPPRESSED, wf_hold_words(op->arena, h));
+    wf_merging_end(op, m);
+}
+
+// Gives the alert its urgency in the new service. Returns when that rises.
+static wf_unix_ms set_urgency(struct wf_op *op, struct wf_alert *a)
+{
+    Wf__Alert *m = a->m;
+    wf_unix_ms rises = INT64_MAX;
+
+    if (m->urgency != WF__URGENCY__HIGH)
+        m->urgency = wf_holds_urgency(op, a->service, m->signal, op->time, &rises);
+    if (m->urgency !=
+        WF__URGENCY__HIGH) // only an urgent alert overrules what suppresses the service
+        m->escalated_seq = 0;
+    return rises;
+}
+
+// The new service's hours, maintenance and silences applied to urgent alerts too.
+static wf_unix_ms set_urgency_before_schema_9(struct wf_op *op, struct wf_alert *a)
+{
+    wf_unix_ms rises;
+
+    a->m->escalated_seq = 0;
+    a->m->urgency = wf_holds_urgency(op, a->service, a->m->signal, op->time, &rises);
+    return rises;
+}
+
+// The caller has set moved_by and moved_group.
 static void move(struct wf_op *op, struct wf_alert *a, const Wf__Service *to, const Wf__Actor *by)
 {
     Wf__Alert *m = a->m;
     const char *from = m->service;
-    wf_unix_ms rises;
 
     stop_paging(op, a);
     wf_symptom_release(op, a->number, false);
     change_service(op, a, to);
-    m->urgency = wf_holds_urgency(op, to, m->signal, op->time, &rises);
+    wf_unix_ms rises =
+        wf_has_schema(op, WF_SCHEMA_9) ? set_urgency(op, a) : set_urgency_before_schema_9(op, a);
     Wf__PagerRecord *r = wf_alert_record(op, a, WF__PAGER_ACTION__MOVED, 0);
     r->from_service = from;
     wf_ledger_put(op, by, a->number, r,
@@ -101,6 +165,17 @@ static void move(struct wf_op *op, struct wf_alert *a, const Wf__Service *to, co
     if (rises != INT64_MAX)
         wf_alert_note(op, a, WF__PAGER_ACTION__SUPPRESSED, wf_service_why_low(op->arena, rises));
     wf_alert_restart(op, a, op->time, "it has another service");
+    if (!m->hold)
+        rejoin_group(op, a);
+}
+
+void wf_move_mark_reasons(struct wf_arena *a, const Wf__Alert *m, struct wf_chosen *c)
+{
+    for (size_t i = 0; *m->moved_by && i < c->n; i++) {
+        Wf__PageReason *why = wf_page_reason_copy(a, c->why[i]);
+        why->moved_by = m->moved_by;
+        c->why[i] = why;
+    }
 }
 
 bool wf_alert_move_along(struct wf_op *op, struct wf_alert *a, const Wf__Alert *leader)
@@ -111,6 +186,8 @@ bool wf_alert_move_along(struct wf_op *op, struct wf_alert *a, const Wf__Alert *
     const Wf__Service *to = wf_memo_service(op, leader->service);
     if (!to || !can_page(op, to) || !has_room(op, a, to, NULL))
         return false;
+    a->m->moved_by = leader->moved_by;
+    a->m->moved_group = leader->moved_group;
     move(op, a, to, &wf_the_pager);
     return true;
 }
@@ -146,6 +223,10 @@ void wf_alert_move(struct wf_op *op, const Wf__MoveAlertRequest *r)
     if (strcmp(a.m->service, to->name) != 0) {
         if (!need_movable(op, &a, to))
             return;
+        if (wf_has_schema(op, WF_SCHEMA_9)) {
+            a.m->moved_by = op->actor->name;
+            a.m->moved_group = group_of(op, &a);
+        }
         move(op, &a, to, op->actor);
         wf_decoy_shaped(op, &a, op->actor); // after a revocation, the next firing is routed again
         wf_leaders_release(op, a.number);

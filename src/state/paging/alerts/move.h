@@ -8,11 +8,22 @@
 #ifndef WF_STATE_PAGING_ALERTS_MOVE_H
 #define WF_STATE_PAGING_ALERTS_MOVE_H
 
+#include "state/core/actors.h"
 #include "state/paging/alerts/alerts.h"
 
 void wf_alert_move(struct wf_op *op, const Wf__MoveAlertRequest *r);
 
 // Moves the alert if the first alert of its group was moved. Returns true then, and the caller stores it.
 bool wf_alert_move_along(struct wf_op *op, struct wf_alert *a, const Wf__Alert *leader);
+
+// True if the alert was urgent when it was moved, from schema 9. It stays urgent, and its service's maintenance and wait
+// before paging do not hold it back.
+static inline bool wf_move_keeps_paging(const struct wf_op *op, const Wf__Alert *m)
+{
+    return m->moved && m->escalated_seq != 0 && wf_has_schema(op, WF_SCHEMA_9);
+}
+
+// Adds who has moved the alert, if anybody has, to the reasons of a step's people.
+void wf_move_mark_reasons(struct wf_arena *a, const Wf__Alert *m, struct wf_chosen *c);
 
 #endif

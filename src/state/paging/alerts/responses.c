@@ -11,6 +11,7 @@
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/alerts/person_state.h"
+#include "state/paging/alerts/policy_edit.h"
 #include "state/paging/alerts/primary_step.h"
 #include "state/paging/alerts/requests.h"
 #include "state/paging/alerts/returning.h"
@@ -168,7 +169,7 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
     if (answer != WF__ANSWER__ACKNOWLEDGE && is_commander_request(m))
         wf_request_back_out(op, m, by->name);
     if (answer != WF__ANSWER__ESCALATE && a->service)
-        wf_returning_note_answer(op, m, p, was_needed);
+        wf_returning_note_answer(op, a, p, was_needed);
     if (answer == WF__ANSWER__ESCALATE)
         pass_on(op, a, by, p);
     else if (answer == WF__ANSWER__SNOOZE)
@@ -193,12 +194,13 @@ void wf_alert_give(struct wf_op *op, struct wf_alert *a, const struct wf_chosen 
     m->acknowledged_by = m->merged_into = "";
     if (m->urgency == WF__URGENCY__HIGH)
         m->escalates_at = wf_arena_time(op->arena, op->time + REASSIGNED_MS);
+    wf_returning_note_reassignment(op, m, c);
+    wf_policy_edit_follow(op, a);
     int64_t print = wf_memo_policy(op, a->service)->print;
-    if (a->print != print) // the policy has changed meanwhile: its first step is the next
+    if (a->print != print) // it has lost its place meanwhile, so the first step is the next
         m->step = m->round = 0;
     a->print = print;
     wf_position_restart(op, a, op->time);
-    wf_returning_note_reassignment(op, m, c);
     wf_alert_come_to(op, a, c, false, op->time);
     wf_alert_catch_up(op, a);
 }

@@ -6,8 +6,10 @@
 #include "state/core/resources/things.h"
 #include "state/paging/alerts/commanders.h"
 #include "state/paging/alerts/escalation.h"
+#include "state/paging/alerts/person_state.h"
 #include "state/paging/alerts/steps.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/rules/memo.h"
 
 static bool is_among(const char *user, const char *const *users, size_t n)
 {
@@ -36,18 +38,6 @@ void wf_returning_note_reassignment(struct wf_op *op, Wf__Alert *m, const struct
 {
     if (wf_has_schema(op, WF_SCHEMA_8))
         set_users(op, m, c->user, c->n);
-}
-
-void wf_returning_note_answer(struct wf_op *op, Wf__Alert *m, const Wf__PagedPerson *p,
-                              bool was_needed)
-{
-    if (!wf_has_schema(op, WF_SCHEMA_8) || !p || !p->reason)
-        return;
-    bool is_others = m->n_returns_to > 0 && !is_among(p->user, m->returns_to, m->n_returns_to);
-    if (was_needed)
-        add_user(op, m, p->user);
-    else if (p->answer == WF__ANSWER__ACKNOWLEDGE || !is_others)
-        set_users(op, m, &p->user, 1);
 }
 
 static bool is_in_policy(struct wf_op *op, const Wf__Policy *policy, const char *user)
@@ -87,12 +77,53 @@ static bool is_on_duty(struct wf_op *op, const Wf__PagedPerson *p)
     }
 }
 
+// True if the reason why the alert has paged the person still holds.
+static bool is_responsible(struct wf_op *op, const Wf__Policy *policy, const Wf__PagedPerson *p)
+{
+    return is_on_duty(op, p) && (p->reason->step == 0 || is_in_policy(op, policy, p->user));
+}
+
+// True if the person takes the alert of their own accord: it has never paged them, or they acknowledge it although it
+// has stopped paging them and would not page them again.
+static bool volunteers(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPerson *p)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_9))
+        return false;
+    return !p->reason ||
+           (p->answer == WF__ANSWER__ACKNOWLEDGE && !wf_person_is(p, WF_PERSON_CURRENT) &&
+            !is_responsible(op, wf_memo_policy(op, a->service)->m, p));
+}
+
+void wf_returning_note_answer(struct wf_op *op, struct wf_alert *a, Wf__PagedPerson *p,
+                              bool was_needed)
+{
+    Wf__Alert *m = a->m;
+
+    if (!wf_has_schema(op, WF_SCHEMA_8) || !p)
+        return;
+    if (volunteers(op, a, p)) {
+        if (!wf_contacts_reach(&op->s->db, op->arena, p->user, m->urgency))
+            return; // such as a service account
+        if (p->reason) {
+            p->reason = WF_PAGE_REASON(op->arena, VOLUNTEER);
+            p->why = wf_page_reason_sentence(op->arena, p->reason);
+        }
+    } else if (!p->reason) {
+        return;
+    }
+    bool is_others = m->n_returns_to > 0 && !is_among(p->user, m->returns_to, m->n_returns_to);
+    if (was_needed)
+        add_user(op, m, p->user);
+    else if (p->answer == WF__ANSWER__ACKNOWLEDGE || !is_others)
+        set_users(op, m, &p->user, 1);
+}
+
 static bool may_return_to(struct wf_op *op, const Wf__Alert *m, const Wf__Policy *policy,
                           const Wf__PagedPerson *p)
 {
-    // Somebody who is not `earlier` has had their turn since the pause.
-    return p && p->earlier && p->reason && is_on_duty(op, p) &&
-           (p->reason->step == 0 || is_in_policy(op, policy, p->user)) &&
+    // Somebody who is not `earlier` has had their turn since the pause. Only a volunteer has no reason.
+    return p && p->earlier &&
+           (p->reason ? is_responsible(op, policy, p) : wf_has_schema(op, WF_SCHEMA_9)) &&
            wf_contacts_reach(&op->s->db, op->arena, p->user, m->urgency);
 }
 
@@ -120,7 +151,8 @@ bool wf_alert_return(struct wf_op *op, struct wf_alert *a, const Wf__Policy *pol
         const Wf__PagedPerson *p = wf_alert_person(m, m->returns_to[i]);
         if (!may_return_to(op, m, policy, p))
             continue;
-        Wf__PageReason *why = wf_page_reason_copy(op->arena, p->reason);
+        Wf__PageReason *why = p->reason ? wf_page_reason_copy(op->arena, p->reason)
+                                        : WF_PAGE_REASON(op->arena, VOLUNTEER);
         why->returned = true;
         wf_choose(op->arena, &c, &p->user, 1, why);
     }

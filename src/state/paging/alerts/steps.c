@@ -7,6 +7,7 @@
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/paging/alerts/escalation.h"
+#include "state/paging/alerts/move.h"
 #include "state/paging/alerts/returning.h"
 #include "state/paging/delivery/held_before_schema_8.h"
 #include "state/paging/rules/memo.h"
@@ -63,8 +64,10 @@ static enum wf_step_result page_step(struct wf_step_walk *w, const Wf__PolicySte
 
     e->alert->m->step = w->step;
     e->alert->m->round = w->round;
-    if (step)
+    if (step) {
         wf_policy_turned(e->op, w->policy, w->step - 1, w->turns[w->step - 1].next);
+        wf_move_mark_reasons(w->arena, e->alert->m, people);
+    }
     if (wf_alert_come_to(e->op, e->alert, people, step && step->everybody, e->meant) > 0)
         return WF_STEP_WAITS;
     if (step)

@@ -57,8 +57,8 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
     a.service = wf_service_with_policy(&op->s->db, op->arena, service, a.m->policy);
     a.m->count += known;
     wf_unix_ms fired = wf_taken(op);
-    if (known && wf_alert_expires_at(&a) <= fired) // the tick of its time-out is still to come
-        wf_episode_over(op, a.m, wf_alert_expires_at(&a), wf_alert_expires_at(&a));
+    if (known && wf_alert_expires_at(op, &a) <= fired) // the tick of its time-out is still to come
+        wf_episode_over(op, a.m, wf_alert_expires_at(op, &a), wf_alert_expires_at(op, &a));
     if ((!op->spooled && fired == op->time) || fired > wf_timestamp_ms(a.m->repeated_at))
         a.m->repeated_at = wf_arena_time(op->arena, fired);
     wf_spooled_names(op, a.number);

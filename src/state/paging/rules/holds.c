@@ -13,6 +13,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
 #include "state/paging/alerts/escalation.h"
+#include "state/paging/alerts/move.h"
 #include "state/paging/alerts/operators.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/alerts/primary_step.h"
@@ -147,8 +148,8 @@ Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
     bool judged =
         !h && (wf_suppression(op, m) || !(has_begun(m) || op->s->hooks->primary_has_begun(op, a)));
     if (judged)
-        h = (timed ? wf_holds_early
-                   : wf_leaders_hold)(&c, a->number, wf_timestamp_ms(m->triggered_at), m->urgency);
+        h = (timed && !wf_move_keeps_paging(op, m) ? wf_holds_early : wf_leaders_hold)(
+            &c, a->number, wf_timestamp_ms(m->triggered_at), m->urgency);
     Wf__Hold *next_ping =
         timed && !(h && wf_hold_is_planned(h)) && !has_begun(m) ? wf_heartbeat_hold(op, a) : NULL;
     h = next_ping ? next_ping : h;

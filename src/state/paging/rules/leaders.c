@@ -147,8 +147,20 @@ static bool has_group(const Wf__Service *s, const Wf__Signal *signal)
     return false;
 }
 
+// Alerts that were moved as a group stay together, whatever their labels and times. False for other alerts.
+static bool moved_likeness(const Wf__Alert *m, uint8_t out[WF_HASH_SIZE])
+{
+    if (!m || !*m->moved_group)
+        return false;
+    uint8_t severity = (uint8_t)m->signal->severity;
+    wf_hash_pair(m->moved_group, strlen(m->moved_group), &severity, sizeof severity, out);
+    return true;
+}
+
 bool wf_group_key(const struct wf_case *c, uint8_t key[WF_HASH_SIZE])
 {
+    if (moved_likeness(c->alert, key))
+        return true;
     if (!has_group(c->service, c->signal) || wf_is_hotline_alert(c->db, c->signal))
         return false;
     likeness(c->db, c->service, c->signal, c->policy, key);
@@ -163,7 +175,7 @@ int64_t wf_group_window_ms(const Wf__Service *s)
 Wf__Hold *wf_leaders_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf__Urgency urgency)
 {
     const Wf__Service *s = c->service;
-    int64_t window = wf_group_window_ms(s);
+    int64_t window = c->alert && *c->alert->moved_group ? INT64_MAX / 2 : wf_group_window_ms(s);
     uint8_t like[WF_HASH_SIZE];
     int64_t leader = 0;
 
@@ -220,7 +232,7 @@ static bool leads(struct wf_op *op, const struct wf_alert *a)
 {
     return (is_attended(op, a->m) || wf_at_primary_step(op, a->m) ||
             wf_acknowledged_in_primary(op, a->m)) &&
-           (has_group(a->service, a->m->signal) ||
+           (has_group(a->service, a->m->signal) || *a->m->moved_group ||
             leads_dependents_before_schema_9(op, a->service)) &&
            wf_may_stand_in(op, a->m);
 }
@@ -234,7 +246,8 @@ void wf_leaders_store(struct wf_op *op, const struct wf_alert *a)
     int64_t leader = follows ? wf_alert_number(m->hold->alert_id) : 0;
     uint8_t like[WF_HASH_SIZE];
 
-    if (!a->service || (!op->s->may_have.leaders && a->service->n_group_by == 0 && leader == 0))
+    if (!a->service || (!op->s->may_have.leaders && a->service->n_group_by == 0 &&
+                        !*m->moved_group && leader == 0))
         return;
     op->s->may_have.leaders = true;
     if (leader != 0)
@@ -242,7 +255,8 @@ void wf_leaders_store(struct wf_op *op, const struct wf_alert *a)
     else
         wf_db_run(db, "DELETE FROM followers WHERE alert = ?", "i", a->number);
     if (leads(op, a)) {
-        likeness(db, a->service, m->signal, m->policy, like);
+        if (!moved_likeness(m, like))
+            likeness(db, a->service, m->signal, m->policy, like);
         // Its time moves when the cluster's is set back, and triggered_at does not.
         wf_db_run(db,
                   "INSERT INTO leaders VALUES(?, ?, ?, ?, min(?, ?)) ON CONFLICT DO UPDATE SET"

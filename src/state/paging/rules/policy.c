@@ -18,6 +18,7 @@
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/forecast/forecast.h"
 #include "state/paging/rules/conflicts.h"
+#include "state/paging/rules/former_steps.h"
 #include "state/paging/rules/holds.h"
 #include "state/paging/rules/service.h"
 
@@ -68,13 +69,16 @@ static void changed(struct wf_op *op, const void *before, const void *after)
 
     if (!p)
         wf_marks_drop(&op->s->db, WF_MARK_TURN, old->name);
-    if (old && !p)
+    if (old && !p) {
         wf_marks_drop(&op->s->db, WF_MARK_TURN, wf_policy_in_shadow(op->arena, old)->name);
+        wf_former_steps_drop(op, old->name);
+    }
     if (p)
         wf_near(op, p->name, old ? (int64_t)old->n_steps : 0, (int64_t)p->n_steps, WF_STEPS_MAX,
                 "steps");
     if (!old || !p || wf_policy_print(op->arena, old) == wf_policy_print(op->arena, p))
         return;
+    wf_former_steps_keep(op, old);
     while ((service = wf_thing_named_by(op, &wf_kind_policy, p->name, &wf_kind_service, service)))
         wf_alerts_look(op, service);
     // An alert keeps a route's policy after the route is gone.

@@ -19,6 +19,7 @@
 #include "state/paging/ingest/heartbeat.h"
 #include "state/paging/rules/clocks.h"
 #include "state/paging/rules/dependencies.h"
+#include "state/paging/rules/former_steps.h"
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/lifecycle.h"
 #include "state/paging/rules/memo.h"
@@ -122,6 +123,7 @@ static void changed(struct wf_op *op, const void *before, const void *after)
         wf_service_pages_from(s, op->time) == op->time)
         wf_heartbeats_resume(op, s->name, NULL);
     change_rules(op, old, after);
+    wf_former_steps_note_service(op, old, s);
     wf_lifecycle_changed(op, old, after);
     wf_service_names_changed(op, old, after);
     if (!after) {

@@ -198,6 +198,7 @@ static const struct {
     {"deleted_keys", "1"},
     {"devices", "1"},
     {"event_archive_totals", "1"},
+    {"former_steps", "1"},
     {"grants", "1"},
     {"left_behind", "1"},
     {"login_emails", "1"},

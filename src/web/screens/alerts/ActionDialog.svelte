@@ -121,7 +121,10 @@
         required
         aria-label="Move to service"
       />
-      <small>That service’s escalation policy starts now, and the alert counts for its team.</small>
+      <small>
+        An urgent alert pages that service’s responders now, even during maintenance or outside support hours. A group
+        moves as one.
+      </small>
     </div>
   {:else}
     <div class="field roomy">

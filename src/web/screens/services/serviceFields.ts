@@ -98,7 +98,7 @@ export const serviceFields: Field<Service>[] = [
         label: 'Auto-resolve after',
         half: true,
         placeholder: 'Never',
-        hint: 'Counted from the last repeat of the alert.',
+        hint: 'Counted from the last repeat. Alerts of probes, heartbeats and health metrics stay open.',
       },
       {
         kind: 'list',

@@ -98,15 +98,6 @@ static void it_does_not_move_on_to_the_next_turn(void **state)
     got("1800 sam NTFY ALT-1");
 }
 
-static void somebody_who_was_not_paged_does_not_get_it(void **state)
-{
-    (void)state;
-    sam_is_paged();
-    act("chris", "acknowledge", 1);
-    until(1900);
-    got("1800 sam NTFY ALT-1");
-}
-
 static void the_policy_starts_at_once_after_the_shift(void **state)
 {
     (void)state;
@@ -205,17 +196,6 @@ static void removing_the_hours_ends_the_wait(void **state)
     got("5000 sam NTFY ALT-1");
 }
 
-static void only_a_changed_policy_starts_again(void **state)
-{
-    (void)state;
-    sam_is_paged();
-    assert_int_equal(recorded("its policy has changed"), 0);
-    steps(STEP("chris", 86400));
-    until(1);
-    got("0 chris NTFY ALT-1");
-    assert_int_equal(recorded("its policy has changed"), 1);
-}
-
 static void a_reassignment_drops_the_news_of_the_acknowledgement(void **state)
 {
     (void)state;
@@ -234,6 +214,64 @@ static void a_reassignment_drops_the_news_of_the_acknowledgement(void **state)
     got("100 chris NTFY ALT-2");
 }
 
+static void a_reassignment_ends_an_acknowledgement_and_a_merge(void **state)
+{
+    (void)state;
+    sam_is_paged();
+    until(60);
+    fire("b");
+    got("60 sam NTFY ALT-2");
+    ok("sam", "merge_alert", "'alert_id':'ALT-2','into':'ALT-1'");
+    ok("sam", "reassign_alert", "'alert_id':'ALT-2','targets':['chris']");
+    got("60 chris NTFY ALT-2");
+    assert_string_equal(alert(2)->acknowledged_by, "");
+    act("sam", "resolve", 1);
+    until(70);
+    assert_int_equal(alert(2)->state, WF__ALERT_STATE__TRIGGERED);
+}
+
+static void a_volunteer_gets_it_back_first(void **state)
+{
+    (void)state;
+    sam_is_paged();
+    act("chris", "acknowledge", 1);
+    until(2200);
+    got("1800 chris NTFY ALT-1");
+    got("2100 sam NTFY ALT-1");
+    assert_int_equal(recorded("comes to chris (volunteered for it, still has it)"), 1);
+}
+
+static void a_volunteer_gets_it_back_after_a_snooze(void **state)
+{
+    (void)state;
+    sam_is_paged();
+    act("chris", "snooze", 1);
+    until(3700);
+    got("3600 chris NTFY ALT-1");
+}
+
+static void a_volunteer_who_cannot_be_paged_leaves_it_with_the_colleague(void **state)
+{
+    (void)state;
+    chris_gets_it();
+    act("ricardo", "acknowledge", 1);
+    until(1900);
+    got("1800 chris NTFY ALT-1");
+}
+
+static void somebody_who_has_moved_it_away_can_volunteer(void **state)
+{
+    (void)state;
+    sam_is_paged();
+    ok("ada", "create_policy", "'policy':{'name':'q','steps':[" STEP("chris", 600) "]}");
+    ok("ada", "create_service", "'service':{'name':'db','policy':'q'}");
+    ok("sam", "move_alert", "'alert_id':'ALT-1','service':'db'");
+    got("0 chris NTFY ALT-1");
+    act("sam", "acknowledge", 1);
+    until(1900);
+    got("1800 sam NTFY ALT-1");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -243,7 +281,6 @@ int main(void)
         PAGING_TEST(an_acknowledgement_takes_it_back),
         PAGING_TEST(it_returns_to_a_later_step),
         PAGING_TEST(it_does_not_move_on_to_the_next_turn),
-        PAGING_TEST(somebody_who_was_not_paged_does_not_get_it),
         PAGING_TEST(the_policy_starts_at_once_after_the_shift),
         PAGING_TEST(the_policy_starts_at_once_if_the_colleague_cannot_be_paged),
         PAGING_TEST(it_stays_with_the_colleague_during_a_silence),
@@ -252,8 +289,12 @@ int main(void)
         PAGING_TEST(a_severity_that_is_always_urgent_does_not_wait),
         PAGING_TEST(a_higher_severity_ends_the_wait_for_the_hours),
         PAGING_TEST(removing_the_hours_ends_the_wait),
-        PAGING_TEST(only_a_changed_policy_starts_again),
         PAGING_TEST(a_reassignment_drops_the_news_of_the_acknowledgement),
+        PAGING_TEST(a_reassignment_ends_an_acknowledgement_and_a_merge),
+        PAGING_TEST(a_volunteer_gets_it_back_first),
+        PAGING_TEST(a_volunteer_gets_it_back_after_a_snooze),
+        PAGING_TEST(a_volunteer_who_cannot_be_paged_leaves_it_with_the_colleague),
+        PAGING_TEST(somebody_who_has_moved_it_away_can_volunteer),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

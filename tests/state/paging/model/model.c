@@ -596,12 +596,15 @@ void model_resolve(struct model *m, struct model_alert *a, bool by_person)
 
 static void give_to(struct model_alert *a, enum person by)
 {
-    if (by < PEOPLE && a->paged_by_step[by] != 0)
+    if (by < PEOPLE)
         a->answer = (struct answer){true, true, by, a->paged_by_step[by]};
 }
 
 void model_acknowledge(struct model *m, struct model_alert *a, enum person by)
 {
+    // Somebody whose shift is over, and whom the alert no longer pages, volunteers like anybody else.
+    if (by < PEOPLE && a->paged_by_step[by] == 1 && by != person_of(m, a, 1) && !a->duty[by].paging)
+        a->paged_by_step[by] = 0;
     acknowledge_until(a, m->now + m->service[a->service].ack_timeout);
     give_to(a, by);
 }

@@ -46,7 +46,7 @@ struct duty {
 struct answer {
     bool by_person, has_holder;
     enum person holder;
-    int holder_step; // that has paged them
+    int holder_step; // that has paged them; 0: they have volunteered
 };
 
 struct model_alert {

@@ -202,8 +202,13 @@ static void schedule(const char *name, const char *users, bool commanders)
 }
 
 // dana declares incidents and calls for commanders. She has no contact method.
+#define LATER_STEPS STEP("sam", 300) "," STEP("chris", 600)
+
+static bool omits_wait; // of step 1
+
 static void open_organisation(void)
 {
+    omits_wait = false;
     rig_open_in_memory();
     assert_int_equal(set_user(&rig.w, "ada", "dana", WF__ACTOR_KIND__USER, WF__ROLE__RESPONDER),
                      WF_OK);
@@ -213,7 +218,7 @@ static void open_organisation(void)
         contact(model_people[p], p == SAM || p == TIA ? "SMS" : "NTFY", "");
     schedule("ops", "'sam','tia'", false);
     schedule("ic", "'ricardo','blake'", true);
-    steps("{'schedules':['ops'],'wait':'300s'}," STEP("sam", 300) "," STEP("chris", 600));
+    steps("{'schedules':['ops'],'wait':'300s'}," LATER_STEPS);
     ok("ada", "create_service", "'service':{'name':'db','policy':'p'}");
     ok("ada", "create_routing_key", "'service':'db','secret_hash':%s", key_hashes[1]);
     ok("ada", "create_service", "'service':{'name':'jobs','policy':'p'}");
@@ -563,6 +568,16 @@ static void fire_low_urgency(void)
     settle();
 }
 
+// Writes the default wait of step 1 in another way, which the model need not know: no alert may notice.
+static void edit_policy(void)
+{
+    tell("ada edits the policy");
+    omits_wait = !omits_wait;
+    steps(omits_wait ? "{'schedules':['ops']}," LATER_STEPS
+                     : "{'schedules':['ops'],'wait':'300s'}," LATER_STEPS);
+    settle();
+}
+
 // Each sequence omits some kinds of actions, so that the others meet more often.
 static void act_randomly(int length)
 {
@@ -579,6 +594,8 @@ static void act_randomly(int length)
     while (done++ < length && !*model.violation) {
         if (world_schema >= WF_SCHEMA_5 && done % 4 == 0)
             fire_low_urgency();
+        if (world_schema >= WF_SCHEMA_9 && done % 3 == 0)
+            edit_policy();
         while (!actions[choices[below(n)]].run(any_alert()))
             continue;
         settle();
