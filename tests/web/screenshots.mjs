@@ -77,10 +77,7 @@ const ADDITIONS = [
   ['alert trigger shop --severity error', 'Checkout takes more than 5 seconds'],
   ['incident declare --severity sev2', 'Git pushes time out'],
   ['incident resolve INC-3'],
-  [
-    'postmortem happened INC-3',
-    'The disk of the build cache filled up, and pushes waited for it for 40 minutes.',
-  ],
+  ['postmortem happened INC-3', 'The disk of the build cache filled up, and pushes waited for it for 40 minutes.'],
   ['postmortem remedy INC-3', 'The cache now evicts old builds, and a warning opens at 80% of the disk.'],
   ['action add INC-3 --owner dana --by 30d', 'Alert on the disk of the build cache'],
 ];

@@ -156,7 +156,8 @@ with QuietCluster(1) as c:
     events = api.call("LogService/ListEvents", incidentId="INC-1")["events"]
     api.call("PostmortemService/UpdatePostmortem", postmortem=dict(
         incidentId="INC-1", apology="Sorry.", whatHappened="A gateway failed.", remedy="A second gateway.",
-        publicWhatHappened="A gateway failed.", publicRemedy="A second gateway.", timelineSeqs=[e["seq"] for e in events]))
+        publicWhatHappened="A gateway failed.", publicRemedy="A second gateway.",
+        timelineSeqs=[e["seq"] for e in events]))
     api.call("PostmortemService/PublishPostmortem", incidentId="INC-1", onStatusSite=True)
     mail("fan@example.org", "A second gateway")
     wait_for("the mirror", lambda: any(b"A second gateway" in f.read_bytes() for f in mirror.rglob("*") if f.is_file()),

@@ -90,7 +90,11 @@
           <dt>Shown for</dt>
           <dd data-technical>{shownFor(shown)}</dd>
           <dt>Link in a page</dt>
-          <dd>{$answer.data.service.runbooksNeedLogin ? 'Asks for a login' : 'Shows it without a login, except in shared channels'}</dd>
+          <dd>
+            {$answer.data.service.runbooksNeedLogin
+              ? 'Asks for a login'
+              : 'Shows it without a login, except in shared channels'}
+          </dd>
         </dl>
         <section class="card" aria-label="History">
           <header><h2>History</h2></header>
