@@ -41,6 +41,23 @@ static void unfold(GString *text)
     g_string_truncate(text, n);
 }
 
+// Returns iconv's name for what uchardet has found.
+static const char *charset_of(const char *found)
+{
+    // A short list has too few accented letters to tell the Latin sets apart, and Western Europe's is the most common.
+    static const char *const latin[] = {
+        "ISO-8859-1",  "ISO-8859-2",        "ISO-8859-3",   "ISO-8859-4",
+        "ISO-8859-9",  "ISO-8859-10",       "ISO-8859-13",  "ISO-8859-15",
+        "ISO-8859-16", "WINDOWS-1250",      "WINDOWS-1257", "WINDOWS-1258",
+        "IBM852",      "MAC-CENTRALEUROPE", "VISCII",       "",
+        NULL};
+
+    if (g_strv_contains(latin, found))
+        return "WINDOWS-1252";
+    // iconv's SHIFT_JIS has a yen sign in the place of the backslash, with which iCalendar escapes.
+    return strcmp(found, "SHIFT_JIS") == 0 ? "CP932" : found;
+}
+
 // Converts text that is not UTF-8 from the encoding that uchardet finds most likely. False if it does not fit.
 static bool convert_legacy(struct wf_found *f, GString *text)
 {
@@ -48,11 +65,9 @@ static bool convert_legacy(struct wf_found *f, GString *text)
 
     (void)uchardet_handle_data(detector, text->str, text->len);
     uchardet_data_end(detector);
-    const char *name = uchardet_get_charset(detector);
-    // iconv's SHIFT_JIS has a yen sign in the place of the backslash, with which iCalendar escapes.
+    const char *name = charset_of(uchardet_get_charset(detector));
     g_autofree char *utf8 =
-        g_convert(text->str, (gssize)text->len, "UTF-8",
-                  strcmp(name, "SHIFT_JIS") == 0 ? "CP932" : name, NULL, NULL, NULL);
+        g_convert(text->str, (gssize)text->len, "UTF-8", name, NULL, NULL, NULL);
     if (utf8) {
         g_string_assign(text, utf8);
         wf_found_warn(

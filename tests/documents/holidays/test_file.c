@@ -306,11 +306,13 @@ static void a_list_of_many_decades_is_read_from_last_year(void **state)
     g_autoptr(GString) text = g_string_new("");
 
     (void)state;
-    // Two characters are too few to show an encoding, so the name is wrong, and the warning says to check it.
-    assert_string_equal(read_text("1955/1/1,\x8c\xb3\x93\xfa\n2027/1/1,\x8c\xb3\x93\xfa"),
-                        "2027-01-01 Œ³“ú; ! The file is not UTF-8, and was read as WINDOWS-1252. "
-                        "Check the names, and save it in UTF-8 if they are wrong."
-                        "! Holidays before 2026 were left out.");
+    // The start of the Cabinet Office's list, in Shift JIS.
+    assert_string_equal(
+        read_text("1955/1/1,\x8c\xb3\x93\xfa\n1955/1/15,\x90\xac\x90\x6c\x82\xcc\x93\xfa\n"
+                  "1955/5/5,\x82\xb1\x82\xc7\x82\xe0\x82\xcc\x93\xfa\n2027/1/1,\x8c\xb3\x93\xfa"),
+        "2027-01-01 元日; ! The file is not UTF-8, and was read as CP932. "
+        "Check the names, and save it in UTF-8 if they are wrong."
+        "! Holidays before 2026 were left out.");
     for (int month = 1971 * 12; month < 2028 * 12; month++)
         g_string_append_printf(text, "%d/%d/1,A\n", month / 12, month % 12 + 1);
     assert_true(g_str_has_prefix(read_text(text->str), "2026-01-01 A; "));
@@ -326,7 +328,8 @@ static void a_list_in_a_legacy_encoding_keeps_its_names(void **state)
         {"BIG5", "開國紀念日,除夕,春節,和平紀念日,兒童節,清明節,端午節"},
         {"CP949", "신정,설날,삼일절,어린이날,현충일,광복절,추석,개천절,한글날"},
         {"CP1251", "Новый год,Рождество Христово,День Победы,День России"},
-        {"CP1250", "Nowy Rok,Poniedziałek Wielkanocny,Święto Pracy,Boże Ciało,Wszystkich Świętych"},
+        {"CP1252", "Capodanno,Epifania,Lunedì dell'Angelo,Festa della Liberazione,Natale"},
+        {"CP1252", "Nýársdagur,Skírdagur,Föstudagurinn langi,Þjóðhátíðardagurinn,Aðfangadagur"},
         {"CP1252", "Jour de l’an,Lundi de Pâques,Fête du Travail,Lundi de Pentecôte,Noël"}};
 
     (void)state;
