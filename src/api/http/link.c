@@ -2,6 +2,7 @@
 #include "api/http/link.h"
 
 #include <glib.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "api/core/vitals.h"
@@ -106,6 +107,75 @@ static bool acts(const struct wf_visit *v)
     return strcmp(wf_request_route(v->http)->method, "POST") == 0;
 }
 
+// The cause is in the list, because an empty list would stand for all alerts.
+static int hold(struct wf_visit *v, Wf__AnswerCommand *c, struct wf_err *err)
+{
+    enum { ROWS_MAX = 100 };
+    const char *form = wf_buf_cstr(&v->http->body), *ids[1 + ROWS_MAX];
+    Wf__HoldAlertsRequest r = WF__HOLD_ALERTS_REQUEST__INIT;
+
+    r.alert_ids = ids;
+    r.behind = ids[r.n_alert_ids++] = param(v, form, WF_LINK_BEHIND);
+    for (int i = 0; i < ROWS_MAX; i++) {
+        char name[16];
+        snprintf(name, sizeof name, WF_LINK_SYMPTOM "%d", i);
+        ids[r.n_alert_ids] = param(v, form, name);
+        r.n_alert_ids += *ids[r.n_alert_ids] != '\0';
+    }
+    for (size_t i = 0; i < r.n_alert_ids; i++)
+        if (!g_str_is_ascii(ids[i]))
+            return wf_fail(err, WF_INVALID_ARGUMENT, "the form has a wrong alert ID");
+    c->hold = &r;
+    return wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, c, 1, err);
+}
+
+static int release(struct wf_visit *v, Wf__AnswerCommand *c, struct wf_err *err)
+{
+    const char *form = wf_buf_cstr(&v->http->body), *service = param(v, form, WF_LINK_SERVICE);
+    Wf__ReleaseAlertsRequest r = WF__RELEASE_ALERTS_REQUEST__INIT;
+
+    r.behind = param(v, form, WF_LINK_BEHIND);
+    r.team = param(v, form, WF_LINK_TEAM);
+    r.services = &service;
+    r.n_services = *service != '\0';
+    if (!g_str_is_ascii(r.behind) || !g_str_is_ascii(r.team) || !g_str_is_ascii(service))
+        return wf_fail(err, WF_INVALID_ARGUMENT, "the form has a wrong name");
+    c->release = &r;
+    return wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, c, 1, err);
+}
+
+// A link reaches only the outage that its own page shows.
+static int act_on_outage(struct wf_visit *v, struct wf_page_link link, const Wf__Delivery *d,
+                         struct wf_err *err)
+{
+    Wf__AnswerCommand c = WF__ANSWER_COMMAND__INIT;
+    const char *behind = param(v, wf_buf_cstr(&v->http->body), WF_LINK_BEHIND);
+    bool holds = strcmp(word_of(v), WF_LINK_HOLD) == 0, shown = false;
+    Wf__Page *bundle = wf_state_current_bundle(v->api->reader, d);
+    struct wf_briefing b = {0};
+
+    if (!link.personal)
+        return wf_fail(err, WF_PERMISSION_DENIED,
+                       "this link was posted in a shared channel: log in to the console for that");
+    d = bundle ? wf_state_delivery_of(v->api->reader, bundle) : d;
+    int rc = d->alert ? wf_state_briefing(v->api->reader, link, d, &b, err) : WF_OK;
+    if (rc != WF_OK)
+        return rc;
+    for (size_t i = 0; holds && i < b.outage.n_choices; i++)
+        shown |= strcmp(b.outage.choices[i].alert_id, behind) == 0;
+    if (holds ? !shown : b.outage.n_waiting == 0 || strcmp(b.outage.cause_id, behind) != 0) {
+        v->note = "Nothing was done: the alerts have changed since this page was loaded.";
+        return WF_OK;
+    }
+    c.page = link.page;
+    return (holds ? hold : release)(v, &c, err);
+}
+
+static bool is_about_outage(const char *word)
+{
+    return strcmp(word, WF_LINK_HOLD) == 0 || strcmp(word, WF_LINK_RELEASE) == 0;
+}
+
 static int begin(struct wf_visit *v, struct wf_err *err)
 {
     Wf__AnswerCommand c = WF__ANSWER_COMMAND__INIT;
@@ -116,6 +186,8 @@ static int begin(struct wf_visit *v, struct wf_err *err)
         return rc;
     c.page = link.page;
     const char *word = word_of(v);
+    if (is_about_outage(word))
+        return act_on_outage(v, link, d, err);
     c.call_commander = strcmp(word, WF_LINK_COMMANDER) == 0;
     if (c.call_commander && d->commander_callable && !d->page->paged_commander)
         return wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, &c, 1, err);
@@ -248,10 +320,11 @@ static void set_notice(struct wf_visit *v, const struct wf_err *err, struct wf_l
 }
 
 // Sends a browser that has posted a button to the link itself, so that reloading does not post it again. A
-// program gets the page at once. So does a browser after a warning, which the next request could not repeat.
+// program gets the page at once. So does a browser after a warning or the result of an outage's button, which the
+// next request could not repeat.
 static bool redirect(struct wf_visit *v)
 {
-    if (!acts(v) || wf_request_route(v->http)->with ||
+    if (!acts(v) || wf_request_route(v->http)->with || is_about_outage(word_of(v)) ||
         !*param(v, wf_buf_cstr(&v->http->body), WF_LINK_FROM_PAGE))
         return false;
     // begin() has accepted only the words of buttons.
@@ -304,6 +377,8 @@ static int put_page(struct wf_visit *v, const struct wf_err *err)
         wf_link_runbook_page(&v->api->scratch, &view);
     else if (asks_for(v, WF_LINK_SITREP) && view.briefing.sitrep)
         wf_link_sitrep_page(&v->api->scratch, &view);
+    else if (asks_for(v, WF_LINK_OUTAGE))
+        wf_link_outage_page(&v->api->scratch, &view);
     else
         wf_link_page(&v->api->scratch, &view);
     return status;

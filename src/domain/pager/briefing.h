@@ -16,6 +16,32 @@ struct wf_earlier_note {
     const char *alert_id, *author;
 };
 
+// The alerts of a team that wait for a cause, or those of one service without a team.
+struct wf_waiting_team {
+    const char *team, *service; // their IDs; team may be ""
+    const char *name;
+    const char *services; // "checkout (2 alerts), catalog"
+    int64_t pages_at;
+};
+
+// A service that began alerting together with others.
+struct wf_cause_choice {
+    const char *alert_id, *service, *summary;
+    unsigned alerts;
+};
+
+struct wf_link_outage {
+    const char *cause_id, *cause_service;
+    bool is_cause; // the link's own alert
+    struct wf_waiting_team *waiting;
+    size_t n_waiting;
+    unsigned waiting_alerts;
+
+    struct wf_cause_choice *choices;
+    size_t n_choices;
+    int64_t began_within_ms;
+};
+
 struct wf_briefing {
     // Only the paged person got the link (api/http/link_audience.h). Otherwise it shows no sitrep, notes or
     // runbook, and must offer no button beyond those that answer the page.
@@ -31,6 +57,8 @@ struct wf_briefing {
 
     struct wf_earlier_note notes[WF_BRIEFING_NOTES]; // of earlier occurrences, newest first
     size_t n_notes;
+
+    struct wf_link_outage outage; // empty unless the link is personal
 
     Wf__Severity severity; // of the incident that the link's button would declare
 };

@@ -30,6 +30,9 @@ static void put_reminder(struct link_page *p)
     } else if (a->ack_hold && a->ack_hold->kind == WF__HOLD_KIND__SUPPORT_HOURS) {
         put_time(p, " If the alert is still open at ", a->ack_hold->ends_at);
         wf_buf_puts(p->out, ", when the support hours begin, it pages again.");
+    } else if (a->ack_hold && a->ack_hold->kind == WF__HOLD_KIND__DEPENDENCY) {
+        put(p, " It does not page again while somebody works on ", a->ack_hold->alert_id, NAME,
+            ".");
     } else if (a->ack_hold) {
         wf_buf_puts(p->out, " It does not page again during maintenance.");
     } else if (a->ack_ends_at) {

@@ -389,6 +389,7 @@ static void put_page(struct link_page *p)
                              p->b->reader, prose);
     wf_link_put_status(p);
     put_heading(p);
+    wf_link_put_outage(p, false);
     if (p->task != ALERTS)
         wf_link_put_sitrep(p->out, p->v, p->briefing);
     if (is_working(p))
@@ -441,7 +442,17 @@ static void put_page_that_fits(struct link_page *p)
         p->share--;
 }
 
-void wf_link_page(struct wf_buf *out, const struct wf_link_view *v)
+static void put_outage_page(struct link_page *p)
+{
+    wf_standalone_begin_link(p->out, p->heading, "solo", p->b->reader, false);
+    put(p,
+        "<div class=\"row\"><a class=\"button compact\" href=\"?\">Back</a><small class=\"end\">",
+        p->alert->id, NAME, "</small></div>\n");
+    wf_link_put_outage(p, true);
+    wf_standalone_end(p->out);
+}
+
+static void write_page(struct wf_buf *out, const struct wf_link_view *v, bool only_outage)
 {
     static const struct wf_page_medium medium = {WF_FACTS_HEADING | WF_FACT_LEAD | WF_FACT_VALUES |
                                                      WF_FACT_RUNBOOK | WF_FACT_LINK,
@@ -473,8 +484,21 @@ void wf_link_page(struct wf_buf *out, const struct wf_link_view *v)
                 (p.task == ALERTS
                      ? d->alert->state != WF__ALERT_STATE__ACKNOWLEDGED || (p.you && p.you->needed)
                      : !p.you || !p.you->answer);
-    put_page_that_fits(&p);
+    if (only_outage && wf_link_has_outage(&p))
+        put_outage_page(&p);
+    else
+        put_page_that_fits(&p);
     wf_arena_free(&arena);
     wf_buf_append(out, html.data, html.len);
     out->failed |= html.failed;
+}
+
+void wf_link_page(struct wf_buf *out, const struct wf_link_view *v)
+{
+    write_page(out, v, false);
+}
+
+void wf_link_outage_page(struct wf_buf *out, const struct wf_link_view *v)
+{
+    write_page(out, v, true);
 }

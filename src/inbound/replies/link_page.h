@@ -27,6 +27,10 @@ struct wf_link_view {
 void wf_link_page(struct wf_buf *out, const struct wf_link_view *v);
 #define WF_LINK_FROM_PAGE "page"
 
+// Appends the page that has only the outage around the alert, or the ordinary page if there is none.
+void wf_link_outage_page(struct wf_buf *out, const struct wf_link_view *v);
+#define WF_LINK_OUTAGE "outage" // its query string
+
 // True if the page says by itself that the reader has given this answer, so that no notice is needed.
 bool wf_link_page_confirms(const Wf__Delivery *d, Wf__Answer answer);
 
@@ -34,6 +38,13 @@ bool wf_link_page_confirms(const Wf__Delivery *d, Wf__Answer answer);
 #define WF_LINK_COMMANDER "commander"
 // The word of the button with which that commander declares the incident, or accepts its command.
 #define WF_LINK_TAKE_COMMAND "take"
+// The words of the forms that name a cause and that page for its symptoms, and the names of their fields.
+#define WF_LINK_HOLD    "hold"
+#define WF_LINK_RELEASE "release"
+#define WF_LINK_BEHIND  "behind"
+#define WF_LINK_SYMPTOM "s" // and the row's number, from 0
+#define WF_LINK_TEAM    "team"
+#define WF_LINK_SERVICE "service"
 // Returns the answer that a button's word stands for, or UNSPECIFIED.
 Wf__Answer wf_link_page_answer(const char *word);
 #define WF_LINK_NO_ACTION "needless" // resolves, and says that nothing had to be done

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Private to the files that write the page behind a link: link_page.c, link_banner.c and link_dock.c.
+// Private to the files that write the page behind a link: link_page.c, link_banner.c, link_outage.c and link_dock.c.
 #ifndef WF_REPLIES_LINK_PARTS_H
 #define WF_REPLIES_LINK_PARTS_H
 
@@ -77,6 +77,13 @@ void wf_link_put_status(struct link_page *p);
 const char *wf_link_open_status(struct link_page *p, const char *tone, enum wf_icon icon);
 // True if a request for a commander has put the reader in command. The request ends a moment later.
 bool wf_link_reader_commands(const struct link_page *p);
+
+// --- link_outage.c ---
+
+// True if alerts wait for a cause, or the reader is asked to name one.
+bool wf_link_has_outage(const struct link_page *p);
+// Appends both. Unless `whole` is set, a list that is too long becomes a link to its own page.
+void wf_link_put_outage(struct link_page *p, bool whole);
 
 // --- link_dock.c ---
 

@@ -18,6 +18,7 @@
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/triage/alert_notes.h"
+#include "state/reads/link_outage.h"
 
 static bool is_suspended(struct wf_state_reader *r, uint64_t link)
 {
@@ -121,5 +122,7 @@ int wf_state_briefing(struct wf_state_reader *r, struct wf_page_link link, const
         add_incident(r, d->alert, inc, out);
     if (subject && trusted && d->service && !d->service->runbooks_need_login)
         add_earlier_notes(r, subject, out);
+    if (subject && trusted && *d->alert->service)
+        out->outage = wf_link_outage_of(r->db, a, subject);
     return wf_reader_finish(r, WF_OK, err);
 }

@@ -268,6 +268,69 @@ static void a_link_in_a_shared_channel_shows_no_sitrep_notes_or_runbook(void **s
     }
 }
 
+// --- outages ---
+
+// ricardo has a page for ALT-1 of runtime. ALT-2 of db and ALT-3 of shop page him afterwards.
+static void three_services_alert(struct world *w, const struct recipient *to)
+{
+    add_contact(w, to);
+    outside_call(w, "TeamService/CreateTeam", "{'team':{'name':'sales','displayName':'Sales'}}");
+    trigger(w, "errors");
+    open_newest_page(w);
+    for (int i = 0; i < 2; i++) {
+        outside_call(w, "ServiceService/CreateService", "{'service':{'name':'%s','policy':'p'%s}}",
+                     i == 0 ? "db" : "shop", i == 0 ? "" : ",'team':'sales'");
+        outside_call(w, "AlertService/TriggerAlert",
+                     "{'service':'%s','signal':{'summary':'<down>'}}", i == 0 ? "db" : "shop");
+    }
+    assert_int_equal(visit(w, "", NULL), 200);
+}
+
+static bool is_silenced(struct world *w, int number)
+{
+    world_pass(w, 10);
+    return strstr(outside_call(w, "AlertService/GetAlert", "{'alertId':'ALT-%d'}", number),
+                  "ALERT_STATE_SILENCED") != NULL;
+}
+
+static void one_tap_names_the_cause_and_another_pages_a_team(void **state)
+{
+    struct world *w = *state;
+    three_services_alert(w, &recipients[sizeof recipients / sizeof *recipients - 1]);
+    assert_true(shows("3 alerts in 3 services began within 2 minutes") && shows("&lt;down&gt;"));
+    assert_true(shows("value=\"ALT-2\">This is the cause"));
+    visit(w, "", "do=hold&behind=ALT-9&s0=ALT-1");
+    assert_true(shows("Nothing was done"));
+    assert_int_equal(visit(w, "", "do=hold&behind=ALT-2&s2=ALT-3"), 403); // without his own alert
+    assert_true(shows("Triggered</span>"));
+    assert_int_equal(visit(w, "", "page=1&do=hold&behind=ALT-2&s0=ALT-1&s1=ALT-2&s2=ALT-3"), 200);
+    assert_true(shows("You acknowledged") && shows("The alerts of runtime and shop"));
+    outside_call(w, "AlertService/AcknowledgeAlert", "{'alertId':'ALT-2'}");
+    assert_true(is_silenced(w, 3));
+    visit(w, "?outage", NULL);
+    assert_true(shows("2 alerts wait for db (ALT-2)") && shows("<b>Sales</b> shop"));
+    assert_false(shows("This is the cause"));
+    assert_int_equal(visit(w, "", "do=release&behind=ALT-2&team=sales"), 200);
+    assert_false(is_silenced(w, 3));
+}
+
+static void a_link_in_a_shared_channel_names_no_cause(void **state)
+{
+    struct world *w = *state;
+    three_services_alert(w, &recipients[0]);
+    assert_false(shows("This is the cause") || shows("&lt;down&gt;"));
+    visit(w, "?outage", NULL);
+    assert_false(shows("This is the cause"));
+    assert_int_equal(visit(w, "", "do=hold&behind=ALT-1&s1=ALT-2&s2=ALT-3"), 403);
+    assert_false(is_silenced(w, 3));
+    outside_call(w, "AlertService/AcknowledgeAlert", "{'alertId':'ALT-1'}");
+    outside_call(w, "AlertService/HoldAlerts", "{'behind':'ALT-1'}");
+    assert_int_equal(visit(w, "", "do=release&behind=ALT-1"), 403);
+    assert_true(is_silenced(w, 3) && !shows("Page them"));
+}
+
+// --- bundles and buttons ---
+
 static void a_bundles_link_shows_an_alert_that_still_needs_an_answer(void **state)
 {
     struct world *w = *state;
@@ -320,6 +383,8 @@ int main(void)
         TEST(an_expired_link_shows_no_sitrep),
         TEST(an_alert_shows_what_fixed_it_last_time),
         TEST(a_link_in_a_shared_channel_shows_no_sitrep_notes_or_runbook),
+        TEST(one_tap_names_the_cause_and_another_pages_a_team),
+        TEST(a_link_in_a_shared_channel_names_no_cause),
         TEST(a_bundles_link_shows_an_alert_that_still_needs_an_answer),
         TEST(a_browser_is_redirected_after_a_button_and_a_query_does_nothing),
     };

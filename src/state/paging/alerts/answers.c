@@ -9,6 +9,7 @@
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
+#include "state/core/db/savepoint.h"
 #include "state/core/due.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
@@ -17,6 +18,7 @@
 #include "state/paging/alerts/commanders.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/outage_requests.h"
 #include "state/paging/alerts/person_state.h"
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/delivery/call_link.h"
@@ -221,6 +223,30 @@ static const char *answer_and_tell(struct wf_op *op, Wf__Page *p, const Wf__Acto
     return tell(op, (int64_t)p->alert, p->alerts, answer, *changed);
 }
 
+// Whoever names a cause from their page also acknowledges it. Returns what to say, or NULL after refusing.
+static const char *act_on_outage(struct wf_op *op, Wf__Page *p, const Wf__Actor *by,
+                                 const Wf__AnswerCommand *c)
+{
+    Wf__Actor member = *by;
+
+    member.role = WF__ROLE__RESPONDER; // a link has no admin's rights
+    if (op->spooled) {
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_A_CAUSE,
+                  "this needs a quorum: acknowledge or escalate the alerts instead");
+        return NULL;
+    }
+    if (c->release)
+        return wf_outage_release_words(op, wf_outage_release(op, &member, c->release));
+    struct wf_meta before = wf_apply_try(op);
+    answer_all(op, p, by, WF__ANSWER__ACKNOWLEDGE, &(uint32_t){0});
+    const Wf__HoldAlertsResponse *held = wf_outage_hold(op, &member, c->hold);
+    if (held)
+        wf_apply_keep(op);
+    else
+        wf_apply_take_back(op, &before);
+    return wf_outage_hold_words(op, held);
+}
+
 void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
 {
     struct wf_db *db = &op->s->db;
@@ -238,7 +264,9 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
                   "this page cannot be answered any more: use a newer one, or watchfire alert");
         return;
     }
-    if (!wf_need_range(op, "answer", c->answer, !c->stop && !c->call_commander && !c->take_command,
+    if (!wf_need_range(op, "answer", c->answer,
+                       !c->stop && !c->call_commander && !c->take_command && !c->hold &&
+                           !c->release,
                        WF__ANSWER__SNOOZE) ||
         !need_no_leak(op, p, made_at(op, p)) || (!c->stop && !wf_need_trusted_contact(op, contact)))
         return;
@@ -260,6 +288,9 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
         if (!wf_fits(op))
             return;
         text = "";
+    } else if ((c->hold || c->release) && p->kind == WF__PAGE_KIND__ALERT) {
+        if (!(text = act_on_outage(op, p, by, c)))
+            return;
     } else if (p->kind == WF__PAGE_KIND__ALERT) {
         p->no_action = c->no_action && c->answer == WF__ANSWER__RESOLVE;
         text = answer_and_tell(op, p, by, c->answer, &(bool){false});

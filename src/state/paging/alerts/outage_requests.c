@@ -199,6 +199,29 @@ Wf__HoldAlertsResponse *wf_outage_hold(struct wf_op *op, const Wf__Actor *by,
     return job.out;
 }
 
+const char *wf_outage_hold_words(struct wf_op *op, const Wf__HoldAlertsResponse *r)
+{
+    enum { SKIPPED_SHOWN = 3 };
+    struct wf_arena *a = op->arena;
+
+    if (!r)
+        return NULL;
+    const char *text =
+        r->n_services == 0 ? wf_arena_printf(a, "Nothing was put behind %s.", r->cause->id)
+        : r->unattended    ? wf_arena_printf(a,
+                                             "NOBODY works on %s yet. The alerts of %s keep paging "
+                                                "until somebody acknowledges it.",
+                                             r->cause->id, list_of(op, r->services, r->n_services))
+                           : wf_arena_printf(a, "The alerts of %s wait while somebody works on %s.",
+                                             list_of(op, r->services, r->n_services), r->cause->id);
+    for (size_t i = 0; i < r->n_skipped && i < SKIPPED_SHOWN; i++)
+        text = wf_arena_printf(a, "%s Skipped: %s (%s) %s.", text, r->skipped[i]->alert_id,
+                               r->skipped[i]->service, r->skipped[i]->reason);
+    return r->n_skipped > SKIPPED_SHOWN
+               ? wf_arena_printf(a, "%s %zu more were skipped.", text, r->n_skipped - SKIPPED_SHOWN)
+               : text;
+}
+
 void wf_alerts_hold(struct wf_op *op, const Wf__HoldAlertsRequest *r)
 {
     Wf__HoldAlertsResponse *answer = wf_outage_hold(op, op->actor, r);
@@ -250,6 +273,15 @@ Wf__ReleaseAlertsResponse *wf_outage_release(struct wf_op *op, const Wf__Actor *
                                      wf_display_name(op, by->name),
                                      list_of(op, out->services, out->n_services), a.m->id));
     return out;
+}
+
+const char *wf_outage_release_words(struct wf_op *op, const Wf__ReleaseAlertsResponse *r)
+{
+    if (!r)
+        return NULL;
+    return r->released == 0 ? "Nothing was done: these alerts no longer wait."
+                            : wf_arena_printf(op->arena, "The alerts of %s no longer wait.",
+                                              list_of(op, r->services, r->n_services));
 }
 
 void wf_alerts_release(struct wf_op *op, const Wf__ReleaseAlertsRequest *r)

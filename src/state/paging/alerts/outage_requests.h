@@ -11,6 +11,10 @@ Wf__HoldAlertsResponse *wf_outage_hold(struct wf_op *op, const Wf__Actor *by,
 Wf__ReleaseAlertsResponse *wf_outage_release(struct wf_op *op, const Wf__Actor *by,
                                              const Wf__ReleaseAlertsRequest *r);
 
+// Each returns a response as a sentence or two for the person; NULL for NULL.
+const char *wf_outage_hold_words(struct wf_op *op, const Wf__HoldAlertsResponse *r);
+const char *wf_outage_release_words(struct wf_op *op, const Wf__ReleaseAlertsResponse *r);
+
 void wf_alerts_hold(struct wf_op *op, const Wf__HoldAlertsRequest *r);
 void wf_alerts_release(struct wf_op *op, const Wf__ReleaseAlertsRequest *r);
 
