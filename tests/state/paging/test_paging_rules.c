@@ -294,16 +294,11 @@ static void a_dependency_inhibits_for_a_while(void **state)
     assert_int_equal(recorded("pages nobody"), 1);
     trigger("db", "a", HOST("x"));
     fire("a");
-    until(1900);
-    fire("b");
-    until(2000);
-    act("tia", "resolve", 2);
     until(5000);
     got("0 tia NTFY ALT-2");
-    got("1800 sam NTFY ALT-3");
-    got("2000 sam NTFY ALT-5");
     recorded("ALT-4 cannot reach ada"); // it says that api has no steps
-    assert_int_equal(recorded("is held back by ALT-2 of its dependency db"), 2);
+    got("600 sam NTFY ALT-3");
+    assert_int_equal(recorded("is held back by ALT-2 of its dependency db"), 1);
     ask("ada", "update_service", "'service':{'name':'db','depends_on':['web']}");
     refused(&rig.w, "DEPENDENCY_CYCLE", "db > web > api > db");
     ask("ada", "delete_service", "'name':'db'");

@@ -461,8 +461,8 @@ static void an_alert_in_the_primary_pager_suppresses_dependent_services(void **s
     WEBHOOK("ACKNOWLEDGED", key_of(1), 0, 0);
     until(1000);
     WEBHOOK("RESOLVED", key_of(1), 0, 1000);
-    until(1001);
-    got("1000 sam NTFY ALT-2");
+    until(1601);
+    got("1600 sam NTFY ALT-2");
 }
 
 static void a_low_urgency_alert_stays_there_until_it_is_urgent(void **state)

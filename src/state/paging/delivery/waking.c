@@ -139,14 +139,13 @@ bool wf_alert_reaches_somebody(struct wf_db *db, struct wf_arena *a, const Wf__A
     " FROM " table " CROSS JOIN contacts c ON c.id = contact"                                      \
     " WHERE alert = ?1 AND NOT ?2 >> channel & 1"
 
-bool wf_alert_is_waking(struct wf_db *db, int64_t alert, wf_unix_ms since)
+bool wf_alert_is_waking(struct wf_db *db, int64_t alert)
 {
     return wf_db_int(
         db, 0,
-        "SELECT 1" BY_PHONE("waiting") " AND kind = ?4"
-                                       " UNION ALL SELECT 1" BY_PHONE("told") " AND at >= ?3",
-        "iiii", alert, wf_channels_quiet() | wf_channels_workplace(), since,
-        (int64_t)WF__PAGE_KIND__ALERT);
+        "SELECT 1" BY_PHONE("waiting") " AND kind = ?3 UNION ALL SELECT 1" BY_PHONE(
+            "told") " AND live AND EXISTS(SELECT 1 FROM outbox WHERE page = told.page)",
+        "iii", alert, wf_channels_quiet() | wf_channels_workplace(), (int64_t)WF__PAGE_KIND__ALERT);
 }
 
 wf_unix_ms wf_alert_woke_at(struct wf_db *db, struct wf_arena *a, int64_t alert, wf_unix_ms since)

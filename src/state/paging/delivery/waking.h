@@ -44,10 +44,9 @@ enum wf_loudness wf_waking_needed(struct wf_db *db, struct wf_arena *a, const Wf
 // True if the alert has reached somebody, or will.
 bool wf_alert_reaches_somebody(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m);
 
-// Both look at the alert's pages since that time, and count neither email nor workplace chat.
-// True if such a page waits or has been created.
-bool wf_alert_is_waking(struct wf_db *db, int64_t alert, wf_unix_ms since);
-// Returns when the first such page that has arrived was created, or 0.
+// True if a page for the alert waits or is being sent, other than by email or workplace chat.
+bool wf_alert_is_waking(struct wf_db *db, int64_t alert);
+// Returns when the first such page since that time was created that has arrived, or 0.
 wf_unix_ms wf_alert_woke_at(struct wf_db *db, struct wf_arena *a, int64_t alert, wf_unix_ms since);
 
 #endif

@@ -178,12 +178,8 @@ static void follow_pages(struct wf_db *db, struct wf_arena *a, struct wf_cause *
 {
     if (cause->woken_at == 0)
         cause->woken_at = wf_alert_woke_at(db, a, cause->alert, cause->paging_at);
-    if (cause->woken_at != 0) {
+    if (cause->woken_at != 0)
         cause->until = cause->expected = cause->woken_at + WF_CAUSE_WOKEN_MS;
-    } else if (cause->sending_at != 0) {
-        cause->until = cause->sending_at + WF_CAUSE_SENDING_MS;
-        cause->expected = cause->sending_at + WF_CAUSE_WOKEN_MS;
-    }
 }
 
 // Only a worsening or the end of an answer restarts the ten minutes. Further steps and repeats do not.
@@ -203,9 +199,13 @@ static void follow_paging(struct wf_op *op, const struct wf_alert *a, struct wf_
         cause->until = cause->expected = cause->paging_at + WF_CAUSE_WOKEN_MS;
         return;
     }
-    if (cause->sending_at == 0 && wf_alert_is_waking(db, a->number, cause->paging_at))
-        cause->sending_at = op->time;
     follow_pages(db, op->arena, cause);
+    if (cause->woken_at != 0 || !wf_alert_is_waking(db, a->number))
+        return;
+    if (cause->sending_at == 0)
+        cause->sending_at = op->time;
+    cause->until = cause->sending_at + WF_CAUSE_SENDING_MS;
+    cause->expected = cause->sending_at + WF_CAUSE_WOKEN_MS;
 }
 
 // The symptoms of a single service may be a coincidence.

@@ -139,6 +139,7 @@ Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
                         WF_SILENCE_STEPS, .policy = m->policy, .alert = m};
     c.waited_ms = m->waited_before ? wf_duration_ms(m->waited_before) : 0;
     c.wait_route = m->wait_route;
+    c.without_causes = !op->s->may_have.causes;
     bool timed = !wf_alone_doubts_time(op);
     Wf__Hold *h = timed && op->s->may_have.silences ? wf_silence_hold(&c, m->escalated_seq) : NULL;
 

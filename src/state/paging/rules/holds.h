@@ -25,6 +25,7 @@ struct wf_case {
     const Wf__Actor *by;    // who triggers the alert by hand, or NULL
     const Wf__Alert *alert; // NULL while it is routed or simulated
     const char *wait_route; // the route whose wait the service has; NULL or "": none
+    bool without_causes;    // no service has a dependency or a named cause; it only saves queries
 };
 enum { WF_ROW_STEPS = 128 }; // what reading a row counts as
 

@@ -185,9 +185,11 @@ static void nor_what_depends_on_it_until_somebody_answers_anew(void **state)
 {
     (void)state;
     sam_snoozes("update_service", "'service':{'name':'zoo','depends_on':['web']}");
-    recover_at_1000();
+    stall_until(700); // a symptom opens within 15 minutes of its cause
+    recorded_as(2);
+    until(800);
     ok("tia", "trigger_alert", "'service':'zoo'");
-    got("1100 sam NTFY ALT-2");
+    got("800 sam NTFY ALT-2");
     act("sam", "snooze", 1);
     ok("tia", "trigger_alert", "'service':'zoo'");
     assert_int_equal(alert(3)->state, WF__ALERT_STATE__SILENCED);
