@@ -318,7 +318,7 @@ static void a_link_in_a_shared_channel_names_no_cause(void **state)
 {
     struct world *w = *state;
     three_services_alert(w, &recipients[0]);
-    assert_false(shows("This is the cause") || shows("&lt;down&gt;"));
+    assert_false(shows("This is the cause") || shows("Which is"));
     visit(w, "?outage", NULL);
     assert_false(shows("This is the cause"));
     assert_int_equal(visit(w, "", "do=hold&behind=ALT-1&s1=ALT-2&s2=ALT-3"), 403);
