@@ -7,7 +7,7 @@ import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 TABLE = (ROOT / "src/domain/wording/problem_table.inc").read_text()
-PREFIXES = set(re.findall(r'ALERT\("([a-z/]+)"', TABLE))
+PREFIXES = set(re.findall(r'ALERT\("([a-z/-]+)"', TABLE))
 INDEX = (ROOT / "docs/runbooks/README.md").read_text()
 SOURCES = {path: path.read_text() for path in (ROOT / "src/state").rglob("*.[ch]")}
 DEFINE = r'#define (\w+)\s+("[^"]*")'

@@ -139,7 +139,7 @@ await withServer(async (server) => {
   assert.equal(commands.length, 4);
   assert.match(
     commands[0],
-    /^route create \S+ --service db --match 'summary="Backup job <b>late<\/b>"' .* 5m --dry-run$/,
+    /^route create \S+ --service db --match 'source="monitor"' --match 'summary="Backup job <b>late<\/b>"' .* 5m --dry-run$/,
   );
   const wordsOf = (line) => [...line.matchAll(/'(.*?)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
   for (const line of commands) await server.cli('ricardo', ...wordsOf(line));
@@ -183,6 +183,12 @@ await withServer(async (server) => {
     await sees(page, rows);
     await page.goBack();
   }
+
+  step('somebody who cannot change the service is told whom to ask');
+  const outsider = await server.open('monitor', '/reports');
+  await sees(outsider.getByRole('region', { name: 'What to fix first' }), 'or an admin to make this change.');
+  assert.equal(await outsider.getByRole('button', { name: 'Review this change' }).count(), 0);
+  await look(outsider, 'weekly-whom-to-ask');
 
   step('the proposal is a route for that alert, and changes nothing until it is created');
   const routes = async () =>
