@@ -38,6 +38,7 @@
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/alerts/requests.h"
 #include "state/paging/alerts/summons.h"
+#include "state/paging/alerts/team_pages.h"
 #include "state/paging/delivery/call_link.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/condition.h"
@@ -94,6 +95,12 @@
 #include "state/site/stories.h"
 #include "state/site/subscribers.h"
 
+static void pages_are_failing(struct wf_op *op, const char *alert)
+{
+    wf_deserted_unreached(op, alert);
+    wf_team_pages_unreached(op, alert);
+}
+
 static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_ROLES] = wf_roles_fall_due,
     [WF_DUE_ACCESS] = wf_roles_without_access,
@@ -131,7 +138,8 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_CUE] = wf_drill_fall_due,
     [WF_DUE_REDACTION] = wf_redaction_fall_due,
     [WF_DUE_MERGED] = wf_merging_fall_due,
-    [WF_DUE_UNREACHED] = wf_deserted_unreached,
+    [WF_DUE_UNREACHED] = pages_are_failing,
+    [WF_DUE_TEAM_PAGES] = wf_team_pages_fall_due,
     [WF_DUE_SLICE] = wf_slices_fall_due,
     [WF_DUE_OVERRUN] = wf_overrun_fall_due,
     [WF_DUE_HELD] = wf_held_review_fall_due,

@@ -81,6 +81,20 @@ await withServer(async (server) => {
   await inTimeline("Chris O'Connor accepted the responder request");
   assert.match(await server.cli('dana', 'brief', '1'), /Note on ALT-1[^]*declared[^]*Chris O'Connor +Accepted/);
 
+  step('the dialog says who is paged for a team');
+  await server.cli('ricardo', 'team', 'create', 'payments', '--display-name', 'Payments', '--member', 'blake,chris,dana,yuki');
+  await server.cli('ricardo', 'schedule', 'create', 'cards', '--user', 'blake', '--every', 'week', '--start', '2026-01-05T09:00', '--timezone', 'UTC', '--owner', 'team:payments');
+  await click('Add responders');
+  await picker.fill('Payments');
+  await click(/^Payments/, 'option');
+  await sees(page, 'Blake Turner is on call for Payments, and is paged first.');
+  await look(page, 'responders-team');
+  await page.getByLabel('Page every member').check();
+  await sees(page, "Everybody in Payments is paged: Blake Turner, Chris O'Connor and Yuki Mori.");
+  await click('Page responders');
+  await responder(/Blake Turner/);
+  await inTimeline("Dana Novak added Blake Turner, Chris O'Connor and Yuki Mori as responders");
+
   step('the severity and the state are changed in the header');
   await click('Severity: SEV2');
   await click(/^SEV1/);

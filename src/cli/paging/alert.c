@@ -73,6 +73,8 @@ static const char *answer_of(const Wf__PagedPerson *p, bool call)
     case WF__ANSWER__RESOLVE:
         return "resolved";
     default:
+        if (call && p->relieved)
+            return "stood down";
         return p->unreachable ? "CANNOT BE PAGED" : "no response";
     }
 }
@@ -98,7 +100,9 @@ static void put_people(struct wf_cli *cli, const Wf__Alert *a, unsigned indent)
     for (size_t i = 0; i < a->n_people; i++) {
         const Wf__PagedPerson *p = a->people[i];
         char text[200];
-        const char *unsent = p->unreachable ? NULL : why_not_notified(p, text, sizeof text);
+        bool stood_down = p->relieved && !*a->service;
+        const char *unsent =
+            p->unreachable || stood_down ? NULL : why_not_notified(p, text, sizeof text);
         wf_table_clean_cell(&t, p->user);
         put_cell(&t,
                  unsent                                       ? unsent
@@ -217,6 +221,10 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     put_facts(cli, a);
     put_cuts(cli, a->signal, a->redacted);
     put_people(cli, a, 0);
+    for (size_t i = 0; i < a->n_team_pages && !a->resolved_at; i++) {
+        fputs(i == 0 ? "\n" : "", cli->out);
+        wf_cli_line(cli, "{description}", &a->team_pages[i]->base);
+    }
     if (response->descriptor == &wf__get_alert_response__descriptor)
         wf_cli_put_alert_notes(cli, a->id);
     if (response->descriptor == &wf__get_alert_response__descriptor && *a->service)

@@ -105,7 +105,9 @@ static const struct wf_cli_command commands[] = {
      ALERT_CALL("ReassignAlert"),
      .params =
          PARAMS(ALERTS_ARG,
-                ARG("WHO", "targets", LIST, "people, teams, schedules or services, with commas"),
+                ARG("WHO", "targets", LIST,
+                    "people, teams, schedules or services, with commas; a team means whoever is "
+                    "on call for it, and \"all:runtime\" every member"),
                 BULK_FLAGS),
      VIEW("alert", "id"),
      .run = wf_cli_run_alert},
@@ -234,13 +236,14 @@ static const struct wf_cli_command commands[] = {
      .verb = "call",
      .summary = "Add responders by paging them (also: watchfire page WHO WHY)",
      ALERT_CALL("CallPeople"),
-     .params = PARAMS(ARG("WHO", "targets", LIST,
-                          "people, teams, schedules or services, with commas; \"team:runtime\" "
-                          "where names are alike; \"oncall:ic\" is the commander on call"),
-                      ARG("WHY", "why", TEXT, "what you need them for, in one line"),
-                      FLAG("incident", 'i', "incident_id", INCIDENT, "the incident to join"),
-                      FLAG("url", 0, "url", STRING, "where to join (the incident's call link)"),
-                      FILE_FLAG),
+     .params = PARAMS(
+         ARG("WHO", "targets", LIST,
+             "people, teams, schedules or services, with commas; a team means whoever is "
+             "on call for it, and \"all:runtime\" every member; \"team:runtime\" "
+             "where names are alike; \"oncall:ic\" is the commander on call"),
+         ARG("WHY", "why", TEXT, "what you need them for, in one line"),
+         FLAG("incident", 'i', "incident_id", INCIDENT, "the incident to join"),
+         FLAG("url", 0, "url", STRING, "where to join (the incident's call link)"), FILE_FLAG),
      .traits = WF_CLI_IMPLIED,
      VIEW("alert", "id"),
      .next = "see the responses: watchfire alert show {alert.id}",

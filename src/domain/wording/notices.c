@@ -326,6 +326,12 @@ static const struct form notices[] = {
            .heading = "{id} was merged into {other_id}<: {text}>",
            .lead = "<{user:user} merged it. >The response continues in {other_id}.",
            LINK("Open {other_id}", "/i/{other_id}"), .why = RESPONDED),
+#define COVERED "{user:user} accepted for {detail:team}, so you can stand down< from {other_id}>"
+    NOTICE(TEAM_REQUEST_ACCEPTED, "Accepted", .text = COVERED "<: {text}> ({id})",
+           .heading = COVERED, .lead = "<The request was: {text}>",
+           LINK("Open the <{?other_id}incident><{!other_id}request>",
+                "</i/{other_id}><{!other_id}/alerts/{id}>"),
+           .why = "You were paged for the team {detail:team}."),
 #define HANDLED(state) "{id} was " state "< by {user:user}> at {starts_at:clock}"
 #define PAGED_IN_VAIN(state)                                                                       \
     "A server that was cut off paged you without knowing that.< Other alerts of its pages that "   \

@@ -164,7 +164,10 @@ static void put_heading(struct link_page *p)
                           : "The buttons apply to all of them");
         put_reassigned(p);
     } else if (p->you && p->you->relieved) {
-        wf_buf_puts(p->out, "<p><b>It was reassigned.</b></p>\n");
+        wf_buf_puts(p->out,
+                    *a->service
+                        ? "<p><b>It was reassigned.</b></p>\n"
+                        : "<p><b>A teammate has accepted, so you can stand down.</b></p>\n");
     }
 }
 
@@ -186,6 +189,8 @@ static const char *answer_of(const Wf__Alert *a, const Wf__PagedPerson *who)
     static const char *const words[2][5] = {
         {"no response", "acknowledged", "resolved", "escalated", "snoozed"},
         {"no response", "accepted", "closed the request", "declined", "joins later"}};
+    if (who->relieved && !*a->service)
+        return "stood down";
     if (who->unreachable && !who->answer)
         return "cannot be paged";
     if (who->not_notified && !who->not_notified->notified_before)

@@ -6,6 +6,7 @@
 
 #include "base/limits/alerts.h"
 #include "domain/pager/suggested_severity.h"
+#include "domain/wording/team_pages.h"
 #include "proto/post_label.h"
 #include "proto/names.h"
 #include "proto/time.h"
@@ -13,6 +14,7 @@
 #include "state/auth/grants.h"
 #include "state/auth/principal.h"
 #include "state/chat/chat_incident.h"
+#include "state/core/queries/audience.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
@@ -163,6 +165,20 @@ static void loop(struct wf_typed *t)
 
 // --- writing ------------------------------------------------------------------------------------
 
+static void say_who_is_paged(struct wf_typed *t, const Wf__Alert *m)
+{
+    struct wf_state_audience audience;
+    struct wf_audience *to = wf_state_audience_init(&audience, &t->op->s->db, t->op->arena);
+
+    for (size_t i = 0; i < m->n_team_pages; i++)
+        wf_typed_say(t, "%s", wf_describe_team_page(to, m->team_pages[i]));
+    for (size_t i = 0; i < m->n_people; i++) {
+        const Wf__PagedPerson *p = m->people[i];
+        if (p->unreachable || !p->reason || !*p->reason->team)
+            wf_typed_say(t, "%s %s", p->user, p->unreachable ? "CANNOT be reached" : "is paged");
+    }
+}
+
 static void page(struct wf_typed *t)
 {
     Wf__CallPeopleRequest r = WF__CALL_PEOPLE_REQUEST__INIT;
@@ -188,9 +204,7 @@ static void page(struct wf_typed *t)
         return;
     wf_typed_say(t, "%s%s%s: %s", done->alert->id, inc ? " calls to " : "", r.incident_id,
                  done->alert->signal->summary);
-    for (size_t i = 0; i < done->alert->n_people; i++)
-        wf_typed_say(t, "%s %s", done->alert->people[i]->user,
-                     done->alert->people[i]->unreachable ? "CANNOT be reached" : "is paged");
+    say_who_is_paged(t, done->alert);
 }
 
 // Returns the id of the only alert that pages the user now, or NULL after refusing.
@@ -495,7 +509,10 @@ static void carry_out(struct wf_typed *t)
                      wf_arena_cut(t->op->arena, verb, 40));
     for (size_t i = 0; (v = verb_at(t, i)); i++)
         if (v->help)
-            wf_typed_say(t, "%s %s", v->name, v->help);
+            wf_typed_say(t, "%s %s%s", v->name, v->help,
+                         v->run == page && wf_has_schema(t->op, WF_SCHEMA_9)
+                             ? " (a team's on-call first; all:TEAM pages every member)"
+                             : "");
 }
 
 // A form that was not accepted stays open, and may be submitted again as it is.

@@ -58,6 +58,20 @@ static const char *quote(struct wf_arena *a, const char *text)
 
 // --- triggers and responses ----------------------------------------------------------------------
 
+// False for somebody who has only responded, and for the rest of a team, which was paged later.
+static bool was_added(const Wf__Alert *request, const Wf__PagedPerson *p)
+{
+    bool as_member = p->reason && p->reason->kind == WF__PAGE_REASON_KIND__TEAM_MEMBER;
+
+    for (size_t i = 0; as_member && i < request->n_team_pages; i++) {
+        const Wf__TeamPage *team = request->team_pages[i];
+        if (team->scope == WF__TEAM_PAGE_SCOPE__ESCALATED &&
+            strcmp(team->team, p->reason->team) == 0)
+            return strcmp(team->users[0], p->user) == 0;
+    }
+    return p->paged_at != NULL;
+}
+
 // Returns "Ada, Sam and Tia", or "Ada, … and 3 more".
 static const char *names_of(struct lines *l, const Wf__Alert *request, size_t *n)
 {
@@ -65,9 +79,9 @@ static const char *names_of(struct lines *l, const Wf__Alert *request, size_t *n
     size_t shown = 0;
 
     for (size_t i = *n = 0; i < request->n_people; i++)
-        *n += request->people[i]->paged_at != NULL;
+        *n += was_added(request, request->people[i]);
     for (size_t i = 0; i < request->n_people && shown < NAMES_SHOWN; i++) {
-        if (!request->people[i]->paged_at)
+        if (!was_added(request, request->people[i]))
             continue;
         const char *between = ++shown == *n ? " and " : ", ";
         names = wf_arena_printf(l->a, "%s%s%s", names, shown > 1 ? between : "",

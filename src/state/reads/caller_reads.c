@@ -25,7 +25,8 @@ bool wf_state_depends_on_caller(struct wf_state_reader *r, const struct wf_princ
                                 const ProtobufCMessage *request)
 {
     if (request->descriptor == &wf__get_redactable_text_request__descriptor ||
-        request->descriptor == &wf__preview_redaction_request__descriptor)
+        request->descriptor == &wf__preview_redaction_request__descriptor ||
+        request->descriptor == &wf__preview_team_pages_request__descriptor)
         return true;
     if (reads_events(request))
         return !who || wf_reads_part_of_log(who);

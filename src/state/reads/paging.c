@@ -22,6 +22,7 @@
 #include "state/oncall/shifts.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/commanders.h"
+#include "state/paging/alerts/request_title.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/devices.h"
@@ -171,8 +172,10 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
         p->number = p->alias;
     struct wf_audience *to = wf_state_audience_init(&audience, db, a);
     to->medium = wf_medium_of(p);
-    if (d->alert)
+    if (d->alert) {
         describe_own_alert(db, to, d->alert);
+        wf_request_name_incident(db, a, d->alert, !p->post);
+    }
     wf_chat_complete(db, a, d);
     d->stored_text = p->text;
     const Wf__PagedPerson *who =

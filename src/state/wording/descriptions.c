@@ -5,11 +5,13 @@
 #include <sys/param.h>
 
 #include "base/limits/delivery.h"
+#include "domain/wording/team_pages.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/core/queries/audience.h"
 #include "state/core/events/events.h"
 #include "state/core/queries/reader.h"
+#include "state/paging/alerts/request_title.h"
 #include "state/paging/delivery/not_notified.h"
 #include "domain/wording/alerts.h"
 #include "domain/wording/consequences.h"
@@ -89,6 +91,8 @@ static bool describe_own(struct walk *w, ProtobufCMessage *m)
         describe_timeline_line(w, (Wf__TimelineLine *)m);
     else if (type == &wf__paged_person__descriptor)
         describe_person(w, (Wf__PagedPerson *)m);
+    else if (type == &wf__team_page__descriptor)
+        ((Wf__TeamPage *)m)->description = wf_describe_team_page(w->to, (Wf__TeamPage *)m);
     else if (type == &wf__contact__descriptor)
         contact->last_result_description = wf_describe_delivery(w->to, contact->last_result);
     else if (type == &wf__risk__descriptor)
@@ -151,8 +155,10 @@ static void rank_by_night(struct walk *w, Wf__ListCoverCandidatesResponse *r)
 // NOLINTNEXTLINE(misc-no-recursion): the API's messages do not contain themselves
 static void describe(struct walk *w, ProtobufCMessage *m)
 {
-    if (m->descriptor == &wf__alert__descriptor)
+    if (m->descriptor == &wf__alert__descriptor) {
         wf_describe_alert(w->to, (Wf__Alert *)m);
+        wf_request_name_incident(w->archive.db, w->to->arena, (Wf__Alert *)m, true);
+    }
     if (m->descriptor == &wf__postmortem__descriptor)
         wf_timeline_sort(((Wf__Postmortem *)m)->timeline, ((Wf__Postmortem *)m)->n_timeline);
     if (m->descriptor == &wf__get_brief_response__descriptor)

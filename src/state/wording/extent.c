@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A page can have 20,000 alerts, and the rarest of them may matter most. So each one is read, but only
 // as far as its problem, without unpacking it.
+#include "state/paging/alerts/request_title.h"
 #include "state/wording/extent.h"
 
 #include <glib.h>
@@ -158,9 +159,11 @@ static Wf__Alert *read_described(const struct survey *s, int64_t number)
 {
     Wf__Alert *m = wf_alert_read(s->db, s->a, number);
 
-    if (m && m->signal)
-        wf_describe_alert(s->to, m);
-    return m && m->signal ? m : NULL;
+    if (!m || !m->signal)
+        return NULL;
+    wf_describe_alert(s->to, m);
+    wf_request_name_incident(s->db, s->a, m, false);
+    return m;
 }
 
 // --- several alerts -----------------------------------------------------------------------------

@@ -205,8 +205,9 @@ static void every_kind_of_notice_is_worded_from_its_facts(void **state)
         int kind = kinds->values[i].value;
         bool answer = kind >= WF__NOTICE_KIND__REQUEST_ACCEPTED &&
                       kind <= WF__NOTICE_KIND__COMMANDER_DECLARED;
-        bool ending =
-            kind == WF__NOTICE_KIND__INCIDENT_RESOLVED || kind == WF__NOTICE_KIND__INCIDENT_MERGED;
+        bool ending = kind == WF__NOTICE_KIND__INCIDENT_RESOLVED ||
+                      kind == WF__NOTICE_KIND__INCIDENT_MERGED ||
+                      kind == WF__NOTICE_KIND__TEAM_REQUEST_ACCEPTED;
         facts.other_id = answer || ending ? "INC-2" : "x-1"; // otherwise it is a schedule
         const char *text = from_facts(kind, &facts);
         bool only_email =

@@ -177,7 +177,7 @@ static void people_are_called_by_hand(void **state)
     refused(&rig.w, "AMBIGUOUS_NAME", "team:web or service:web");
     ask("ada", "call_people", "'targets':['chris'],'why':'help'");
     refused(&rig.w, "NOBODY_TO_PAGE", "");
-    ok("ada", "call_people", "'targets':['team:web'],'why':'help'");
+    ok("ada", "call_people", "'targets':['sam','tia','team:web'],'why':'help'");
     act("sam", "acknowledge", 1);
     until(200);
     act("tia", "escalate", 1);

@@ -40,7 +40,8 @@ const struct wf_cli_group wf_cli_groups[] = {
                   "resolve --service db --search disk -y\n"
                   "resolve 42", "alerts"},
         {"ack", "42", "acknowledge"},
-        {"page", "ada 'Need help with the database'", NULL},
+        {"page", "ada 'Need help with the database'\n"
+                 "all:db 'The primary is gone' --incident INC-1", NULL},
         {"silence", "create deploy --service web --until 30m\n"
                     "create patches --service web --monthly 'second tuesday' --hours 22:00-02:00 --timezone UTC", "silences"},
     ),

@@ -17,6 +17,7 @@
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/alerts/quiet.h"
+#include "state/paging/alerts/team_pages.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/ingest/episodes.h"
 #include "state/paging/rules/cause_tables.h"
@@ -211,24 +212,35 @@ static void choose_for_service(struct wf_op *op, const char *name, struct wf_cho
     c->lacks = wf_arena_printf(op->arena, "the service %s pages nobody", name);
 }
 
-static void choose(struct wf_op *op, const char *target, struct wf_chosen *c)
+// From schema 9, a team only goes into `teams`. Before, it meant all its members.
+static void choose(struct wf_op *op, const char *target, struct wf_team_targets *teams,
+                   struct wf_chosen *c)
 {
+    static const char all[] = "all:";
     Wf__PolicyStep step = WF__POLICY_STEP__INIT;
-    int kind = kind_of(op, &target);
+    bool has_team_pages = wf_has_schema(op, WF_SCHEMA_9);
 
+    if (has_team_pages && strncmp(target, all, strlen(all)) == 0) {
+        if (wf_need_thing(op, &wf_kind_team, "targets", target + strlen(all)))
+            wf_team_targets_add(teams, target + strlen(all), true);
+        return;
+    }
+    int kind = kind_of(op, &target);
     step.users = step.teams = step.schedules = &target;
     step.n_users = kind == USER;
     step.n_teams = kind == TEAM;
     step.n_schedules = kind == SCHEDULE;
     if (kind == SERVICE)
         choose_for_service(op, target, c);
+    else if (kind == TEAM && has_team_pages)
+        wf_team_targets_add(teams, target, false);
     else
         wf_step_people(&op->s->db, op->arena, &step, op->time, c);
 }
 
-// Adds the people of a request's targets.
-static void choose_all(struct wf_op *op, const char **targets, size_t n, bool reassigns,
-                       struct wf_chosen *c)
+// Lists the teams among a request's targets, and adds the people of the other targets.
+static void choose_all(struct wf_op *op, const char **targets, size_t n,
+                       struct wf_team_targets *teams, struct wf_chosen *c)
 {
     if (!wf_need_range(op, "targets", n, 1, WF_TARGETS_MAX) ||
         !wf_need_names(op, "targets", targets, n))
@@ -237,7 +249,12 @@ static void choose_all(struct wf_op *op, const char **targets, size_t n, bool re
         if (strcmp(targets[i], "oncall:ic") == 0)
             wf_commanders_at(&op->s->db, op->arena, op->time, c);
         else
-            choose(op, targets[i], c);
+            choose(op, targets[i], teams, c);
+}
+
+// Adds the caller to each person's reason.
+static void name_caller(struct wf_op *op, bool reassigns, struct wf_chosen *c)
+{
     for (size_t i = 0; i < c->n; i++) {
         Wf__PageReason *why = wf_page_reason_copy(op->arena, c->why[i]);
         *(reassigns ? &why->reassigned_by : &why->requested_by) = op->actor->name;
@@ -259,17 +276,23 @@ bool wf_need_somebody(struct wf_op *op, const struct wf_chosen *c, Wf__Urgency u
 
 void wf_people_call(struct wf_op *op, const Wf__CallPeopleRequest *r)
 {
-    struct wf_muster_call call = {
-        .by = op->actor, .whose = op->actor->name, .summary = r->why, .url = r->url};
+    struct wf_team_targets teams = {0};
+    struct wf_muster_call call = {.by = op->actor,
+                                  .whose = op->actor->name,
+                                  .summary = r->why,
+                                  .url = r->url,
+                                  .teams = &teams};
     struct wf_chosen c = {0};
 
     wf_need_line(op, "why", r->why, 1, WF_SUMMARY_MAX);
     wf_need_url(op, "url", r->url, 0);
-    choose_all(op, r->targets, r->n_targets, false, &c);
-    if (!wf_fits(op) ||
-        (names_incident(op, r->incident_id) &&
-         !(call.incident = wf_incident_load(op, r->incident_id))) ||
-        !op->s->hooks->drill_choose(op, call.incident, &c) ||
+    choose_all(op, r->targets, r->n_targets, &teams, &c);
+    if (!wf_fits(op) || (names_incident(op, r->incident_id) &&
+                         !(call.incident = wf_incident_load(op, r->incident_id))))
+        return;
+    wf_team_targets_choose(op, &teams, call.incident, WF__URGENCY__HIGH, &c);
+    name_caller(op, false, &c);
+    if (!op->s->hooks->drill_choose(op, call.incident, &c) ||
         !wf_need_alert_room(op, wf_arena_printf(op->arena, "@%s", call.whose), 1) ||
         !wf_need_somebody(op, &c, WF__URGENCY__HIGH))
         return;
@@ -280,14 +303,19 @@ void wf_people_call(struct wf_op *op, const Wf__CallPeopleRequest *r)
 
 void wf_alert_reassign(struct wf_op *op, const Wf__ReassignAlertRequest *r)
 {
+    struct wf_team_targets teams = {0};
     struct wf_chosen c = {0};
     struct wf_alert a;
 
-    choose_all(op, r->targets, r->n_targets, true, &c);
+    choose_all(op, r->targets, r->n_targets, &teams, &c);
     if (!wf_fits(op) || !wf_need_live_alert(op, r->alert_id, &a) ||
-        !wf_need_unrestricted(op, &a, op->actor, "reassign") ||
-        !wf_need_somebody(op, &c, a.m->urgency))
+        !wf_need_unrestricted(op, &a, op->actor, "reassign"))
         return;
+    wf_team_targets_choose(op, &teams, NULL, a.m->urgency, &c);
+    name_caller(op, true, &c);
+    if (!wf_need_somebody(op, &c, a.m->urgency))
+        return;
+    wf_team_pages_begin(op, a.m, &teams);
     wf_alert_give(op, &a, &c);
     wf_quiet_put(op, &a, op->actor, NULL);
     WF_ANSWER(op, Wf__ReassignAlertResponse, wf__reassign_alert_response__init)->alert = a.m;

@@ -21,6 +21,7 @@
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/person_state.h"
 #include "state/paging/alerts/quiet.h"
+#include "state/paging/alerts/team_pages.h"
 #include "state/paging/delivery/not_notified.h"
 #include "state/paging/rules/restriction.h"
 
@@ -83,6 +84,8 @@ Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,
         enlist(op, &a);
         wf_activity_note(op, wf_incident_number(call->incident->id), call->by);
     }
+    if (call->teams)
+        wf_team_pages_begin(op, a.m, call->teams);
     wf_alert_call(op, &a, call->by, c);
     op->work++;
     return a.m;
@@ -314,8 +317,8 @@ static void add_called(struct wf_db *db, struct wf_arena *a, Wf__Alert *call,
         size_t k = 0;
         while (k < b->n_called && strcmp(b->called[k]->user, p->user) != 0)
             k++;
-        // Nobody waits for an answer to a call that has ended.
-        if (k < b->n_called || p->answer == WF__ANSWER__RESOLVE ||
+        // Nobody waits for an answer to a call that has ended, or for somebody who was stood down.
+        if (k < b->n_called || p->answer == WF__ANSWER__RESOLVE || p->relieved ||
             (call->resolved_at && !p->answer))
             continue;
         p->why = why;

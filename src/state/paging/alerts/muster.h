@@ -13,17 +13,20 @@
 #include "state/core/facts.h"
 #include "state/paging/alerts/escalation.h"
 
+struct wf_team_targets;
+
 // A call to make.
 struct wf_muster_call {
     const Wf__Actor *by;
     const char *whose; // a user or a thing: its calls are counted and bundled together
     const char *summary;
-    Wf__AlertKind kind;            // UNSPECIFIED: RESPONDER_REQUEST
-    const Wf__MessageFacts *facts; // for its title in domain/wording/alerts.c; may be NULL
-    const char *url;               // NULL or "": the incident's
-    const Wf__Incident *incident;  // may be NULL
-    bool low;                      // of low urgency
-    wf_unix_ms escalates_at;       // to the next commander; 0: never
+    Wf__AlertKind kind;                  // UNSPECIFIED: RESPONDER_REQUEST
+    const Wf__MessageFacts *facts;       // for its title in domain/wording/alerts.c; may be NULL
+    const char *url;                     // NULL or "": the incident's
+    const Wf__Incident *incident;        // may be NULL
+    bool low;                            // of low urgency
+    wf_unix_ms escalates_at;             // to the next commander; 0: never
+    const struct wf_team_targets *teams; // the teams among its people; may be NULL
 };
 // Pages these people, and returns the call.
 Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,

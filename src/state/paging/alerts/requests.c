@@ -15,6 +15,7 @@
 #include "state/incident/roles.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/command_handover.h"
+#include "state/paging/alerts/team_pages.h"
 #include "state/paging/delivery/notices.h"
 
 enum {
@@ -32,10 +33,10 @@ static void tell(struct wf_op *op, const char *asker, Wf__NoticeKind outcome,
 
 // --- commanders and responders ------------------------------------------------------------------
 
-// True if the request still wants the person's answer. One commander is enough.
+// True if the request still wants the person's answer. One commander is enough, and one member of a team.
 static bool is_awaited(const Wf__Alert *m, const Wf__PagedPerson *p)
 {
-    return p->paged_at && (!p->answer || p->answer == WF__ANSWER__RESOLVE) &&
+    return p->paged_at && !p->relieved && (!p->answer || p->answer == WF__ANSWER__RESOLVE) &&
            !(m->for_commander && *m->acknowledged_by);
 }
 
@@ -129,6 +130,9 @@ static wf_unix_ms report_news(struct wf_op *op, const Wf__Alert *m)
 void wf_request_fall_due(struct wf_op *op, const char *id)
 {
     struct wf_db *db = &op->s->db;
+
+    // The teams go first, so that the report says who is being asked now.
+    wf_team_pages_fall_due(op, wf_due_id(op, wf_alert_number(id)));
     const Wf__Alert *m = wf_alert_read(db, op->arena, wf_alert_number(id));
     int64_t since = op->time - wf_mark(db, WF_MARK_REQUEST, id, "");
 
@@ -194,10 +198,16 @@ void wf_request_back_out(struct wf_op *op, Wf__Alert *request, const char *user)
 
 // --- events -------------------------------------------------------------------------------------
 
-// Declining a request is no work in its incident.
-static bool is_work(const Wf__PagerRecord *r)
+static void follow_alert_event(struct wf_op *op, const Wf__Event *e)
 {
-    return *r->alert_id && (*r->service || r->action != WF__PAGER_ACTION__DECLINED);
+    const Wf__Alert *m = wf_alert_read(&op->s->db, op->arena, wf_alert_number(e->pager->alert_id));
+
+    if (!m)
+        return;
+    wf_team_pages_look(op, m);
+    if (*m->service ||
+        e->pager->action != WF__PAGER_ACTION__DECLINED) // declining to join is no work
+        wf_activity_note(op, wf_incident_number(m->incident_id), e->actor);
 }
 
 void wf_requests_follow_event(struct wf_op *op, uint64_t incident, const Wf__Event *e)
@@ -205,15 +215,10 @@ void wf_requests_follow_event(struct wf_op *op, uint64_t incident, const Wf__Eve
     if (e->actor->kind != WF__ACTOR_KIND__USER || !wf_has_schema(op, WF_SCHEMA_9))
         return;
     struct wf_arena_mark mark = wf_arena_here(op->arena);
-    const Wf__Alert *m =
-        e->what_case == WF__EVENT__WHAT_PAGER && is_work(e->pager)
-            ? wf_alert_read(&op->s->db, op->arena, wf_alert_number(e->pager->alert_id))
-            : NULL;
-
     if (incident != 0)
         wf_activity_note_event(op, incident, e);
-    else if (m)
-        wf_activity_note(op, wf_incident_number(m->incident_id), e->actor);
+    else if (e->what_case == WF__EVENT__WHAT_PAGER && *e->pager->alert_id)
+        follow_alert_event(op, e);
     wf_arena_back(op->arena, mark);
 }
 

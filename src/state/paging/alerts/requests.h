@@ -17,7 +17,8 @@ void wf_request_report_now(struct wf_op *op, const Wf__Alert *m);
 // had accepted, the request continues as if they had not, and Watchfire withdraws its offer of command.
 void wf_request_back_out(struct wf_op *op, Wf__Alert *request, const char *user);
 
-// Call for each new event. incident is its incident's number, or 0. Notes who is working in which incident.
+// Call for each new event. incident is its incident's number, or 0. Notes who is working in which incident, and
+// has the teams of an alert follow what people do with it.
 void wf_requests_follow_event(struct wf_op *op, uint64_t incident, const Wf__Event *e);
 
 // Call before the incident is stored. Reports on the offers that it no longer has.

@@ -7,6 +7,11 @@
 //
 // Each cause makes one call, which ends with the cause. An answer to the call settles nothing: nobody
 // gets or keeps a role by a key on a phone. Who has no contact for urgent pages is not called.
+//
+// From schema 9, a call of low urgency comes first for somebody who is active (state/incident/activity.h):
+// - An offer pages after two minutes without a response, or after half its time if that is sooner. It pages at once
+//   if the person has no contact method for low urgency.
+// - A sitrep pages once the commander is no longer active. Their next action ends that page.
 #ifndef WF_STATE_SUMMONS_H
 #define WF_STATE_SUMMONS_H
 

@@ -44,6 +44,12 @@ static bool is_among(const char *name, const char *const *names, size_t n)
     return false;
 }
 
+bool wf_is_team_member(const Wf__Team *team, const char *user)
+{
+    return team && (is_among(user, team->members, team->n_members) ||
+                    is_among(user, team->synced_members, team->n_synced_members));
+}
+
 bool wf_team_page_has(const Wf__TeamPage *page, const char *user)
 {
     return is_among(user, page->users, page->n_users);
@@ -158,7 +164,7 @@ static void add_on_call(const struct wf_team_question *q, const struct rotation 
 
     for (size_t i = 0; i < n; i++) {
         const char *user = wf_arena_text(q->arena, users[i]);
-        if (may_page(q, user) && (r->owned || wf_team_has(q->db, q->team->name, user)) &&
+        if (may_page(q, user) && (r->owned || wf_is_team_member(q->team, user)) &&
             wf_contacts_reach(q->db, q->arena, user, q->urgency))
             wf_choose(
                 q->arena, people, &user, 1,

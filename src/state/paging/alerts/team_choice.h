@@ -30,6 +30,8 @@ Wf__TeamPage *wf_team_choose(const struct wf_team_question *q, struct wf_chosen 
 // Adds the members other than the caller to an empty `people`.
 void wf_team_choose_members(const struct wf_team_question *q, struct wf_chosen *people);
 
+// True if the user is a member. Owning the team is not enough, because whoever creates a team owns it. team may be NULL.
+bool wf_is_team_member(const Wf__Team *team, const char *user);
 // True if the user is paged for the team.
 bool wf_team_page_has(const Wf__TeamPage *page, const char *user);
 

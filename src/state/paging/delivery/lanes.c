@@ -14,6 +14,9 @@ const char *wf_lane_or_owner(const struct wf_op *op, const struct wf_alert *a)
     if (m->signal->test)
         return WF_LANE_TESTS;
     // A page of low urgency must not make the lane's urgent ones wait.
+    if (m->kind == WF__ALERT_KIND__HANDOFF && m->urgency == WF__URGENCY__LOW &&
+        wf_has_schema(op, WF_SCHEMA_9))
+        return a->owner;
     return m->kind == WF__ALERT_KIND__HANDOFF || m->kind == WF__ALERT_KIND__TAKEOVER ||
                    (m->kind == WF__ALERT_KIND__COMMAND_CHANGE && m->urgency != WF__URGENCY__LOW)
                ? WF_LANE_OFFERS

@@ -56,7 +56,7 @@ static void add_role_holders(struct wf_op *op, const char *ended, const Wf__Inci
 // A request names its people. An alert's policy may page many who never look at the incident.
 static bool is_responder(const Wf__Alert *m, const Wf__PagedPerson *p)
 {
-    if (p->answer == WF__ANSWER__ESCALATE)
+    if (p->answer == WF__ANSWER__ESCALATE || (!*m->service && p->relieved))
         return false;
     return p->answer != WF__ANSWER__UNSPECIFIED || (!*m->service && p->paged_at);
 }

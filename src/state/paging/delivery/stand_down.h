@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Tells the responders of an incident that it is resolved or merged. From schema 8.
 //
-// - A responder has held a role, was asked to join or offered a role and has not declined, or has acknowledged
-//   one of the incident's alerts. The responders of a duplicate also belong to the incident that was kept.
+// - A responder has held a role, was asked to join or offered a role and has neither declined nor been stood down,
+//   or has acknowledged one of the incident's alerts. The responders of a duplicate also belong to the incident that was kept.
 // - Each gets one notice through wf_quiet_contact(), except the person who ended the incident.
 // - The notice has no title if the incident is quiet or private.
 #ifndef WF_STATE_PAGING_DELIVERY_STAND_DOWN_H
@@ -10,10 +10,11 @@
 
 #include "state/core/machine.h"
 
-// True for these notices, and for those of state/paging/spool/needless_pages.h.
+// True for these notices, and for those of state/paging/spool/needless_pages.h and state/paging/alerts/team_pages.h.
 static inline bool wf_is_stand_down(Wf__NoticeKind kind)
 {
     return kind == WF__NOTICE_KIND__INCIDENT_RESOLVED || kind == WF__NOTICE_KIND__INCIDENT_MERGED ||
+           kind == WF__NOTICE_KIND__TEAM_REQUEST_ACCEPTED ||
            kind == WF__NOTICE_KIND__ALERT_ALREADY_RESOLVED ||
            kind == WF__NOTICE_KIND__ALERT_ALREADY_ACKNOWLEDGED;
 }

@@ -129,6 +129,7 @@ bool wf_alone_settles(int due_kind)
     case WF_DUE_SPENT:
     case WF_DUE_MERGED:
     case WF_DUE_UNREACHED:
+    case WF_DUE_TEAM_PAGES:
     case WF_DUE_DESERTED:
     case WF_DUE_OVERRUN:
     case WF_DUE_HELD:

@@ -9,6 +9,7 @@
   import Dialog from '../../parts/Dialog.svelte';
   import { alerts, DURATIONS, headlineOf } from './alerts';
   import type { Change } from './bulk';
+  import TeamPages from './TeamPages.svelte';
 
   interface Props {
     action: BulkAction;
@@ -39,7 +40,8 @@
     until = $state(toField(morning(0) > clock() ? morning(0) : morning(1)));
   let service = $state<string[]>([]);
   let kind = $state<keyof typeof sources>('user'),
-    names = $state<string[]>([]);
+    names = $state<string[]>([]),
+    everybody = $state(false);
   let into = $state(
     untrack(() =>
       ids.length > 1
@@ -55,7 +57,7 @@
       action,
       noAction,
       duration: wire(snooze === 'until' ? fromField(until) - clock() + 999 : snooze),
-      targets: names.map((name) => `${kind}:${name}`),
+      targets: names.map((name) => `${kind === 'team' && everybody ? 'all' : kind}:${name}`),
       into: action === BulkAction.MERGE ? into[0] : '',
       service: service[0],
     });
@@ -110,6 +112,7 @@
           aria-label="Reassign to"
         />{/key}
       <small>They are paged now. If nobody acknowledges within 5 minutes, the escalation continues.</small>
+      <TeamPages teams={kind === 'team' ? names : []} bind:everybody />
     </div>
   {:else if action === BulkAction.MOVE}
     <div class="field roomy">

@@ -44,6 +44,7 @@
 
   function responseOf(person: PagedPerson) {
     const { answer, unreachable, relieved, notNotified } = person;
+    if (relieved && !alert.service) return 'Stood down';
     if (!answer && unreachable) return notNotified ? `Cannot be paged: ${notNotified.description}` : 'Cannot be paged';
     return !answer && relieved ? 'Reassigned' : notNotifiedText(person) || responses[answer];
   }
@@ -77,6 +78,12 @@
           <small>{plainReason(person.whyDescription)}</small>
         </div>
       {/each}
+    </dd>
+  {/if}
+  {#if alert.teamPages.length && !alert.resolvedAt}
+    <dt>Teams</dt>
+    <dd>
+      {#each alert.teamPages as { team, description } (team)}<div>{description}</div>{/each}
     </dd>
   {/if}
   <dt>{isRequest(alert) ? 'Requested' : 'Triggered'}</dt>

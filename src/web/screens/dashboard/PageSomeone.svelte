@@ -8,15 +8,18 @@
   import Dialog from '../../parts/Dialog.svelte';
   import Segments from '../../parts/Segments.svelte';
   import { go } from '../../shell/router.svelte';
+  import TeamPages from '../alerts/TeamPages.svelte';
 
   const { onclose }: { onclose: () => void } = $props();
   const id = $props.id();
   let kind = $state('user'),
     names = $state<string[]>([]),
+    everybody = $state(false),
     why = $state('');
 
   async function submit() {
-    const { alert } = await client(AlertService).callPeople({ targets: names.map((name) => `${kind}:${name}`), why });
+    const prefix = kind === 'team' && everybody ? 'all' : kind;
+    const { alert } = await client(AlertService).callPeople({ targets: names.map((name) => `${prefix}:${name}`), why });
     go(`/alerts/${numberOf(alert!.id)}`);
   }
 </script>
@@ -39,4 +42,5 @@
       />{/key}
   </div>
   <label>Message <input required dir="auto" bind:value={why} /></label>
+  <TeamPages teams={kind === 'team' ? names : []} bind:everybody />
 </Dialog>

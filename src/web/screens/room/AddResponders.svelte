@@ -16,6 +16,7 @@
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { me, nameOf, people } from '../../shell/who.svelte';
+  import TeamPages from '../alerts/TeamPages.svelte';
   import { accounts } from '../people/accounts';
   import { responders } from './questions';
   import type { Responder } from './roster';
@@ -23,6 +24,7 @@
   const { incident, roster, onclose }: { incident: Incident; roster: Responder[]; onclose: () => void } = $props();
   const id = $props.id();
   let values = $state.raw<string[]>([]),
+    everybody = $state(false),
     why = $state(untrack(() => incident.title));
 
   // The picker also searches the values, so they name their kind by a sign instead of a word.
@@ -33,7 +35,10 @@
     '#': 'service:',
     '!': 'oncall:',
   };
-  const targetOf = (value: string) => (KINDS[value[0]] ? KINDS[value[0]] + value.slice(1) : value);
+  function targetOf(value: string) {
+    const prefix = everybody && value[0] === '+' ? 'all:' : KINDS[value[0]];
+    return prefix ? prefix + value.slice(1) : value;
+  }
   const known: Record<string, Option> = {};
   const labelOf = (value: string) => known[value]?.displayName ?? value;
 
@@ -110,7 +115,7 @@
       ...responders()
         .filter(([user, name]) => user !== me.name && matches(`${user} ${name}`, search.replaceAll('"', '')))
         .map(([user, displayName]) => ({ name: `@${user}`, displayName, note: aboutPerson(user, onDuty.has(user)) })),
-      ...of(0, '+', () => 'Team · all its members'),
+      ...of(0, '+', () => 'Team'),
       ...of(1, '~', aboutSchedule),
       ...of(2, '#', () => 'Service · whoever it pages first'),
       { name: '!ic', displayName: 'Incident commander on call', note: 'Commander rotation' },
@@ -127,6 +132,7 @@
   }
 
   const chosenPeople = $derived(values.filter((value) => value[0] === '@').map((value) => value.slice(1)));
+  const chosenTeams = $derived(values.filter((value) => value[0] === '+').map((value) => value.slice(1)));
   const unreachable = $state<Record<string, boolean>>({});
   $effect(() => {
     for (const user of chosenPeople)
@@ -142,7 +148,7 @@
 </script>
 
 <Dialog title="Add responders" {verb} {submit} {onclose}>
-  <p class="dim">Watchfire pages them until they accept or decline.</p>
+  <p class="dim">Watchfire pages them until they accept or decline. One member accepts for a team.</p>
   {#if isPrivate(incident) && $link.state === 'no quorum'}<p class="notice warn">
       The page says only “Private incident”. Until the quorum is back, nobody can read your message, and new responders
       cannot read the incident. Phone them too.
@@ -162,6 +168,7 @@
     />
   </div>
   <label>Message <input required dir="auto" bind:value={why} /></label>
+  <TeamPages teams={chosenTeams} drill={incident.drill} bind:everybody />
   {#each chosenPeople as user (user)}
     {const time = $derived(localTime(user))}
     {const until = $derived(awayUntil(user))}

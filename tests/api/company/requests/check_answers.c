@@ -192,13 +192,16 @@ static void see_person(const Wf__Alert *m, const Wf__PagedPerson *p, const char 
     const char *asker = m->signal->source, *outcome = outcomes[answer];
     int64_t deadline = p->paged_at ? time_of(p->paged_at) + ANSWER_WITHIN : NEVER;
     int64_t waited_until = outcome ? time_of(p->answered_at) : seen.now;
-    // One commander is enough. A request ends with its alert or incident.
-    bool moot = m->resolved_at || (m->for_commander && *m->acknowledged_by);
+    // One commander is enough, and one member of a team. A request ends with its alert or incident.
+    bool spared = p->relieved || (m->for_commander && *m->acknowledged_by);
+    bool moot = m->resolved_at || spared;
     const struct news *last = g_hash_table_lookup(g.latest, text_of("%s %s", m->id, p->user));
 
     if (waited_until >= deadline && !last)
         add_news(m->id, asker, p->user, " did not answer ", subject, deadline);
     struct news *known = g_hash_table_lookup(g.latest, text_of("%s %s", m->id, p->user));
+    if (known && p->relieved)
+        known->owed = false;
     if (outcome)
         add_news(m->id, asker, p->user, outcome, subject, time_of(p->answered_at));
     else if (known && m->resolved_at &&
@@ -207,7 +210,7 @@ static void see_person(const Wf__Alert *m, const Wf__PagedPerson *p, const char 
             ->owed = false;
     else if (known && moot)
         known->owed = false;
-    else if (m->resolved_at && p->paged_at && !(m->for_commander && *m->acknowledged_by))
+    else if (m->resolved_at && p->paged_at && !spared)
         add_news(m->id, asker, p->user, " had not accepted ", subject, time_of(m->resolved_at))
             ->owed &=
             !g_str_equal(m->resolved_by, asker) && !g_str_equal(m->resolved_by, "watchfire");

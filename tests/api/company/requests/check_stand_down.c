@@ -95,7 +95,7 @@ void stand_down_see_alert(const Wf__Alert *m)
         return;
     EACH (p, m, people)
         note_part(m->incident_id, p->user, m->id,
-                  is_request ? p->paged_at && p->answer != WF__ANSWER__ESCALATE
+                  is_request ? p->paged_at && p->answer != WF__ANSWER__ESCALATE && !p->relieved
                              : *m->service && p->answer == WF__ANSWER__ACKNOWLEDGE);
 }
 

@@ -61,6 +61,15 @@ static void add_contacts(const char *user)
     }
 }
 
+static void add_teams(void)
+{
+    for (const struct drawn_team *t = drawn_teams; t < drawn_teams + DRAWN_TEAMS; t++) {
+        g_autofree char *members = g_strjoinv("','", (char **)t->members);
+        TELL("ricardo calls TeamService/CreateTeam {'team':{'name':'%s','members':['%s']}}",
+             t->name, members);
+    }
+}
+
 static void add_company(void)
 {
     add_providers();
@@ -74,7 +83,9 @@ static void add_company(void)
          "'commanders':true,'layers':[{'users':[%s],'unit':'TURN_UNIT_WEEK',"
          "'firstHandover':'2027-02-22T09:00'}]}}",
          one_of("'di'|'di','cy'|'cy','di','ricardo'"));
+    add_teams();
     TELL("ricardo calls ScheduleService/CreateSchedule {'schedule':{'name':'ops','timeZone':'%s',"
+         "'ownerTeam':'core',"
          "'layers':[{'users':['bo','cy','di'],'unit':'TURN_UNIT_DAY',"
          "'firstHandover':'2027-02-22T09:00'%s}]}}",
          one_of("UTC|Asia/Kolkata|America/New_York"),
@@ -150,7 +161,41 @@ static void add_responders(void)
     }
 }
 
+static void page_teams(void)
+{
+    const char *by = some_user(), *label = new_call(by, other_than(by));
+
+    TELL(
+        "%s=%s calls AlertService/CallPeople {'why':'%s','targets':[%s]%s}", label, by, label,
+        one_of("'team:core'|'team:core'|'team:core'|'all:core'|'team:crew'|'team:core','team:crew'|"
+               "'team:core','cy'"),
+        generator.incidents > 0 && below(2)
+            ? drawn_text(",'incidentId':'$i%d'", generator.incidents)
+            : "");
+    for (int steps = below(5); steps > 0; steps--) {
+        pass(below(3) ? 1 + below(90) : 280 + below(120));
+        answer_call();
+    }
+}
+
 // --- roles ---
+
+static void write_note(const char *user)
+{
+    TELL("%s calls IncidentService/AddNote {'incidentId':'$i%d','text':'Looking'}", user,
+         generator.incidents);
+}
+
+// The commander works past the time of the first sitrep, and then stops.
+static void work_without_sitrep(void)
+{
+    declare(some_user(), "'title':'Outage'");
+    for (int notes = below(5); notes > 0; notes--) {
+        pass(900 + below(1200));
+        write_note(drawn.commander);
+    }
+    pass(1500 + below(2500));
+}
 
 static void offer_role(void)
 {
@@ -159,6 +204,8 @@ static void offer_role(void)
     const char *by = drawn.commander, *to = other_than(by);
     const char *role = drawn_text("'incidentId':'$i%d','role':'INCIDENT_ROLE_%s'",
                                   generator.incidents, one_of("COMMANDER|SCRIBE|COMMUNICATIONS"));
+    if (below(2))
+        write_note(to);
     TELL("%s calls IncidentService/OfferRole {%s,'to':'%s'}", by, role, to);
     pass(below(4) ? 1 + below(200) : 590 + below(20));
     int what = below(6);
@@ -241,11 +288,10 @@ static void pass_days(void)
 
 static void ask(void)
 {
-    static const struct option options[] = {{ALWAYS, 3, call_commander},
-                                            {ALWAYS, 3, add_responders},
-                                            {ALWAYS, 3, offer_role},
-                                            {ALWAYS, 2, end_incident},
-                                            {ALWAYS, 4, ask_for_cover}};
+    static const struct option options[] = {
+        {ALWAYS, 3, call_commander}, {ALWAYS, 3, add_responders},      {ALWAYS, 3, page_teams},
+        {ALWAYS, 3, offer_role},     {ALWAYS, 1, work_without_sitrep}, {ALWAYS, 2, end_incident},
+        {ALWAYS, 4, ask_for_cover}};
 
     tell_one_of(options, G_N_ELEMENTS(options));
 }
@@ -264,7 +310,7 @@ static void ask_while_a_provider_fails(void)
 static void lose_the_quorum(void)
 {
     if (below(2)) { // the five minutes end during the outage
-        add_responders();
+        (below(2) ? add_responders : page_teams)();
         pass(240 + below(55));
     }
     TELL("quorum is lost");
@@ -272,7 +318,7 @@ static void lose_the_quorum(void)
     if (below(2)) {
         const char *by = some_user(), *to = other_than(by), *label = new_call(by, to);
         TELL("%s=%s calls AlertService/CallPeople {'why':'%s','targets':['%s']}", label, by, label,
-             to);
+             below(3) ? to : "team:core");
     }
     for (int steps = below(3); steps > 0; steps--) {
         answer_call();

@@ -67,6 +67,7 @@ static void show_messages(void)
     for (; player.attempts_shown < seen.attempts->len; player.attempts_shown++) {
         const struct attempt *a = seen.attempts->pdata[player.attempts_shown];
         const char *text = g_hash_table_lookup(player.texts, a->message);
+        ringing_note_message(a);
         if (!text)
             continue;
         narrate("    to %s: %s", a->user, text);
@@ -85,12 +86,15 @@ static void show_requests(void)
          (alert = READ(&stage.scratch, get_alert, "{'alertId':'ALT-%d'}", n)); n++) {
         answers_see_alert(alert->alert);
         stand_down_see_alert(alert->alert);
+        ringing_see_alert(alert->alert);
         all_closed = all_closed && alert->alert->resolved_at;
         player.first_open += all_closed;
     }
     const Wf__ListIncidentsResponse *incidents = READ(&stage.scratch, list_incidents, "{}");
-    EACH (incident, incidents, incidents)
+    EACH (incident, incidents, incidents) {
         answers_see_incident(incident);
+        ringing_see_incident(incident);
+    }
     stand_down_see_incidents(incidents);
     const Wf__ListCoverRequestsResponse *covers =
         READ(&stage.scratch, list_cover_requests, "{'schedule':'ops','user':'ricardo','at':'%s'}",
@@ -165,6 +169,18 @@ static void keep_id(const char *label, const ProtobufCMessage *response)
                                 g_strdup(wf_field_text(it.nested, "id")));
 }
 
+// Returns NULL without a quorum, and before the schedule exists.
+static const Wf__OnCall *on_call_now(void)
+{
+    char now[WF_RFC3339_SIZE];
+    const Wf__GetOnCallResponse *shift =
+        has_quorum() ? READ(&stage.scratch, get_on_call, "{'schedule':'ops','at':'%s'}",
+                            wf_rfc3339(stage.now, now))
+                     : NULL;
+
+    return shift ? shift->on_call[0] : NULL;
+}
+
 static void call(const struct story_command *c)
 {
     g_autofree char *json = story_expand(c->argument, stage.now, resolve);
@@ -176,12 +192,15 @@ static void call(const struct story_command *c)
     if (!response)
         return;
     keep_id(c->label, response);
-    if (response->descriptor == &wf__verify_contact_response__descriptor)
-        answers_note_contact(c->actor,
-                             ((const Wf__VerifyContactResponse *)response)->contact->channel);
+    if (response->descriptor == &wf__verify_contact_response__descriptor) {
+        Wf__Channel channel = ((const Wf__VerifyContactResponse *)response)->contact->channel;
+        answers_note_contact(c->actor, channel);
+        ringing_note_contact(c->actor, channel);
+    }
     const ProtobufCMessage *request = message_from(request_type(c->method), json);
     answers_note_call(c->actor, c->method, request, response);
     stand_down_note_call(c->actor, request);
+    ringing_note_call(c->actor, request, on_call_now());
 }
 
 static void add_servers(void)
@@ -229,6 +248,7 @@ GPtrArray *play_requests_story(const GPtrArray *story, const char *until, bool v
     providers_open();
     answers_open(violations);
     stand_down_open();
+    ringing_open();
     add_servers();
     for (guint i = 0; i < story->len && !(until && first_like(violations, until)); i++) {
         struct story_command c = story_parse(strings, story->pdata[i]);
@@ -237,6 +257,7 @@ GPtrArray *play_requests_story(const GPtrArray *story, const char *until, bool v
         pass_time(COMMAND_MS);
         wf_arena_reset(&stage.scratch);
     }
+    ringing_close();
     stand_down_close();
     answers_close();
     outage_close();

@@ -32,6 +32,23 @@ void answers_check_until(int64_t until, bool quorum);
 void answers_expect_ending(const char *user, const char *incident, const char *outcome, int64_t at);
 void answers_violate(const char *kind, const char *text);
 
+// --- check_ringing.c: teams, offers and sitreps page the people who are needed, and no others ---
+
+enum { DRAWN_TEAMS = 2 };
+extern const struct drawn_team {
+    const char *name, *members[4]; // the list ends with NULL
+    const char *rotation;          // that it owns, or NULL
+} drawn_teams[DRAWN_TEAMS];
+
+void ringing_open(void);
+void ringing_close(void);
+void ringing_note_contact(const char *user, Wf__Channel channel);
+// now: who is on call in the rotation; NULL without a quorum.
+void ringing_note_call(const char *user, const ProtobufCMessage *request, const Wf__OnCall *now);
+void ringing_see_alert(const Wf__Alert *alert);
+void ringing_see_incident(const Wf__Incident *incident);
+void ringing_note_message(const struct attempt *attempt);
+
 // --- check_stand_down.c: the responders of an incident hear how it ended ---
 
 void stand_down_open(void);
