@@ -63,7 +63,7 @@ BUGS = (
     (36, "state/paging/delivery/waiting.c", "wf_held_until(op, c, at);", ";"),
     (37, "state/reports/retention.c", "m->state != WF__ALERT_STATE__RESOLVED ||", ""),
     (38, "state/core/near.c", "after < near_from(max)", "after < max"),
-    (37, "state/paging/alerts/escalation.c", "wf_timestamp_ms(a->m->repeated_at)", "wf_timestamp_ms(a->m->triggered_at)"),
+    (37, "state/paging/alerts/expiry.c", "wf_timestamp_ms(a->m->repeated_at)", "wf_timestamp_ms(a->m->triggered_at)"),
     (39, "state/paging/delivery/outbox.c", "= wf_way_may_repeat(p)", "= 0"),
     (39, "delivery/notify/sender.c", "a->index <= floor", "0"),
     (40, "state/reads/paging.c", "WHERE node = ? AND", "WHERE ? <> '' AND"),

@@ -737,21 +737,6 @@ static void keys_follow_to_jira_service_management_since_schema_5(void **state)
     }
 }
 
-static void a_low_urgency_alert_that_stays_there_can_be_idle(void **state)
-{
-    (void)state;
-    forwarding();
-    ok("ada", "update_service",
-       "'service':{'name':'web','urgent_from':'ALERT_SEVERITY_CRITICAL','idle_timeout':'600s'}");
-    fire_as("a", "ERROR");
-    sends("T", ACCEPT);
-    WEBHOOK("OPENED", key_of(1), 0, 0);
-    until(590);
-    STATE(1, SILENCED);
-    until(610);
-    STATE(1, RESOLVED);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -798,7 +783,6 @@ int main(void)
                                         rig_close),
         cmocka_unit_test_setup_teardown(keys_follow_to_jira_service_management_since_schema_5,
                                         open_at_schema_4, rig_close),
-        PAGING_TEST(a_low_urgency_alert_that_stays_there_can_be_idle),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -125,8 +125,8 @@
         aria-label="Move to service"
       />
       <small>
-        An urgent alert pages that service’s responders now, even during maintenance or outside support hours. A group
-        moves as one.
+        That service’s escalation policy takes over. An urgent alert pages now, even during maintenance or outside
+        support hours. The first alert of a group takes its group along.
       </small>
     </div>
   {:else}
