@@ -51,6 +51,7 @@
 #include "state/paging/delivery/shift_warnings.h"
 #include "state/paging/delivery/slices.h"
 #include "state/paging/delivery/stand_down.h"
+#include "state/paging/delivery/symptom_news.h"
 #include "state/paging/rules/cause_tables.h"
 #include "state/paging/spool/needless_pages.h"
 #include "state/paging/ingest/late_firing.h"
@@ -152,6 +153,7 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_FOLLOWERS] = wf_leaders_fall_due,
     [WF_DUE_CAUSE] = wf_cause_fall_due,
     [WF_DUE_SYMPTOMS] = wf_symptoms_fall_due,
+    [WF_DUE_SYMPTOM_NEWS] = wf_symptom_news_fall_due,
     [WF_DUE_DEPENDENTS] = wf_dependents_fall_due,
     [WF_DUE_LATE_FIRING] = wf_late_firing_fall_due,
     [WF_DUE_FLAPPING] = wf_flapping_fall_due,

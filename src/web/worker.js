@@ -49,6 +49,7 @@ function show(page) {
     tag: page.tag,
     icon: FILES.find((path) => path.endsWith('.png')),
     requireInteraction: page.urgent,
+    silent: page.silent,
     renotify: page.kind !== 'update', // news of an answer takes the page's place without a sound
     actions: [{ action: 'duty', title: page.duty }, { action: 'ack', title: page.button }].filter(({ title }) => title),
     data: page,

@@ -89,7 +89,9 @@ static void describe_post(struct message *m, const Wf__Delivery *d)
                       : *post->message ? "thread: "
                       : post->group    ? "group: "
                                        : "";
-    static const char *const actions[] = {"", "create ", "invite ", "brief ", "pin ", "", "link "};
+    const char *const actions[] = {
+        "",     "create ", "invite ", "brief ",
+        "pin ", "",        "link ",   *post->message ? "edit: " : "post: "};
     const char *what = post->card                             ? d->alert->id
                        : *d->members || post->group           ? d->members
                        : post->action == WF__CHAT_ACTION__PIN ? post->message
@@ -155,6 +157,8 @@ static bool send_one(const char *node)
     snprintf(provider, sizeof provider, "%s", d->page->attempts[m->attempt - 1]->provider);
     if (d->page->outbound)
         describe_outbound(m, d->page->outbound->id, provider);
+    m->about_symptoms = d->page->notice_kind == WF__NOTICE_KIND__SYMPTOMS_WAITING ||
+                        d->page->n_held_services > 0 || (d->page->post && d->page->post->cause);
     const char *outcome = rig.outcome ? rig.outcome(node, provider) : "SENT";
     if (!outcome)
         return true;
@@ -278,6 +282,8 @@ Wf__Alert *alert(int number)
 
 const struct message *next_message(void)
 {
+    while (taken < sent && messages[taken].about_symptoms && !rig.shows_symptom_news)
+        taken++;
     return taken < sent ? &messages[taken++] : NULL;
 }
 

@@ -17,6 +17,7 @@ struct message {
     char way[80];   // "fra sms", and " repeat" if it says so
     char key[40];
     unsigned page, attempt, code;
+    bool about_symptoms; // a quiet notice or a post that says which alerts wait for a cause
 };
 
 struct rig {
@@ -28,6 +29,7 @@ struct rig {
     const char *leader;
     // The nodes also send to stakeholders, webhooks and primary pagers: "2 ADDRESS incident.sitrep".
     bool sends_outbound;
+    bool shows_symptom_news;                   // otherwise next_message() skips those messages
     const char *outcome_fields;                // more JSON for each failed outcome, or NULL
     const char *request_id;                    // of the next command, which is then remembered
     wf_unix_ms said;                           // of the next command

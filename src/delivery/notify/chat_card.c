@@ -101,11 +101,15 @@ static json_t *mattermost_action(const struct wf_letter *l, const Wf__ChatCard *
                      b->command, "value", proof);
 }
 
+bool wf_card_has_actions(const struct wf_letter *l)
+{
+    return !l->provider->one_way && strchr(l->secret, ' ') && (is_slack(l) || l->public_url);
+}
+
 json_t *wf_card_actions(const struct wf_letter *l, const Wf__ChatCard *card)
 {
     json_t *actions = json_array();
-    if (!card || l->provider->one_way || !strchr(l->secret, ' ') ||
-        (!is_slack(l) && !l->public_url))
+    if (!card || !wf_card_has_actions(l))
         return actions;
     for (size_t i = 0; i < card->n_buttons; i++) {
         const char *id = wf_arena_printf(l->arena, "command%zu", i); // Mattermost allows no "-"

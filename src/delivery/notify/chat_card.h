@@ -26,6 +26,8 @@ json_t *wf_slack_button(const char *action_id, const char *label, const char *va
 // Returns an array with the card's buttons. It is empty if their presses could not reach Watchfire,
 // or if card is NULL.
 json_t *wf_card_actions(const struct wf_letter *l, const Wf__ChatCard *card);
+// False if a press of a button could not come back, so that cards have none.
+bool wf_card_has_actions(const struct wf_letter *l);
 // Returns the attachments for that content and those buttons, and takes both over. content may be NULL.
 json_t *wf_chat_attachments(const struct wf_letter *l, Wf__ChatTone tone, json_t *content,
                             json_t *actions);

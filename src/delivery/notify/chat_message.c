@@ -97,13 +97,13 @@ const char *wf_chat_text(const struct wf_letter *l, const char *mention,
 const char *wf_chat_edited(const struct wf_letter *l)
 {
     const Wf__ChatPost *post = l->delivery->page->post;
-    return post && post->card && *post->message ? post->message : NULL;
+    return wf_post_is_editable(post) && *post->message ? post->message : NULL;
 }
 
 const char *wf_chat_replied_to(const struct wf_letter *l)
 {
     const Wf__ChatPost *post = l->delivery->page->post;
-    return post && !post->card && *post->message ? post->message : NULL;
+    return post && !wf_post_is_editable(post) && *post->message ? post->message : NULL;
 }
 
 void wf_fate_message(struct wf_fate *f, const char *id)

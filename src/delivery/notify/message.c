@@ -10,8 +10,9 @@
 
 enum { NOTICE_ROOM = 100 }; // characters for the problem and its subject, which the reader knows
 
-#define DETAILS  (WF_FACT_LEAD | WF_FACT_VALUES)
-#define PERSONAL (WF_FACT_ANSWER | WF_FACT_REASON)
+#define DETAILS       (WF_FACT_LEAD | WF_FACT_VALUES | WF_FACTS_OUTAGE)
+#define PAGE_THE_TEAM "Not the cause? Page your team"
+#define PERSONAL      (WF_FACT_ANSWER | WF_FACT_REASON)
 
 // A lock screen shows about 40 characters of a title.
 static const struct wf_page_medium push = {
@@ -22,7 +23,8 @@ static const struct wf_page_medium direct_message = {
 static const struct wf_page_medium card = {
     WF_FACTS_HEADING | DETAILS | WF_FACT_STATUS | WF_FACTS_GUIDANCE, .problems = 6};
 // A script may hand its text to a carrier, so it gets no details.
-static const struct wf_page_medium program = {WF_FACTS_HEADING | PERSONAL | WF_FACTS_GUIDANCE,
+static const struct wf_page_medium program = {WF_FACTS_HEADING | WF_FACTS_OUTAGE | PERSONAL |
+                                                  WF_FACTS_GUIDANCE,
                                               .problems = 6, .fixed_lines = true};
 
 static const struct wf_page_medium *medium_of(const Wf__Delivery *d)
@@ -200,7 +202,7 @@ static const char *lines_of(struct wf_arena *a, const struct wf_facts *facts, un
         const struct wf_fact *f = &facts->at[i];
         if (f->kind & without)
             continue;
-        if (f->kind & (WF_FACT_LISTED | WF_FACT_UNLISTED))
+        if (f->kind & (WF_FACT_LISTED | WF_FACT_UNLISTED | WF_FACT_SITUATION))
             text = wf_arena_printf(a, "%s%s%s%s%s", text, *text ? "\n" : "",
                                    f->kind == WF_FACT_LISTED ? "- " : "", f->text,
                                    *f->name ? wf_arena_printf(a, " (%s)", f->name) : "");
@@ -256,6 +258,29 @@ static void add_link(struct wf_arena *a, struct wf_wording *w, const char *name,
 
 // --- the whole message --------------------------------------------------------------------------
 
+// Returns the command that pages for the alerts which a post or a notice says are waiting; or "".
+static const char *release_command(struct wf_arena *a, const Wf__Delivery *d)
+{
+    const Wf__Page *p = d->page;
+    const char *services = "";
+
+    if (p->post && p->post->cause != 0 && d->card && d->card->n_buttons > 0)
+        return wf_arena_printf(a, "watchfire alert release --behind ALT-%llu --team %s",
+                               (unsigned long long)p->post->cause, p->post->team);
+    for (size_t i = 0; i < p->n_held_services; i++)
+        services = wf_arena_printf(a, "%s%s%s", services, i > 0 ? "," : "", p->held_services[i]);
+    return *services && p->facts
+               ? wf_arena_printf(a, "watchfire alert release --behind %s --service %s",
+                                 p->facts->id, services)
+               : "";
+}
+
+bool wf_post_is_editable(const Wf__ChatPost *post)
+{
+    return post && (post->card || post->action == WF__CHAT_ACTION__BRIEF ||
+                    post->action == WF__CHAT_ACTION__SYMPTOMS);
+}
+
 static void word_notice(struct wf_arena *a, struct wf_wording *w, const Wf__Delivery *d,
                         const char *link)
 {
@@ -263,6 +288,7 @@ static void word_notice(struct wf_arena *a, struct wf_wording *w, const Wf__Deli
     const char *body = d->page->kind == WF__PAGE_KIND__REPORT ? strchr(text, '\n') : NULL;
 
     w->urgent = d->page->kind == WF__PAGE_KIND__TEST || d->page->kind == WF__PAGE_KIND__CLUSTER;
+    w->silent = d->page->notice_kind == WF__NOTICE_KIND__ALERTS_HELD;
     if (d->page->reminder) {
         w->link = link;
         add_link(a, w, d->page->call_page ? "Open" : "Page the incident commander",
@@ -298,7 +324,10 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
 
     w.in_title = in_title(d, &w.facts);
     w.text = lines_of(a, &w.facts, w.in_title);
-    if (wf_page_is_card(d)) { // an edit is no repeat
+    bool about_symptoms = d->page->post && d->page->post->cause != 0;
+    if (about_symptoms)
+        add(a, &w.text, PAGE_THE_TEAM, release_command(a, d));
+    if (wf_page_is_card(d) || about_symptoms) { // an edit is no repeat
         w.repeat = is_repeat(d->page) && !*d->page->post->message;
         w.title =
             wf_one_line(a, wf_arena_printf(a, "%s%s", w.repeat ? "(may be a repeat) " : "", title));
@@ -316,6 +345,11 @@ struct wf_chat_link wf_message_chat_link(struct wf_arena *a, const Wf__Delivery 
     const Wf__ChatPost *post = d->page->post;
     const Wf__Alert *m = d->alert;
 
+    if (post && console_url && post->cause != 0) {
+        const char *cause = wf_arena_printf(a, "ALT-%llu", (unsigned long long)post->cause);
+        return (struct wf_chat_link){wf_arena_printf(a, "Open %s", cause),
+                                     wf_arena_printf(a, "%s/alerts/%s", console_url, cause)};
+    }
     if (!post || !console_url || (!m && post->incident == 0))
         return (struct wf_chat_link){0};
     bool to_incident =
@@ -337,6 +371,8 @@ void wf_message_add_console_link(struct wf_arena *a, struct wf_wording *w, const
                       : kind == WF__PAGE_KIND__ON_CALL || kind == WF__PAGE_KIND__REMINDER;
     if (needed && console_url && d->notice && *d->notice->path)
         add_link(a, w, d->notice->button, wf_arena_printf(a, "%s%s", console_url, d->notice->path));
+    else if (!d->page->post)
+        add(a, &w->text, PAGE_THE_TEAM, release_command(a, d));
     struct wf_chat_link link = wf_message_chat_link(a, d, console_url);
     if (link.url &&
         !wf_channel_of(d->page->channel)->chat) // Slack and Mattermost have it in an attachment

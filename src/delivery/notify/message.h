@@ -18,6 +18,7 @@ struct wf_wording {
     const char *button;
     const char *duty;      // "Review handoff": the main button, which opens the incident; or NULL
     bool urgent;           // worth waking somebody
+    bool silent;           // its recipient may be asleep, so it should make no sound at all
     bool repeat;           // an earlier attempt may have arrived, and the title says so
     struct wf_facts facts; // of a message about an alert
     unsigned in_title;     // the kinds of facts that the title has. The text has the others
@@ -55,6 +56,8 @@ struct wf_chat_link wf_message_chat_link(struct wf_arena *a, const Wf__Delivery 
 void wf_message_add_console_link(struct wf_arena *a, struct wf_wording *w, const Wf__Delivery *d,
                                  const char *console_url);
 
+// True if a post with a `message` replaces that message. Other posts answer in its thread. post may be NULL.
+bool wf_post_is_editable(const Wf__ChatPost *post);
 // True if the message asks its recipient to answer an alert or a request.
 bool wf_message_is_page(const Wf__Delivery *d);
 // Returns the first line of a message, with the marks for no quorum and for a possible repeat.

@@ -18,7 +18,7 @@ static const struct wf_page_medium medium = {
 
 enum { HEADING_MIN = WF_PROBLEM_MIN + 12 }; // a link that leaves less room is dropped
 
-enum line { HEADING, CONTEXT, LINK, REPLY, JOIN, REASON, RUNBOOK, INTRODUCTION, LINES };
+enum line { HEADING, CONTEXT, OUTAGE, LINK, REPLY, JOIN, REASON, RUNBOOK, INTRODUCTION, LINES };
 
 struct sms {
     struct wf_arena *a;
@@ -181,6 +181,23 @@ static void fit_fact(struct sms *m, enum line line, enum wf_fact_kind kind)
         fit(m, line, wf_arena_printf(m->a, "%s: %s", f->name, f->text));
 }
 
+// Of the lines about an outage, only a number fits.
+static const char *outage_line(const struct sms *m)
+{
+    const Wf__Delivery *d = m->d;
+
+    if (*d->waiting)
+        return wf_arena_printf(m->a, "%.*s waiting for you", (int)strcspn(d->waiting, " "),
+                               d->waiting);
+    if (*d->situation_id)
+        return wf_arena_printf(m->a, "%s %s",
+                               g_str_has_prefix(d->situation_id, "INC-") ? "See" : "Was held by",
+                               d->situation_id);
+    return *d->situation ? wf_arena_printf(m->a, "%.*s other services alert",
+                                           (int)strcspn(d->situation, " "), d->situation)
+                         : "";
+}
+
 static void compose_page(struct sms *m, const char *link, bool links, bool replies)
 {
     const char *reason = wf_fact_text(&m->facts, WF_FACT_REASON);
@@ -199,6 +216,7 @@ static void compose_page(struct sms *m, const char *link, bool links, bool repli
     fit_heading(m);
     if (m->lines[CONTEXT])
         fit_words(m, CONTEXT, context_line(m, true));
+    fit_words(m, OUTAGE, outage_line(m));
     if (replies)
         fit(m, REPLY, reply_line(m, true));
     if (links && wf_alert_is_request(m->d->alert))

@@ -158,6 +158,21 @@ static const char *problem_and_place(struct wf_arena *a, const struct wf_fact *f
     return *place ? wf_arena_printf(a, "%s, %s", text, paused) : text;
 }
 
+// A call says one sentence about an outage, and names an incident only by its number.
+static void say_outage(struct wf_arena *a, const char **text, const Wf__Delivery *d)
+{
+    const char *id = d->situation_id;
+
+    if (*d->waiting)
+        say(a, text, wf_arena_printf(a, "Waiting for you: %s", wf_speakable(a, d->waiting)));
+    else if (g_str_has_prefix(id, "INC-"))
+        say(a, text, wf_arena_printf(a, "Incident %s is open", id + strlen("INC-")));
+    else if (*id)
+        say(a, text, wf_arena_printf(a, "This was held behind alert %s", id + strlen("ALT-")));
+    else
+        say(a, text, d->situation);
+}
+
 static const char *spoken_page(struct wf_arena *a, const Wf__Delivery *d)
 {
     const struct wf_facts facts = wf_page_facts(a, d, "", &medium);
@@ -189,6 +204,7 @@ static const char *spoken_page(struct wf_arena *a, const Wf__Delivery *d)
         say(a, &all, extent);
     if (*d->alert->service && d->page->services <= 1)
         say(a, &all, wf_arena_printf(a, "Service %s", wf_page_service(a, d)));
+    say_outage(a, &all, d);
     return all;
 }
 

@@ -343,6 +343,29 @@ static const struct form notices[] = {
     .why = "You were paged for this alert."
     NOTICE(ALERT_ALREADY_RESOLVED, "Resolved", ALREADY("resolved")),
     NOTICE(ALERT_ALREADY_ACKNOWLEDGED, "Acknowledged", ALREADY("acknowledged")),
+#define ALERTS_IN "{number} <{?number=1}alert><{!number=1}alerts> in {detail}"
+#define THE_CAUSE                                                                                  \
+    "{text}, and <{user:user} is working on it><{!user}its responders are being paged><{?user} "   \
+    "in "                                                                                          \
+    "{other_id}>."
+#define HELD(head, start, reason)                                                                  \
+    .text = start head ": " THE_CAUSE, .subject = start head, .heading = start head,               \
+    .lead = "The likely cause is " THE_CAUSE " You are paged if nobody works on it, or if your "   \
+            "alerts outlast it.",                                                                  \
+    LINK("Not the cause? Page your team", "/alerts/{id}"), .why = (reason)
+    NOTICE(SYMPTOMS_WAITING, "Waiting for you",
+           .text = "Waiting for you: " ALERTS_IN ". Symptoms do not page while you work on the "
+                   "cause: {text}.",
+           .subject = "Waiting for you: " ALERTS_IN, .heading = "Waiting for you: " ALERTS_IN,
+           .lead = "Symptoms do not page while you work on the cause: {text}.",
+           LINK("See or page them", "/alerts/{id}"),
+           .why = "You have this alert, or command its incident."),
+    NOTICE(ALERTS_HELD, "Not paging",
+           HELD(ALERTS_IN " <{?number=1}is><{!number=1}are> not paging you", "",
+                "You are the first responder for these services.")),
+    NOTICE(ALERTS_STOPPED, "Stand down",
+           HELD(ALERTS_IN " stopped paging", "You can stand down. ",
+                "You were paged for these alerts.")),
     NOTICE(POSTS_SUPERSEDED, "Warning",
            .text = "{id} has changed while a server was without a quorum. Posts that it accepted, "
                    "now superseded: {number}. People may have read them. Check the timeline, and "

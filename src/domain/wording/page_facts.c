@@ -415,12 +415,16 @@ static void add_status(struct page *p)
     else if (*m->merged_into)
         add(p, WF_FACT_STATUS, "Merged into", m->merged_into);
     else if (m->hold)
-        add(p, WF_FACT_STATUS, "Suppressed by", m->hold->cause);
+        add(p, WF_FACT_STATUS,
+            m->hold->kind == WF__HOLD_KIND__DEPENDENCY ? "Waiting for" : "Suppressed by",
+            m->hold->cause);
     else if (m->state == WF__ALERT_STATE__ACKNOWLEDGED)
         add(p, WF_FACT_STATUS, wf_alert_is_request(m) ? "Accepted by" : "Acknowledged by",
             m->acknowledged_by);
     else
         add(p, WF_FACT_STATUS, "Status", "not acknowledged");
+    if (m->ack_hold && m->ack_hold->kind == WF__HOLD_KIND__DEPENDENCY)
+        add(p, WF_FACT_STATUS, "Waiting for", m->ack_hold->cause);
     for (size_t i = 0; i < m->n_people && i <= NAMES_SHOWN; i++)
         if (m->people[i]->paged_at)
             people = wf_arena_printf(p->a, "%s%s%s%s", people, *people ? ", " : "",
@@ -517,6 +521,13 @@ static void add_guidance(struct page *p, const char *link)
     add_address(p, WF_FACT_LINK, request || duty ? "Join" : "Link", m->signal->url);
 }
 
+static void add_outage(struct page *p)
+{
+    add(p, WF_FACT_WAITING, "Waiting for you",
+        *p->d->waiting ? wf_arena_printf(p->a, "%s.", p->d->waiting) : "");
+    add(p, WF_FACT_SITUATION, "", p->d->situation);
+}
+
 static void add_page(struct page *p, const char *link)
 {
     bool personal = p->d->page->kind == WF__PAGE_KIND__ALERT;
@@ -524,6 +535,8 @@ static void add_page(struct page *p, const char *link)
 
     p->facts.news_reason = p->medium->fixed_lines || is_reason_news(p);
     add_heading(p);
+    if (!p->medium->fixed_lines)
+        add_outage(p);
     add_status(p);
     if (p->facts.news_reason)
         add(p, WF_FACT_REASON, "Why you", reason);
@@ -532,6 +545,8 @@ static void add_page(struct page *p, const char *link)
     add_guidance(p, link);
     if (!p->facts.news_reason)
         add(p, WF_FACT_REASON, "Why you", reason);
+    if (p->medium->fixed_lines)
+        add_outage(p);
 }
 
 // A reader must not take the end of one alert for the end of all with that problem.

@@ -32,12 +32,17 @@ enum wf_fact_kind {
     WF_FACT_LINK = 1 << 15, // the sender's link, or an incident's call
     WF_FACT_REASON = 1 << 16,
     WF_FACT_CONSOLE = 1 << 17, // a link that the medium has added
+    // These two follow the heading, and for a program the rest.
+    WF_FACT_WAITING = 1 << 18,   // the alerts that wait for this one
+    WF_FACT_SITUATION = 1 << 19, // sentences about what else is going on. It has no name
 };
 
 // The facts that say what is broken.
 #define WF_FACTS_HEADING                                                                           \
     (WF_FACT_NEWS | WF_FACT_PROBLEM | WF_FACT_SUBJECT | WF_FACT_EXTENT | WF_FACT_LISTED |          \
      WF_FACT_UNLISTED | WF_FACT_CONTEXT)
+// How the alert relates to others.
+#define WF_FACTS_OUTAGE (WF_FACT_WAITING | WF_FACT_SITUATION)
 // What to look at and to do.
 #define WF_FACTS_GUIDANCE (WF_FACT_RUNBOOK | WF_FACT_CHANGE | WF_FACT_SOURCE | WF_FACT_LINK)
 

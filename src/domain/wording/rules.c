@@ -369,10 +369,11 @@ static bool put_value(struct writer *w, struct slice name, const struct slice *c
     bool captured = *name.p >= '1' && *name.p < '0' + CAPTURES;
     struct slice value =
         captured ? captures[*name.p - '0'] : slice_of(field_text(w, name, 0, buffer));
-    if (value.n == 0 || negated)
-        return negated && value.n == 0;
+    if (value.n == 0)
+        return negated;
     if (condition)
-        return !mark || (value.n == argument.n && memcmp(value.p, argument.p, value.n) == 0);
+        return negated !=
+               (!mark || (value.n == argument.n && memcmp(value.p, argument.p, value.n) == 0));
     size_t whole = value.n;
     if (w->in->event && !captured && whole > WF_FIELD_SHOWN)
         value.n = wf_utf8_valid_prefix(value.p, WF_FIELD_SHOWN);

@@ -12,6 +12,7 @@
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/users.h"
+#include "state/chat/chat_outage.h"
 #include "state/core/queries/audience.h"
 #include "state/core/events/events.h"
 #include "state/core/queries/reader.h"
@@ -205,6 +206,7 @@ static void add_brief_buttons(struct draft *d)
     wf_chat_button(d->a, d->card, "Update status page", "update %s", id);
     if (d->inc->resolved_at)
         return;
+    wf_chat_offer_cause(d->db, d->a, d->card, d->inc);
     wf_chat_button(d->a, d->card, "Offer a role", "offer %s", id);
     wf_chat_button(d->a, d->card, "Resolve incident", "resolve %s", id)->confirmation =
         wf_arena_printf(d->a, "Everybody is told that %s is resolved.", id);
@@ -305,6 +307,7 @@ static const char *complete_action(struct draft *d, Wf__Delivery *delivery)
 {
     const Wf__Page *p = delivery->page;
     struct wf_incident_channel channel;
+    Wf__Outage **outages = NULL;
     Wf__Event *e;
 
     switch (p->post->action) {
@@ -324,6 +327,8 @@ static const char *complete_action(struct draft *d, Wf__Delivery *delivery)
     case WF__CHAT_ACTION__BRIEF:
         write_brief(d, p->channel, wf_sitrep_read(d->db, d->a, p->post->incident, 0),
                     wf_status_newest(d->db, d->a, p->post->incident));
+        size_t n = wf_chat_outages_of(d->db, d->a, d->inc, &outages);
+        wf_chat_add_outages(d->db, d->a, d->card, outages, n);
         return wf_arena_printf(d->a, "%s: %s", d->inc->id, d->inc->title);
     case WF__CHAT_ACTION__EVENT:
         e = wf_event_read(d->db, d->a, p->post->event);
@@ -349,6 +354,7 @@ void wf_chat_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *delive
     const Wf__Alert *m = delivery->alert;
     bool acts = post && post->action;
 
+    wf_chat_complete_outage(db, a, delivery);
     if (post && !acts)
         find_incident(db, a, delivery->page->post);
     if (!wf_is_chat(delivery->page->channel) || (!acts && !m))
@@ -382,6 +388,7 @@ const Wf__ChatCard *wf_state_chat_brief(struct wf_state_reader *r, struct wf_are
     struct wf_err err;
 
     write_brief(&d, chat, brief->sitrep, brief->status);
+    wf_chat_add_outages(r->db, a, d.card, brief->outages, brief->n_outages);
     add_unreached(&d);
     return wf_reader_end(r, begun, WF_OK, &err) == WF_OK ? d.card : NULL;
 }

@@ -14,6 +14,7 @@
 #include "state/auth/grants.h"
 #include "state/auth/principal.h"
 #include "state/chat/chat_incident.h"
+#include "state/chat/chat_outage.h"
 #include "state/core/queries/audience.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
@@ -236,12 +237,6 @@ static const char *only_alert(struct wf_typed *t)
     return NULL;
 }
 
-// Accepts "42" and "alt-42".
-static const char *alert_id_of(struct wf_typed *t, const char *word)
-{
-    return wf_arena_printf(t->op->arena, "ALT-%s", word + (strncasecmp(word, "ALT-", 4) ? 0 : 4));
-}
-
 // Without a severity, the command would declare SEV1 for a critical alert.
 static void suggest_declaration(struct wf_typed *t, const Wf__Alert *request)
 {
@@ -265,7 +260,7 @@ static void ack(struct wf_typed *t)
     // At the merge, other alerts may be paging the user.
     if (t->op->spooled && t->op->spooled->alert != 0)
         id = wf_alert_id(t->op->arena, (int64_t)t->op->spooled->alert);
-    r.alert_id = *id ? alert_id_of(t, id) : only_alert(t);
+    r.alert_id = *id ? wf_typed_alert_id(t, id) : only_alert(t);
     if (!r.alert_id || !(done = wf_typed_ask(t, WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT, &r)))
         return;
     say_alert(t, done->alert);
@@ -280,7 +275,7 @@ static void commander(struct wf_typed *t)
     const char *id = wf_typed_word(t);
     const Wf__CallCommanderResponse *done;
 
-    r.alert_id = alert_id_of(t, id);
+    r.alert_id = wf_typed_alert_id(t, id);
     if (!*id)
         wf_refuse(t->op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
                   "name the alert, as in: commander ALT-42");
@@ -295,7 +290,7 @@ static void move(struct wf_typed *t)
     const char *id = wf_typed_word(t);
     const Wf__MoveAlertResponse *done;
 
-    r.alert_id = alert_id_of(t, id);
+    r.alert_id = wf_typed_alert_id(t, id);
     r.service = wf_typed_word(t);
     if (!*r.service)
         wf_refuse(t->op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
@@ -479,9 +474,16 @@ static const struct verb *verb_at(const struct wf_typed *t, size_t i)
                                         commander};
     static const struct verb since_8 = {
         "move", "ALT-42 SERVICE: give the alert to another service, which is paged", move};
+    static const struct verb since_9[] = {
+        {"hold", "[ALT-43 ...] behind ALT-42: name the cause, so that the others stop paging",
+         wf_verb_hold},
+        {"release", "[team TEAM, or SERVICE ...] behind ALT-42: page for alerts that wait",
+         wf_verb_release}};
 
     if (i < N)
         return &verbs[i];
+    if (i >= N + MORE + 2 && i < N + MORE + 4 && wf_has_schema(t->op, WF_SCHEMA_9))
+        return &since_9[i - (N + MORE + 2)];
     if (i == N + MORE && wf_has_schema(t->op, WF_SCHEMA_7))
         return &since_7;
     if (i == N + MORE + 1 && wf_has_schema(t->op, WF_SCHEMA_8))

@@ -140,6 +140,11 @@ char *wf_typed_prose(struct wf_typed *t, const char *text)
     return prose;
 }
 
+const char *wf_typed_alert_id(struct wf_typed *t, const char *word)
+{
+    return wf_arena_printf(t->op->arena, "ALT-%s", word + (strncasecmp(word, "ALT-", 4) ? 0 : 4));
+}
+
 const char *wf_typed_user(struct wf_typed *t, const char *word)
 {
     const char *member = wf_mention_member(t->op->arena, word);

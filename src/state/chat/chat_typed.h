@@ -44,6 +44,8 @@ char *wf_typed_word(struct wf_typed *t);
 const char *wf_typed_peek(const struct wf_typed *t);
 // Returns the text with display names in place of mentions, and without blanks at its end.
 char *wf_typed_prose(struct wf_typed *t, const char *text);
+// Returns "ALT-42" for "42" and "alt-42".
+const char *wf_typed_alert_id(struct wf_typed *t, const char *word);
 // Returns the user name for a mention or "@name". Any other word is returned as it is.
 const char *wf_typed_user(struct wf_typed *t, const char *word);
 // Returns the command's first value with that name, or "".

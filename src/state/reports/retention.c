@@ -10,6 +10,7 @@
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
+#include "state/paging/delivery/symptom_news.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/reports/archiving.h"
@@ -80,8 +81,10 @@ static enum outcome sweep_alert(struct wf_op *op, int64_t number, wf_unix_ms bef
         wf_db_run(db, "DELETE FROM alert_notes WHERE alert = ?", "i", number);
     if (wf_has_schema(op, WF_SCHEMA_4))
         wf_db_run(db, "DELETE FROM primary_links WHERE alert = ?", "i", number);
-    if (wf_has_schema(op, WF_SCHEMA_9))
+    if (wf_has_schema(op, WF_SCHEMA_9)) {
         wf_db_run(db, "DELETE FROM symptoms WHERE alert = ?", "i", number);
+        wf_symptom_news_forget(op, number);
+    }
     wf_db_run(db, "DELETE FROM alerts WHERE id = ?", "i", number);
     return SEEN;
 }

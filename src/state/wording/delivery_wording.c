@@ -13,6 +13,7 @@
 #include "state/wording/extent.h"
 #include "state/wording/filtered.h"
 #include "state/wording/handoff_wording.h"
+#include "state/wording/situation.h"
 #include "state/incident/incident.h"
 #include "domain/wording/notices.h"
 #include "domain/wording/pages.h"
@@ -168,6 +169,7 @@ const Wf__Delivery *wf_state_word_delivery(struct wf_state_reader *r, const Wf__
             add_alert_facts(&c, d->alert, d->stored_text);
         if (d->page->post && d->page->post->card)
             name_people(&c, d->alert);
+        wf_word_situation(r->db, a, now, out);
     } else {
         c.page->text = d->stored_text;
         c.page->text = wf_describe_notice(c.to, c.page, c.n);

@@ -40,11 +40,12 @@ static void bark_send(const struct wf_letter *l, struct wf_dispatch *e, struct w
     const char *title = wf_letter_title(l, TITLE_MAX);
     const char *url = wf_text_or(l->words.link, l->console_url ? l->console_url : "");
     bool urgent = l->words.urgent;
+    const char *level = urgent ? "critical" : l->words.silent ? "passive" : "active";
     // The app reads volume and call only as strings. call repeats the sound for 30 seconds.
-    json_t *body = json_pack(
-        "{ss ss ss ss ss ss* ss* ss*}", "device_key", l->delivery->address, "title", title, "body",
-        fitting_body(l, title, url), "group", "Watchfire", "level", urgent ? "critical" : "active",
-        "volume", urgent ? "10" : NULL, "call", urgent ? "1" : NULL, "url", *url ? url : NULL);
+    json_t *body = json_pack("{ss ss ss ss ss ss* ss* ss*}", "device_key", l->delivery->address,
+                             "title", title, "body", fitting_body(l, title, url), "group",
+                             "Watchfire", "level", level, "volume", urgent ? "10" : NULL, "call",
+                             urgent ? "1" : NULL, "url", *url ? url : NULL);
     address(l, e, "/push");
     wf_dispatch_json(l, e, body, f);
 }

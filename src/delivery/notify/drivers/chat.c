@@ -39,6 +39,8 @@ static const char *text_of(const struct wf_letter *l, bool has_buttons)
     const Wf__Delivery *d = l->delivery;
     if (action_of(l) == WF__CHAT_ACTION__LINK_CHANNEL)
         return wf_arena_printf(l->arena, "<#%s> %s", d->incident_channel, d->page->text);
+    if (action_of(l) == WF__CHAT_ACTION__SYMPTOMS && *l->words.text && !wf_card_has_actions(l))
+        return escape(l, wf_arena_printf(l->arena, "%s\n%s", l->words.title, l->words.text));
     if (action_of(l)) // a brief is edited, so it is no repeat
         return escape(l, action_of(l) == WF__CHAT_ACTION__BRIEF ? d->page->text : l->words.title);
     const char *all = !wf_chat_is_announcement(l) ? "" : is_slack(l) ? "<!channel>: " : "@all: ";
@@ -89,7 +91,7 @@ static json_t *content_of(const struct wf_letter *l, bool heard)
     const Wf__Delivery *d = l->delivery;
     const Wf__Alert *a = d->alert;
     bool card = wf_page_is_card(d);
-    if (action_of(l) && d->card)
+    if (d->card && (action_of(l) || !a))
         return wf_card_attachments(l, d->card, (struct wf_time_zone){0});
     if (!card && !l->words.button)
         return NULL;
@@ -167,7 +169,7 @@ static void slack_send(const struct wf_letter *l, struct wf_dispatch *e, struct 
     bool hook = wf_is_web_url(secret), group = d->page->post && d->page->post->group;
     char *ts = hook ? NULL : earlier(l);
     const char *channel = ts ? strsep(&ts, " ") : d->address, *method = NULL;
-    bool edits = ts && (d->page->post->card || action_of(l) == WF__CHAT_ACTION__BRIEF);
+    bool edits = ts && wf_post_is_editable(d->page->post);
     if (!wf_provider_has(secret, "secret", f))
         return;
     json_t *arguments = slack_chore(l, channel, ts, &method);
@@ -200,7 +202,7 @@ static void mattermost_send(const struct wf_letter *l, struct wf_dispatch *e, st
 {
     const char *id = earlier(l), *path = "/api/v4/posts", *to = l->delivery->address;
     const char *secret = wf_arena_copy(l->arena, l->secret, strcspn(l->secret, " "));
-    bool hook = wf_is_web_url(secret), edits = id && l->delivery->page->post->card;
+    bool hook = wf_is_web_url(secret), edits = id && wf_post_is_editable(l->delivery->page->post);
     if (!wf_provider_has(secret, "secret", f) ||
         (!hook && !wf_provider_has(l->provider->url, "url", f)))
         return;

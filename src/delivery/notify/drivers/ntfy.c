@@ -41,11 +41,13 @@ static void ntfy_send(const struct wf_letter *l, struct wf_dispatch *e, struct w
     if (buttons) // the third, which is ntfy's limit
         json_array_append_new(actions, json_pack("{ss ss ss}", "action", "view", "label",
                                                  runbook->name, "url", runbook->url));
-    json_t *body =
-        json_pack("{ss ss ss si ss* so*}", "topic", l->delivery->address, "title",
-                  wf_letter_title(l, TITLE_MAX), "message",
-                  wf_letter_body(l, buttons, NTFY_TEXT_MAX), "priority", w->urgent ? 5 : 3, "click",
-                  *w->link && !w->urgent ? w->link : NULL, "actions", actions);
+    json_t *body = json_pack("{ss ss ss si ss* so*}", "topic", l->delivery->address, "title",
+                             wf_letter_title(l, TITLE_MAX), "message",
+                             wf_letter_body(l, buttons, NTFY_TEXT_MAX), "priority",
+                             w->urgent   ? 5
+                             : w->silent ? 2
+                                         : 3,
+                             "click", *w->link && !w->urgent ? w->link : NULL, "actions", actions);
     e->url = wf_letter_url(l, ntfy, "/");
     wf_dispatch_json(l, e, body, f);
     log_in(l, e);

@@ -22,6 +22,8 @@ static void pushover_send(const struct wf_letter *l, struct wf_dispatch *e, stru
         wf_dispatch_field(l, e, "url", l->words.link);
     if (*l->words.link && l->words.button)
         wf_dispatch_field(l, e, "url_title", l->words.duty ? l->words.duty : l->words.button);
+    if (l->words.silent)
+        wf_dispatch_field(l, e, "priority", "-1");
     if (!l->words.urgent)
         return;
     wf_dispatch_field(l, e, "priority", "2");

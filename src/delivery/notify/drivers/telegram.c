@@ -68,6 +68,8 @@ static void telegram_send(const struct wf_letter *l, struct wf_dispatch *e, stru
     json_t *m = json_pack("{ss ss s{sb} so*}", "chat_id", l->delivery->address, "text",
                           wf_chat_text(l, "", wf_chat_plain, WF_LINKS_PLAIN, TEXT_MAX),
                           "link_preview_options", "is_disabled", true, "reply_markup", keyboard(l));
+    if (l->words.silent)
+        json_object_set_new(m, "disable_notification", json_true());
     if (edited)
         json_object_set_new(m, "message_id", json_integer(strtoll(edited, NULL, 10)));
     else if (parent)

@@ -39,11 +39,12 @@ static json_t *notification(const struct wf_letter *l)
     char token[WF_PAGE_TOKEN_SIZE];
 
     return json_pack(
-        "{ss ss ss ss so sb ss* ss* ss* ss* ss*}", "kind", wf_letter_kind(l), "title", title,
+        "{ss ss ss ss so sb so* ss* ss* ss* ss* ss*}", "kind", wf_letter_kind(l), "title", title,
         "text", wf_arena_cut(a, text, TEXT_MAX), "tag", tag_of(l->delivery), "contact",
-        json_sprintf("con-%llu", (unsigned long long)p->contact), "urgent", w->urgent, "button",
-        w->button, "duty", w->duty, "incident", w->duty ? l->delivery->alert->incident_id : NULL,
-        "link", *w->link && strlen(w->link) <= LINK_MAX ? w->link : NULL, "token",
+        json_sprintf("con-%llu", (unsigned long long)p->contact), "urgent", w->urgent, "silent",
+        w->silent ? json_true() : NULL, "button", w->button, "duty", w->duty, "incident",
+        w->duty ? l->delivery->alert->incident_id : NULL, "link",
+        *w->link && strlen(w->link) <= LINK_MAX ? w->link : NULL, "token",
         w->button || p->reminder ? wf_page_token(l->key, p->number, p->key, token) : NULL);
 }
 

@@ -15,9 +15,9 @@ static const char *console_link(const struct wf_letter *l, const char *path)
     return l->console_url && *path ? wf_arena_printf(l->arena, "%s%s", l->console_url, path) : "";
 }
 
-static const struct wf_page_medium medium = {
-    (WF_FACTS_HEADING | WF_FACT_VALUES | WF_FACT_RECORD | WF_FACTS_GUIDANCE | WF_FACT_REASON),
-    .problems = WF_EMAIL_ITEMS - 1};
+static const struct wf_page_medium medium = {(WF_FACTS_HEADING | WF_FACTS_OUTAGE | WF_FACT_VALUES |
+                                              WF_FACT_RECORD | WF_FACTS_GUIDANCE | WF_FACT_REASON),
+                                             .problems = WF_EMAIL_ITEMS - 1};
 
 // Watchfire's own runbooks are served wherever a link leads.
 static const char *link_base(const struct wf_letter *l)
@@ -144,6 +144,12 @@ static void add_page(const struct wf_letter *l, const struct wf_facts *facts, st
     const Wf__Alert *m = l->delivery->alert;
     bool listed = wf_fact_find(facts, WF_FACT_LISTED) != NULL;
 
+    for (size_t i = facts->n; i-- > 0;) {
+        const struct wf_fact *f = &facts->at[i];
+        if (f->kind & WF_FACTS_OUTAGE)
+            e->lead = wf_arena_printf(l->arena, "%s%s%s%s%s", f->name, *f->name ? ": " : "",
+                                      f->text, *e->lead ? " " : "", e->lead);
+    }
     if (facts->alerts > 1 && !listed)
         e->lead = wf_arena_printf(l->arena, "This is about %s. %s",
                                   wf_fact_text(facts, WF_FACT_EXTENT), e->lead);

@@ -547,6 +547,23 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " WITHOUT ROWID",
         "CREATE INDEX symptoms_of ON symptoms(cause, urgent, service)",
         "CREATE INDEX symptoms_waiting ON symptoms(cause, service) WHERE ended_at = 0",
+        // state/paging/rules/outage_counts.h. unreported: a new symptom whose people have yet to be looked up, or 0.
+        "CREATE TABLE alerting_services(service TEXT NOT NULL PRIMARY KEY,"
+        " began_at INTEGER NOT NULL) STRICT, WITHOUT ROWID",
+        "CREATE INDEX alerting_services_since ON alerting_services(began_at)",
+        "CREATE TABLE symptom_counts(cause INTEGER NOT NULL, service TEXT NOT NULL,"
+        " team TEXT NOT NULL, waiting INTEGER NOT NULL, recovered INTEGER NOT NULL,"
+        " released INTEGER NOT NULL, elsewhere INTEGER NOT NULL, unreported INTEGER NOT NULL,"
+        " PRIMARY KEY(cause, service)) STRICT, WITHOUT ROWID",
+        // state/paging/delivery/symptom_news.h. stopped: the service's alerts had already paged the user.
+        "CREATE TABLE symptom_readers(cause INTEGER NOT NULL, user TEXT NOT NULL,"
+        " service TEXT NOT NULL, stopped INTEGER NOT NULL, PRIMARY KEY(cause, user, service))"
+        " STRICT, WITHOUT ROWID",
+        // state/paging/delivery/symptom_posts.h
+        "CREATE TABLE symptom_posts(cause INTEGER NOT NULL, team TEXT NOT NULL,"
+        " shows TEXT NOT NULL, queued_at INTEGER NOT NULL, room TEXT NOT NULL,"
+        " provider TEXT NOT NULL, message TEXT NOT NULL, PRIMARY KEY(cause, team))"
+        " STRICT, WITHOUT ROWID",
         // state/paging/rules/former_steps.h
         "CREATE TABLE former_steps(policy TEXT, print INTEGER, step INTEGER, seq INTEGER NOT NULL,"
         " doc BLOB NOT NULL, PRIMARY KEY(policy, print, step)) STRICT, WITHOUT ROWID",

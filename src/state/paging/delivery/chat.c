@@ -14,12 +14,14 @@
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/incident_channel.h"
 #include "state/paging/delivery/outbox.h"
+#include "state/paging/delivery/symptom_posts.h"
 #include "state/paging/spool/updates.h"
 
 // Kinds of rows in the queue. The numbers stand in the table.
 enum row { LINE = 1, CARD = 2, REPLY = 3, EDIT = 4, MORE = 5, GROUP = 6 };
 // A row of the kind ACTION + Wf__ChatAction has the incident in place of an alert, and an event as its n.
 // From schema 6, a LINE that announces an event has that event as its n, which is otherwise 1.
+// A row for SYMPTOMS has the cause as its alert, and the team as its text.
 enum { ACTION = 100 };
 enum { NAMES_SHOWN = 10, INVITED_AT_ONCE = 100, DUPLICATES_TOLD = 100 };
 
@@ -93,6 +95,14 @@ static bool offer(struct wf_op *op, const char *room, enum row kind, int64_t ale
     return fits;
 }
 
+bool wf_chat_queue_symptoms(struct wf_op *op, const char *room, int64_t cause, const char *team)
+{
+    if (count(op, room, (enum row)(ACTION + WF__CHAT_ACTION__SYMPTOMS)) >= WF_CHAT_LINES_MAX)
+        return false;
+    put_action(op, room, WF__CHAT_ACTION__SYMPTOMS, (uint64_t)cause, 0, team);
+    return true;
+}
+
 // --- an incident's own channel ------------------------------------------------------------------
 
 static void invite(struct wf_op *op, uint64_t incident, const char *const *users, size_t n)
@@ -104,7 +114,7 @@ static void invite(struct wf_op *op, uint64_t incident, const char *const *users
             put_action(op, room, WF__CHAT_ACTION__INVITE, incident, 0, users[i]);
 }
 
-static void refresh_brief(struct wf_op *op, uint64_t incident)
+void wf_chat_refresh_brief(struct wf_op *op, uint64_t incident)
 {
     const char *room = wf_room_created(op, incident, &(struct wf_incident_channel){0});
 
@@ -121,9 +131,9 @@ void wf_chat_refresh_briefs(struct wf_op *op, uint64_t incident)
         db, wf_db_query(db, "SELECT id FROM incidents WHERE state <> 4 ORDER BY id DESC", ""), open,
         NEWEST);
 
-    refresh_brief(op, incident);
+    wf_chat_refresh_brief(op, incident);
     for (size_t i = 0; i < n; i++)
-        refresh_brief(op, (uint64_t)open[i]);
+        wf_chat_refresh_brief(op, (uint64_t)open[i]);
 }
 
 // True for what the people in an incident's channel should see, although it is not announced. An offer
@@ -200,7 +210,7 @@ static void follow_incident(struct wf_op *op, uint64_t incident, const Wf__Event
         if (room)
             put_action(op, room, WF__CHAT_ACTION__EVENT, incident, e->seq, "");
     }
-    refresh_brief(op, incident);
+    wf_chat_refresh_brief(op, incident);
 }
 
 // Moves what has waited for a channel to that room. NULL drops it.
@@ -401,9 +411,12 @@ void wf_chat_follow(struct wf_op *op, const struct wf_alert *a)
 
     if (!op->s->chat)
         return;
-    const char *shows = wf_arena_printf(op->arena, "%d %d %s %s %s", (int)a->m->state,
-                                        (int)a->m->signal->severity, a->m->acknowledged_by,
-                                        a->m->merged_into, a->m->hold ? a->m->hold->cause : "");
+    const Wf__Hold *hold = a->m->hold;
+    if (!hold && a->m->ack_hold && a->m->ack_hold->kind == WF__HOLD_KIND__DEPENDENCY)
+        hold = a->m->ack_hold;
+    const char *shows =
+        wf_arena_printf(op->arena, "%d %d %s %s %s", (int)a->m->state, (int)a->m->signal->severity,
+                        a->m->acknowledged_by, a->m->merged_into, hold ? hold->cause : "");
     while ((room = wf_rows_text(db, op->arena,
                                 wf_db_query(db,
                                             "SELECT room FROM chat_cards WHERE alert = ?"
@@ -550,6 +563,13 @@ static void aim_action(struct wf_op *op, const char *room, Wf__Page *p)
     Wf__ChatAction action = p->post->action;
     struct wf_incident_channel own;
 
+    if (action == WF__CHAT_ACTION__SYMPTOMS) {
+        p->post->cause = p->post->incident;
+        p->post->incident = 0;
+        p->post->team = p->text;
+        wf_symptom_post_aim(op, room, p);
+        return;
+    }
     if (action == WF__CHAT_ACTION__INVITE)
         p->text = take_invited(op, room, p->text);
     if (action == WF__CHAT_ACTION__EVENT || action == WF__CHAT_ACTION__LINK_CHANNEL ||
@@ -703,6 +723,8 @@ void wf_chat_over(struct wf_op *op, const Wf__Page *p, const char *provider, con
                   "ssis", *message ? provider : "", message, (int64_t)p->alert, room);
     wf_mark_set(db, WF_MARK_POSTING, room, "", 0);
     wf_due_set(op, WF_DUE_CHAT, room, op->time + (pause_ms ? pause_ms : WF_CHAT_PAUSE_MS));
-    if (p->post->action)
+    if (p->post->action == WF__CHAT_ACTION__SYMPTOMS)
+        wf_symptom_post_over(op, room, p, provider, message);
+    else if (p->post->action)
         follow_action(op, p, room, message);
 }

@@ -29,6 +29,10 @@ void wf_chat_follow(struct wf_op *op, const struct wf_alert *a);
 void wf_chat_announce(struct wf_op *op, uint64_t incident, const Wf__Event *e);
 // After a redaction: edits the pinned briefs of that incident (0: none), and of the newest open ones.
 void wf_chat_refresh_briefs(struct wf_op *op, uint64_t incident);
+// Edits the pinned brief of that incident, if it has one.
+void wf_chat_refresh_brief(struct wf_op *op, uint64_t incident);
+// Queues the team's post about that cause, or its edit. False if the room's queue is full.
+bool wf_chat_queue_symptoms(struct wf_op *op, const char *room, int64_t cause, const char *team);
 // Says a line in a channel that is written as a team's. "": in none.
 void wf_chat_say(struct wf_op *op, const char *channel, const char *text);
 // Says it there, and in the channels for everything.

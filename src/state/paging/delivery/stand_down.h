@@ -10,11 +10,12 @@
 
 #include "state/core/machine.h"
 
-// True for these notices, and for those of state/paging/spool/needless_pages.h and state/paging/alerts/team_pages.h.
+// True for these notices, and for the like in needless_pages.h, team_pages.h and symptom_news.h.
 static inline bool wf_is_stand_down(Wf__NoticeKind kind)
 {
     return kind == WF__NOTICE_KIND__INCIDENT_RESOLVED || kind == WF__NOTICE_KIND__INCIDENT_MERGED ||
            kind == WF__NOTICE_KIND__TEAM_REQUEST_ACCEPTED ||
+           kind == WF__NOTICE_KIND__ALERTS_STOPPED ||
            kind == WF__NOTICE_KIND__ALERT_ALREADY_RESOLVED ||
            kind == WF__NOTICE_KIND__ALERT_ALREADY_ACKNOWLEDGED;
 }

@@ -10,9 +10,11 @@
 #include "state/core/resources/things.h"
 #include "state/paging/alerts/escalation_parts.h"
 #include "state/paging/alerts/primary_step.h"
+#include "state/paging/delivery/symptom_news.h"
 #include "state/paging/rules/dependencies.h"
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/memo.h"
+#include "state/paging/rules/outage_counts.h"
 
 // --- reading causes -----------------------------------------------------------------------------
 
@@ -281,6 +283,8 @@ static struct wf_cause store_cause(struct wf_op *op, const struct wf_alert *a,
 
     write_cause(op, &is);
     follow_change(op, was, &is);
+    if (has_symptoms && !is.shadow)
+        wf_symptom_news_look(op, a->number);
     if (has_symptoms || a->m->state == WF__ALERT_STATE__RESOLVED)
         wf_due_set(op, WF_DUE_CAUSE, wf_due_id(op, a->number), MAX(is.until, op->time));
     return is;
@@ -346,11 +350,37 @@ static int64_t cause_in(const Wf__Alert *m)
     return h && h->kind == WF__HOLD_KIND__DEPENDENCY ? wf_alert_number(h->alert_id) : 0;
 }
 
+// Call it before the alert's row in `symptoms` changes. was and is are its causes, or 0.
+static void count_symptom(struct wf_op *op, const struct wf_alert *a, int64_t was, int64_t is)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (a->m->shadow || (was == 0 && is == 0))
+        return;
+    const char *service =
+        wf_rows_text(db, op->arena,
+                     wf_db_query(db, "SELECT service FROM symptoms WHERE alert = ? AND cause = ?",
+                                 "ii", a->number, was));
+    if (service && was == is && strcmp(service, a->m->service) == 0)
+        return;
+    if (service) {
+        wf_symptom_count_end(op, a, was, service);
+        wf_symptom_news_look(op, was);
+    }
+    if (is == 0)
+        return;
+    wf_symptom_count_begin(op, a, is);
+    if (was == 0)
+        wf_symptom_news_stopped(op, a, is);
+    wf_symptom_news_look(op, is);
+}
+
 static void store_symptom(struct wf_op *op, const struct wf_alert *a)
 {
     struct wf_db *db = &op->s->db;
     int64_t was = wf_symptom_cause(db, a->number), is = cause_in(a->m);
 
+    count_symptom(op, a, was, is);
     if (was != 0 && was != is) {
         wf_db_run(db, "UPDATE symptoms SET ended_at = ? WHERE alert = ? AND cause = ?", "iii",
                   op->time, a->number, was);
@@ -379,6 +409,7 @@ void wf_causes_store(struct wf_op *op, const struct wf_alert *a)
         return;
     if (resolved)
         wf_mark_set(&op->s->db, WF_MARK_RELEASED, wf_due_id(op, a->number), "", 0);
+    wf_alerting_note(op, a);
     if (!wf_causes_exist(op))
         return;
     store_symptom(op, a);
@@ -433,6 +464,7 @@ void wf_causes_set_back(struct wf_op *op, int64_t by)
               "i", by);
     // clang-format on
     wf_db_run(&op->s->db, "UPDATE named_causes SET at = at - ?", "i", by);
+    wf_db_run(&op->s->db, "UPDATE alerting_services SET began_at = began_at - ?", "i", by);
 }
 
 // Alerts that hold others get their rows at once, because a symptom that is looked at first would page. Then every leader
