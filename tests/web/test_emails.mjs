@@ -152,7 +152,14 @@ async function test(server) {
     /Unsubscribe: /,
   );
   await call('AlertService/CallPeople', { incidentId, targets: ['priya'], why: 'We need the gateway team' }, 'dana');
-  await arrives('request', 'priya', /^Please join INC-1: \[SEV\d\] .+: We need/, /\/a\//, /requested by Dana Nováková/);
+  await arrives(
+    'request',
+    'priya',
+    /^Please join INC-1: \[SEV\d\] Card/,
+    /\/a\//,
+    /We need the gateway team/,
+    /requested by Dana Nováková/,
+  );
 
   step('a handoff is no critical alert');
   await call('IncidentService/OfferRole', { incidentId, role: 'INCIDENT_ROLE_COMMANDER', to: 'blake' }, 'dana');

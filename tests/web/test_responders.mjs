@@ -82,8 +82,32 @@ await withServer(async (server) => {
   assert.match(await server.cli('dana', 'brief', '1'), /Note on ALT-1[^]*declared[^]*Chris O'Connor +Accepted/);
 
   step('the dialog says who is paged for a team');
-  await server.cli('ricardo', 'team', 'create', 'payments', '--display-name', 'Payments', '--member', 'blake,chris,dana,yuki');
-  await server.cli('ricardo', 'schedule', 'create', 'cards', '--user', 'blake', '--every', 'week', '--start', '2026-01-05T09:00', '--timezone', 'UTC', '--owner', 'team:payments');
+  await server.cli(
+    'ricardo',
+    'team',
+    'create',
+    'payments',
+    '--display-name',
+    'Payments',
+    '--member',
+    'blake,chris,dana,yuki',
+  );
+  await server.cli(
+    'ricardo',
+    'schedule',
+    'create',
+    'cards',
+    '--user',
+    'blake',
+    '--every',
+    'week',
+    '--start',
+    '2026-01-05T09:00',
+    '--timezone',
+    'UTC',
+    '--owner',
+    'team:payments',
+  );
   await click('Add responders');
   await picker.fill('Payments');
   await click(/^Payments/, 'option');
