@@ -216,9 +216,11 @@ static void compose_page(struct sms *m, const char *link, bool links, bool repli
     fit_heading(m);
     if (m->lines[CONTEXT])
         fit_words(m, CONTEXT, context_line(m, true));
-    fit_words(m, OUTAGE, outage_line(m));
+    if (*m->d->waiting || *m->d->situation_id) // a mere count comes after the other codes
+        fit_words(m, OUTAGE, outage_line(m));
     if (replies)
         fit(m, REPLY, reply_line(m, true));
+    fit_words(m, OUTAGE, outage_line(m));
     if (links && wf_alert_is_request(m->d->alert))
         fit_fact(m, JOIN, WF_FACT_LINK);
     if (m->facts.news_reason)

@@ -181,6 +181,10 @@ def typical_pages(keys):
     for i, (name, send) in enumerate(PAGES.items()):
         send(keys[i], f"service{i}")
         out += f"# {name}\n\n" + "".join(f"{medium}\n{stable(text)}\n" for medium, text in received(i).items())
+        check_open_alerts(i, keys[i])
+        for alert in c.call("AlertService/ListAlerts", service=f"service{i}", pageSize=100)["alerts"]:
+            if "resolvedAt" not in alert:  # or the next pages would count its service
+                c.call("AlertService/ResolveAlert", alertId=alert["id"])
     if "--write" in sys.argv:
         EXPECTED.write_text(out)
     difference = "".join(difflib.unified_diff(EXPECTED.read_text().splitlines(True), out.splitlines(True)))
@@ -191,16 +195,19 @@ def typical_pages(keys):
         check(sample in out, "no page looks like this sample of the manual:\n" + sample)
 
 
-def notices_and_lists(keys):
-    step("a notice says which alert it is about, and how many are left")
-    alertmanager(pod("web-7", status="resolved"))(keys[2], "service2")
-    text = c.take("topic2").text
-    check(text.startswith("Resolved: A pod keeps restarting") and "web-7" in text
-          and "37 more are open" in text, text)
-    step("lists show where")
-    check("payments api-7d9f8b6c5-x2k4q prod-eu" in cli.ok("alert", "list", "--service", "service0"), "alert list")
-    check("B=1843" in cli.ok("alert", "show", c.call("AlertService/ListAlerts", service="service4")["alerts"][0]["id"]),
-          "alert show lacks Grafana's values")
+def check_open_alerts(i, key):
+    if i == 0:
+        step("lists show where")
+        check("payments api-7d9f8b6c5-x2k4q prod-eu" in cli.ok("alert", "list", "--service", "service0"), "alert list")
+    elif i == 2:
+        step("a notice says which alert it is about, and how many are left")
+        alertmanager(pod("web-7", status="resolved"))(key, "service2")
+        text = c.take("topic2").text
+        check(text.startswith("Resolved: A pod keeps restarting") and "web-7" in text
+              and "37 more are open" in text, text)
+    elif i == 4:
+        alert = c.call("AlertService/ListAlerts", service="service4")["alerts"][0]["id"]
+        check("B=1843" in cli.ok("alert", "show", alert), "alert show lacks Grafana's values")
 
 
 def summary_only():
@@ -219,10 +226,10 @@ def summary_only():
 with Pager() as c:
     c.start()
     cli = Cli(c)
+    cli.ok("incident", "resolve", "INC-1")  # the harness has declared it, and every page would name it
     for medium in MEDIA:
         c.provider(medium, medium)
     keys = [set_up(i) for i in range(len(PAGES))]
     use_up_short_links()
     typical_pages(keys)
-    notices_and_lists(keys)
     summary_only()

@@ -203,6 +203,42 @@ CASE(a_storm_of_many_services_is_told_over_several_ticks)
     got("5 tia NTFY 45 alerts in s00, s01 and 43 more services are not paging you: " SAM_WORKS ".");
 }
 
+// SQLite's steps are the same on every machine.
+static int64_t steps_taken(void)
+{
+    int64_t steps = 0;
+
+    for (sqlite3_stmt *q = NULL; (q = sqlite3_next_stmt(rig.w.s->db.conn, q));)
+        steps += sqlite3_stmt_status(q, SQLITE_STMTSTATUS_VM_STEP, true);
+    return steps;
+}
+
+static int64_t steps_to_report(int from, int to, int64_t at)
+{
+    char key[16];
+
+    for (int i = from; i < to; i++) {
+        snprintf(key, sizeof key, "k%d", i);
+        raise_with("web", key, "CRITICAL", "");
+    }
+    until(at + 4);
+    steps_taken();
+    until(at + 5);
+    int64_t steps = steps_taken();
+    until(at + 200);
+    assert_int_equal(drain("Waiting for you"), 1);
+    return steps;
+}
+
+CASE(the_work_of_a_report_does_not_grow_with_the_symptoms)
+{
+    with_channel();
+    with_updates();
+    answered_cause();
+    int64_t few = steps_to_report(0, 2, 0);
+    assert_in_range(steps_to_report(2, 500, 200), 1, 2 * few);
+}
+
 static int type(const char *user, const char *text)
 {
     static unsigned id;
@@ -255,6 +291,7 @@ int main(void)
         PAGING_TEST(a_post_that_cannot_be_edited_is_followed_only_by_the_end),
         PAGING_TEST(a_post_names_no_quiet_incident),
         PAGING_TEST(a_storm_of_many_services_is_told_over_several_ticks),
+        PAGING_TEST(the_work_of_a_report_does_not_grow_with_the_symptoms),
         PAGING_TEST(chat_commands_hold_and_release_with_the_typist_s_rights),
     };
 
