@@ -69,6 +69,8 @@ await withServer(async (server) => {
   await page.getByRole('searchbox').fill('queue');
   await pick('Service', 'orders');
   await page.reload();
+  await sees(page, '1 problem, 120 alerts');
+  await page.getByRole('link', { name: 'is stuck' }).click();
   await sees(page, '25 of 120 alerts');
   await button('Show more').click();
   await sees(page, '50 of 120 alerts');
@@ -78,23 +80,27 @@ await withServer(async (server) => {
   await button('Acknowledge', bar).click();
   await sees(page, 'Acknowledged 120 alerts');
   assert.equal((await open({ state: 'ALERT_STATE_TRIGGERED' })).length, 2);
+  await page.getByRole('link', { name: 'Back to the list' }).click();
   await page.getByRole('searchbox').fill('nothing like this');
   await sees(page, 'hide 122 open alerts');
   await button('Clear search and filters').click();
 
   step('a selection is snoozed, reassigned and merged');
+  await page.getByRole('link', { name: 'is stuck' }).click();
   for (const [verb, done] of [
     ['Snooze', 'Snoozed 2'],
     ['Reassign', 'Reassigned 2'],
     ['Merge', 'Merged 1'],
   ]) {
+    if (verb === 'Merge') await goTo(page, '/alerts?same=ALT-160');
     for (const id of ['ALT-159', 'ALT-160']) await page.getByLabel(`Select ${id}`).check();
     await button(verb, bar).click();
     if (verb === 'Reassign') await pick('Reassign to', 'ricardo');
     await button(`${verb} 2 alerts`).click();
     await sees(page, done);
   }
-  await sees(page, '25 of 121 alerts');
+  await goTo(page, '/alerts');
+  await sees(page, '4 problems, 121 alerts');
   await page.getByRole('link', { name: '1 merged alert' }).click();
   await sees(page, '1 of 1 alert');
   await sees(page, 'Merged into ALT-160');
@@ -194,7 +200,10 @@ await withServer(async (server) => {
 
   step('a viewer has no controls');
   const viewer = await server.stranger();
-  const { url } = await call('SessionService/CreateLoginLink', { owner: 'vic', next: '/alerts?alert=161' });
+  const { url } = await call('SessionService/CreateLoginLink', {
+    owner: 'vic',
+    next: '/alerts?same=ALT-100&alert=161',
+  });
   await viewer.goto(url.slice(url.indexOf('/login/')));
   await viewer.getByRole('button', { name: 'Log in as' }).click();
   await sees(viewer, 'No notes.');

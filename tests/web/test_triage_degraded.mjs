@@ -12,12 +12,12 @@ await withCluster(async (cluster) => {
   });
   await Promise.all(times(24, (i) => trigger(`Disk ${i} is full`)));
   const page = await cluster.open('blake', '/alerts?q=disk');
-  await sees(page, '24 of 24 alerts');
+  await sees(page, '1 problem, 24 alerts');
 
   step('a spooled alert appears, and is acknowledged with the others');
   await Promise.all(cluster.nodes.slice(1).map((node) => cluster.kill(node)));
   await trigger('The last disk is full');
-  await sees(page, '25 of 25 alerts');
+  await sees(page, '2 problems, 25 alerts');
   await page.getByRole('checkbox', { name: 'Select all' }).click();
   await page.getByRole('toolbar').getByRole('button', { name: 'Acknowledge' }).click();
   await sees(page, 'Acknowledged 25 alerts');

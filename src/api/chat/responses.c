@@ -20,6 +20,7 @@
 #include "inbound/replies/slash.h"
 #include "state/chat/chat_brief.h"
 #include "state/chat/chat_responders.h"
+#include "state/reads/chat_status.h"
 #include "state/wording/delivery_wording.h"
 #include "state/wording/filtered.h"
 #include "state/paging.h"
@@ -91,6 +92,15 @@ static const char *without_markdown(struct wf_visit *v, const char *text)
     return plain.failed ? text
                         : wf_arena_printf(v->arena, "%.*s\n%s", (int)(body - text), text,
                                           wf_buf_text(&plain));
+}
+
+// Without a quorum, the private copy has the newest alerts.
+static const char *with_open_alerts(struct wf_visit *v, const char *text)
+{
+    struct wf_state_reader *real = wf_spool_view(v->api, v->spooled);
+    text = wf_state_with_open_alerts(v->api->reader, v->arena, text);
+    wf_spool_unview(v->api, real);
+    return text;
 }
 
 // The state does not know the product's health: that is worked out here, when somebody asks.
@@ -204,7 +214,7 @@ static void read_result(struct answer *a)
         return;
     a->text = without_markdown(v, worded(a, r->text));
     if (strncasecmp(typed + strspn(typed, " "), "status", strlen("status")) == 0)
-        a->text = with_health(v, a->text);
+        a->text = with_health(v, with_open_alerts(v, a->text));
     if (v->spooled && !r->rejected)
         a->text = with_quorum_warning(v, a->text, r->stale);
     a->card = r->brief ? brief_card(a, r->brief) : r->card;

@@ -3,6 +3,7 @@
 #include "cli/core/cli.h"
 #include "cli/incident/health.h"
 #include "cli/incident/runs.h"
+#include "cli/paging/alert_list.h"
 #include "proto/time.h"
 #include "watchfire/v1/alert.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
@@ -54,17 +55,18 @@ static void put_alerts(struct wf_cli *cli, bool stale)
     ProtobufCMessage *response = NULL;
     read.stale = stale;
     request.read = &read;
-    request.open = true;
     request.page_size = ALERTS_SHOWN;
-    int rc =
-        wf_cli_look(cli, "/watchfire.v1.AlertService/ListAlerts", &request.base, &response, NULL);
+    int rc = wf_cli_look_folded(cli, &request, &response);
     const Wf__ListAlertsResponse *r = (const void *)response;
     if (rc != WF_CLIENT_OK) {
         fputs("The alerts could not be read: watchfire alert list --open\n\n", cli->out);
     } else if (r->n_alerts > 0) {
+        struct wf_arena arena;
+        wf_arena_init_sure(&arena);
         fputs("Open alerts\n", cli->out);
-        wf_print_named_list(&cli->printer, response, "alerts", 2);
-        fputs(*r->next_page_token ? "More are open: watchfire alert list --open\n\n" : "\n",
+        wf_print_named_list(&cli->printer, &wf_cli_with_folded_notes(&arena, r)->base, "alerts", 2);
+        wf_arena_free(&arena);
+        fputs(*r->next_page_token ? "More are open: watchfire alert list --open --fold\n\n" : "\n",
               cli->out);
     }
     protobuf_c_message_free_unpacked(response, NULL);

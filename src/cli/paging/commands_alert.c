@@ -3,6 +3,7 @@
 #include "cli/core/commands/command_params.h"
 #include "cli/core/input/team_flags.h"
 #include "cli/event/runs.h"
+#include "cli/paging/alert_list.h"
 #include "cli/paging/declare.h"
 #include "cli/paging/outage.h"
 #include "cli/paging/runs.h"
@@ -18,12 +19,14 @@
      .help = "one or more alerts, \"ALT-42\" or 42; or use a filter such as --service"}
 #define FILTERS(F) \
     F("service", "service", STRING, "only alerts of this service"), \
-    F("search", "query", STRING, "only alerts that contain all of these words"), \
+    F("search", "query", STRING, "only alerts that contain all of these words; -WORD excludes a word"), \
     F("state", "state", ENUM, "only alerts in this state"), \
     F("severity", "severity", ENUM, "only alerts with this severity"), \
     F("team", "team", LIST, "only alerts of this team's services"), \
     F("assignee", "assignee", STRING, "only alerts assigned to this user"), \
     F("incident", "incident_id", INCIDENT, "only alerts attached to this incident"), \
+    F("behind", "behind", ALERT, "only the symptoms that wait for this cause"), \
+    F("same-as", "same_as", ALERT, "only this alert and those that are identical to it"), \
     F("match", "matchers", FORM, "only alerts with this label, as in env=prod; may be repeated")
 #define LIST_FILTER(n, f, k, h) FLAG(n, 0, f, k, h)
 // triage.c reads these itself. An enum parameter would need a field of the request. --team takes one team.
@@ -42,12 +45,15 @@ static const struct wf_cli_command commands[] = {
      LIST_VERB("alerts", "id"),
      .summary = "List or search alerts, newest first (also: watchfire alert)",
      ALERT_CALL("ListAlerts"),
-     .params = PARAMS(FLAG("open", 'o', "open", BOOL, "only unresolved alerts"),
-                      FLAG("fold", 0, "fold_merged", BOOL, "with --open: omit merged alerts"),
-                      FLAG("merged-into", 0, "merged_into", STRING,
-                           "only alerts merged into this one, such as ALT-41"),
-                      FILTERS(LIST_FILTER), MY_TEAMS_FLAG, PAGE_FLAGS),
-     .traits = WF_CLI_ALONE},
+     .params =
+         PARAMS(FLAG("open", 'o', "open", BOOL, "only unresolved alerts"),
+                FLAG("fold", 0, "fold_merged", BOOL,
+                     "with --open: omit merged alerts, and show one table row for each problem"),
+                FLAG("merged-into", 0, "merged_into", STRING,
+                     "only alerts merged into this one, such as ALT-41"),
+                FILTERS(LIST_FILTER), MY_TEAMS_FLAG, PAGE_FLAGS),
+     .traits = WF_CLI_ALONE,
+     .send = wf_cli_send_alert_list},
     {.noun = "alert",
      SHOW_VERB("alert", "id"),
      .summary = "Show an alert with its responders and notes",

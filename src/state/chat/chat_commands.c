@@ -54,12 +54,27 @@ static void say_alert(struct wf_typed *t, const Wf__Alert *m)
                  m->acknowledged_by, wf_arena_cut(t->op->arena, m->signal->summary, 120));
 }
 
+// For logs of schema 8 and earlier, whose replies list the alerts themselves.
+static void say_newest_alerts_v8(struct wf_typed *t)
+{
+    struct wf_db *db = &t->op->s->db;
+    int64_t all[SHOWN + 1];
+    const Wf__Alert *m;
+    size_t n = wf_rows_numbers(
+        db, wf_db_query(db, "SELECT id FROM open_alerts ORDER BY id DESC", ""), all, SHOWN + 1);
+    for (size_t i = 0; i < n && i < SHOWN; i++)
+        if ((m = wf_alert_read(db, t->op->arena, all[i])))
+            say_alert(t, m);
+    if (n == 0 || n > SHOWN)
+        wf_typed_say(t, "%s",
+                     n == 0 ? "No alert is open." : "More are open: watchfire alert list --open");
+}
+
 static void status(struct wf_typed *t)
 {
     struct wf_db *db = &t->op->s->db;
     int64_t all[SHOWN + 1];
     const Wf__Incident *inc;
-    const Wf__Alert *m;
 
     if (wf_typed_names_incident(t)) {
         if ((inc = wf_typed_incident(t)))
@@ -75,14 +90,10 @@ static void status(struct wf_typed *t)
     if (n == 0 || n > SHOWN)
         wf_typed_say(t, "%s",
                      n == 0 ? "No incident is open." : "More are open: watchfire incident list");
-    n = wf_rows_numbers(db, wf_db_query(db, "SELECT id FROM open_alerts ORDER BY id DESC", ""), all,
-                        SHOWN + 1);
-    for (size_t i = 0; i < n && i < SHOWN; i++)
-        if ((m = wf_alert_read(db, t->op->arena, all[i])))
-            say_alert(t, m);
-    if (n == 0 || n > SHOWN)
-        wf_typed_say(t, "%s",
-                     n == 0 ? "No alert is open." : "More are open: watchfire alert list --open");
+    if (wf_has_schema(t->op, WF_SCHEMA_9))
+        wf_typed_say(t, WF_CHAT_OPEN_ALERTS);
+    else
+        say_newest_alerts_v8(t);
 }
 
 static void say_on_call(struct wf_typed *t, const char *schedule)

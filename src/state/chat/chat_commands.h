@@ -14,6 +14,9 @@
 
 #include "state/core/machine.h"
 
+// The last line of the reply to `status`. state/reads/chat_status.h puts the alerts in its place.
+#define WF_CHAT_OPEN_ALERTS "For the open alerts, see the console."
+
 // Answers with an AnswerResult, whose text has lines and no markup.
 void wf_chat_obey(struct wf_op *op, const Wf__ChatCommand *c);
 

@@ -10,9 +10,7 @@
 
 #include "base/limits/delivery.h"
 #include "domain/wording/alerts.h"
-#include "domain/wording/senders.h"
 #include "domain/wording/subject.h"
-#include "proto/wire.h"
 #include "state/core/db/rows.h"
 #include "state/core/queries/audience.h"
 #include "state/core/queries/reader.h"
@@ -20,26 +18,13 @@
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/slices.h"
 #include "state/paging/spool/spooled.h"
+#include "state/paging/triage/alert_glance.h"
 
 enum {
     PROBLEMS_LISTED = 9,
     SIMILAR_ROWS = 100, // of a service's open alerts; every page about one alert reads them
     SIMILAR_KEPT = 8,
-    VARIANTS_MAX = 6,     // a rule with more summaries than this is listed as one problem
     BYTES_MAX = 32 << 20, // of the alerts that one page reads. Usual ones have 1 kB
-};
-
-// Field numbers of Alert, Signal and Label.
-enum { ALERT_SERVICE = 2, ALERT_SIGNAL = 3, ALERT_STATE = 4, ALERT_URGENCY = 5 };
-enum { SIGNAL_KEY = 1, SIGNAL_SUMMARY = 2, SIGNAL_SEVERITY = 3, SIGNAL_LABELS = 8 };
-enum { LABEL_NAME = 1, LABEL_VALUE = 2 };
-
-// What is read of a packed alert.
-struct glance {
-    uint64_t rule; // a hash of its service, its severity, and its alertname or summary
-    struct wf_wire_field summary;
-    unsigned rank; // lower is worse
-    Wf__AlertState state;
 };
 
 struct problem {
@@ -49,11 +34,10 @@ struct problem {
     int64_t examples[WF_SUBJECT_VALUES];
 };
 
-// One rule can report different problems: "logrotate has failed", "postgresql has failed".
 struct rule {
     struct problem all;
-    struct problem *variants[VARIANTS_MAX];
-    unsigned n_variants; // VARIANTS_MAX + 1 if there are too many
+    struct problem *variants[WF_RULE_WORDINGS_MAX];
+    unsigned n_variants; // WF_RULE_WORDINGS_MAX + 1 if there are too many
 };
 
 struct survey {
@@ -67,92 +51,14 @@ struct survey {
 
 // --- one packed alert ---------------------------------------------------------------------------
 
-static uint64_t hash_more(uint64_t hash, const struct wf_wire_field *f)
-{
-    static const uint64_t fnv_prime = UINT64_C(1099511628211);
-
-    for (size_t i = 0; i < f->len; i++)
-        hash = (hash ^ f->data[i]) * fnv_prime;
-    return (hash ^ f->len) * fnv_prime;
-}
-
-// Words with a digit are left out: they are measurements, or the names of hosts and pods.
-static uint64_t hash_wording(const struct wf_wire_field *summary)
-{
-    struct wf_wire_field word = {.data = summary->data};
-    uint64_t hash = 0;
-    bool has_digit = false;
-
-    for (size_t i = 0; i <= summary->len; i++) {
-        if (i < summary->len && summary->data[i] != ' ') {
-            has_digit |= g_ascii_isdigit(summary->data[i]);
-            word.len++;
-            continue;
-        }
-        hash = has_digit ? hash : hash_more(hash, &word);
-        word.data = i < summary->len ? summary->data + i + 1 : NULL;
-        word.len = 0;
-        has_digit = false;
-    }
-    return hash;
-}
-
-// Returns the label's value if its name is "alertname", or else zeros.
-static struct wf_wire_field alertname_in(const struct wf_wire_field *label)
-{
-    static const char wanted[] = "alertname";
-    struct wf_wire w = wf_wire_of(label->data, label->len);
-    struct wf_wire_field name, value;
-    bool found = wf_wire_next(&w, &name) && name.number == LABEL_NAME &&
-                 name.len == strlen(wanted) && memcmp(name.data, wanted, name.len) == 0 &&
-                 wf_wire_next(&w, &value) && value.number == LABEL_VALUE;
-
-    return found ? value : (struct wf_wire_field){0};
-}
-
-// Fields are packed in the order of their numbers.
-static void read_signal(const struct wf_wire_field *signal, struct glance *g)
-{
-    struct wf_wire w = wf_wire_of(signal->data, signal->len);
-    struct wf_wire_field f, key = {0}, alertname = {0};
-
-    while (alertname.len == 0 && wf_wire_next(&w, &f) && f.number <= SIGNAL_LABELS) {
-        if (f.number == SIGNAL_KEY)
-            key = f;
-        else if (f.number == SIGNAL_SUMMARY)
-            g->summary = f;
-        else if (f.number == SIGNAL_SEVERITY)
-            g->rank = (unsigned)f.value;
-        else if (f.number == SIGNAL_LABELS)
-            alertname = alertname_in(&f);
-    }
-    bool named = alertname.len > 0 &&
-                 wf_alertname_names_problem(wf_sender_style_of((const char *)key.data, key.len),
-                                            (const char *)alertname.data, alertname.len);
-    g->rule = hash_more(g->rule ^ g->rank, named ? &alertname : &g->summary);
-}
-
 // Column 1 of the row is the packed alert.
-static struct glance glance_at(struct survey *s, sqlite3_stmt *row)
+static struct wf_glance glance_at(struct survey *s, sqlite3_stmt *row)
 {
-    enum { LOW_URGENCY_RANK = 10 };
     const uint8_t *doc = sqlite3_column_blob(row, 1);
     size_t length = (size_t)sqlite3_column_bytes(row, 1);
-    struct wf_wire w = wf_wire_of(doc, length);
-    struct glance g = {.rule = UINT64_C(14695981039346656037)};
 
     s->bytes += length;
-    for (struct wf_wire_field f; wf_wire_next(&w, &f) && f.number <= ALERT_URGENCY;) {
-        if (f.number == ALERT_SERVICE)
-            g.rule = hash_more(g.rule, &f);
-        else if (f.number == ALERT_SIGNAL)
-            read_signal(&f, &g);
-        else if (f.number == ALERT_STATE)
-            g.state = (Wf__AlertState)f.value;
-        else if (f.number == ALERT_URGENCY && f.value == WF__URGENCY__LOW)
-            g.rank += LOW_URGENCY_RANK;
-    }
-    return g;
+    return wf_glance_at(doc, length);
 }
 
 static Wf__Alert *read_described(const struct survey *s, int64_t number)
@@ -175,7 +81,7 @@ static void count_alert(struct problem *p, int64_t alert)
     p->alerts++;
 }
 
-static struct rule *rule_of(struct survey *s, const struct glance *g)
+static struct rule *rule_of(struct survey *s, const struct wf_glance *g)
 {
     struct rule *r = g_hash_table_lookup(s->by_hash, &g->rule);
 
@@ -189,15 +95,15 @@ static struct rule *rule_of(struct survey *s, const struct glance *g)
 }
 
 // Returns NULL if the rule has too many.
-static struct problem *variant_of(struct survey *s, struct rule *r, const struct glance *g)
+static struct problem *variant_of(struct survey *s, struct rule *r, const struct wf_glance *g)
 {
-    if (r->n_variants > VARIANTS_MAX)
+    if (r->n_variants > WF_RULE_WORDINGS_MAX)
         return NULL;
-    uint64_t hash = hash_wording(&g->summary);
+    uint64_t hash = wf_hash_wording(&g->summary);
     for (unsigned i = 0; i < r->n_variants; i++)
         if (r->variants[i]->hash == hash)
             return r->variants[i];
-    if (++r->n_variants > VARIANTS_MAX)
+    if (++r->n_variants > WF_RULE_WORDINGS_MAX)
         return NULL;
     struct problem *p = r->variants[r->n_variants - 1] = wf_arena_alloc(s->a, sizeof *p);
     *p = (struct problem){.hash = hash, .rank = g->rank, .rule = r};
@@ -210,7 +116,7 @@ static unsigned count_problems(struct survey *s, sqlite3_stmt *rows)
     unsigned counted = 0;
 
     while (s->bytes < BYTES_MAX && counted < WF_BUNDLE_MAX && wf_db_next(s->db, rows)) {
-        struct glance g = glance_at(s, rows);
+        struct wf_glance g = glance_at(s, rows);
         if (g.state == WF__ALERT_STATE__RESOLVED)
             continue;
         struct rule *r = rule_of(s, &g);
@@ -243,7 +149,7 @@ static void list_problems(const struct survey *s, Wf__PageExtent *e)
 
     for (size_t i = 0; i < s->rules->len; i++) {
         struct rule *r = s->rules->pdata[i];
-        if (r->n_variants > VARIANTS_MAX)
+        if (r->n_variants > WF_RULE_WORDINGS_MAX)
             g_ptr_array_add(problems, &r->all);
         else
             for (unsigned k = 0; k < r->n_variants; k++)
@@ -332,7 +238,7 @@ static bool is_relieved(const struct survey *s, int64_t alert, const char *user)
 }
 
 // States are numbered from triggered to resolved.
-static bool is_more_pressing(const struct glance *x, const struct glance *y)
+static bool is_more_pressing(const struct wf_glance *x, const struct wf_glance *y)
 {
     return x->state != y->state ? x->state < y->state : x->rank < y->rank;
 }
@@ -349,14 +255,14 @@ Wf__Page *wf_state_current_bundle(struct wf_state_reader *r, const Wf__Delivery 
     if (!page)
         return NULL;
     sqlite3_stmt *q = own_row(&s, (int64_t)page->alert);
-    struct glance best = wf_db_next(db, q) ? glance_at(&s, q) : (struct glance){0};
+    struct wf_glance best = wf_db_next(db, q) ? glance_at(&s, q) : (struct wf_glance){0};
     Wf__AlertState own = best.state;
     unsigned resolved = 0;
 
     wf_db_done(q);
     q = told_rows(db, number);
     while (s.bytes < BYTES_MAX && wf_db_next(db, q)) {
-        struct glance g = glance_at(&s, q);
+        struct wf_glance g = glance_at(&s, q);
         int64_t alert = sqlite3_column_int64(q, 0);
         resolved += g.state == WF__ALERT_STATE__RESOLVED;
         if (g.state < own && is_more_pressing(&g, &best) && !is_relieved(&s, alert, page->user)) {

@@ -11,7 +11,7 @@ import { query } from './live';
 const alerts = client(AlertService);
 const isPagerEvent = ({ what }: Event) => what.case === 'pager';
 
-// The most severe triggered alerts, and the counts of all open alerts. Requests and tests are left out.
+// The most severe triggered problems, and the counts of all open alerts. Requests and tests are left out.
 export const triggeredIn = (teams: string[], everyMs = ALONE_MS) =>
   query(
     () =>
@@ -20,7 +20,7 @@ export const triggeredIn = (teams: string[], everyMs = ALONE_MS) =>
         category: AlertCategory.PROBLEMS,
         open: true,
         state: AlertState.TRIGGERED,
-        problemsFirst: true,
+        fold: true,
         count: true,
         foldMerged: true,
         pageSize: 6,

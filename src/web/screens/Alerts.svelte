@@ -1,8 +1,9 @@
 <!-- The alert list. Its search, filters and open panel are kept in the URL. -->
 <script lang="ts">
   import { SvelteSet } from 'svelte/reactivity';
-  import { AlertCategory, AlertState } from '$proto/alert_pb';
+  import { AlertState } from '$proto/alert_pb';
   import { ALONE_MS } from '../api/alert';
+  import { explain } from '../api/client';
   import { link, noAlertsText } from '../api/link';
   import { query, type Answer } from '../api/live';
   import { count } from '../api/words';
@@ -16,11 +17,12 @@
   import { param } from '../shell/router.svelte';
   import { myTeams } from '../shell/teams.svelte';
   import { me } from '../shell/who.svelte';
-  import { alerts, concernsAlerts } from './alerts/alerts';
+  import { concernsAlerts } from './alerts/alerts';
   import BulkBar from './alerts/BulkBar.svelte';
   import Filters from './alerts/Filters.svelte';
+  import type { Row } from './alerts/folding';
   import PagingElsewhere from './alerts/PagingElsewhere.svelte';
-  import { clearFilters, currentFilter, isFiltered, linkWith, search, type Filter, type Results } from './alerts/search';
+  import { clearFilters, currentFilter, idsOf, idsOfRow, isFiltered, linkWith, search, type Filter, type Results } from './alerts/search';
   import Table from './alerts/Table.svelte';
 
   const TYPING_MS = 100; // the least time between two searches
@@ -57,16 +59,33 @@
   const { triggered, acknowledged, silenced, unfiltered, otherCategory } = $derived(answer.data?.counts ?? { triggered: 0, acknowledged: 0, silenced: 0, unfiltered: 0, otherCategory: 0 });
   const tabs = $derived([['', 'Open', triggered + acknowledged + silenced], ['triggered', 'Triggered', triggered],
     ['acknowledged', 'Acknowledged', acknowledged], ['silenced', 'Silenced', silenced], ['resolved', 'Resolved', 0]] as const);
-  const total = $derived(tabs[filter.state][2]);
+  const total = $derived(answer.data?.selectable ?? 0);
   const resolved = $derived(filter.state === AlertState.RESOLVED);
   const selectable = $derived(me.responds && !resolved);
 
   // The ids are fixed now, so an alert that triggers later is not resolved unseen.
   const selectAll = () => selecting.run(async () => {
     const asked = filter;
-    const { alertIds } = await alerts.listAlerts({ ...asked, category: AlertCategory.PROBLEMS, open: true, problemsFirst: true, foldMerged: true, allIds: true, pageSize: 1 });
-    if (asked === filter) for (const id of alertIds) selected.add(id);
+    const ids = await idsOf(asked);
+    if (asked === filter) for (const id of ids) selected.add(id);
   });
+
+  // Changes apply in the order of the clicks, although a row of identical alerts must first ask for their ids.
+  let changing = Promise.resolve(), changeError = $state('');
+  function change(how: 'add' | 'delete', rows: Row[]) {
+    const asked = filter;
+    changeError = '';
+    return (changing = changing.then(async () => {
+      const ids = await Promise.all(rows.map((row) => idsOfRow(asked, row)));
+      if (asked === filter) for (const id of ids.flat()) selected[how](id);
+    }).catch((error) => void (changeError = explain(error))));
+  }
+
+  function footerText({ rows, total, problems }: Results) {
+    if (resolved) return count(rows.length, 'resolved alert');
+    if (problems === total) return `${rows.length} of ${count(total, 'alert')}`;
+    return `${rows.length < problems ? `${rows.length} of ` : ''}${count(problems, 'problem')}, ${count(total, 'alert')}`;
+  }
 
   function showMore() {
     pages++;
@@ -86,22 +105,29 @@
         <TeamFilter />
         {#if me.responds}<button onclick={() => (creating = true)}><Icon name="plus" />Create alert</button>{/if}
       </PageHead>
-      <nav class="tabs" aria-label="Alert status">
-        {#each tabs as [state, title, n] (state)}
-          <a class="tab" href={linkWith({ state })} aria-current={tab.value === state ? 'page' : undefined}>
-            {title}{#if n}<span class={['count', { fire: state === 'triggered' }]}>{n}</span>{/if}
-          </a>
-        {/each}
-      </nav>
+      {#if filter.sameAs}
+        <div class="row wrap">
+          <a class="button" href={linkWith({ same: '', 'same-state': '', alert: '' })}><Icon name="left" />Back to the list</a>
+          <h2>{filter.state ? `${tabs[filter.state][1]} alerts` : 'Alerts'} like {filter.sameAs}</h2>
+        </div>
+      {:else}
+        <nav class="tabs" aria-label="Alert status">
+          {#each tabs as [state, title, n] (state)}
+            <a class="tab" href={linkWith({ state })} aria-current={tab.value === state ? 'page' : undefined}>
+              {title}{#if n}<span class={['count', { fire: state === 'triggered' }]}>{n}</span>{/if}
+            </a>
+          {/each}
+        </nav>
+      {/if}
       <Filters />
-      <Problem text={answer.error || selecting.error} />
+      <Problem text={answer.error || selecting.error || changeError} />
       {#if filter.teams.length}<PagingElsewhere teams={myTeams.filter} />{/if}
       {#if answer.data}
-        {const { list, requests, folded, more, incomplete } = $derived(answer.data)}
+        {const { rows, requests, folded, more, incomplete } = $derived(answer.data)}
         <div class="card" aria-busy={loading}>
-          {#if list.length}
+          {#if rows.length}
             {#if selectable}<header class="narrow"><button class="link" onclick={selectAll}>Select all {total}</button></header>{/if}
-            <Table {list} {folded} selection={selectable ? { selected, total, selectAll } : undefined} current={panel.value} href={(alert) => linkWith({ alert })} />
+            <Table {rows} {folded} selection={selectable ? { selected, total, selectAll, change } : undefined} current={panel.value} href={(alert) => linkWith({ alert })} listHref={(params) => linkWith({ ...params, alert: '' })} />
           {:else if filter.teams.length && !isFiltered()}
             <NoneInMyTeams plural="open alerts" />
           {:else if isFiltered()}
@@ -113,9 +139,9 @@
               <a class="button" href="/integrations">View integrations</a>
             </Empty>
           {/if}
-          {#if list.length || more || incomplete}
+          {#if rows.length || more || incomplete}
             <footer>
-              <span role="status">{resolved ? count(list.length, 'resolved alert') : `${list.length} of ${count(total, 'alert')}`}</span>
+              <span role="status">{footerText(answer.data)}</span>
               {#if incomplete}<span class="warn">Older alerts were not searched. Choose a service to narrow the search.</span>{/if}
               {#if more}<button class="compact end" onclick={showMore}>Show more</button>{/if}
             </footer>
@@ -124,11 +150,11 @@
         {#if requests.length}
           <section class="card" aria-label="Requests and tests">
             <header><h2>Requests and tests</h2></header>
-            <Table list={requests} current={panel.value} href={(alert) => linkWith({ alert })} />
+            <Table rows={requests.map((alert) => ({ alert, identical: 0 }))} current={panel.value} href={(alert) => linkWith({ alert })} />
           </section>
         {/if}
       {/if}
-      {#if selectable}<BulkBar {selected} {total} {selectAll} list={answer.data?.list ?? []} ondone={() => reload()} />{/if}
+      {#if selectable}<BulkBar {selected} {total} {selectAll} list={answer.data?.rows.map(({ alert }) => alert) ?? []} settled={() => changing} ondone={() => reload()} />{/if}
     </div>
     {#if panel.value}
       <section class="panel" aria-label="Alert details">

@@ -1,14 +1,11 @@
 <!-- One service: who is paged, its integrations, activity, runbooks and alert rules. -->
 <script lang="ts">
-  import { AlertService, AlertState, type Alert } from '$proto/alert_pb';
+  import { AlertCategory, AlertService } from '$proto/alert_pb';
   import { client } from '../api/client';
   import { link, noAlertsText } from '../api/link';
   import { query } from '../api/live';
   import { local, moment, now } from '../api/time';
-  import { headlineOf } from '../api/triggered';
-  import { changes, count, word } from '../api/words';
-  import type { Column } from '../forms/resource';
-  import Table from '../forms/Table.svelte';
+  import { changes, count } from '../api/words';
   import Address from '../parts/Address.svelte';
   import Icon from '../parts/Icon.svelte';
   import PageHead from '../parts/PageHead.svelte';
@@ -19,6 +16,8 @@
   import { resourceName } from '../shell/names.svelte';
   import { go, param } from '../shell/router.svelte';
   import { mayChange, ownerOf, teamTitle } from '../shell/teams.svelte';
+  import { rowsOf } from './alerts/folding';
+  import Table from './alerts/Table.svelte';
   import Backup from './backup/OfService.svelte';
   import Escalation from './services/Escalation.svelte';
   import LowUrgency from './services/LowUrgency.svelte';
@@ -29,11 +28,12 @@
 
   let { name }: { name: string } = $props();
   const answer = query(() => services.getService({ name }), changes('service'));
-  const open = query(() => client(AlertService).listAlerts({ service: name, open: true, foldMerged: true }), ({ what }) => what.case === 'pager');
+  const list = (request: { category?: AlertCategory; count?: boolean; fold?: boolean; pageSize?: number }) =>
+    query(() => client(AlertService).listAlerts({ ...request, service: name, open: true, foldMerged: true }), ({ what }) => what.case === 'pager');
+  const open = list({ fold: true }), counted = list({ category: AlertCategory.PROBLEMS, count: true, pageSize: 1 });
   const service = $derived($answer.data?.service);
-  const alerts = $derived($open.data?.alerts ?? []);
-  const counted = $derived(alerts.filter(({ signal }) => !signal?.test));
-  const triggered = $derived(counted.filter(({ state }) => state === AlertState.TRIGGERED).length);
+  const rows = $derived(rowsOf($open.data));
+  const { triggered, acknowledged, silenced } = $derived($counted.data?.counts ?? { triggered: 0, acknowledged: 0, silenced: 0 });
   const manages = $derived(mayChange(service));
   const facts = $derived(service && [ownerOf(service) && `Owner: ${ownerOf(service)}`,
     service.team && service.team !== service.ownerTeam && `For team ${teamTitle(service.team)}`, service.stage && stageName(service.stage)]);
@@ -43,11 +43,6 @@
   const formerTabs: Record<string, string> = { deploys: 'alerts', dependencies: 'rules' }; // of 0.2.0 and 0.3.0
   const tab = $derived(view.value in tabs ? view.value : (formerTabs[view.value] ?? 'overview'));
   $effect(() => void (view.value === 'readiness' && go(lifecyclePath(name), true)));
-  const alertColumns: Column<Alert>[] = [
-    { label: 'Alert', cell: (alert) => ({ text: headlineOf(alert) ?? '', note: alert.id, href: `/alerts/${alert.id}` }) },
-    { label: 'Status', cell: ({ state }) => ({ text: word(AlertState[state]), tone: state === AlertState.TRIGGERED ? 'fire' : 'dim' }) },
-    { label: 'Source', cell: ({ signal }) => signal?.source ?? '' },
-  ];
   let planning = $state(false), renaming = $state(false);
 
   offer(() => [manages && { label: 'Schedule maintenance', cli: `service maintenance ${name} --until 1h`, run: () => (planning = true) },
@@ -65,13 +60,13 @@
     <nav class="tabs" aria-label="Service">
       {#each Object.entries(tabs) as [id, title] (id)}
         <a class="tab" href="/services/{name}?view={id}" aria-current={id === tab ? 'page' : undefined}>
-          {title}{#if id === 'alerts' && counted.length}<span class="count">{counted.length}{$open.data?.nextPageToken && '+'}</span>{/if}
+          {title}{#if id === 'alerts' && triggered + acknowledged + silenced}<span class="count">{triggered + acknowledged + silenced}</span>{/if}
         </a>
       {/each}
       <a class="tab" href="/services/{name}/edit">Settings</a>
     </nav>
     {#if triggered}
-      <div class="notice fire"><Icon name="bell" /><p><a class="link" href="/alerts?service={name}">{$open.data?.nextPageToken && 'At least '}{count(triggered, 'triggered alert')}</a></p></div>
+      <div class="notice fire"><Icon name="bell" /><p><a class="link" href="/alerts?service={name}">{count(triggered, 'triggered alert')}</a></p></div>
     {/if}
     {#if service.shadow}<div class="notice warn"><Icon name="warning" /><p><b>Shadow mode.</b> Alerts escalate but page nobody.</p></div>{:else}<Backup service={name} />{/if}
     {#if moment(service.maintenanceEndsAt) > $now}
@@ -91,11 +86,12 @@
     <Sources family={monitors} service={name} />
     {#if service.runbookUrl}<p class="dim">Runbook: <Address text={service.runbookUrl} /></p>{/if}
   {:else if service && tab === 'alerts'}
-    <Problem text={$open.error} />
+    <Problem text={$open.error || $counted.error} />
     <section class="card">
       <header><h2>Open alerts</h2><a class="see" href="/alerts?service={name}">Open in Alerts</a></header>
-      {#if alerts.length}<Table items={alerts} columns={alertColumns} />
+      {#if rows.length}<Table {rows} listHref={(params) => `/alerts?${new URLSearchParams({ ...params, service: name })}`} />
       {:else if $open.data}<p class="body dim">{noAlertsText($link, 'No open alerts')}.</p>{/if}
+      {#if $open.data?.nextPageToken}<footer>{rows.length} of {count($open.data.problems, 'problem')}</footer>{/if}
     </section>
   {/if}
   {#if service && tab !== 'overview'}

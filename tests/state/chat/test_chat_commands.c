@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "state/chat/chat_commands.h"
 #include "state/core/machine.h"
 
 #define SITREP "broken: the API impact: all\\ndoing: a restart WHO: sam"
@@ -58,13 +59,13 @@ static void status_and_who_say_how_things_stand(void **state)
 {
     (void)state;
     slack("");
-    assert_string_equal(reply("sam", " STATUS "), "No incident is open.\nNo alert is open.");
+    assert_string_equal(reply("sam", " STATUS "), "No incident is open.\n" WF_CHAT_OPEN_ALERTS);
     assert_string_equal(reply("sam", "who"), "There is no schedule.");
     assert_int_equal(declare(&rig.w, "ricardo", "Down"), WF_OK);
     steps(STEP("sam", 600));
     fire("a");
-    assert_non_null(strstr(reply("sam", "status"), "INC-1 INVESTIGATING SEV3: Down. IC is Ricardo\n"
-                                                   "ALT-1 web, NOT acknowledged"));
+    assert_string_equal(reply("sam", "status"),
+                        "INC-1 INVESTIGATING SEV3: Down. IC is Ricardo\n" WF_CHAT_OPEN_ALERTS);
     int now = (int)(rig.w.now / 60000);
     ok("ada", "create_schedule",
        "'schedule':{'name':'ops','time_zone':'UTC','layers':[{'users':['tia'],'unit':3,"

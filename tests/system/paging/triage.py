@@ -26,6 +26,16 @@ with Cluster(1) as c:
     for i in range(1, 31):
         cli.ok("alert", "trigger", "db", f'Disk "{i}" is full', "--label", "env=prod" if i <= 8 else "env=test")
 
+    step("people get one row for each problem, and scripts get every alert")
+    check(wf("alert list --open --fold", "+29 identical alerts").count("ALT-") == 1, "the table is not folded")
+    wf("overview", "+29 identical alerts")
+    check(len(numbers("--open --fold")) == 30 == len(numbers("--same-as 1")), "a script misses alerts")
+    check(numbers("--open --search -env=test") == list(range(1, 9)), "a word is not excluded")
+    wf("alert resolve --same-as 1 --search 'env: prod'", "Matching alerts: 8", 2)
+    wf("alert resolve --search env=pro -y", "Resolved 0 alerts")
+    wf("alert resolve --behind 1 -y", "Resolved 0 alerts")
+    wf("alert resolve --same-as 99 -y", "ALT-99", 4)
+
     step("several ids")
     wf("ack 1 alt-2 99", "Acknowledged 2 alerts", 1)
     wf("alert snooze 3 20", "ALT-3")

@@ -23,7 +23,8 @@ const struct wf_cli_group wf_cli_groups[] = {
         {"overview", "", NULL},
         {"alert", "list --open\n"
                   "trigger web 'Checkout is failing'\n"
-                  "list --open --search disk\n"
+                  "list --open --fold\n"
+                  "list --open --search 'disk -staging'\n"
                   "ack 41 42 43\n"
                   "unack 42\n"
                   "snooze 42 30m\n"

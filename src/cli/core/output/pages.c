@@ -11,6 +11,7 @@
 #include "cli/core/runs.h"
 #include "proto/fields.h"
 #include "proto/time.h"
+#include "watchfire/v1/alert.pb-c.h"
 #include "watchfire/v1/log.pb-c.h"
 #include "watchfire/v1/probe.pb-c.h"
 #include "watchfire/v1/report.pb-c.h"
@@ -27,13 +28,16 @@ static size_t *count_of(ProtobufCMessage *msg, const char *list)
 static bool append(ProtobufCMessage *all, ProtobufCMessage *page, const char *list)
 {
     size_t *n = count_of(all, list), *more = count_of(page, list);
-    ProtobufCMessage ***to = wf_field_at(all, list), ***from = wf_field_at(page, list);
-    ProtobufCMessage **grown = realloc(*to, (*n + *more + 1) * sizeof *grown);
+    const ProtobufCFieldDescriptor *f =
+        protobuf_c_message_descriptor_get_field_by_name(all->descriptor, list);
+    size_t size = f->type == PROTOBUF_C_TYPE_UINT32 ? sizeof(uint32_t) : sizeof(void *);
+    char **to = wf_field_at(all, list), **from = wf_field_at(page, list);
+    char *grown = realloc(*to, (*n + *more + 1) * size);
     if (!grown)
         return false;
     *to = grown;
     if (*more > 0)
-        memcpy(grown + *n, *from, *more * sizeof *grown);
+        memcpy(grown + *n * size, *from, *more * size);
     *n += *more;
     *more = 0;
     return true;
@@ -124,6 +128,8 @@ static struct paged_fields paged_fields_of(const ProtobufCMessageDescriptor *d)
         return (struct paged_fields){{"services", "teams", "people"}};
     if (d == &wf__get_shadow_report_response__descriptor)
         return (struct paged_fields){{"steps"}};
+    if (d == &wf__list_alerts_response__descriptor)
+        return (struct paged_fields){{"alerts", "folded", "identical"}};
     if (d == &wf__list_probes_response__descriptor)
         return (struct paged_fields){{"probes", "heartbeats"}};
     while (i + 1 < d->n_fields && d->fields[i].label != PROTOBUF_C_LABEL_REPEATED)

@@ -5,11 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "base/limits/delivery.h"
 #include "domain/pager/alert_kind.h"
-#include "domain/pager/match/labels.h"
 #include "domain/pager/match/matcher.h"
-#include "domain/pager/match/signal.h"
 #include "proto/names.h"
 #include "proto/wire.h"
 #include "state/auth/access.h"
@@ -23,22 +22,17 @@
 #include "state/paging/rules/matches.h"
 #include "state/paging/rules/service_names.h"
 #include "state/paging/rules/silence.h"
+#include "state/paging/triage/alert_fold.h"
 #include "state/paging/triage/alert_scan.h"
+#include "state/paging/triage/alert_words.h"
 #include "domain/wording/alerts.h"
 #include "state/paging/triage/symptoms.h"
 
-enum { WORDS_MAX = 16, TEAM_CACHE = 1024, UNLIMITED_BYTES = 128 * 1024 };
+enum { TEAM_CACHE = 1024, UNLIMITED_BYTES = 128 * 1024 };
 // A sort key is the alert's number, with its rank above these bits. It fits a page token.
-enum { NUMBER_BITS = 55 };
+enum { NUMBER_BITS = 53 };
 // A page matches its alerts against silences with the steps of this many single alerts.
 enum { SILENCE_SHARES = 8 };
-
-// An alert that passes all filters except the state.
-struct match {
-    int64_t number, merged_into; // 0: not merged
-    uint32_t folded;             // the number of matches that are merged into it
-    uint8_t state, severity;
-};
 
 struct team_entry {
     char service[WF_USER_NAME_MAX + 1];
@@ -48,10 +42,8 @@ struct team_entry {
 struct search {
     struct wf_state_reader *reader;
     const Wf__ListAlertsRequest *q;
-    uint64_t incident;            // the number that q->incident_id stands for
-    const char *words[WORDS_MAX]; // case-folded
-    size_t n_words;
-    bool ascii; // the query
+    uint64_t incident; // the number that q->incident_id stands for
+    struct wf_alert_words words;
     const char **matchers;
     size_t n_matchers;
     struct team_entry *teams; // a cache by the hash of the service's name
@@ -60,12 +52,13 @@ struct search {
     int64_t *keys;       // of the matches
     size_t n_keys;
     Wf__AlertCounts *counts;
-    GArray *matches; // with fold_merged: struct match, newest first
+    GArray *matches; // if the request folds: struct wf_listed, newest first
 };
 
 bool wf_lists_open_alerts(const Wf__ListAlertsRequest *q)
 {
-    return q->open || (q->state && q->state != WF__ALERT_STATE__RESOLVED);
+    return q->open || *q->behind || *q->same_as ||
+           (q->state && q->state != WF__ALERT_STATE__RESOLVED);
 }
 
 bool wf_searches_alerts(const ProtobufCMessage *request)
@@ -76,67 +69,26 @@ bool wf_searches_alerts(const ProtobufCMessage *request)
            (*q->query || q->n_matchers > 0);
 }
 
+static bool folds(const Wf__ListAlertsRequest *q)
+{
+    return q->fold || q->fold_merged || *q->behind || *q->same_as;
+}
+
 static bool needs_all_matches(const Wf__ListAlertsRequest *q)
 {
-    return q->problems_first || q->count || q->all_ids || q->fold_merged;
+    return q->problems_first || q->count || q->all_ids || folds(q);
+}
+
+static int64_t number_of(int64_t key)
+{
+    return key & ((INT64_C(1) << NUMBER_BITS) - 1);
 }
 
 // --- filters ------------------------------------------------------------------------------------
 
-static char *fold_case(struct wf_arena *a, const char *given)
+static bool has_state(const Wf__ListAlertsRequest *q, const struct wf_listed *m)
 {
-    char *text = wf_arena_text(a, given);
-    bool ascii = true;
-
-    for (char *p = text; *p; p++) {
-        ascii &= (unsigned char)*p < 0x80;
-        if (*p >= 'A' && *p <= 'Z')
-            *p += 'a' - 'A';
-    }
-    if (ascii)
-        return text;
-    g_autofree char *folded = g_utf8_casefold(text, -1);
-    return wf_arena_text(a, folded);
-}
-
-static void append(struct wf_buf *text, const char *part, char end)
-{
-    wf_buf_puts(text, part);
-    wf_buf_putc(text, end);
-}
-
-static bool has_words(struct search *s, const Wf__Alert *m)
-{
-    const Wf__Signal now = wf_signal_current(m);
-    const char *fields[] = {m->id, now.summary, now.details, now.source, now.key, m->service};
-
-    wf_buf_reset(s->text);
-    for (size_t i = 0; i < G_N_ELEMENTS(fields); i++)
-        append(s->text, fields[i], ' ');
-    for (size_t i = 0; i < now.n_labels; i++) {
-        append(s->text, now.labels[i]->name, '=');
-        for (size_t k = 0; k <= now.labels[i]->n_more_values; k++)
-            append(s->text, wf_label_value(now.labels[i], k), ' ');
-    }
-    const char *text = fold_case(&s->reader->arena, wf_buf_text(s->text));
-    for (size_t i = 0; i < s->n_words; i++)
-        if (!strstr(text, s->words[i]))
-            return false;
-    return true;
-}
-
-// Most alerts lack a word in their packed bytes, and need not be unpacked. Only "name=value" spans fields.
-static bool may_have_words(struct search *s, struct wf_bytes doc)
-{
-    if (s->n_words == 0 || !s->ascii)
-        return true;
-    uint8_t *lower = wf_arena_alloc(&s->reader->arena, doc.len);
-    for (size_t i = 0; i < doc.len; i++)
-        lower[i] = (uint8_t)(doc.data[i] + ((uint8_t)(doc.data[i] - 'A') < 26) * ('a' - 'A'));
-    for (size_t i = 0; i < s->n_words; i++)
-        if (!memmem(lower, doc.len, s->words[i], strcspn(s->words[i], "=")))
-            return false;
-    return true;
+    return !q->state || m->state == q->state;
 }
 
 static bool is_in_team(struct search *s, const char *name)
@@ -170,19 +122,19 @@ static bool content_matches(struct search *s, struct wf_alert_scan *scan)
     struct wf_arena *a = &s->reader->arena;
     int64_t steps = WF_SILENCE_STEPS;
 
-    if (s->n_words + s->n_matchers == 0 && !s->teams && !*q->assignee && !*q->incident_id)
+    if (s->words.n + s->n_matchers == 0 && !s->teams && !*q->assignee && !*q->incident_id)
         return true;
     struct wf_arena_mark mark = wf_arena_here(a);
-    const Wf__Alert *m = may_have_words(s, scan->doc)
+    const Wf__Alert *m = wf_alert_words_may_match(&s->words, a, scan->doc.data, scan->doc.len)
                              ? wf_row_doc(s->reader->db, a, &wf__alert__descriptor, scan->rows)
                              : NULL;
-    bool matches =
-        m &&
-        (!*q->incident_id ||
-         (*m->service && s->incident && wf_incident_number(m->incident_id) == s->incident)) &&
-        (!*q->assignee || is_assigned(m, q->assignee)) &&
-        (!s->teams || is_in_team(s, m->service)) && (s->n_words == 0 || has_words(s, m)) &&
-        wf_matchers_match(s->matchers, s->n_matchers, m->service, m->signal, &steps);
+    bool matches = m &&
+                   (!*q->incident_id || (*m->service && s->incident &&
+                                         wf_incident_number(m->incident_id) == s->incident)) &&
+                   (!*q->assignee || is_assigned(m, q->assignee)) &&
+                   (!s->teams || is_in_team(s, m->service)) &&
+                   wf_alert_words_match(&s->words, a, s->text, m) &&
+                   wf_matchers_match(s->matchers, s->n_matchers, m->service, m->signal, &steps);
     scan->bytes += 4 * (WF_SILENCE_STEPS - steps); // a step costs more than reading a byte
     wf_arena_back(a, mark);
     return matches;
@@ -205,46 +157,40 @@ static bool is_request_or_test(struct search *s, const struct wf_alert_scan *sca
     return request;
 }
 
-static int64_t merged_into(struct wf_bytes doc)
+// Higher ranks come first. In a folded list, a storm must not push a cause or a single alert down.
+static int64_t rank_of(const Wf__ListAlertsRequest *q, const struct wf_listed *m)
 {
-    enum { ALERT_MERGED_INTO = 30 };
-    struct wf_wire_field f = wf_packed_field(doc.data, doc.len, ALERT_MERGED_INTO);
-    char id[WF_ID_SIZE] = "";
+    enum { STATES = WF__ALERT_STATE__RESOLVED, SEVERITIES = WF__ALERT_SEVERITY__INFO + 1 };
+    int rank = (WF__ALERT_STATE__RESOLVED - m->state) * SEVERITIES + WF__ALERT_SEVERITY__INFO -
+               m->severity;
 
-    if (f.len > 0 && f.len < sizeof id)
-        memcpy(id, f.data, f.len);
-    return wf_alert_number(id);
+    if (q->fold)
+        return (m->is_cause * STATES * SEVERITIES + rank) * 2 + (m->identical == 0);
+    return q->problems_first ? rank : 0;
 }
 
-static void accept_match(struct search *s, const struct match *m)
+static void accept_match(struct search *s, const struct wf_listed *m)
 {
+    if (m->place == WF_PLACE_NONE)
+        return;
     s->counts->triggered += m->state == WF__ALERT_STATE__TRIGGERED;
     s->counts->acknowledged += m->state == WF__ALERT_STATE__ACKNOWLEDGED;
     s->counts->silenced += m->state == WF__ALERT_STATE__SILENCED;
-    if (s->q->state && m->state != s->q->state)
-        return;
-    uint64_t rank = (uint64_t)(WF__ALERT_STATE__RESOLVED - m->state) * 5 +
-                    WF__ALERT_SEVERITY__INFO - m->severity;
-    s->keys[s->n_keys++] = m->number | (int64_t)(s->q->problems_first ? rank << NUMBER_BITS : 0);
+    if (m->place == WF_PLACE_ROW && has_state(s->q, m))
+        s->keys[s->n_keys++] = m->number | rank_of(s->q, m) << NUMBER_BITS;
 }
 
-// Every open console asks for counts, so state and severity are read without unpacking.
+// Every open console asks for counts, so most filters apply without unpacking.
 static void consider(struct search *s, struct wf_alert_scan *scan)
 {
-    enum { ALERT_SIGNAL = 3, ALERT_STATE = 4, SIGNAL_SEVERITY = 3 };
     const Wf__ListAlertsRequest *q = s->q;
-    struct wf_wire_field signal = wf_packed_field(scan->doc.data, scan->doc.len, ALERT_SIGNAL);
-    const struct match m = {
-        .number = scan->number,
-        .merged_into = q->fold_merged || *q->merged_into ? merged_into(scan->doc) : 0,
-        .state = (uint8_t)wf_packed_field(scan->doc.data, scan->doc.len, ALERT_STATE).value,
-        .severity = (uint8_t)wf_packed_field(signal.data, signal.len, SIGNAL_SEVERITY).value};
 
     if (q->category &&
         is_request_or_test(s, scan) != (q->category == WF__ALERT_CATEGORY__REQUESTS)) {
         s->counts->other_category++;
         return;
     }
+    const struct wf_listed m = wf_listed_read(q, scan->number, scan->doc);
     if ((q->severity && m.severity != q->severity) ||
         (*q->merged_into && m.merged_into != wf_alert_number(q->merged_into)) ||
         !content_matches(s, scan))
@@ -255,6 +201,15 @@ static void consider(struct search *s, struct wf_alert_scan *scan)
         accept_match(s, &m);
 }
 
+static int fold(struct search *s, struct wf_err *err)
+{
+    int rc = wf_listed_fold(s->reader->db, s->q, s->matches, err);
+
+    for (size_t i = 0; rc == WF_OK && i < s->matches->len; i++)
+        accept_match(s, &g_array_index(s->matches, struct wf_listed, i));
+    return rc;
+}
+
 static int descending(const void *a, const void *b)
 {
     int64_t x = *(const int64_t *)a, y = *(const int64_t *)b;
@@ -262,54 +217,37 @@ static int descending(const void *a, const void *b)
     return (x < y) - (x > y);
 }
 
-// Requires at least one match. A match begins with its number.
-static struct match *find_match(const struct search *s, int64_t number)
-{
-    return bsearch(&number, s->matches->data, s->matches->len, sizeof(struct match), descending);
-}
-
-// A merged alert stays in the list if the filters hide the alert that it is merged into.
-static void fold(struct search *s)
-{
-    for (unsigned i = 0; i < s->matches->len; i++) {
-        const struct match *m = &g_array_index(s->matches, struct match, i);
-        struct match *into = m->merged_into != 0 ? find_match(s, m->merged_into) : NULL;
-        if (into)
-            into->folded++;
-        else
-            accept_match(s, m);
-    }
-}
-
 // --- the request --------------------------------------------------------------------------------
+
+static int check_id(const char *field, const char *id, struct wf_err *err)
+{
+    if (*id && wf_alert_number(id) == 0)
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_MALFORMED,
+                              "%s: must be an alert's id, such as ALT-41", field);
+    return WF_OK;
+}
 
 static int prepare(struct search *s, struct wf_err *err)
 {
     struct wf_arena *a = &s->reader->arena;
 
     if (needs_all_matches(s->q) && !wf_lists_open_alerts(s->q))
-        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
-                              "open: required with problems_first, count, all_ids and fold_merged");
-    if (*s->q->merged_into && wf_alert_number(s->q->merged_into) == 0)
-        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_MALFORMED,
-                              "merged_into: must be an alert's id, such as ALT-41");
-    if (strlen(s->q->query) > WF_SUMMARY_MAX)
-        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
-                              "query: a search has at most %d bytes", WF_SUMMARY_MAX);
-    int rc = wf_team_filter_begin(s->filter, s->reader, &s->q->base, err);
+        return wf_fail_reason(
+            err, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
+            "open: required with problems_first, count, all_ids, fold and fold_merged");
+    int rc = check_id("merged_into", s->q->merged_into, err);
+    if (rc == WF_OK)
+        rc = check_id("behind", s->q->behind, err);
+    if (rc == WF_OK)
+        rc = check_id("same_as", s->q->same_as, err);
+    if (rc == WF_OK)
+        rc = wf_alert_words_parse(&s->words, a, s->q->query, err);
+    if (rc == WF_OK)
+        rc = wf_team_filter_begin(s->filter, s->reader, &s->q->base, err);
     if (rc != WF_OK)
         return rc;
     if (*s->q->team || s->q->n_teams > 0)
         s->teams = wf_arena_calloc(a, TEAM_CACHE, sizeof *s->teams);
-    s->ascii = g_str_is_ascii(s->q->query);
-    char *rest = fold_case(a, s->q->query);
-    for (const char *word; (word = strsep(&rest, " \t\r\n"));) {
-        if (*word && s->n_words == WORDS_MAX)
-            return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_MANY,
-                                  "query: a search has at most %d words", WORDS_MAX);
-        if (*word)
-            s->words[s->n_words++] = word;
-    }
     s->matchers = s->q->matchers;
     s->n_matchers = s->q->n_matchers;
     return s->n_matchers > 0 ? wf_read_matchers(a, &s->matchers, &s->n_matchers, err) : WF_OK;
@@ -334,27 +272,42 @@ static int check_names(struct wf_state_reader *r, const Wf__ListAlertsRequest *q
     return rc;
 }
 
+// A folded row stands for its identical alerts, so they are included. It only counts its symptoms, so they are not.
+static void fill_ids(struct search *s, Wf__ListAlertsResponse *answer)
+{
+    struct wf_arena *a = &s->reader->arena;
+    size_t n_matches = s->matches ? s->matches->len : 0;
+
+    answer->alert_ids = wf_reader_rows(s->reader, MAX(s->n_keys, n_matches));
+    for (size_t i = 0; i < s->n_keys; i++)
+        answer->alert_ids[answer->n_alert_ids++] = wf_alert_id(a, number_of(s->keys[i]));
+    for (size_t i = 0; i < n_matches; i++) {
+        const struct wf_listed *m = &g_array_index(s->matches, struct wf_listed, i);
+        if (m->place == WF_PLACE_IDENTICAL && has_state(s->q, m))
+            answer->alert_ids[answer->n_alert_ids++] = wf_alert_id(a, m->number);
+    }
+}
+
 static void fill_page(struct search *s, struct wf_page *page, Wf__ListAlertsResponse *answer)
 {
     struct wf_state_reader *r = s->reader;
     int budget = WF_NOT_NOTIFIED_ROWS;
     int64_t steps = (int64_t)SILENCE_SHARES * WF_SILENCE_STEPS;
 
-    if (s->matches) {
-        fold(s);
+    if (s->q->fold_merged)
         answer->folded = wf_arena_calloc(&r->arena, page->size, sizeof *answer->folded);
+    if (s->q->fold) {
+        answer->identical = wf_arena_calloc(&r->arena, page->size, sizeof *answer->identical);
+        answer->problems = (uint32_t)s->n_keys;
     }
     answer->alerts = wf_reader_rows(r, page->size);
-    if (s->q->all_ids)
-        answer->alert_ids = wf_reader_rows(r, s->n_keys);
-    if (s->q->problems_first)
+    if (s->q->problems_first || s->q->fold)
         qsort(s->keys, s->n_keys, sizeof *s->keys, descending);
-    for (size_t i = 0; i < s->n_keys; i++) {
-        int64_t key = s->keys[i];
-        int64_t number = key & ((INT64_C(1) << NUMBER_BITS) - 1);
-        if (s->q->all_ids)
-            answer->alert_ids[answer->n_alert_ids++] = wf_alert_id(&r->arena, number);
-        if (key >= page->below || page->more)
+    if (s->q->all_ids)
+        fill_ids(s, answer);
+    for (size_t i = 0; i < s->n_keys && !page->more; i++) {
+        int64_t key = s->keys[i], number = number_of(key);
+        if (key >= page->below)
             continue;
         Wf__Alert *m = wf_alert_read(r->db, &r->arena, number);
         if (!m)
@@ -365,8 +318,11 @@ static void fill_page(struct search *s, struct wf_page *page, Wf__ListAlertsResp
         if (!wf_page_take(page, &m->base, key))
             continue;
         answer->alerts[answer->n_alerts++] = m;
-        if (s->matches)
-            answer->folded[answer->n_folded++] = find_match(s, number)->folded;
+        if (s->q->fold_merged)
+            answer->folded[answer->n_folded++] = wf_listed_find(s->matches, number)->merged;
+        if (s->q->fold)
+            answer->identical[answer->n_identical++] =
+                wf_listed_find(s->matches, number)->identical;
     }
 }
 
@@ -380,7 +336,7 @@ static int list_alerts(struct wf_state_reader *r, const Wf__ListAlertsRequest *q
     WF_SCOPED_BUF(text, 2 * (size_t)WF_SIGNAL_BYTES);
     WF_SCOPED_TEAM_FILTER(filter);
     g_autoptr(GArray) matches =
-        q->fold_merged ? g_array_new(false, false, sizeof(struct match)) : NULL;
+        folds(q) ? g_array_new(false, false, sizeof(struct wf_listed)) : NULL;
     struct search s = {.reader = r, .q = q, .filter = &filter, .text = &text, .matches = matches};
     bool all = needs_all_matches(q);
     struct wf_page page;
@@ -402,6 +358,8 @@ static int list_alerts(struct wf_state_reader *r, const Wf__ListAlertsRequest *q
             rc = wf_fail(err, WF_DEADLINE_EXCEEDED, "the search was interrupted");
     }
     wf_db_done(scan.rows);
+    if (rc == WF_OK && matches)
+        rc = fold(&s, err);
     if (rc != WF_OK)
         return rc;
     fill_page(&s, &page, answer);

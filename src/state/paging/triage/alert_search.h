@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// ListAlerts: filters, text search, counts and sorting.
+// ListAlerts: filters, counts and sorting. alert_words.h has its text search, and alert_fold.h its folding.
 #ifndef WF_STATE_ALERT_SEARCH_H
 #define WF_STATE_ALERT_SEARCH_H
 

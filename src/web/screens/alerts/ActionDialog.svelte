@@ -66,6 +66,9 @@
 <Dialog {title} verb={title} {submit} {onclose}>
   {#if action === BulkAction.RESOLVE}
     <p>Paging stops. If the problem is reported again, a new alert is triggered.</p>
+    {#each candidates.filter(({ symptoms }) => symptoms) as { id } (id)}
+      <p>Symptoms of {id} that are not selected stay open, and page unless they recover.</p>
+    {/each}
     <label class="tick">
       <input type="checkbox" bind:checked={noAction} /> No action was needed (counts as noise in reports)
     </label>

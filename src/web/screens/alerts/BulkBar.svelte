@@ -9,13 +9,15 @@
   import { updateAlerts, type Change, type Outcome } from './bulk';
   import More from './More.svelte';
 
-  const {
-    selected,
-    total,
-    list,
-    selectAll,
-    ondone,
-  }: { selected: Set<string>; total: number; list: Alert[]; selectAll: () => unknown; ondone: () => void } = $props();
+  interface Props {
+    selected: Set<string>;
+    total: number;
+    list: Alert[];
+    selectAll: () => unknown;
+    settled: () => Promise<unknown>; // resolves when the selection has the alerts of every ticked row
+    ondone: () => void;
+  }
+  const { selected, total, list, selectAll, settled, ondone }: Props = $props();
   const FAILURES_SHOWN = 10,
     NOTICE_MS = 8000;
   const sending = new Sending();
@@ -35,7 +37,7 @@
     return () => clearTimeout(timer);
   });
 
-  const acknowledge = () => sending.run(() => apply({ action: BulkAction.ACKNOWLEDGE }));
+  const acknowledge = () => sending.run(() => settled().then(() => apply({ action: BulkAction.ACKNOWLEDGE })));
   const [resolve, ...others] = [
     BulkAction.RESOLVE,
     BulkAction.SNOOZE,
@@ -43,7 +45,10 @@
     BulkAction.REASSIGN,
     BulkAction.MOVE,
     BulkAction.MERGE,
-  ].map((action) => ({ label: word(BulkAction[action]), run: () => (asking = { action, ids: [...selected] }) }));
+  ].map((action) => ({
+    label: word(BulkAction[action]),
+    run: () => settled().then(() => (asking = { action, ids: [...selected] })),
+  }));
   const clear = { label: 'Clear selection', run: () => selected.clear() };
   offer(() => [
     total > 0 && { label: 'Select all matching alerts', key: '*', run: selectAll },

@@ -14,9 +14,10 @@
     { title: 'Assigned to', chosen: param('assignee'), source: users },
     { title: 'Incident', chosen: param('incident') },
     { title: 'Merged into', chosen: param('merged') },
+    { title: 'Symptoms of', chosen: param('behind') },
   ];
   const active = $derived(filters.filter(({ chosen }) => chosen.value).length + (severity.value ? 1 : 0));
-  let expanded = $state(!!param('merged').value);
+  let expanded = $state(!!(param('merged').value || param('behind').value));
   let input: HTMLInputElement;
   offer(() => [{ label: 'Search alerts', key: '/', cli: 'alert list --search', run: () => input.focus() }]);
 </script>
@@ -26,6 +27,7 @@
     <Icon name="search" /><input
       type="search"
       placeholder="Search alerts"
+      title="Words, -word to exclude a word, or a label such as pod=web-7"
       aria-label="Search alerts"
       bind:this={input}
       bind:value={text.value}

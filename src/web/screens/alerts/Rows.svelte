@@ -7,5 +7,5 @@
   let most = $state(20);
 </script>
 
-<Table list={list.slice(0, most)} />
+<Table rows={list.slice(0, most).map((alert) => ({ alert, identical: 0 }))} />
 {#if list.length > most}<p class="body"><button class="compact" onclick={() => (most += 100)}>Show more</button></p>{/if}

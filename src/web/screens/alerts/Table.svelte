@@ -1,6 +1,6 @@
 <!-- Alerts as a table, optionally with checkboxes. -->
 <script lang="ts">
-  import { AlertState, type Alert } from '$proto/alert_pb';
+  import { AlertState } from '$proto/alert_pb';
   import { firstUnnotified, notNotifiedText } from '../../api/alert';
   import { numberOf } from '../../api/incident';
   import { duration, moment, now } from '../../api/time';
@@ -9,29 +9,48 @@
   import { resourceName } from '../../shell/names.svelte';
   import { me } from '../../shell/who.svelte';
   import { assigneeOf, burns, nextEvent, summaryOf } from './alerts';
+  import Folded from './Folded.svelte';
+  import { openingParams, subjectOf, type Row } from './folding';
   import Severity from './Severity.svelte';
   import Status from './Status.svelte';
 
   interface Props {
-    list: Alert[];
-    selection?: { selected: Set<string>; total: number; selectAll: () => unknown };
+    rows: Row[];
+    selection?: {
+      selected: Set<string>;
+      total: number;
+      selectAll: () => unknown;
+      change: (how: 'add' | 'delete', rows: Row[]) => Promise<unknown>;
+    };
     folded?: Record<string, number>; // by id, how many merged alerts the list leaves out
     current?: string;
     href?: (number: string) => string;
+    listHref?: (params: Record<string, string>) => string; // opens a row's identical alerts
   }
-  const { list, selection, folded = {}, current, href = (number) => `/alerts/${number}` }: Props = $props();
+  const {
+    rows,
+    selection,
+    folded = {},
+    current,
+    href = (number) => `/alerts/${number}`,
+    listHref = (params) => `/alerts?${new URLSearchParams(params)}`,
+  }: Props = $props();
   const everything = $derived(
-    !!selection && selection.selected.size >= selection.total && list.every(({ id }) => selection.selected.has(id)),
+    !!selection &&
+      selection.selected.size >= selection.total &&
+      rows.every(({ alert }) => selection.selected.has(alert.id)),
   );
   let lastClicked = '';
 
   // Shift extends the change back to the previous click.
-  function toggle(selected: Set<string>, index: number, extend: boolean) {
-    const previous = extend ? list.findIndex(({ id }) => id === lastClicked) : -1;
+  async function toggle(box: HTMLInputElement, index: number, extend: boolean) {
+    const { selected, change } = selection!;
+    const { id } = rows[index].alert;
+    const previous = extend ? rows.findIndex(({ alert }) => alert.id === lastClicked) : -1;
     const from = previous < 0 ? index : previous;
-    const change = selected.has(list[index].id) ? 'delete' : 'add';
-    for (const { id } of list.slice(Math.min(from, index), Math.max(from, index) + 1)) selected[change](id);
-    lastClicked = list[index].id;
+    lastClicked = id;
+    await change(box.checked ? 'add' : 'delete', rows.slice(Math.min(from, index), Math.max(from, index) + 1));
+    box.checked = selected.has(id); // reading a row's alerts can fail
   }
 </script>
 
@@ -54,37 +73,44 @@
     </tr>
   </thead>
   <tbody>
-    {#each list as alert, i (alert.id)}
+    {#each rows as row, i (row.alert.id)}
+      {const { alert, identical } = $derived(row)}
       {const number = $derived(`${numberOf(alert.id)}`)}
       {const assignee = $derived(assigneeOf(alert))}
       {const unsent = $derived(notNotifiedText(firstUnnotified(alert, me.name)))}
-      <tr class={{ triggered: alert.state === AlertState.TRIGGERED }} aria-current={number === current || undefined}>
+      <tr
+        class={{ triggered: alert.state === AlertState.TRIGGERED }}
+        aria-current={(!identical && number === current) || undefined}
+      >
         {#if selection}
           <td class="pick">
             <label>
               <input
                 type="checkbox"
-                aria-label="Select {alert.id}"
+                aria-label="Select {identical ? `${identical + 1} alerts like ` : ''}{alert.id}"
                 checked={selection.selected.has(alert.id)}
-                onclick={({ shiftKey }) => toggle(selection.selected, i, shiftKey)}
+                onclick={({ currentTarget, shiftKey }) => toggle(currentTarget, i, shiftKey)}
               />
             </label>
           </td>
         {/if}
         <td><Status {alert} /></td>
         <td class="name">
-          <a href={href(number)} data-row><b class="two"><bdi>{summaryOf(alert)}</bdi></b></a>
-          {#if alert.subject}<small data-technical><bdi>{alert.subject}</bdi></small>{/if}
+          <a href={identical ? listHref(openingParams(alert)) : href(number)} data-row>
+            <b class="two"><bdi>{summaryOf(alert)}</bdi></b>
+          </a>
+          {#if alert.subject}<small data-technical><bdi>{subjectOf(row)}</bdi></small>{/if}
           <small>
             {[
               alert.id,
               resourceName('service', alert.service),
               alert.incidentId,
-              alert.count > 1n && `${alert.count} events`,
+              !identical && alert.count > 1n && `${alert.count} events`,
             ]
               .filter(Boolean)
               .join(' · ')}
           </small>
+          <Folded {alert} {identical} />
           {#if folded[alert.id]}
             <a class="badge you merged" href="/alerts?merged={alert.id}">
               {count(folded[alert.id], 'merged alert')}<Icon name="right" />

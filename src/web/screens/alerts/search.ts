@@ -1,23 +1,40 @@
 // SPDX-License-Identifier: Apache-2.0
 // The alert list's filters, as URL parameters and as a request.
-import { AlertCategory, AlertSeverity, AlertState, type Alert } from '$proto/alert_pb';
+import { AlertCategory, AlertSeverity, AlertState } from '$proto/alert_pb';
 import { address, param, setParams } from '../../shell/router.svelte';
 import { myTeams } from '../../shell/teams.svelte';
 import { alerts } from './alerts';
+import { alertsIn, rowsOf, type Row } from './folding';
 
 const PAGE_SIZE = 25;
-const PARAMS = ['q', 'state', 'team', 'service', 'severity', 'assignee', 'incident', 'merged'];
+const PARAMS = [
+  'q',
+  'state',
+  'team',
+  'service',
+  'severity',
+  'assignee',
+  'incident',
+  'merged',
+  'behind',
+  'same',
+  'same-state',
+];
 const read = (name: string) => param(name).value;
+const stateOf = (name: string) =>
+  (Number(AlertState[name.toUpperCase() as keyof typeof AlertState]) || 0) as AlertState;
 
 export const currentFilter = () => ({
   query: read('q').trim(),
   team: read('team'),
-  teams: read('team') || read('service') || read('incident') || read('merged') ? [] : myTeams.filter, // a narrower choice wins
+  teams: ['team', 'service', 'incident', 'merged', 'behind'].some(read) ? [] : myTeams.filter, // a narrower choice wins
   service: read('service'),
   assignee: read('assignee'),
   incidentId: read('incident'),
   mergedInto: read('merged'),
-  state: (Number(AlertState[read('state').toUpperCase() as keyof typeof AlertState]) || 0) as AlertState,
+  behind: read('behind'),
+  sameAs: read('same'),
+  state: stateOf((read('same') && read('same-state')) || read('state')),
   severity: (Number(AlertSeverity[read('severity').toUpperCase() as keyof typeof AlertSeverity]) || 0) as AlertSeverity,
 });
 export type Filter = ReturnType<typeof currentFilter>;
@@ -33,29 +50,42 @@ export function linkWith(changes: Record<string, string>) {
   return params.length ? `/alerts?${new URLSearchParams(params)}` : '/alerts';
 }
 
+const openList = (filter: Filter) => ({
+  ...filter,
+  category: AlertCategory.PROBLEMS,
+  open: true,
+  problemsFirst: true,
+  foldMerged: true,
+  fold: !filter.sameAs,
+});
+
+// The alerts that the list's rows stand for, on all pages. Symptoms that are only counted in their cause's row are not
+// among them.
+export const idsOf = async (filter: Filter) =>
+  (await alerts.listAlerts({ ...openList(filter), allIds: true, pageSize: 1 })).alertIds;
+
+export const idsOfRow = async (filter: Filter, { alert, identical }: Row) =>
+  identical ? idsOf({ ...filter, sameAs: alert.id, state: alert.state }) : [alert.id];
+
 // Reads enough rows for that many presses of "Show more", and the counts for the tabs.
 export async function search(filter: Filter, pages: number) {
   const open = filter.state !== AlertState.RESOLVED,
     wanted = pages * PAGE_SIZE;
-  const found = new Map<string, Alert>(); // an alert that changes its state can be on two pages
+  const found = new Map<string, Row>(); // an alert that changes its state can be on two pages
   const folded: Record<string, number> = {};
   let page,
     calls = 0;
   do {
     const pageToken: string = page?.nextPageToken ?? '';
     page = await alerts.listAlerts({
-      ...filter,
-      category: open ? AlertCategory.PROBLEMS : AlertCategory.UNSPECIFIED,
-      open,
+      ...(open ? openList(filter) : filter),
       count: open,
-      problemsFirst: open,
-      foldMerged: open,
       pageToken,
       pageSize: Math.min(wanted - found.size, 1000),
     });
-    for (const [i, alert] of page.alerts.entries()) {
-      found.set(alert.id, alert);
-      folded[alert.id] = page.folded[i];
+    for (const [i, row] of rowsOf(page).entries()) {
+      found.set(row.alert.id, row);
+      folded[row.alert.id] = page.folded[i];
     }
   } while (page.nextPageToken && found.size < wanted && ++calls < pages);
   const { counts } = open
@@ -70,7 +100,7 @@ export async function search(filter: Filter, pages: number) {
       });
   // A request has no service, so "My teams" would hide it.
   const requests =
-    open && counts?.otherCategory
+    open && counts?.otherCategory && !filter.sameAs && !filter.behind
       ? await alerts.listAlerts({
           ...filter,
           teams: [],
@@ -80,8 +110,17 @@ export async function search(filter: Filter, pages: number) {
           pageSize: 1000,
         })
       : undefined;
+  const rows = [...found.values()];
+  const { triggered = 0, acknowledged = 0, silenced = 0 } = counts ?? {};
+  const total = [triggered + acknowledged + silenced, triggered, acknowledged, silenced, 0][filter.state];
+  let selectable = page.nextPageToken ? total : alertsIn(rows);
+  // The total includes symptoms, and causes come first.
+  if (open && page.nextPageToken && rows.at(0)?.alert.symptoms) selectable = (await idsOf(filter)).length;
   return {
-    list: [...found.values()],
+    rows,
+    total,
+    selectable,
+    problems: page.problems || total,
     requests: requests?.alerts ?? [],
     folded,
     counts,

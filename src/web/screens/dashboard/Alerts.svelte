@@ -1,6 +1,6 @@
 <!-- The viewer's requests; triggered alerts, the viewer's first; and the alerts that the viewer has acknowledged. -->
 <script lang="ts">
-  import { AlertState, BulkAction, type Alert } from '$proto/alert_pb';
+  import { AlertCategory, AlertService, AlertState, BulkAction, type Alert } from '$proto/alert_pb';
   import { ServiceService } from '$proto/service_pb';
   import {
     awaited,
@@ -26,6 +26,8 @@
   import { myTeams } from '../../shell/teams.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
   import { updateAlerts } from '../alerts/bulk';
+  import Folded from '../alerts/Folded.svelte';
+  import { alertsIn, openingParams, rowsOf, subjectOf, type Row } from '../alerts/folding';
   import Severity from '../alerts/Severity.svelte';
   import Requests from './Requests.svelte';
 
@@ -35,19 +37,45 @@
   const counts = $derived($triggered.data?.counts);
   const waiting = $derived(me.responds ? waitingFor($myAlerts.data, me.name) : []);
   const mine = $derived(waiting.filter(isProblem));
+  const acknowledgedByMe = (alert: Alert) =>
+    isProblem(alert) && alert.state === AlertState.ACKNOWLEDGED && alert.acknowledgedBy === me.name;
+  const alerts = client(AlertService);
+  const problems = { category: AlertCategory.PROBLEMS, open: true, foldMerged: true };
+  // myAlerts is not folded. One alert needs no folding, and no second request.
+  const several = $derived(($myAlerts.data?.length ?? 0) > 1);
+  const myProblems = $derived(
+    several
+      ? query(
+          () => alerts.listAlerts({ ...problems, assignee: me.name, fold: true, pageSize: 200 }),
+          ({ what }) => what.case === 'pager',
+        )
+      : undefined,
+  );
+  const myRows = $derived(
+    $myProblems?.data ? rowsOf($myProblems.data) : ($myAlerts.data ?? []).map((alert) => ({ alert, identical: 0 })),
+  );
+  // Causes first; then the worst, single alerts before a storm, and the oldest.
+  const paging = $derived(
+    myRows
+      .filter(({ alert }) => me.responds && isProblem(alert) && waitsFor(alert, me.name))
+      .reverse()
+      .sort(
+        (a, b) =>
+          +a.alert.drill - +b.alert.drill ||
+          +!a.alert.symptoms - +!b.alert.symptoms ||
+          a.alert.signal!.severity - b.alert.signal!.severity ||
+          +!!a.identical - +!!b.identical,
+      ),
+  );
   const rows = $derived([
-    ...new Map([...mine, ...($triggered.data?.alerts ?? [])].map((alert) => [alert.id, alert])).values(),
+    ...new Map([...paging, ...rowsOf($triggered.data)].map((row) => [row.alert.id, row])).values(),
   ]);
   const shown = $derived(rows.slice(0, ROWS));
-  const total = $derived(Math.max(counts?.triggered ?? 0, rows.length));
-  const acknowledged = $derived(
-    ($myAlerts.data ?? []).filter(
-      (alert) => isProblem(alert) && alert.state === AlertState.ACKNOWLEDGED && alert.acknowledgedBy === me.name,
-    ),
-  );
+  const total = $derived(Math.max(counts?.triggered ?? 0, alertsIn(paging), rows.length));
+  const acknowledged = $derived(myRows.filter(({ alert }) => acknowledgedByMe(alert)));
   const others = $derived(
     [
-      total > shown.length && `${total - shown.length} more triggered`,
+      total > alertsIn(shown) && `${total - alertsIn(shown)} more triggered`,
       counts?.acknowledged && `${counts.acknowledged} acknowledged`,
       counts?.silenced && `${counts.silenced} silenced`,
     ]
@@ -56,7 +84,7 @@
   );
 
   // The viewer's most urgent alert also gets its service's runbook.
-  const serviceName = $derived((mine.at(0) ?? acknowledged.at(0))?.service);
+  const serviceName = $derived((paging.at(0) ?? acknowledged.at(0))?.alert.service);
   const service = $derived(
     serviceName
       ? query(
@@ -83,41 +111,57 @@
 
   const sending = new Sending();
   let failure = $state<string>();
-  const acknowledge = (alerts: Alert[]) =>
+  const acknowledgeIds = (ids: () => string[] | Promise<string[]>) =>
     sending.run(async () => {
-      failure = (
-        await updateAlerts(
-          alerts.map(({ id }) => id),
-          { action: BulkAction.ACKNOWLEDGE },
-        )
-      ).failures.at(0)?.message;
+      failure = (await updateAlerts(await ids(), { action: BulkAction.ACKNOWLEDGE })).failures.at(0)?.message;
       reloadAlerts();
       triggered.reload();
+      myProblems?.reload();
     });
+  const acknowledge = (list: Alert[]) => acknowledgeIds(() => list.map(({ id }) => id));
+  // A row of the viewer's own problems stands only for alerts that are assigned to the viewer.
+  const filterOf = (row: Row) => ({ assignee: myRows.includes(row) ? me.name : '' });
+  async function idsOfRow(row: Row) {
+    const { id, state } = row.alert;
+    const request = { ...problems, ...filterOf(row), sameAs: id, state, allIds: true, pageSize: 1 };
+    return row.identical ? (await alerts.listAlerts(request)).alertIds : [id];
+  }
+  const acknowledgeRows = (list: Row[]) => acknowledgeIds(async () => (await Promise.all(list.map(idsOfRow))).flat());
+  // In a storm, `mine` has only the first 200 alerts.
+  const myCount = $derived(Math.max(mine.length, alertsIn(paging)));
+  const acknowledgeMine = () => (myCount > mine.length ? acknowledgeRows(paging) : acknowledge(mine));
+  const labelOf = ({ alert, identical }: Row) =>
+    `Acknowledge ${identical ? `${identical + 1} alerts like ` : ''}${alert.id}`;
+  const hrefOf = (row: Row) =>
+    row.identical
+      ? `/alerts?${new URLSearchParams({ ...openingParams(row.alert), ...filterOf(row), service: row.alert.service })}`
+      : `/alerts/${numberOf(row.alert.id)}`;
 
   offer(() =>
-    mine.slice(0, 1).map((alert) => ({
-      label: `Acknowledge ${alert.id}`,
+    shown.slice(0, paging.length ? 1 : 0).map((row) => ({
+      label: labelOf(row),
       key: 'a',
-      cli: `ack ${numberOf(alert.id)}`,
-      run: () => acknowledge([alert]),
+      cli: `ack ${row.identical ? '--same-as ' : ''}${numberOf(row.alert.id)}`,
+      run: () => acknowledgeRows([row]),
     })),
   );
 </script>
 
-{#snippet describe(alert: Alert)}
+{#snippet describe(row: Row)}
+  {const { alert, identical } = $derived(row)}
   {const runbook = $derived(runbookOf(alert))}
   {const unsent = $derived(notNotifiedText(firstUnnotified(alert, me.name)))}
   <td class="severity"><Severity {alert} /></td>
   <td class="name">
-    <a href="/alerts/{numberOf(alert.id)}" data-row><b class="two"><bdi>{summaryOf(alert)}</bdi></b></a>
-    {#if alert.subject}<small data-technical><bdi>{alert.subject}</bdi></small>{/if}
+    <a href={hrefOf(row)} data-row><b class="two"><bdi>{summaryOf(alert)}</bdi></b></a>
+    {#if alert.subject}<small data-technical><bdi>{subjectOf(row)}</bdi></small>{/if}
     <small>
       {[alert.id, resourceName('service', alert.service), duration($now - moment(alert.triggeredAt))]
         .filter(Boolean)
         .join(' · ')}
       {#if runbook}· <a href={runbook} target="_blank" rel="noreferrer">Runbook</a>{/if}
     </small>
+    <Folded {alert} {identical} />
     {#if unsent}<small class="warn unsent">{unsent}</small>{/if}
   </td>
 {/snippet}
@@ -138,9 +182,10 @@
     {#if total}
       <table class="alerts">
         <tbody>
-          {#each shown as alert (alert.id)}
+          {#each shown as row (row.alert.id)}
+            {const { alert, identical } = $derived(row)}
             <tr class="triggered">
-              {@render describe(alert)}
+              {@render describe(row)}
               <td class="who">
                 <b>{recipients(alert)}</b>{#if alert.escalatesAt}<small>
                     Escalates in {countdown(moment(alert.escalatesAt) - $now)}
@@ -148,8 +193,8 @@
               </td>
               {#if me.responds}
                 <td class="act wide">
-                  <button class="compact" aria-label="Acknowledge {alert.id}" onclick={() => acknowledge([alert])}>
-                    Acknowledge
+                  <button class="compact" aria-label={labelOf(row)} onclick={() => acknowledgeRows([row])}>
+                    Acknowledge{identical ? ` ${identical + 1}` : ''}
                   </button>
                 </td>
               {/if}
@@ -162,10 +207,10 @@
       <footer>
         {#if others}<span>{total ? 'Also' : 'Still'} open: {others}</span>{/if}
         {#if mine.length}
-          <button class="go end" aria-disabled={sending.busy} onclick={() => acknowledge(mine)}>
+          <button class="go end" aria-disabled={sending.busy} onclick={acknowledgeMine}>
             <Icon name="check" />{sending.busy
               ? 'Sending'
-              : `Acknowledge my ${mine.length > 1 ? `${mine.length} alerts` : 'alert'}`}
+              : `Acknowledge my ${myCount > 1 ? `${myCount} alerts` : 'alert'}`}
           </button>
         {/if}
       </footer>
@@ -180,7 +225,7 @@
     </header>
     <table class="alerts">
       <tbody>
-        {#each acknowledged.slice(0, ROWS) as alert (alert.id)}<tr>{@render describe(alert)}</tr>{/each}
+        {#each acknowledged.slice(0, ROWS) as row (row.alert.id)}<tr>{@render describe(row)}</tr>{/each}
       </tbody>
     </table>
   </section>

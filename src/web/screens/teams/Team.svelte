@@ -16,6 +16,7 @@
   import { mayChange, membersOf } from '../../shell/teams.svelte';
   import { myName, nameOf } from '../../shell/who.svelte';
   import { alerts, concernsAlerts } from '../alerts/alerts';
+  import { rowsOf } from '../alerts/folding';
   import Table from '../alerts/Table.svelte';
   import Upcoming from '../holidays/Upcoming.svelte';
   import { concernsShifts, schedulePath, schedules, titleOf } from '../oncall/shifts';
@@ -28,7 +29,7 @@
     (event) => changes('team')(event) || changesRoles(event),
   );
   const open = query(
-    () => alerts.listAlerts({ teams: [name], open: true, problemsFirst: true, foldMerged: true, pageSize: ROWS }),
+    () => alerts.listAlerts({ teams: [name], open: true, fold: true, foldMerged: true, pageSize: ROWS }),
     (event) => concernsAlerts(event) || changes('service')(event),
     ALONE_MS,
   );
@@ -66,7 +67,10 @@
         <h2>Open alerts</h2>
         <a class="see" href="/alerts?team={name}">Open in Alerts<Icon name="right" /></a>
       </header>
-      {#if $open.data?.alerts.length}<Table list={$open.data.alerts} />
+      {#if $open.data?.alerts.length}<Table
+          rows={rowsOf($open.data)}
+          listHref={(params) => `/alerts?${new URLSearchParams({ ...params, team: name })}`}
+        />
       {:else if $open.data}<p class="body dim">{noAlertsText($link, 'No open alerts')}.</p>{/if}
       {#if $open.data?.nextPageToken}<footer>Showing the first {ROWS}</footer>{/if}
     </section>
