@@ -77,6 +77,8 @@ wf_unix_ms wf_ack_hold_follow(struct wf_op *op, struct wf_alert *a)
     Wf__Hold *h = incident && !wf_cause_is_neglected(op, a) ? incident : wf_cause_hold_late(op, a);
     h = h ? h : wf_holds_maintenance(op, a, MAX(ends, op->time));
     m->ack_hold = h = h ? h : support_hours_hold(op, a, MAX(ends, op->time));
+    if (!h && ends <= op->time && was && was->kind == WF__HOLD_KIND__DEPENDENCY)
+        ends = MAX(wf_timestamp_ms(m->ack_ends_at), wf_cause_hold_ended(op, a, was));
     if (!h && ends <= op->time && only_flaps(op, a))
         ends = op->time + FLAPPING_RECHECK_MS;
     if (!h || ends > op->time) {

@@ -188,6 +188,7 @@ Wf__HoldAlertsResponse *wf_outage_hold(struct wf_op *op, const Wf__Actor *by,
                                  list_of(op, job.out->services, job.out->n_services)));
     for (size_t i = 0; i < job.out->n_services; i++)
         wf_cause_name(op, a.number, job.out->services[i], &job.naming);
+    wf_cause_note_namer(op, a.number, by, &job.naming);
     wf_symptom_release(op, a.number, false); // it may have waited for the wrong cause
     wf_cause_require(op, &a);
     if (works_on_it)

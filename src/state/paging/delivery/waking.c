@@ -148,16 +148,20 @@ bool wf_alert_is_waking(struct wf_db *db, int64_t alert)
         "iii", alert, wf_channels_quiet() | wf_channels_workplace(), (int64_t)WF__PAGE_KIND__ALERT);
 }
 
-wf_unix_ms wf_alert_woke_at(struct wf_db *db, struct wf_arena *a, int64_t alert, wf_unix_ms since)
+wf_unix_ms wf_alert_woke_at(struct wf_db *db, struct wf_arena *a, int64_t alert, wf_unix_ms since,
+                            wf_unix_ms until)
 {
     enum { PAGES_MAX = 100 };
     struct wf_arena_mark mark = wf_arena_here(a);
-    sqlite3_stmt *q = wf_db_query(db,
-                                  "SELECT (SELECT doc FROM pages WHERE id = page), at" BY_PHONE(
-                                      "told") " AND at >= ?3"
-                                              " ORDER BY page LIMIT ?4",
-                                  "iiii", alert, wf_channels_quiet() | wf_channels_workplace(),
-                                  since, (int64_t)PAGES_MAX);
+    // A large page has only claimed most of its alerts at first (state/paging/delivery/slices.h).
+    sqlite3_stmt *q = wf_db_query(
+        db,
+        "SELECT (SELECT doc FROM pages WHERE id = page), at FROM (SELECT page, at" BY_PHONE(
+            "told") " UNION ALL SELECT meant_at, (SELECT made_at FROM pages WHERE id = "
+                    "meant_at)" BY_PHONE("waiting") " AND rank < 0) WHERE at BETWEEN ?3 AND ?4 "
+                                                    "ORDER BY page LIMIT ?5",
+        "iiiii", alert, wf_channels_quiet() | wf_channels_workplace(), since, until,
+        (int64_t)PAGES_MAX);
     wf_unix_ms at = 0;
 
     while (at == 0 && wf_db_next(db, q)) {

@@ -46,7 +46,8 @@ bool wf_alert_reaches_somebody(struct wf_db *db, struct wf_arena *a, const Wf__A
 
 // True if a page for the alert waits or is being sent, other than by email or workplace chat.
 bool wf_alert_is_waking(struct wf_db *db, int64_t alert);
-// Returns when the first such page since that time was created that has arrived, or 0.
-wf_unix_ms wf_alert_woke_at(struct wf_db *db, struct wf_arena *a, int64_t alert, wf_unix_ms since);
+// Returns when the first such page between those times was created that has arrived, or 0.
+wf_unix_ms wf_alert_woke_at(struct wf_db *db, struct wf_arena *a, int64_t alert, wf_unix_ms since,
+                            wf_unix_ms until);
 
 #endif

@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "state/auth/grants.h"
 #include "state/core/db/rows.h"
 #include "state/core/due.h"
 #include "state/core/resources/things.h"
@@ -119,6 +120,12 @@ size_t wf_causes_that_held(struct wf_db *db, struct wf_arena *a, int64_t alert,
                                        " ORDER BY cause DESC",
                                        "ii", alert, current),
                            out + n, max - n);
+}
+
+bool wf_cause_is_due(struct wf_db *db, int64_t cause, wf_unix_ms at)
+{
+    return wf_db_int(db, 0, "SELECT 1 FROM due WHERE kind = ? AND id = CAST(? AS TEXT) AND at <= ?",
+                     "iii", (int64_t)WF_DUE_CAUSE, cause, at);
 }
 
 // --- reading symptoms ---------------------------------------------------------------------------
@@ -270,9 +277,35 @@ static void follow_change(struct wf_op *op, const struct wf_cause *was, const st
         look_at_ended(op, is);
         look_at_named(op, is->alert);
     }
-    if (holds && is->phase == WF_CAUSE_ANSWERED &&
-        (!held || matches_others || was->phase != WF_CAUSE_ANSWERED))
+    bool stopped = held && !matches_others && was->phase == WF_CAUSE_ANSWERED;
+    bool stops = is->until > op->time && (is->phase == WF_CAUSE_ANSWERED ||
+                                          (wf_cause_has_grace(is) && was->phase != WF_CAUSE_ENDED));
+    if (stops && !stopped)
         wf_due_by(op, WF_DUE_DEPENDENTS, is->service, op->time);
+}
+
+// A naming rests on its caller's credential, as an acknowledgement does. Revoking that stores the cause
+// (state/paging/alerts/quiet.h).
+#define NAMING "' named ' || "
+
+static void drop_revoked_namings(struct wf_op *op, int64_t cause)
+{
+    struct wf_db *db = &op->s->db;
+
+    wf_db_run(db,
+              "DELETE FROM named_causes WHERE cause = ?1 AND EXISTS(SELECT 1 FROM quiet CROSS JOIN"
+              " grants ON n = rests_on WHERE alert = ?1 AND person = " NAMING
+              "named_causes.seq AND orphan)",
+              "i", cause);
+    if (sqlite3_changes(db->conn) > 0)
+        look_at_symptoms(op, cause);
+}
+
+void wf_cause_note_namer(struct wf_op *op, int64_t cause, const Wf__Actor *by,
+                         const struct wf_named_cause *naming)
+{
+    wf_db_run(&op->s->db, "REPLACE INTO quiet VALUES(?, " NAMING "?, ?)", "iii", cause,
+              (int64_t)naming->seq, wf_grant_for_quiet(op, by, NULL));
 }
 
 static struct wf_cause store_cause(struct wf_op *op, const struct wf_alert *a,
@@ -282,6 +315,7 @@ static struct wf_cause store_cause(struct wf_op *op, const struct wf_alert *a,
     bool has_symptoms = wf_has_symptoms(&op->s->db, a->number);
 
     write_cause(op, &is);
+    drop_revoked_namings(op, a->number);
     follow_change(op, was, &is);
     if (has_symptoms && !is.shadow)
         wf_symptom_news_look(op, a->number);
@@ -394,8 +428,7 @@ static void store_symptom(struct wf_op *op, const struct wf_alert *a)
               " WHERE (service, urgent, named, ended_at) <> (?3, ?4, excluded.named, 0)",
               "iisii", a->number, is, a->m->service, (int64_t)(a->m->urgency == WF__URGENCY__HIGH),
               op->time);
-    if (was == is)
-        return;
+    // The cause's timer may have run out just before its page arrived.
     if (wf_due_at(db, WF_DUE_CAUSE, wf_due_id(op, is)) == 0)
         wf_due_set(op, WF_DUE_CAUSE, wf_due_id(op, is), op->time);
 }

@@ -35,12 +35,17 @@ size_t wf_causes_named_for(struct wf_db *db, struct wf_arena *a, const char *ser
 // The causes that have held an alert that waits now, the current one first.
 size_t wf_causes_that_held(struct wf_db *db, struct wf_arena *a, int64_t alert,
                            struct wf_cause *out, size_t max);
+// True if the cause's timer is due at that time, and has not run yet.
+bool wf_cause_is_due(struct wf_db *db, int64_t cause, wf_unix_ms at);
 
 // Returns the alert's row after bringing it up to date, and creates it if there is none.
 struct wf_cause wf_cause_require(struct wf_op *op, const struct wf_alert *a);
 // Makes the service depend on the cause, and has the next ticks look at its alerts.
 void wf_cause_name(struct wf_op *op, int64_t cause, const char *service,
                    const struct wf_named_cause *naming);
+// Ends that naming when the caller's credential is revoked.
+void wf_cause_note_namer(struct wf_op *op, int64_t cause, const Wf__Actor *by,
+                         const struct wf_named_cause *naming);
 // A person who has the cause has just worked on it.
 void wf_cause_note_work(struct wf_op *op, const struct wf_alert *a);
 

@@ -21,9 +21,8 @@
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/restriction.h"
 
-enum {
-    TRIED_MAX = 10
-}; // causes of one service. If more come first and hold nothing, the alert pages
+// Causes of one service. If more come first and hold nothing, the alert pages.
+enum { TRIED_MAX = 10 };
 
 // The search for one alert's cause.
 struct search {
@@ -32,8 +31,8 @@ struct search {
     wf_unix_ms opened;
     bool paging;
     struct wf_dependencies dependencies;
-    struct wf_cause earlier
-        [TRIED_MAX]; // while the alert waits: the causes that have held it, the current one first
+    // While the alert waits: the causes that have held it, the current one first.
+    struct wf_cause earlier[TRIED_MAX];
     size_t n_earlier;
     bool widespread; // one of those has had symptoms in another service
     struct wf_cause_match *best;
@@ -128,8 +127,10 @@ static void note_activity(struct wf_op *op, const struct wf_alert *a, struct wf_
 
     if (p)
         cause->active_at = later(op, cause->active_at, p->answered_at);
-    else if (cause->phase != WF_CAUSE_ANSWERED) // in the primary pager
+    else if (cause->phase == WF_CAUSE_PAGING) // the primary pager has just reported an answer
         cause->active_at = op->time;
+    else
+        cause->active_at = later(op, cause->active_at, a->m->acknowledged_at);
     if (inc && wf_incident_is_commanded(op, inc))
         cause->active_at = later(op, cause->active_at, inc->commander_active_at);
     cause->incident = inc ? (int64_t)wf_incident_number(inc->id) : 0;
@@ -174,10 +175,11 @@ static void follow_answer(struct wf_op *op, const struct wf_alert *a, struct wf_
 }
 
 // The stored row does not learn of a page's arrival until its alert is stored again.
-static void follow_pages(struct wf_db *db, struct wf_arena *a, struct wf_cause *cause)
+static void follow_pages(struct wf_db *db, struct wf_arena *a, struct wf_cause *cause,
+                         wf_unix_ms now)
 {
     if (cause->woken_at == 0)
-        cause->woken_at = wf_alert_woke_at(db, a, cause->alert, cause->paging_at);
+        cause->woken_at = wf_alert_woke_at(db, a, cause->alert, cause->paging_at, now);
     if (cause->woken_at != 0)
         cause->until = cause->expected = cause->woken_at + WF_CAUSE_WOKEN_MS;
 }
@@ -199,13 +201,24 @@ static void follow_paging(struct wf_op *op, const struct wf_alert *a, struct wf_
         cause->until = cause->expected = cause->paging_at + WF_CAUSE_WOKEN_MS;
         return;
     }
-    follow_pages(db, op->arena, cause);
+    follow_pages(db, op->arena, cause, op->time);
     if (cause->woken_at != 0 || !wf_alert_is_waking(db, a->number))
         return;
     if (cause->sending_at == 0)
         cause->sending_at = op->time;
     cause->until = cause->sending_at + WF_CAUSE_SENDING_MS;
     cause->expected = cause->sending_at + WF_CAUSE_WOKEN_MS;
+}
+
+// After a stall, a symptom's timer can come before its cause's, which may page the owner. That timer looks at the symptoms.
+static bool is_awake(const struct search *s, const struct wf_cause *cause)
+{
+    const struct wf_case *c = s->c;
+
+    if (c->at < (c->alert ? cause->until : cause->expected))
+        return true;
+    return cause->phase == WF_CAUSE_ANSWERED && s->n_earlier > 0 &&
+           cause->alert == s->earlier[0].alert && wf_cause_is_due(c->db, cause->alert, c->at);
 }
 
 // The symptoms of a single service may be a coincidence.
@@ -226,7 +239,8 @@ static wf_unix_ms limit_of(const struct search *s, const struct wf_cause *cause,
 
 static bool stops_pages(const struct wf_cause *cause, bool named)
 {
-    return cause->phase == WF_CAUSE_ANSWERED || (named && cause->phase == WF_CAUSE_PAGING);
+    return cause->phase == WF_CAUSE_ANSWERED || wf_cause_has_grace(cause) ||
+           (named && cause->phase == WF_CAUSE_PAGING);
 }
 
 Wf__Hold *wf_cause_hold_late(struct wf_op *op, const struct wf_alert *a)
@@ -261,15 +275,35 @@ static void follow_end(struct wf_op *op, const Wf__Alert *m, struct wf_cause *ca
     if (cause->phase == WF_CAUSE_ENDED)
         return;
     if (cause->phase == WF_CAUSE_PAGING)
-        follow_pages(&op->s->db, op->arena, cause);
+        follow_pages(&op->s->db, op->arena, cause, op->time);
     const Wf__PagedPerson *p = wf_alert_person(m, m->resolved_by);
     bool answered = cause->phase == WF_CAUSE_ANSWERED || *m->merged_into ||
                     (p && p->answer == WF__ANSWER__RESOLVE);
     cause->phase = WF_CAUSE_ENDED;
     cause->ended_at = m->resolved_at ? MIN(op->time, wf_timestamp_ms(m->resolved_at)) : op->time;
-    if (answered && cause->until >= cause->ended_at)
+    if (answered && cause->until >= cause->ended_at) {
+        cause->active_at = cause->ended_at;
         cause->until = cause->ended_at + WF_CAUSE_GRACE_MS;
+    }
     cause->expected = cause->until;
+}
+
+bool wf_cause_has_grace(const struct wf_cause *cause)
+{
+    return cause->phase == WF_CAUSE_ENDED && cause->active_at >= cause->ended_at;
+}
+
+// After a lost quorum that may be long ago. The page then waits for the spools, which may have an answer or the same page.
+wf_unix_ms wf_cause_hold_ended(struct wf_op *op, const struct wf_alert *a, const Wf__Hold *was)
+{
+    wf_unix_ms ended = MIN(op->time, wf_timestamp_ms(was->ends_at));
+    struct wf_cause cause;
+
+    if (wf_causes_exist(op) &&
+        wf_cause_read(&op->s->db, op->arena, wf_symptom_cause(&op->s->db, a->number), &cause) &&
+        cause.until != 0)
+        ended = MIN(ended, cause.until);
+    return ended;
 }
 
 static bool takes_over(const struct search *s, const struct wf_cause *cause)
@@ -383,10 +417,9 @@ static bool offer(struct search *s, struct wf_cause *cause, bool named)
     struct wf_cause_match *best = s->best;
 
     if (cause->phase == WF_CAUSE_PAGING)
-        follow_pages(c->db, c->arena, cause);
+        follow_pages(c->db, c->arena, cause, c->at);
     wf_unix_ms limit = limit_of(s, cause, named);
-    if (c->at >= MIN(limit, c->alert ? cause->until : cause->expected) ||
-        (s->paging && !stops_pages(cause, named)) ||
+    if (c->at >= limit || !is_awake(s, cause) || (s->paging && !stops_pages(cause, named)) ||
         (cause->phase == WF_CAUSE_ENDED && s->opened > cause->ended_at))
         return false;
     size_t rank = rank_of(s, cause, named);
@@ -413,11 +446,12 @@ static void search_service(struct search *s, const Wf__Service *service)
     size_t n = wf_causes_of(
         c->db, c->arena, service->name, wf_cause_labels(service, c->service->name, c->signal),
         c->signal->severity, s->opened - WF_CAUSE_WINDOW_MS, c->at, all, TRIED_MAX);
+    bool held = false;
 
-    for (size_t i = 0; i < n; i++)
-        if ((began_together(&all[i], s->opened) || takes_over(s, &all[i])) &&
-            offer_dependency(s, &all[i]))
-            return;
+    for (size_t i = 0; i < n; i++) // further causes matter only if they hold the alert for longer
+        if ((!held || all[i].expected > s->best->pages_at) &&
+            (began_together(&all[i], s->opened) || takes_over(s, &all[i])))
+            held |= offer_dependency(s, &all[i]);
 }
 
 static void search_named(struct search *s)

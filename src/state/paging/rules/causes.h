@@ -72,6 +72,8 @@ int64_t wf_cause_labels(const Wf__Service *of_cause, const char *service, const 
 // Returns the cause after a change of its alert. before is its stored row, or has only zeros.
 struct wf_cause wf_cause_update(struct wf_op *op, const struct wf_alert *a,
                                 const struct wf_cause *before);
+// True if the cause has ended while a person had it.
+bool wf_cause_has_grace(const struct wf_cause *cause);
 // True if alerts wait for this acknowledged alert, and nobody has worked on it for WF_CAUSE_ANSWERED_MS.
 bool wf_cause_is_neglected(struct wf_op *op, const struct wf_alert *a);
 
@@ -81,6 +83,8 @@ bool wf_cause_find(struct wf_case *c, wf_unix_ms opened, bool paging, struct wf_
 Wf__Hold *wf_cause_hold(struct wf_case *c, wf_unix_ms opened);
 // Returns the hold of an alert that is paging or acknowledged, or NULL.
 Wf__Hold *wf_cause_hold_late(struct wf_op *op, const struct wf_alert *a);
+// Returns when the alert's hold `was`, of the kind DEPENDENCY, has ended. Call before the alert is stored.
+wf_unix_ms wf_cause_hold_ended(struct wf_op *op, const struct wf_alert *a, const Wf__Hold *was);
 
 // Returns why the alert cannot wait for that named cause, in words that follow its ID; or NULL if it can.
 const char *wf_naming_fault(struct wf_case *c, const struct wf_cause *cause,

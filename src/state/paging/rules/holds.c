@@ -164,6 +164,10 @@ Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
     // Its cause may have come later. An alert that was judged above has no cause.
     if (!h && !judged && (h = wf_cause_hold_late(op, a)))
         note_hold(op, a, h);
+    // Its steps count from the end of its hold.
+    if (!h && m->hold && m->hold->kind == WF__HOLD_KIND__DEPENDENCY &&
+        wf_has_schema(op, WF_SCHEMA_9))
+        m->hold->ends_at = wf_arena_time(op->arena, wf_cause_hold_ended(op, a, m->hold));
     return h;
 }
 

@@ -337,10 +337,11 @@ CASE(an_active_commander_holds_until_thirty_minutes_of_silence)
     commander_acts_at(2400);
     until(2401);
     assert_int_equal(predicted(2), 4800);
-    until(4201);
-    while (alert(1)->state == WF__ALERT_STATE__TRIGGERED &&
-           strcmp(next_message()->line, "4200 sam NTFY ALT-1") != 0) {
-    }
+    until(4199);
+    is(1, ACKNOWLEDGED);
+    until(4700);
+    for (const struct message *m; (m = next_message());) // also reminders of the sitrep
+        assert_non_null(strstr(m->line, " sam "));
     is(1, TRIGGERED);
     is(2, SILENCED);
     symptoms_page_at(4800);
