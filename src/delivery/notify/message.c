@@ -324,11 +324,12 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
 
     w.in_title = in_title(d, &w.facts);
     w.text = lines_of(a, &w.facts, w.in_title);
-    bool about_symptoms = d->page->post && d->page->post->cause != 0;
+    const Wf__ChatPost *post = d->page->post;
+    bool about_symptoms = post && post->cause != 0;
     if (about_symptoms)
         add(a, &w.text, PAGE_THE_TEAM, release_command(a, d));
-    if (wf_page_is_card(d) || about_symptoms) { // an edit is no repeat
-        w.repeat = is_repeat(d->page) && !*d->page->post->message;
+    if (post && (wf_page_is_card(d) || about_symptoms)) { // an edit is no repeat
+        w.repeat = is_repeat(d->page) && !*post->message;
         w.title =
             wf_one_line(a, wf_arena_printf(a, "%s%s", w.repeat ? "(may be a repeat) " : "", title));
         return w;

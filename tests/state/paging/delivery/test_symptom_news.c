@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "state/core/machine.h"
 #include "state/paging.h"
 
 #define CASE(name) static void name(void **state __attribute__((unused)))
