@@ -372,12 +372,22 @@ static void a_crashing_target_pages_unless_somebody_chose_otherwise(void **state
     got("20 sam SMS ALT-1");
 }
 
+static void an_acknowledgement_expires_while_the_target_crashes(void **state)
+{
+    (void)state;
+    acknowledge_and_flap();
+    crashing();
+    until(2100);
+    got("2010 sam SMS ALT-1");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_flapping_probe_that_recovers_pages_no_more),
         PAGING_TEST(a_flapping_probe_that_goes_down_pages_again),
         PAGING_TEST(a_crashing_target_pages_unless_somebody_chose_otherwise),
+        PAGING_TEST(an_acknowledgement_expires_while_the_target_crashes),
         PAGING_TEST(a_ticket_becomes_a_page_and_only_a_sure_verdict_ends_it),
         PAGING_TEST(the_last_vantage_pages_and_a_pause_ends_that),
         PAGING_TEST(failures_are_listed_with_their_alerts),

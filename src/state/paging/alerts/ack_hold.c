@@ -59,7 +59,7 @@ static bool only_flaps(struct wf_op *op, const struct wf_alert *a)
     const Wf__ProbeCondition *c =
         wf_rows_doc(db, op->arena, &wf__probe_condition__descriptor,
                     wf_db_query(db, "SELECT doc FROM probes WHERE name = ?", "s", p->name));
-    return c && c->verdict == WF__PROBE_VERDICT__FLAPPING;
+    return c && c->verdict == WF__PROBE_VERDICT__FLAPPING && (!c->crashing || p->on_flapping);
 }
 
 wf_unix_ms wf_ack_hold_follow(struct wf_op *op, struct wf_alert *a)
