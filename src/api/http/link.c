@@ -24,6 +24,7 @@
 #include "state/reads/briefing.h"
 #include "domain/wording/describe.h"
 #include "state/wording/extent.h"
+#include "state/wording/situation.h"
 
 int wf_link_delivery(struct wf_visit *v, const Wf__Delivery **out, struct wf_err *err)
 {
@@ -367,7 +368,11 @@ static int put_page(struct wf_visit *v, const struct wf_err *err)
                            "This message has no alert to acknowledge.");
     g_autoptr(GTimeZone) held = beside.time_zone ? wf_zone_hold(beside.time_zone) : NULL;
     view.clock.zone = wf_zone_named(held ? beside.time_zone : NULL);
-    view.delivery = wf_state_with_extent(v->api->reader, d);
+    Wf__Delivery *worded = wf_state_with_extent(v->api->reader, d);
+    if (link.personal)
+        wf_state_word_situation(v->api->reader, view.clock.now, worded);
+    view.delivery = worded;
+    view.changed_outage = acts(v) && !err && !v->note && is_about_outage(word_of(v));
     view.console = console_url(v);
     view.no_quorum = v->spooled || !v->current;
     set_notice(v, err, &view);

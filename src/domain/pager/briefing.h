@@ -32,7 +32,8 @@ struct wf_cause_choice {
 
 struct wf_link_outage {
     const char *cause_id, *cause_service;
-    bool is_cause; // the link's own alert
+    const char *worker; // the display name of whoever works on the cause, or ""
+    bool is_cause;      // the link's own alert
     struct wf_waiting_team *waiting;
     size_t n_waiting;
     unsigned waiting_alerts;

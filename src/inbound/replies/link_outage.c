@@ -54,6 +54,8 @@ static void put_waiting(struct link_page *p, const struct wf_link_outage *o)
         put(p, " (", o->cause_id, NAME, ")");
     put(p, "</h2><input type=\"hidden\" name=\"" WF_LINK_BEHIND "\" value=\"", o->cause_id, NAME,
         "\">\n");
+    if (!o->is_cause && *o->worker)
+        put(p, "<p>", o->worker, NAME, " is working on it.</p>\n");
     for (size_t i = 0; i < o->n_waiting; i++)
         put_waiting_row(p, &o->waiting[i]);
     wf_buf_puts(p->out, "</form>\n");
@@ -76,12 +78,12 @@ static void put_choice(struct link_page *p, const struct wf_cause_choice *c, siz
                   "name=\"" WF_LINK_SYMPTOM "%zu\" ",
                   i);
     put(p, "value=\"", c->alert_id, NAME, "\"><span>");
-    put(p, "<b>", c->service, NAME, "</b> ");
+    put(p, "<b>", c->service, NAME, "</b><br>");
     put(p, "", c->summary, NAME, "");
     if (c->alerts > 1)
         wf_buf_printf(p->out, " <small>+%u more</small>", c->alerts - 1);
     put(p, "</span></label><button class=\"compact\" name=\"" WF_LINK_BEHIND "\" value=\"",
-        c->alert_id, NAME, "\">This is the cause</button></div>\n");
+        c->alert_id, NAME, "\">This is<br>the cause</button></div>\n");
 }
 
 static void put_question(struct link_page *p, const struct wf_link_outage *o)
@@ -93,6 +95,9 @@ static void put_question(struct link_page *p, const struct wf_link_outage *o)
     for (size_t i = 0; i < o->n_choices; i++)
         alerts += o->choices[i].alerts;
     open_form(p, WF_LINK_HOLD);
+    wf_buf_puts(
+        p->out,
+        "<button disabled hidden></button>"); // Enter on a box must not choose the first row
     wf_buf_printf(p->out,
                   "<div><h2>Which is the cause?</h2><p>%u alerts in %zu services began within %lld "
                   "minute%s. The other ticked ones will stop paging.%s</p></div>\n",
@@ -113,15 +118,24 @@ bool wf_link_has_outage(const struct link_page *p)
 void wf_link_put_outage(struct link_page *p, bool whole)
 {
     const struct wf_link_outage *o = &p->v->briefing.outage;
+    const Wf__Delivery *d = p->v->delivery;
     bool asks = asks_for_cause(p);
-    size_t rows = o->n_waiting + (asks ? o->n_choices : 0);
+    size_t rows = o->n_waiting > 0 ? o->n_waiting : asks ? o->n_choices : 0;
 
+    if (p->v->changed_outage) {
+        put_link_to_page(p, "Alerts that wait");
+        return;
+    }
+    if (!whole && p->waiting && *d->situation_id)
+        put(p, "<p class=\"card body\">", d->situation, LINE, "</p>\n");
     if (!whole && rows > 0 && (rows > ROWS_INLINE || p->share < SHARES)) {
-        put_link_to_page(p, asks ? "Which alert is the cause?" : "Alerts that wait");
+        put_link_to_page(p, o->n_waiting > 0 ? "Alerts that wait" : "Which alert is the cause?");
         return;
     }
     if (o->n_waiting > 0)
         put_waiting(p, o);
-    if (asks)
+    if (asks && !whole && o->n_waiting > 0)
+        put_link_to_page(p, "Hold more alerts");
+    else if (asks)
         put_question(p, o);
 }

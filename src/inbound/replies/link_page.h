@@ -20,6 +20,7 @@ struct wf_link_view {
     bool warning;        // the notice is bad news
     bool tapped;         // the page follows a tap on a button
     Wf__Answer done;     // the answer of that button, as the page's address claims
+    bool changed_outage; // that button holds or releases other alerts, which follow a moment later
     bool no_quorum;      // this server cannot reach a majority
 };
 

@@ -57,6 +57,7 @@ struct wf_link_outage wf_link_outage_of(struct wf_db *db, struct wf_arena *a, co
         const Wf__Outage *o = r->outages[i];
         out.cause_id = o->cause->id;
         out.cause_service = wf_display_name_of(db, a, "service", o->cause->service);
+        out.worker = *o->worked_on_by ? wf_display_name_of(db, a, "user", o->worked_on_by) : "";
         out.is_cause = strcmp(o->cause->id, m->id) == 0;
         out.waiting = wf_arena_calloc(a, o->n_services + 1, sizeof *out.waiting);
         for (size_t k = 0; k < o->n_services; k++)

@@ -11,6 +11,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
 #include "state/core/private_texts.h"
+#include "state/core/queries/reader.h"
 #include "state/core/resources/display_names.h"
 #include "state/incident/incident.h"
 #include "state/paging/rules/cause_tables.h"
@@ -277,4 +278,9 @@ void wf_word_situation(struct wf_db *db, struct wf_arena *a, wf_unix_ms now, Wf_
         tell_waiting(&p);
     if (!tell_wait(&p) && !tell_incident(&p) && !*d->waiting)
         tell_other_services(&p);
+}
+
+void wf_state_word_situation(struct wf_state_reader *r, wf_unix_ms now, Wf__Delivery *d)
+{
+    wf_word_situation(r->db, &r->arena, now, d);
 }

@@ -10,4 +10,7 @@
 // symptom, it also words the hold's cause.
 void wf_word_situation(struct wf_db *db, struct wf_arena *a, wf_unix_ms now, Wf__Delivery *d);
 
+// The same for a delivery that the reader has returned.
+void wf_state_word_situation(struct wf_state_reader *r, wf_unix_ms now, Wf__Delivery *d);
+
 #endif

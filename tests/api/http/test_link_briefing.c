@@ -298,7 +298,7 @@ static void one_tap_names_the_cause_and_another_pages_a_team(void **state)
     struct world *w = *state;
     three_services_alert(w, &recipients[sizeof recipients / sizeof *recipients - 1]);
     assert_true(shows("3 alerts in 3 services began within 2 minutes") && shows("&lt;down&gt;"));
-    assert_true(shows("value=\"ALT-2\">This is the cause"));
+    assert_true(shows("value=\"ALT-2\">This is<br>the cause"));
     visit(w, "", "do=hold&behind=ALT-9&s0=ALT-1");
     assert_true(shows("Nothing was done"));
     assert_int_equal(visit(w, "", "do=hold&behind=ALT-2&s2=ALT-3"), 403); // without his own alert
@@ -309,7 +309,7 @@ static void one_tap_names_the_cause_and_another_pages_a_team(void **state)
     assert_true(is_silenced(w, 3));
     visit(w, "?outage", NULL);
     assert_true(shows("2 alerts wait for db (ALT-2)") && shows("<b>Sales</b> shop"));
-    assert_false(shows("This is the cause"));
+    assert_false(shows("This is<br>the cause"));
     assert_int_equal(visit(w, "", "do=release&behind=ALT-2&team=sales"), 200);
     assert_false(is_silenced(w, 3));
 }
@@ -318,9 +318,9 @@ static void a_link_in_a_shared_channel_names_no_cause(void **state)
 {
     struct world *w = *state;
     three_services_alert(w, &recipients[0]);
-    assert_false(shows("This is the cause") || shows("Which is"));
+    assert_false(shows("This is<br>the cause") || shows("Which is"));
     visit(w, "?outage", NULL);
-    assert_false(shows("This is the cause"));
+    assert_false(shows("This is<br>the cause"));
     assert_int_equal(visit(w, "", "do=hold&behind=ALT-1&s1=ALT-2&s2=ALT-3"), 403);
     assert_false(is_silenced(w, 3));
     outside_call(w, "AlertService/AcknowledgeAlert", "{'alertId':'ALT-1'}");
