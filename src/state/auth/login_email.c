@@ -11,12 +11,16 @@
 #include "state/auth/grants.h"
 #include "state/auth/identifiers.h"
 #include "state/auth/session_terms.h"
+#include "state/core/db/schema.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 
 struct wf_login_email wf_login_email_of(struct wf_db *db, struct wf_arena *a, const char *user)
 {
     struct wf_login_email found = {"", ""};
+
+    if (wf_schema_version(db) < WF_SCHEMA_3) // the doctor also asks before the migration
+        return found;
     sqlite3_stmt *q =
         wf_db_query(db, "SELECT email, id FROM login_emails WHERE user = ?", "s", user);
 
