@@ -24,6 +24,7 @@ from harness import pages, pb, procs, watchfire  # noqa: E402
 TARGET_MS, STORM_MEDIAN_TARGET_MS, STORM_TARGET_MS = 50, 20, 75
 ALERT_EVERY_S, CLIENTS, STORM_ALERTS = 0.07, 2, 2000
 CONTACT_REST_S = 61  # a contact method gets one page a minute, so the alerts rotate through enough people
+CAUSE, SYMPTOMS, SYMPTOM_SERVICES = 9100, 10000, 10  # the services after CAUSE depend on it
 NOISY = 9000  # the first of the services that have the open alerts
 DETAILS = ("Traceback (most recent call last): connection refused by café-db at port 5432. " * 40)[:3000]
 
@@ -65,6 +66,29 @@ def loads(bench):
                        [dict(key=k, status="resolved") for k in keys]):
             http("POST", "/hooks/json", json.dumps(alerts), key)(connection)
 
+    def outage(connection):
+        def count(**filters):
+            request = dict(filters, open=True, count=True, pageSize=1, team="dependents")
+            return bench.pager.post("/watchfire.v1.AlertService/ListAlerts", request, connection)["counts"]
+
+        def send(status):
+            for service in range(CAUSE + 1, CAUSE + 1 + SYMPTOM_SERVICES):
+                alerts = [dict(key="pod-%d" % i, summary="pod %d fails" % i, status=status)
+                          for i in range(SYMPTOMS // SYMPTOM_SERVICES)]
+                bench.pager.post("/hooks/json/%032d" % service, alerts, connection)
+
+        cause = bench.pager.call("AlertService/TriggerAlert", service="s%d" % CAUSE,
+                                 signal=dict(summary="down", severity="ALERT_SEVERITY_CRITICAL"))["alert"]["id"]
+        bench.pager.call("AlertService/AcknowledgeAlert", alertId=cause)
+        send("firing")
+        if count().get("silenced") != SYMPTOMS:
+            raise OSError("not all symptoms wait: %s" % count())
+        bench.pager.call("AlertService/ReleaseAlerts", behind=cause)
+        while count().get("silenced"):
+            time.sleep(0.5)
+        send("resolved")
+        bench.pager.call("AlertService/ResolveAlert", alertId=cause)
+
     terms = " OR ".join("description:*host%d*" % i for i in range(64))
     ended = [dict(labels=dict(alertname="Gone", instance="host-%d" % i), endsAt="2020-01-01T00:00:00Z")
              for i in range(10000)]
@@ -93,6 +117,7 @@ def loads(bench):
         "parse_ical_cpu": calendar("URL:\n" * 100000),
         "apply_250": apply(250),
         "apply_1000": apply(1000),
+        "outage": outage,
         "storm": storm,  # last, because its alerts stay in the state
     }
 
@@ -120,6 +145,12 @@ class Bench:
         self.pager.person("noisy")
         for service in range(NOISY, NOISY + 10):
             self.pager.service(service, ("noisy", 3600))
+        self.pager.call("TeamService/CreateTeam", team=dict(name="dependents"))
+        for service in range(CAUSE, CAUSE + 1 + SYMPTOM_SERVICES):
+            self.pager.service(service, ("noisy", 3600))
+            if service != CAUSE:
+                self.pager.call("ServiceService/UpdateService", updateMask="team,dependsOn", service=dict(
+                    name="s%d" % service, team="dependents", dependsOn=["s%d" % CAUSE]))
         for first in range(0, self.open_alerts, 100):
             self.pager.post("/hooks/json/%032d" % (NOISY + first // 100 % 10), [
                 dict(summary="job %d failed" % i, severity="info", details=DETAILS)
@@ -156,12 +187,15 @@ class Bench:
         """Returns the median and p99. The load has its own processes, so as not to hold this interpreter's lock."""
         stop, done = multiprocessing.Event(), multiprocessing.Value("i", 0)
         clients = [multiprocessing.Process(target=self.repeat, args=(request, stop, done), daemon=True)
-                   for _ in range(1 if name.startswith("apply") else CLIENTS)]
+                   for _ in range(1 if name.startswith(("apply", "outage")) else CLIENTS)]
         connection = self.pager.connect(self.node, 60)
         for client in clients:
             client.start()
         connection.connect()
-        times = sorted(self.page_ms(connection) for _ in range(samples))
+        times = []
+        while len(times) < samples or (done.value == 0 and clients[0].is_alive()):  # a whole request at least
+            times.append(self.page_ms(connection))
+        times, samples = sorted(times), len(times)
         stop.set()
         for client in clients:
             client.join()
