@@ -4,6 +4,7 @@
 #ifndef WF_STATE_READS_CHAT_STATUS_H
 #define WF_STATE_READS_CHAT_STATUS_H
 
+#include "base/arena.h"
 #include "state/state.h"
 
 // If the reply ends with WF_CHAT_OPEN_ALERTS, returns a copy in the arena with the open problems in its place. Returns

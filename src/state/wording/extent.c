@@ -52,13 +52,13 @@ struct survey {
 // --- one packed alert ---------------------------------------------------------------------------
 
 // Column 1 of the row is the packed alert.
-static struct wf_glance glance_at(struct survey *s, sqlite3_stmt *row)
+static struct wf_alert_glance glance_at(struct survey *s, sqlite3_stmt *row)
 {
     const uint8_t *doc = sqlite3_column_blob(row, 1);
     size_t length = (size_t)sqlite3_column_bytes(row, 1);
 
     s->bytes += length;
-    return wf_glance_at(doc, length);
+    return wf_alert_glance_at(doc, length);
 }
 
 static Wf__Alert *read_described(const struct survey *s, int64_t number)
@@ -81,7 +81,7 @@ static void count_alert(struct problem *p, int64_t alert)
     p->alerts++;
 }
 
-static struct rule *rule_of(struct survey *s, const struct wf_glance *g)
+static struct rule *rule_of(struct survey *s, const struct wf_alert_glance *g)
 {
     struct rule *r = g_hash_table_lookup(s->by_hash, &g->rule);
 
@@ -95,7 +95,7 @@ static struct rule *rule_of(struct survey *s, const struct wf_glance *g)
 }
 
 // Returns NULL if the rule has too many.
-static struct problem *variant_of(struct survey *s, struct rule *r, const struct wf_glance *g)
+static struct problem *variant_of(struct survey *s, struct rule *r, const struct wf_alert_glance *g)
 {
     if (r->n_variants > WF_RULE_WORDINGS_MAX)
         return NULL;
@@ -116,7 +116,7 @@ static unsigned count_problems(struct survey *s, sqlite3_stmt *rows)
     unsigned counted = 0;
 
     while (s->bytes < BYTES_MAX && counted < WF_BUNDLE_MAX && wf_db_next(s->db, rows)) {
-        struct wf_glance g = glance_at(s, rows);
+        struct wf_alert_glance g = glance_at(s, rows);
         if (g.state == WF__ALERT_STATE__RESOLVED)
             continue;
         struct rule *r = rule_of(s, &g);
@@ -238,7 +238,7 @@ static bool is_relieved(const struct survey *s, int64_t alert, const char *user)
 }
 
 // States are numbered from triggered to resolved.
-static bool is_more_pressing(const struct wf_glance *x, const struct wf_glance *y)
+static bool is_more_pressing(const struct wf_alert_glance *x, const struct wf_alert_glance *y)
 {
     return x->state != y->state ? x->state < y->state : x->rank < y->rank;
 }
@@ -255,14 +255,15 @@ Wf__Page *wf_state_current_bundle(struct wf_state_reader *r, const Wf__Delivery 
     if (!page)
         return NULL;
     sqlite3_stmt *q = own_row(&s, (int64_t)page->alert);
-    struct wf_glance best = wf_db_next(db, q) ? glance_at(&s, q) : (struct wf_glance){0};
+    struct wf_alert_glance best =
+        wf_db_next(db, q) ? glance_at(&s, q) : (struct wf_alert_glance){0};
     Wf__AlertState own = best.state;
     unsigned resolved = 0;
 
     wf_db_done(q);
     q = told_rows(db, number);
     while (s.bytes < BYTES_MAX && wf_db_next(db, q)) {
-        struct wf_glance g = glance_at(&s, q);
+        struct wf_alert_glance g = glance_at(&s, q);
         int64_t alert = sqlite3_column_int64(q, 0);
         resolved += g.state == WF__ALERT_STATE__RESOLVED;
         if (g.state < own && is_more_pressing(&g, &best) && !is_relieved(&s, alert, page->user)) {

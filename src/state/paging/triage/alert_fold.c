@@ -132,7 +132,7 @@ struct wf_listed wf_listed_read(const Wf__ListAlertsRequest *q, int64_t number, 
         read_field(&m, &f);
     if (!compares)
         return m;
-    const struct wf_glance g = wf_glance_at(doc.data, doc.len);
+    const struct wf_alert_glance g = wf_alert_glance_at(doc.data, doc.len);
     m.rule = g.named ? g.rule : hash_stems(g.scope, &g.summary);
     m.wording = g.named ? wf_hash_wording(&g.summary) : 0;
     return m;
@@ -274,7 +274,6 @@ static bool stands_behind_cause(const GArray *matches, const struct wf_listed *m
 static void fold_problems(GArray *matches, GHashTable *rules, Wf__AlertState state)
 {
     g_autoptr(GHashTable) rows = g_hash_table_new(g_int64_hash, g_int64_equal);
-    g_autofree uint64_t *identities = g_new(uint64_t, matches->len);
 
     for (size_t i = matches->len; i-- > 0;) {
         struct wf_listed *m = match_at(matches, i);
@@ -284,13 +283,13 @@ static void fold_problems(GArray *matches, GHashTable *rules, Wf__AlertState sta
             m->place = WF_PLACE_SYMPTOM;
             continue;
         }
-        identities[i] = identity_of(rules, m);
-        struct wf_listed *row = g_hash_table_lookup(rows, &identities[i]);
+        m->identity = identity_of(rules, m);
+        struct wf_listed *row = g_hash_table_lookup(rows, &m->identity);
         if (row) {
             row->identical++;
             m->place = WF_PLACE_IDENTICAL;
         } else {
-            g_hash_table_insert(rows, &identities[i], m);
+            g_hash_table_insert(rows, &m->identity, m);
         }
     }
 }

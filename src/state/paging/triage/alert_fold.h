@@ -23,6 +23,7 @@ struct wf_listed {
     int64_t number;
     int64_t merged_into, cause;       // 0: none
     uint64_t rule, wording, handling; // hashes
+    uint64_t identity;                // with `fold`: the same for identical alerts
     uint32_t merged, identical;       // the numbers of such matches that its row stands for
     uint8_t state, severity;
     bool is_cause, in_merge;

@@ -54,7 +54,7 @@ static struct wf_wire_field alertname_in(const struct wf_wire_field *label)
 }
 
 // Fields are packed in the order of their numbers.
-static void read_signal(const struct wf_wire_field *signal, struct wf_glance *g)
+static void read_signal(const struct wf_wire_field *signal, struct wf_alert_glance *g)
 {
     struct wf_wire w = wf_wire_of(signal->data, signal->len);
     struct wf_wire_field f, key = {0}, alertname = {0};
@@ -76,11 +76,11 @@ static void read_signal(const struct wf_wire_field *signal, struct wf_glance *g)
     g->rule = wf_hash_field(g->scope, g->named ? &alertname : &g->summary);
 }
 
-struct wf_glance wf_glance_at(const uint8_t *doc, size_t length)
+struct wf_alert_glance wf_alert_glance_at(const uint8_t *doc, size_t length)
 {
     enum { LOW_URGENCY_RANK = 10 };
     struct wf_wire w = wf_wire_of(doc, length);
-    struct wf_glance g = {.scope = UINT64_C(14695981039346656037)};
+    struct wf_alert_glance g = {.scope = UINT64_C(14695981039346656037)};
 
     for (struct wf_wire_field f; wf_wire_next(&w, &f) && f.number <= ALERT_URGENCY;) {
         if (f.number == ALERT_SERVICE)

@@ -11,7 +11,7 @@
 // than this counts as one problem.
 enum { WF_RULE_WORDINGS_MAX = 6 };
 
-struct wf_glance {
+struct wf_alert_glance {
     uint64_t scope;               // a hash of the service and the severity
     uint64_t rule;                // a hash of those, and of the alertname or else the summary
     bool named;                   // the rule has an alertname
@@ -20,7 +20,7 @@ struct wf_glance {
     Wf__AlertState state;
 };
 
-struct wf_glance wf_glance_at(const uint8_t *doc, size_t length);
+struct wf_alert_glance wf_alert_glance_at(const uint8_t *doc, size_t length);
 
 // Adds a field's bytes to a hash.
 uint64_t wf_hash_field(uint64_t hash, const struct wf_wire_field *f);
