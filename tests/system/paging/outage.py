@@ -1,0 +1,178 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""A database fails for 48 minutes, and 15 services of 8 teams depend on it. The leader is lost meanwhile.
+
+Three servers share a clock that the test moves. With --show, it prints every message that the phones have received.
+"""
+import json
+import pathlib
+import re
+import sys
+import time
+
+from harness.lib import Cluster, answer_to, check, clock_ahead, step, wait_for
+from harness.pages import Pager, Phones, Receiver
+
+TEAMS = ["payments", "search", "growth", "mobile", "billing", "identity", "content", "data"]
+DEPENDENTS = [f"{TEAMS[i % 8]}-{'api' if i < 8 else 'worker'}" for i in range(15)]
+RINGS = 4  # ntfy's lowest priority that sounds an alarm
+
+
+class TimedCluster(Cluster):
+    def __init__(self):
+        super().__init__()
+        self.clock, self.minutes = pathlib.Path(self.home, "clock"), 0
+        self.clock.write_text("+0")
+
+    def start_node(self, node, prefix=()):
+        faked = [word for word in clock_ahead(0) if not word.startswith("FAKETIME=")]
+        super().start_node(node, [*faked, f"FAKETIME_TIMESTAMP_FILE={self.clock}", "FAKETIME_NO_CACHE=1"])
+
+
+class Ntfy(Receiver):
+    def do_POST(self):
+        message = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        # A jump of the clock can make a server doubt a message that is on its way.
+        if "(may be a repeat)" not in text_of(message) or not messages(message["topic"], re.escape(message["message"][:40])):
+            self.server.arrived.append(message)
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(json.dumps(dict(id=f"m{len(self.server.arrived)}", event="message", topic=message["topic"])).encode())
+
+
+def messages(user=None, words=""):
+    return [m for m in phones.arrived if user in (None, m["topic"]) and re.search(words, text_of(m))]
+
+
+def text_of(message):
+    return message.get("title", "") + "\n" + message["message"]
+
+
+def alarms():
+    return [m for m in phones.arrived[set_up:] if m.get("priority", 3) >= RINGS]
+
+
+def add_person(user):
+    pager.call("AccessService/GrantRole", name=user, kind="ACTOR_KIND_USER", role="ROLE_COMMANDER")
+    made = pager.call("ContactService/CreateContact", contact=dict(user=user, channel="CHANNEL_NTFY", address=user))
+    message = wait_for("the code", lambda: messages(user, r"code is \d{6}"), 60)[0]
+    code = re.search(r"code is (\d{6})", text_of(message))[1]
+    pager.call("ContactService/VerifyContact", contactId=made["contact"]["id"], code=code)
+
+
+def add_team(team, *people):
+    for user in people:
+        add_person(user)
+    pager.call("TeamService/CreateTeam", team=dict(name=team, members=people))
+    pager.call("PolicyService/CreatePolicy", policy=dict(
+        name=team, steps=[dict(users=[user], wait="300s") for user in people]))
+
+
+def add_service(name, team, *depends_on):
+    pager.call("ServiceService/CreateService", service=dict(name=name, team=team, policy=team, dependsOn=depends_on))
+    keys[name] = pager.call("ServiceService/CreateRoutingKey", service=name)["secret"]
+
+
+def send(service, action="trigger", summary="More than 5% of requests fail"):
+    pager.post("/v2/enqueue", dict(routing_key=keys[service], event_action=action, dedup_key="down",
+                                   payload=dict(summary=summary, severity="critical")))
+
+
+def as_di(method, **request):
+    answer = json.loads(answer_to(c, c.leader(), c.user("di"), method, **request) or '{"code": "unavailable"}')
+    check("code" not in answer, f"{method}: {answer}")
+    return answer
+
+
+def open_alerts():
+    return pager.call("AlertService/ListAlerts", open=True, pageSize=100).get("alerts", [])
+
+
+def waiting():
+    return sorted(a["service"] for a in open_alerts() if "pagesAt" in a.get("symptom", {}))
+
+
+def pass_until(minute):
+    """A write after each jump has the cluster see the time, and the next one comes after its timers."""
+    while c.minutes < minute:
+        time.sleep(0.3)  # most messages have arrived by then
+        c.minutes = min(minute, c.minutes + 2)
+        new = c.clock.with_suffix(".new")
+        new.write_text(f"+{60 * c.minutes}")
+        new.replace(c.clock)
+        send("wiki", "resolve")
+        send("wiki", "resolve")
+
+
+def expect_alarms(*users):
+    check([m["topic"] for m in alarms()] == list(users), f"at minute {c.minutes}, the alarms were:\n" + "\n\n".join(map(text_of, alarms())))
+
+
+with TimedCluster() as c:
+    c.start()
+    pager, phones, keys = Pager(c), Phones("127.0.0.1"), {}
+    phones.RequestHandlerClass = Ntfy
+    pager.call("ProviderService/CreateProvider", provider=dict(
+        name="push", channel="CHANNEL_NTFY", url="http://%s:%d" % phones.server_address))
+    add_team("databases", "di")
+    add_team("office", "wes")
+    add_service("postgres", "databases")
+    add_service("wiki", "office")
+    add_service("vpn", "office")
+    for name in TEAMS:
+        add_team(name, name + "-first", name + "-second")
+    for name in DEPENDENTS:
+        add_service(name, name.split("-")[0], "postgres")
+    pass_until(2)  # the phones rest after their codes
+    set_up = len(phones.arrived)
+
+    step("the database fails, and its person declares an incident")
+    send("postgres", summary="postgres is down")
+    wait_for("the database's page", alarms, 60)
+    cause = open_alerts()[0]["id"]
+    incident = as_di("IncidentService/DeclareIncident", alertId=cause, severity="SEVERITY_SEV1")["incident"]["id"]
+
+    step("the symptoms wait, and each team is told quietly")
+    for i, name in enumerate(DEPENDENTS):
+        pass_until(2 + i // 3)
+        send(name)
+    check(waiting() == sorted(DEPENDENTS), f"only these wait: {waiting()}")
+    pass_until(10)
+    for name in TEAMS:
+        told = wait_for("the notice to " + name, lambda: messages(name + "-first", cause), 60)
+        check(len(told) == 1 and incident in text_of(told[0]), f"{name} was told: {told}")
+    expect_alarms("di")
+
+    step("a service that does not depend on it pages at once, and names the incident")
+    send("vpn", summary="The VPN is down")
+    page = wait_for("the page for the VPN", lambda: messages("wes", "VPN"), 60)[0]
+    check(incident in text_of(page), text_of(page))
+    send("vpn", "resolve")
+
+    step("the leader is lost, and the commander acts every 20 minutes")
+    pass_until(15)
+    c.leader().process.kill()
+    wait_for("another leader", open_alerts, 60)
+    for minute in 22, 42:
+        pass_until(minute)
+        as_di("IncidentService/AddNote", incidentId=incident, text="Still restoring")
+    pass_until(50)
+    check(waiting() == sorted(DEPENDENTS), f"only these wait: {waiting()}")
+
+    step("the database recovers, and all symptoms but one clear within ten minutes")
+    send("postgres", "resolve")
+    for i, name in enumerate(DEPENDENTS[1:]):
+        pass_until(51 + i // 2)
+        send(name, "resolve")
+    pass_until(59)
+    check(waiting() == DEPENDENTS[:1], f"these wait: {waiting()}")
+    expect_alarms("di", "wes")
+
+    step("the last symptom pages its team, and says why")
+    pass_until(61)
+    page = wait_for("the last symptom's page", lambda: alarms()[2:], 60)[-1]
+    check(cause in text_of(page) and "recovered" in text_of(page), text_of(page))
+    expect_alarms("di", "wes", "payments-first")
+    if "--show" in sys.argv:
+        for message in phones.arrived[set_up:]:
+            print(f"\n=== to {message['topic']}, priority {message.get('priority')}\n{text_of(message)}")
