@@ -86,7 +86,8 @@ static void merge_lines(struct wf_arena *a, Wf__GetBriefResponse *b,
     for (size_t i = 0; i < copy->n_alert_timeline; i++) {
         Wf__TimelineLine *line = copy->alert_timeline[i];
         line->seq = 0;
-        if (*line->alert_id)
+        if (*line->alert_id &&
+            line->alert_action != WF__PAGER_ACTION__SUPPRESSED) // the brief has the symptoms' line
             all[n++] = line;
     }
     wf_timeline_sort(all, n);

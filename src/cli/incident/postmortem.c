@@ -13,6 +13,7 @@
 #include "cli/core/input/request.h"
 #include "cli/core/output/text.h"
 #include "cli/incident/runs.h"
+#include "cli/paging/dependencies.h"
 #include "proto/fields.h"
 #include "watchfire/v1/postmortem.pb-c.h"
 
@@ -87,6 +88,7 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     put_list(cli, "Timeline", p, "timeline");
     put_part(cli, "Remedy", p->remedy);
     put_list(cli, "Actions", p, "actions");
+    wf_cli_put_incident_proposals(cli, p->incident_id);
     if (!shared)
         put_public_version(cli, p);
     wf_print_staleness(&cli->printer, response);

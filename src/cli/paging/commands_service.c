@@ -5,6 +5,7 @@
 #include "cli/core/commands/command_params.h"
 #include "cli/core/input/team_flags.h"
 #include "cli/core/output/wrap.h"
+#include "cli/paging/dependencies.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/migration.pb-c.h"
 #include "watchfire/v1/service.pb-c.h"
@@ -110,6 +111,16 @@ static const struct wf_cli_command commands[] = {
                       CLEARABLE_FLAG("former-name", "service.former_names", LIST, "none",
                                      "the earlier names that still refer to it"))},
     {.noun = "service",
+     .verb = "dependencies",
+     .summary = "Show a service's dependencies, dependents and proposals",
+     SERVICE_CALL("GetDependencies"),
+     .params = PARAMS(OPT_ARG("SERVICE", "service", STRING, "its name"),
+                      FLAG("incident", 'i', "incident_id", INCIDENT,
+                           "instead, only the proposals that follow from this incident"),
+                      STALE_FLAG),
+     VIEW("services", "service"),
+     .show = wf_cli_show_dependencies},
+    {.noun = "service",
      .verb = "rename",
      .summary = "Rename a service; it keeps its keys, alerts and history",
      SERVICE_CALL("RenameService"),
@@ -214,6 +225,8 @@ const struct wf_cli_part wf_cli_service = {
          COLUMNS(TEXT("NAME", "name"), TEXT("SHADOW", "shadow"),
                  {.header = "POLICY", .path = "policy", .empty = "(none)"}, TEXT("TEAM", "team"),
                  TEXT("OWNER", "manager"), AGO("MAINTENANCE ENDS", "maintenance_ends_at"))},
+        {&wf__dependency_node__descriptor,
+         COLUMNS(TEXT("SERVICE", "service"), TEXT("DEPENDS ON", "depends_on"))},
         {&wf__check__descriptor,
          COLUMNS(TEXT("POINT", "point"), TEXT("OWNER", "owner"), TEXT("EVIDENCE", "evidence"))},
         {&wf__readiness_point__descriptor,

@@ -16,7 +16,9 @@
 #include "state/core/db/schema.h"
 #include "state/incident/private_writes.h"
 #include "state/paging/alerts/alerts.h"
+#include "state/paging/triage/outage.h"
 #include "state/paging/triage/service_changes.h"
+#include "state/practice/symptom_lines.h"
 
 enum { QUOTE_BYTES = 300, NAMES_SHOWN = 5 }; // a line has at most 1000 bytes
 enum {
@@ -263,18 +265,23 @@ static size_t listed(struct wf_db *db, enum wf_pager_mark kind, const char *inci
     return wf_rows_numbers(db, q, out, WF_LINKED_MAX);
 }
 
+// At the same time, a line without an event comes last.
 static int by_time(const void *a, const void *b)
 {
     const Wf__TimelineLine *x = *(Wf__TimelineLine *const *)a, *y = *(Wf__TimelineLine *const *)b;
     int64_t gap = wf_timestamp_ms(x->at) - wf_timestamp_ms(y->at);
+    uint64_t first = x->seq ? x->seq : UINT64_MAX, second = y->seq ? y->seq : UINT64_MAX;
 
-    return gap != 0 ? (gap > 0) - (gap < 0) : (x->seq > y->seq) - (x->seq < y->seq);
+    return gap != 0 ? (gap > 0) - (gap < 0) : (first > second) - (first < second);
 }
 
 size_t wf_timeline_of_alerts(struct wf_db *db, struct wf_arena *a, const char *incident_id,
                              Wf__TimelineLine ***out)
 {
-    struct lines l = {db, a, {.db = db}, wf_arena_calloc(a, LINES_MAX, sizeof(void *)), 0};
+    Wf__Outage **outages = NULL;
+    size_t n_outages = wf_outages_of_incident(db, a, wf_incident_number(incident_id), &outages);
+    struct lines l = {
+        db, a, {.db = db}, wf_arena_calloc(a, LINES_MAX + n_outages, sizeof(void *)), 0};
     int64_t numbers[WF_LINKED_MAX], budget = WF_TIMELINE_SEARCH_MAX;
     size_t n = listed(db, WF_MARK_CALLS, incident_id, numbers);
 
@@ -289,6 +296,8 @@ size_t wf_timeline_of_alerts(struct wf_db *db, struct wf_arena *a, const char *i
     if (n > 0 && wf_schema_version(db) >= WF_SCHEMA_3)
         add_notes(&l, numbers, n);
     add_changes(&l, incident_id);
+    for (size_t i = 0; i < n_outages; i++)
+        l.all[l.n++] = wf_symptom_line(db, a, outages[i]);
     wf_archive_close(&l.archive);
     qsort((void *)l.all, l.n, sizeof(void *), by_time);
     *out = l.all;

@@ -9,7 +9,8 @@
 
 // Returns the number of lines in *out, oldest first, in the arena: the triggers, acknowledgements and
 // resolutions of the incident's oldest alerts, the newest notes of all its alerts, the responder requests that
-// people made, with the responses, and the changes of its services. base/limits/reports.h has the limits.
+// people made, with the responses, the changes of its services, and one line for the symptoms of each cause.
+// base/limits/reports.h has the limits.
 size_t wf_timeline_of_alerts(struct wf_db *db, struct wf_arena *a, const char *incident_id,
                              Wf__TimelineLine ***out);
 

@@ -188,6 +188,7 @@ static const struct wf_text_columns other_columns[] = {
     {"symptom_counts", .columns = "service team"},
     {"symptom_readers", .columns = "user service"},
     {"symptom_posts", .columns = "team shows room provider message"},
+    {"outage_alerts", .columns = "service"},
     {"leaders", .columns = "service likeness"},
     {"left_behind", .columns = "name"},
     {"links", .columns = "added_by"},

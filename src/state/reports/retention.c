@@ -84,6 +84,7 @@ static enum outcome sweep_alert(struct wf_op *op, int64_t number, wf_unix_ms bef
     if (wf_has_schema(op, WF_SCHEMA_9)) {
         wf_db_run(db, "DELETE FROM symptoms WHERE alert = ?", "i", number);
         wf_symptom_news_forget(op, number);
+        wf_db_run(db, "DELETE FROM outage_alerts WHERE alert = ?", "i", number);
     }
     wf_db_run(db, "DELETE FROM alerts WHERE id = ?", "i", number);
     return SEEN;

@@ -564,6 +564,12 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " shows TEXT NOT NULL, queued_at INTEGER NOT NULL, room TEXT NOT NULL,"
         " provider TEXT NOT NULL, message TEXT NOT NULL, PRIMARY KEY(cause, team))"
         " STRICT, WITHOUT ROWID",
+        "CREATE INDEX symptoms_named ON symptoms(cause, service) WHERE named = 1",
+        // For state/paging/triage/dependency_proposals.h: the resolved alerts of a service that belong to incidents, and
+        // the causes that were named in it or for it. service may be a former name.
+        "CREATE TABLE outage_alerts(alert INTEGER NOT NULL, service TEXT NOT NULL,"
+        " PRIMARY KEY(alert, service)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX outage_alerts_of ON outage_alerts(service, alert)",
         // state/paging/rules/former_steps.h
         "CREATE TABLE former_steps(policy TEXT, print INTEGER, step INTEGER, seq INTEGER NOT NULL,"
         " doc BLOB NOT NULL, PRIMARY KEY(policy, print, step)) STRICT, WITHOUT ROWID",

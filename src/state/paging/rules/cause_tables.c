@@ -252,6 +252,12 @@ static void look_at_ended(struct wf_op *op, const struct wf_cause *cause)
 
 // --- storing causes -----------------------------------------------------------------------------
 
+// Lets the service's page find the outage.
+static void note_outage(struct wf_op *op, int64_t alert, const char *service)
+{
+    wf_db_run(&op->s->db, "INSERT OR IGNORE INTO outage_alerts VALUES(?, ?)", "is", alert, service);
+}
+
 static void write_cause(struct wf_op *op, const struct wf_cause *c)
 {
     wf_db_run(
@@ -338,6 +344,7 @@ void wf_cause_name(struct wf_op *op, int64_t cause, const char *service,
 {
     wf_db_run(&op->s->db, "REPLACE INTO named_causes VALUES(?, ?, ?, ?, ?)", "sisii", service,
               cause, naming->user, (int64_t)naming->seq, naming->at);
+    note_outage(op, cause, service);
     wf_alerts_look(op, service);
 }
 
@@ -443,6 +450,11 @@ void wf_causes_store(struct wf_op *op, const struct wf_alert *a)
     if (resolved)
         wf_mark_set(&op->s->db, WF_MARK_RELEASED, wf_due_id(op, a->number), "", 0);
     wf_alerting_note(op, a);
+    if (resolved &&
+        (*a->m->incident_id ||
+         (wf_causes_exist(op) &&
+          wf_db_int(&op->s->db, 0, "SELECT 1 FROM named_causes WHERE cause = ?", "i", a->number))))
+        note_outage(op, a->number, a->m->service);
     if (!wf_causes_exist(op))
         return;
     store_symptom(op, a);

@@ -118,6 +118,7 @@ static const struct {
     {"named_causes", "fits(?1, cause)"},
     {"symptoms", "alert IN (" OPEN ")"},
     {"symptom_counts", "cause IN (SELECT alert FROM causes)"},
+    {"outage_alerts", "0"},
     {"paged", "fits(?1, alert)"},
     {"quiet", "fits(?1, alert)"},
     {"routed", "fits(?1, alert)"},
