@@ -13,6 +13,7 @@
   import Title from '../parts/Title.svelte';
   import { offer } from '../shell/actions.svelte';
   import Deploys from './deploys/OfIncident.svelte';
+  import Symptoms from './outage/Symptoms.svelte';
   import Details from './room/Details.svelte';
   import Entry from './room/Entry.svelte';
   import { rowsOf } from './room/feed';
@@ -62,6 +63,7 @@
       <div class="columns">
         <div class="stack">
           {#if sitrep}<LatestSitrep {sitrep} />{:else}<p class="notice">There is no sitrep yet.</p>{/if}
+          {#each brief.outages as outage (outage.cause!.id)}<Symptoms {outage} card onchange={answer.reload} />{/each}
           <Unreached {brief} />
           {#if status}
             <section class="card">

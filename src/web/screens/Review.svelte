@@ -19,7 +19,7 @@
       if (reasonOf(error) !== 'NO_POSTMORTEM') throw error;
       return null;
     }),
-    ({ incidentId, what }) => incidentId === id || (what.case === 'pager' && what.value.action === PagerAction.NOTED));
+    ({ incidentId, what }) => incidentId === id || (what.case === 'pager' && [PagerAction.NOTED, PagerAction.RESOLVED].includes(what.value.action)));
 </script>
 
 <main class="page">

@@ -40,7 +40,7 @@
 
   const view = param('view'), ending = new Sending();
   const tabs = { overview: 'Overview', alerts: 'Activity', runbooks: 'Runbooks', rules: 'Alert rules' };
-  const formerTabs: Record<string, string> = { deploys: 'alerts', dependencies: 'rules' }; // of 0.2.0 and 0.3.0
+  const formerTabs: Record<string, string> = { deploys: 'alerts' }; // of 0.2.0 and 0.3.0
   const tab = $derived(view.value in tabs ? view.value : (formerTabs[view.value] ?? 'overview'));
   $effect(() => void (view.value === 'readiness' && go(lifecyclePath(name), true)));
   let planning = $state(false), renaming = $state(false);
@@ -82,6 +82,11 @@
   {#if service && tab === 'overview'}
     <LowUrgency service={name} {manages} />
     <div class="columns level"><Escalation {service} {manages} /><Simulation service={name} /></div>
+    {#await import('./services/Dependencies.svelte') then { default: Dependencies }}
+      <Dependencies service={name} {manages} />
+    {:catch}
+      <Problem text="The dependencies could not be loaded. Check your connection and reload." />
+    {/await}
     <Sources family={integrations} service={name} mayAdd={manages} />
     <Sources family={monitors} service={name} />
     {#if service.runbookUrl}<p class="dim">Runbook: <Address text={service.runbookUrl} /></p>{/if}
@@ -95,8 +100,8 @@
     </section>
   {/if}
   {#if service && tab !== 'overview'}
-    {#await import('./services/tabs') then { Dependencies, Deploys, Rules, Runbooks }}
-      {#if tab === 'rules'}<Rules service={name} {manages} /><Dependencies {service} {manages} />
+    {#await import('./services/tabs') then { Deploys, Rules, Runbooks, UsedBy }}
+      {#if tab === 'rules'}<Rules service={name} {manages} /><UsedBy service={name} />
       {:else if tab === 'runbooks'}<Runbooks {service} {manages} />
       {:else}<Deploys service={name} />{/if}
     {:catch}

@@ -9,7 +9,7 @@
   import { roomOf } from '../../api/incident';
   import { query } from '../../api/live';
   import { moment, now } from '../../api/time';
-  import { changes } from '../../api/words';
+  import { changes, count } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import type { Questionnaire } from '../../parts/Questions.svelte';
@@ -81,6 +81,8 @@
   const verb = $derived(request ? 'Accept' : duty ? 'Stop paging' : 'Acknowledge');
   const mayResolve = $derived(mayAct && !restrictedBy && !duty && !request);
   const subject = $derived($answer.data?.subject);
+  // The work on a waiting symptom is done at its cause, so the main button leads there.
+  const symptom = $derived(alert?.symptom?.endedAt || alert?.symptom?.causeResolvedAt ? undefined : alert?.symptom);
   const accepted = $derived(alert?.people.find(({ user }) => user === me.name)?.answer === Answer.ACKNOWLEDGE);
   const shouldDeclare = $derived(mayAct && me.commands && accepted && !!subject && !alert?.incidentId);
   const advice = $derived(alert ? alert.commanderStatus && `Incident commander: ${alert.commanderStatus}` : '');
@@ -201,6 +203,14 @@
       <Icon name="clock" />
       <p>{standing(alert, $now)}</p>
     </div>{/if}
+  {#if alert?.symptoms}
+    <div class="notice warn">
+      <Icon name="mute" />
+      <p>
+        This alert holds back {count(alert.symptoms.alerts, 'alert')} in {count(alert.symptoms.services, 'service')}.
+      </p>
+    </div>
+  {/if}
   {#if advice || overdue}<div class="notice" role="status">
       <Icon name="user" />
       <p><bdi>{advice || overdue}</bdi></p>
@@ -217,10 +227,15 @@
         <a class="button go grow" href={roomOf(alert.incidentId)}>Open incident</a>
       {/if}
       {#if duty && alert}<a class="button go grow" href={roomOf(alert.incidentId)}>{duty}</a>{/if}
+      {#if symptom?.incidentId}<a class="button go grow" href={roomOf(symptom.incidentId)}>Open {symptom.incidentId}</a>
+      {:else if symptom}<a class="button go grow" href="/alerts/{symptom.causeId}">View cause</a>{/if}
       {#if unanswered}<button class={{ go: !duty, grow: !duty }} aria-disabled={sending.busy} onclick={acknowledge}>
           {verb}
         </button>{/if}
-      {#if mayResolve}<button class={{ go: asked && !unanswered, grow: !unanswered }} onclick={resolve}>
+      {#if mayResolve}<button
+          class={{ go: asked && !unanswered && !symptom, grow: !unanswered && !symptom }}
+          onclick={resolve}
+        >
           Resolve
         </button>{/if}
       {#if escalation}<button class="escalate" aria-disabled={sending.busy} onclick={escalate}>
@@ -266,6 +281,13 @@
       {#if !alert.noQuorum}<RedactButton alertId={alert.id} />{/if}
     </div>
   </div>
+  {#if hasService && !alert.noQuorum}
+    {#await import('../outage/Causes.svelte') then { default: Causes }}
+      {#key alert.id}<Causes shown={[alert]} />{/key}
+    {:catch}
+      <Problem text="Related alerts could not be loaded. Check your connection and reload." />
+    {/await}
+  {/if}
   {#if hasService || subject}{#await import('./Guidance.svelte') then { default: Guidance }}{#key alert.id}<Guidance
           alert={subject ?? alert}
         />{/key}{/await}{/if}

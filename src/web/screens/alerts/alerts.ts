@@ -46,8 +46,16 @@ function causeOf({ kind, name, alertId, cause, route }: Hold) {
   return kind === HoldKind.INCIDENT ? name : kind === HoldKind.GROUP ? `${alertId} of its group` : cause.slice(0, -name.length) + title;
 }
 
+// "Waiting for postgres (Di)" for a symptom, which is silenced or stays acknowledged; else empty.
+export function waitingText({ hold, ackHold, symptom }: Alert) {
+  const held = hold ?? ackHold;
+  if (held?.kind !== HoldKind.DEPENDENCY) return '';
+  return symptom && !symptom.endedAt ? symptom.description : `Waiting for ${isolate(resourceName('service', held.name))}`;
+}
+
 // True if a silence will suppress the alert when its acknowledgement expires.
-const staysSilent = ({ silence, ackHold, ackEndsAt }: Alert) => !!silence && moment(silence.endsAt) > moment(ackHold?.endsAt ?? ackEndsAt);
+const staysSilent = ({ silence, symptom, ackHold, ackEndsAt }: Alert) =>
+  !!silence && moment(silence.endsAt) > moment(symptom?.pagesAt ?? ackHold?.endsAt ?? ackEndsAt);
 
 // What happens next, in a few words; may be empty.
 export function nextEvent(alert: Alert, now: number) {
@@ -56,6 +64,9 @@ export function nextEvent(alert: Alert, now: number) {
   if (alert.shadow) return 'Shadow mode';
   if (alert.escalatesAt) return `Escalates in ${countdown(moment(alert.escalatesAt) - now)}`;
   if (staysSilent(alert)) return `Silenced until ${wallClock(moment(alert.silence!.endsAt))}`;
+  // The end of a symptom's hold is only its limit.
+  if (waitingText(alert)) return alert.symptom?.pagesAt ? `Would page ${alert.ackHold ? 'again ' : ''}${wallClock(moment(alert.symptom.pagesAt))}` : '';
+  if (alert.ackHold?.kind === HoldKind.INCIDENT && alert.symptoms) return 'Pages again if its commander is silent for 30 min';
   if (alert.ackHold?.endsAt) return `Pages again ${wallClock(moment(alert.ackHold.endsAt))}`;
   if (alert.ackHold) return `Pages again after ${alert.ackHold.name}`;
   if (alert.ackEndsAt) return `Pages again ${wallClock(moment(alert.ackEndsAt))}`;
@@ -71,12 +82,13 @@ export function standing(alert: Alert, now: number) {
   if (state === AlertState.RESOLVED)
     return `${isRequest(alert) ? 'Closed' : 'Resolved'} by ${who(alert.resolvedBy)}, ${stamp(moment(alert.resolvedAt))}${alert.noAction ? '. No action was needed' : ''}`;
   if (alert.mergedInto) return next;
+  if (state === AlertState.SILENCED && waitingText(alert)) return [waitingText(alert), next].filter(Boolean).join('. ');
   if (state === AlertState.SILENCED) return hold ? suppressedBy(hold) : 'Suppressed';
   if (alert.shadow) return 'Shadow mode: nobody is paged';
   const declined = isRequest(alert) && alert.people.some(({ answer }) => answer);
   const assigned = assignee ? `${isRequest(alert) ? 'Waiting for' : 'Assigned to'} ${assignee}` : declined ? 'Nobody has accepted' : 'Nobody could be paged';
   const parts = state === AlertState.ACKNOWLEDGED ? [`${isRequest(alert) ? 'Accepted' : 'Acknowledged'} by ${who(alert.acknowledgedBy)}`] : [assigned, notNotifiedText(firstUnnotified(alert, me.name))];
-  return [...parts, silence && suppressedBy(silence), !staysSilent(alert) && next].filter(Boolean).join('. ');
+  return [...parts, waitingText(alert), silence && suppressedBy(silence), !staysSilent(alert) && next].filter(Boolean).join('. ');
 }
 
 // For the sender of a responder request: who has not answered within five minutes. Empty if everybody has.

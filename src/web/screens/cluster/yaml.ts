@@ -6,7 +6,7 @@ import type { Duration } from '@bufbuild/protobuf/wkt';
 const COLUMNS = 72;
 const setByCluster = ['revision', 'updated_at'];
 
-function scalar(value: unknown) {
+export function scalar(value: unknown) {
   if (typeof value === 'object') {
     const { seconds, nanos } = value as Duration, s = Number(seconds) + nanos / 1e9;
     const [size, unit] = ([[86400, 'd'], [3600, 'h'], [60, 'm']] as const).find(([size]) => s > 0 && s % size === 0) ?? [1, 's'];

@@ -65,7 +65,7 @@
       <section class="stack tight" aria-label="Timeline">
         <h2>Timeline <span class="dim">{zoneName(declared)}</span></h2>
         <ol>
-          {#each postmortem.timeline as line, i (line.seq)}
+          {#each postmortem.timeline as line, i (line.seq || line.alertId)}
             {const at = $derived(moment(line.at))}
             {#if isoDate(at) !== dayBefore(i)}<li><b class="day">{localDate(at)}</b></li>{/if}
             <li>

@@ -138,6 +138,9 @@
     {#if parts.some((part) => texts.error(part) || texts.conflicts(part))}<Problem text="Some of this text is not saved. Choose Edit to see why." />{/if}
     <Document {postmortem} {incident} {texts} {isPublic} {defaultTitle}>{@render actions()}</Document>
   {/if}
+  {#if !isPublic && !postmortem.drill}
+    {#await import('./Dependencies.svelte') then { default: Dependencies }}<Dependencies {incidentId} />{:catch}{@render failed()}{/await}
+  {/if}
   <div class="actions">{#each more as { label, run } (label)}<button class="compact" onclick={run}>{label}</button>{/each}</div>
 {/if}
 

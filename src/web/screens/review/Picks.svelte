@@ -84,7 +84,7 @@
       <button class="compact" onclick={() => timeline.earlier(1000)}>Show earlier events</button>
     </p>{/if}
   <ul>
-    {#each rows as row (row.seq)}
+    {#each rows as row, i (row.seq || row)}
       <li class={{ corrected: corrected.has(row.seq) }}>
         {#if 'what' in row}
           {const { who, did, wrote, all } = $derived(lineOf(row))}
@@ -102,9 +102,9 @@
             {:else}<bdi>{who}</bdi> <bdi class="dim">{did}</bdi>{#if wrote}<Markdown text={wrote} />{/if}{/if}
           </label>
         {:else}
-          <input id="pick-{row.seq}" type="checkbox" checked disabled />
+          <input id="line-{i}" type="checkbox" checked disabled />
           <time class="dim">{timeOfDay(moment(row.at))}</time>
-          <label for="pick-{row.seq}">
+          <label for="line-{i}">
             {#if row.note}<bdi>{row.actorName}</bdi> <span class="dim">added a note to {row.alertId}</span><Markdown
                 text={row.note}
               />

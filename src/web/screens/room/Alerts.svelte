@@ -1,6 +1,6 @@
 <!-- The alerts that are attached to an incident, with their notes. -->
 <script lang="ts">
-  import { AlertService, AlertSeverity, AlertState } from '$proto/alert_pb';
+  import { AlertService, AlertSeverity, AlertState, HoldKind } from '$proto/alert_pb';
   import type { GetBriefResponse, Incident } from '$proto/incident_pb';
   import { client } from '../../api/client';
   import { isOpen, numberOf } from '../../api/incident';
@@ -13,6 +13,7 @@
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { me } from '../../shell/who.svelte';
+  import { waitingText } from '../alerts/alerts';
   import Status from '../alerts/Status.svelte';
   import Deploys from '../deploys/OfIncident.svelte';
   import type { Ask } from './command';
@@ -63,6 +64,7 @@
             {alert.id} · <Name kind="service" id={alert.service} /> · {word(AlertSeverity[alert.signal!.severity])} · Triggered
             {wallClock(moment(alert.triggeredAt))}
             {#if alert.state === AlertState.RESOLVED}· Resolved {wallClock(moment(alert.resolvedAt))}{/if}
+            {#if waitingText(alert)}· <bdi>{waitingText(alert)}</bdi>{/if}
           </small>
           {#each brief.alertTimeline.filter(({ alertId, note }) => note && alertId === alert.id) as { seq, actorName, at, note } (seq)}
             <div class="written">
@@ -77,8 +79,13 @@
       <li class="dim">No alert is attached.</li>
     {/each}
   </ul>
-  {#if isOpen(incident) && brief.alerts.some(({ ackHold }) => ackHold)}
-    <footer>Acknowledgements do not expire while this incident has a commander.</footer>
+  {#if isOpen(incident) && brief.alerts.some(({ ackHold }) => ackHold?.kind === HoldKind.INCIDENT)}
+    <footer>
+      Acknowledgements do not expire while this incident has a commander.
+      {#if brief.outages.some(({ cause }) => cause?.symptoms)}
+        An alert that holds back others pages again if the commander is silent for 30 minutes.
+      {/if}
+    </footer>
   {/if}
 </section>
 {#if !incident.drill}<Deploys {brief} />{/if}

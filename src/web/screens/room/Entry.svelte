@@ -42,6 +42,7 @@
     if (alertAction === PagerAction.CHANGE)
       return { lead, icon: 'deploy', did: description.replace('Deploy of', 'deployed') };
     if (note) return { lead: `${lead}:`, author: actorName && actor, icon: 'bell', wrote: note, alertId };
+    if (alertAction === PagerAction.SUPPRESSED) return { lead: '', icon: 'mute', did: description, alertId };
     const triggered = alertAction === PagerAction.TRIGGERED;
     if (triggered && !responderRequest) return { lead: '', icon: 'bell', did: description, alertId };
     if (alertAction === PagerAction.RESOLVED && !actorName)

@@ -293,6 +293,13 @@
           <Problem text={NOT_LOADED} />
         {/await}
       {/if}
+      {#if !incident.drill && !incident.provisionalIds.includes(id)}
+        {#await import('../outage/Causes.svelte') then { default: Causes }}
+          <Causes {incident} shown={brief.alerts} />
+        {:catch}
+          <Problem text={NOT_LOADED} />
+        {/await}
+      {/if}
       {#if brief.unreached.length}
         {#await import('./Unreached.svelte') then { default: Unreached }}
           <Unreached {brief} />

@@ -1,0 +1,33 @@
+<!-- The outage around an alert or an incident: its causes with their symptoms, and the question which alert is the cause. -->
+<script lang="ts">
+  import type { Alert } from '$proto/alert_pb';
+  import type { Incident } from '$proto/incident_pb';
+  import { link } from '../../api/link';
+  import { query } from '../../api/live';
+  import Problem from '../../parts/Problem.svelte';
+  import { alerts, concernsAlerts } from '../alerts/alerts';
+  import NameCause from './NameCause.svelte';
+  import Symptoms from './Symptoms.svelte';
+
+  interface Props {
+    incident?: Incident; // absent on an alert's screen
+    shown: Alert[]; // the incident's alerts, or the screen's alert
+  }
+  const { incident, shown }: Props = $props();
+  // A commander's action postpones the symptoms' pages, and so does a delivery, which has no event of the alert.
+  const answer = query(
+    () => alerts.getOutage(incident ? { incidentId: incident.id } : { alertId: shown[0].id }),
+    (event) => concernsAlerts(event) || !!event.incidentId,
+    15_000,
+  );
+  const outages = $derived($answer.data?.outages ?? []);
+</script>
+
+{#if $link.state === 'live' && $answer.error}
+  <Problem text="Related alerts could not be loaded. {$answer.error}" />
+{/if}
+<NameCause rows={$answer.data?.alerting ?? []} {outages} {incident} {shown} onchange={answer.reload}>
+  {#each outages as outage (outage.cause!.id)}
+    <Symptoms {outage} current={incident ? undefined : shown[0].id} card={!!incident} onchange={answer.reload} />
+  {/each}
+</NameCause>
