@@ -208,6 +208,9 @@ TEST(the_server_knows_that_the_outage_was_widespread)
     run(500);
     ok("sam", "snooze_alert", "'alert_id':'ALT-1','duration':'86400s'");
     lose_quorum_at(1700);
+    run(1900);
+    AT(SYD);
+    raise_in("shop");
     nothing_until(2299);
     syd_pages("ricardo", 2300);
 }
@@ -237,6 +240,20 @@ TEST(the_grace_goes_on_after_the_merge)
     nothing_until(1299);
     run(1301);
     got("1300 ricardo NTFY ALT-2");
+}
+
+TEST(a_recovery_before_the_answer_expired_has_its_grace_after_the_merge)
+{
+    outage();
+    ok("ada", "update_service", "'service':{'name':'web','ack_timeout':'300s'}");
+    act("sam", "acknowledge", 1);
+    lose_quorum_at(200);
+    answer_at_syd("bot", "resolve_alert", "ALT-1");
+    nothing_until(400);
+    heal();
+    nothing_until(809);
+    run(811);
+    got("810 ricardo NTFY ALT-2");
 }
 
 TEST(a_cause_that_opened_and_ended_without_a_quorum_has_its_grace)
@@ -328,6 +345,7 @@ int main(void)
         CASE(the_server_knows_that_the_outage_was_widespread),
         CASE(a_recovery_at_the_server_has_its_grace),
         CASE(the_grace_goes_on_after_the_merge),
+        CASE(a_recovery_before_the_answer_expired_has_its_grace_after_the_merge),
         CASE(a_cause_that_opened_and_ended_without_a_quorum_has_its_grace),
         CASE(escalating_at_the_server_releases_for_good),
         CASE(a_late_cause_stops_symptoms_only_after_the_merge),

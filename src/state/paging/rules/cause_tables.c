@@ -150,6 +150,15 @@ bool wf_has_symptoms_beside(struct wf_db *db, int64_t cause, const char *service
                      "is", cause, service);
 }
 
+bool wf_waited_beside_others(struct wf_db *db, int64_t alert, const char *service)
+{
+    return wf_db_int(db, 0,
+                     "SELECT 1 FROM symptoms s WHERE alert = ?1 AND (EXISTS(SELECT 1 FROM symptoms"
+                     " WHERE cause = s.cause AND urgent = 1 AND service < ?2) OR EXISTS(SELECT 1"
+                     " FROM symptoms WHERE cause = s.cause AND urgent = 1 AND service > ?2))",
+                     "is", alert, service);
+}
+
 const char *wf_symptom_service_after(struct wf_db *db, struct wf_arena *a, int64_t cause,
                                      const char *after)
 {
@@ -352,7 +361,6 @@ void wf_cause_note_work(struct wf_op *op, const struct wf_alert *a)
 {
     wf_db_run(&op->s->db, "UPDATE causes SET active_at = ? WHERE alert = ?", "ii", op->time,
               a->number);
-    wf_cause_require(op, a);
 }
 
 void wf_cause_fall_due(struct wf_op *op, const char *number)

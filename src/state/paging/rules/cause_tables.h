@@ -46,7 +46,7 @@ void wf_cause_name(struct wf_op *op, int64_t cause, const char *service,
 // Ends that naming when the caller's credential is revoked.
 void wf_cause_note_namer(struct wf_op *op, int64_t cause, const Wf__Actor *by,
                          const struct wf_named_cause *naming);
-// A person who has the cause has just worked on it.
+// A person who has the cause has just worked on it. The caller then stores the alert.
 void wf_cause_note_work(struct wf_op *op, const struct wf_alert *a);
 
 // --- symptoms ---
@@ -57,6 +57,8 @@ int64_t wf_symptom_cause(struct wf_db *db, int64_t alert);
 bool wf_has_symptoms(struct wf_db *db, int64_t cause);
 // True if the cause has held urgent alerts of another service.
 bool wf_has_symptoms_beside(struct wf_db *db, int64_t cause, const char *service);
+// True if that holds for one of the causes that have held the alert, also one whose row is gone.
+bool wf_waited_beside_others(struct wf_db *db, int64_t alert, const char *service);
 // Returns the first service after that name with alerts that wait for the cause, or NULL. Begin with "".
 const char *wf_symptom_service_after(struct wf_db *db, struct wf_arena *a, int64_t cause,
                                      const char *after);

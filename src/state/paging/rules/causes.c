@@ -34,7 +34,7 @@ struct search {
     // While the alert waits: the causes that have held it, the current one first.
     struct wf_cause earlier[TRIED_MAX];
     size_t n_earlier;
-    bool widespread; // one of those has had symptoms in another service
+    bool widespread; // a cause that has held it has had symptoms in another service
     struct wf_cause_match *best;
     size_t best_rank;
 };
@@ -215,7 +215,9 @@ static bool is_awake(const struct search *s, const struct wf_cause *cause)
 {
     const struct wf_case *c = s->c;
 
-    if (c->at < (c->alert ? cause->until : cause->expected))
+    if (!c->alert) // a forecast
+        return s->opened < cause->until && c->at < cause->expected;
+    if (c->at < cause->until)
         return true;
     return cause->phase == WF_CAUSE_ANSWERED && s->n_earlier > 0 &&
            cause->alert == s->earlier[0].alert && wf_cause_is_due(c->db, cause->alert, c->at);
@@ -279,8 +281,13 @@ static void follow_end(struct wf_op *op, const Wf__Alert *m, struct wf_cause *ca
     const Wf__PagedPerson *p = wf_alert_person(m, m->resolved_by);
     bool answered = cause->phase == WF_CAUSE_ANSWERED || *m->merged_into ||
                     (p && p->answer == WF__ANSWER__RESOLVE);
-    cause->phase = WF_CAUSE_ENDED;
     cause->ended_at = m->resolved_at ? MIN(op->time, wf_timestamp_ms(m->resolved_at)) : op->time;
+    if (cause->phase == WF_CAUSE_PAGING && cause->paging_at > cause->ended_at) {
+        // A spool has reported the end late. Only an earlier answer counts.
+        answered = true;
+        cause->until = cause->active_at + WF_CAUSE_ANSWERED_MS;
+    }
+    cause->phase = WF_CAUSE_ENDED;
     if (answered && cause->until >= cause->ended_at) {
         cause->active_at = cause->ended_at;
         cause->until = cause->ended_at + WF_CAUSE_GRACE_MS;
@@ -479,8 +486,7 @@ bool wf_cause_find(struct wf_case *c, wf_unix_ms opened, bool paging, struct wf_
     wf_dependencies_of(c->db, c->arena, c->service, &s.dependencies);
     c->steps -= (int64_t)s.dependencies.n * 4 * WF_ROW_STEPS;
     s.n_earlier = wf_causes_that_held(c->db, c->arena, s.alert, s.earlier, TRIED_MAX);
-    for (size_t i = 0; i < s.n_earlier; i++)
-        s.widespread |= wf_has_symptoms_beside(c->db, s.earlier[i].alert, c->service->name);
+    s.widespread = s.n_earlier > 0 && wf_waited_beside_others(c->db, s.alert, c->service->name);
     for (size_t i = 0; i < s.n_earlier; i++)
         offer_dependency(&s, &s.earlier[i]);
     search_named(&s);

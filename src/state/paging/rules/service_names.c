@@ -173,9 +173,10 @@ static void move_rows(struct wf_op *op, const char *from, const char *to)
         wf_db_run(db, "UPDATE OR REPLACE named_causes SET service = ?2 WHERE service = ?1", "ss",
                   from, to);
         wf_db_run(db, "UPDATE causes SET service = ?2 WHERE service = ?1", "ss", from, to);
+        // The rows of waiting alerts, and their counts, change when those are stored.
         wf_db_run(db,
                   "UPDATE symptoms SET service = ?2 WHERE cause IN (SELECT alert FROM causes) AND "
-                  "service = ?1",
+                  "service = ?1 AND ended_at <> 0",
                   "ss", from, to);
     }
     const char *pager = wf_thing_named_by(op, &wf_kind_service, to, &wf_kind_primary_pager, "");

@@ -116,7 +116,9 @@ static const struct {
     {"leaders", "fits(?1, alert)"},
     {"causes", "fits(?1, alert)"},
     {"named_causes", "fits(?1, cause)"},
-    {"symptoms", "alert IN (" OPEN ")"},
+    // Resolved symptoms show that an outage is widespread.
+    {"symptoms", "alert IN (" OPEN " UNION SELECT alert FROM symptoms WHERE fits(?1, alert)"
+                 " AND cause IN (SELECT alert FROM causes))"},
     {"symptom_counts", "cause IN (SELECT alert FROM causes)"},
     {"outage_alerts", "0"},
     {"paged", "fits(?1, alert)"},

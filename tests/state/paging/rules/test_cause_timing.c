@@ -65,6 +65,38 @@ CASE(a_late_receipt_holds_new_symptoms)
     got("600 ricardo NTFY ALT-2");
 }
 
+CASE(a_forecast_does_not_wait_for_a_page_that_is_overdue)
+{
+    Wf__SimulateAlertRequest q = WF__SIMULATE_ALERT_REQUEST__INIT;
+    Google__Protobuf__Timestamp at;
+
+    with_dependencies();
+    cause_awaits_receipt();
+    until(60);
+    wf_timestamp_init(q.at = &at, rig.w.now);
+    q.service = "shop";
+    const Wf__SimulateAlertResponse *r = query(&rig.w, &q.base);
+    assert_int_equal(seconds_of(r->people[0]->paged_at), 60);
+}
+
+CASE(an_outage_stays_widespread_after_its_first_cause_is_forgotten)
+{
+    without_dependencies();
+    change_service("shop", "dependsOn", "['db']");
+    change_service("web", "dependsOn", "['shop']");
+    raise_in("db");
+    got("0 sam NTFY ALT-1");
+    raise_in("web");
+    raise_in("shop");
+    act("sam", "acknowledge", 1);
+    until(1500);
+    recover(1);
+    until(2300);
+    got("2100 ricardo NTFY ALT-3");
+    raise_in("web");
+    assert_int_equal(predicted(2), 2700);
+}
+
 // The symptom's own timer, for the limit of a single service, comes before the cause's.
 CASE(a_stall_over_two_timers_pages_only_the_owner)
 {
@@ -222,6 +254,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_receipt_during_the_release_holds_the_rest_for_ten_minutes),
         PAGING_TEST(a_late_receipt_holds_new_symptoms),
+        PAGING_TEST(a_forecast_does_not_wait_for_a_page_that_is_overdue),
+        PAGING_TEST(an_outage_stays_widespread_after_its_first_cause_is_forgotten),
         PAGING_TEST(a_stall_over_two_timers_pages_only_the_owner),
         PAGING_TEST(a_page_counts_before_its_slices_are_done),
         PAGING_TEST(a_clock_that_is_set_back_pages_the_symptoms),
