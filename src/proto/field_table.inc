@@ -71,6 +71,8 @@ const struct wf_field_row wf_field_rows[] = {
     {"AddMemberRequest", "address", .address = WF_ADDRESS_HOST, .traits = WF_REQUIRED, .example = "host:port"},
     {"AddMemberRequest", "region", .traits = WF_REQUIRED},
     {"AddNoteRequest", "text", .traits = WF_REQUIRED},
+    {"AddNoteRequest", "without_quorum", .not_drawn = IN_INCIDENT_STORIES},
+    {"AddNoteRequest", "written_at", .paging = WF_PAGING_NONE},
     {"AddTaskRequest", "title", .traits = WF_REQUIRED},
 
     {"AffectedCustomer", "customer", .text = WF_TEXT_UNSTORED},

@@ -83,7 +83,7 @@ static const char *any_string(struct generator *g, const char *field)
     if (strcmp(field, "incident_id") == 0 || strcmp(field, "into") == 0)
         return wf_arena_printf(&g->arena, "INC-%d",
                                (int)(1 + generate_below(g, generate_below(g, 8) == 0 ? 5 : 2)));
-    if (strcmp(field, "alert_id") == 0)
+    if (strcmp(field, "alert_id") == 0 || strcmp(field, "behind") == 0)
         return wf_arena_printf(&g->arena, "ALT-%d", (int)generate_below(g, 8));
     if (strcmp(field, "service") == 0 && generate_below(g, 4) != 0)
         return "web";

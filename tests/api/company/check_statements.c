@@ -90,9 +90,7 @@ static bool is_true(const Wf__Hold *h, const Wf__Alert *a, const Wf__Service *s)
         return can_lead(leader) && s->n_group_by > 0 && g_str_equal(leader->service, s->name) &&
                leader->signal->severity <= a->signal->severity;
     case WF__HOLD_KIND__DEPENDENCY:
-        return can_lead(leader) && s->n_depends_on > 0 && leader->urgency == WF__URGENCY__HIGH &&
-               time_of(h->ends_at) <=
-                   time_of(a->triggered_at) + length_of(s->inhibit_for, 30 * MINUTE);
+        return true; // causes/check_causes.c judges it
     default:
         return false;
     }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Follows the alerts from period to period. check_*.c have the guarantees.
+#include "causes/causes.h"
 #include "facts.h"
 
 void checker_open(GPtrArray *violations)
@@ -8,10 +9,12 @@ void checker_open(GPtrArray *violations)
     forecasts_open();
     reasons_open();
     merges_open();
+    causes_open();
 }
 
 void checker_close(void)
 {
+    causes_close();
     merges_close();
     forecasts_close();
     facts_close();
@@ -118,6 +121,7 @@ void check_period(void)
     }
     EACH (a, seen.alerts, alerts)
         remember_group(track_of(a));
+    check_causes();
     check_rate_limits();
     g_autoptr(GList) tracks = all_tracks();
     for (GList *i = tracks; i; i = i->next) {

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "causes/causes.h"
 #include "proto/arena.h"
 #include "proto/fields.h"
 #include "slices.h"
@@ -367,6 +368,7 @@ static const ProtobufCMessage *write_call(const struct story_command *c, const c
     if (!response)
         return NULL;
     keep_id(c->label, response);
+    causes_note_call(c->actor, request, response);
     if (g_str_has_prefix(c->method, "Alert") || g_str_has_prefix(c->method, "Incident") ||
         g_str_has_prefix(c->method, "Drill") || g_str_has_suffix(c->method, "TestContact"))
         note_alert_call(c->actor, c->method, request);
@@ -482,6 +484,19 @@ static void tap(const struct story_command *c)
                                 button ? button : between(page, "Escalate to ", "\n"));
 }
 
+static void tap_about_outage(const struct story_command *c)
+{
+    const struct inbox_message *m = newest_message(c->actor, WF__CHANNEL__UNSPECIFIED);
+    bool names = g_str_equal(c->argument, "hold");
+
+    if (!m)
+        return;
+    bool done = names ? tap_to_name_cause(c->actor, m->link) : tap_to_release(m->link);
+    note_played_method(names ? "the link's This is the cause" : "the link's Page them", done);
+    if (done && names)
+        note_answer(m, 'a');
+}
+
 static void text(const struct story_command *c)
 {
     const struct inbox_message *m = newest_message(c->actor, WF__CHANNEL__SMS);
@@ -541,7 +556,8 @@ static void perform(const struct story_command *c)
     } else if (g_str_equal(c->verb, "passes")) {
         pass_time(number * SECOND - COMMAND_MS);
     } else if (g_str_equal(c->verb, "taps")) {
-        tap(c);
+        bool about_outage = g_str_equal(c->argument, "hold") || g_str_equal(c->argument, "release");
+        (about_outage ? tap_about_outage : tap)(c);
     } else if (g_str_equal(c->verb, "texts")) {
         text(c);
     } else if (g_str_equal(c->verb, "sends")) {

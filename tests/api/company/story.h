@@ -7,6 +7,7 @@
 //   c1=bo calls ContactService/CreateContact {...}
 //   bo changes PolicyService/UpdatePolicy {...}     the same after a dry run
 //   bo taps ack                             on the page behind the link of bo's newest alert message
+//   bo taps hold                            names the last alert there as the cause; or: release, for the last team
 //   bo texts a                              replies to bo's newest SMS: a, c, e, STOP or START
 //   source sends {...}                      to the Events API
 //   sms becomes refusing                    see enum health in observations.h

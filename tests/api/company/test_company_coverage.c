@@ -3,6 +3,7 @@
 // or has a reason why it is not: a method here, and a field in proto/field_table.inc.
 #include <string.h>
 
+#include "causes/causes.h"
 #include "check.h"
 #include "generator.h"
 #include "net/rpc/json.h"
@@ -57,7 +58,7 @@ static const struct omission methods[] = {
      "AddIncidentMembers "
      "RemoveIncidentMember MergeIncident UpdateIncident AcceptRole DeclineRole WithdrawOffer "
      "ClaimRole "
-     "RefuseClaim ReleaseRole RotateCommand AnswerPrompt SetLoop PostSitrep AmendSitrep AddNote "
+     "RefuseClaim ReleaseRole RotateCommand AnswerPrompt SetLoop PostSitrep AmendSitrep "
      "AddLink "
      "AddVendorTicket UpdateVendorTicket UpdateImpact AddTask UpdateTask CorrectEvent "
      "UpdatePostmortem "
@@ -133,9 +134,10 @@ static void note_call(const struct story_command *c)
     wf_arena_free(&arena);
 }
 
-static void note_story(unsigned seed)
+// Takes the story over.
+static void note_story(GPtrArray *drawn_story)
 {
-    g_autoptr(GPtrArray) story = generate_story(seed);
+    g_autoptr(GPtrArray) story = drawn_story;
     g_autoptr(GStringChunk) strings = g_string_chunk_new(4096);
 
     for (guint i = 0; i < story->len; i++) {
@@ -255,8 +257,10 @@ static void every_write_is_drawn_or_listed(void **state)
     drawn = g_hash_table_new(NULL, NULL);
     listed = g_hash_table_new(NULL, NULL);
     excused = g_hash_table_new(NULL, NULL);
-    for (unsigned seed = 1; seed <= SEEDS; seed++)
-        note_story(seed);
+    for (unsigned seed = 1; seed <= SEEDS; seed++) {
+        note_story(generate_story(seed));
+        note_story(generate_causes_story(seed));
+    }
     list(methods, G_N_ELEMENTS(methods));
     for (size_t i = 0; (file = wf_schema_file(schema, i)); i++)
         for (size_t k = 0; k < file->n_service && g_str_equal(file->package, "watchfire.v1"); k++)
