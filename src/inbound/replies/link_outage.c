@@ -135,7 +135,7 @@ void wf_link_put_outage(struct link_page *p, bool whole)
     if (o->n_waiting > 0)
         put_waiting(p, o);
     if (asks && !whole && o->n_waiting > 0)
-        put_link_to_page(p, "Hold more alerts");
+        put_link_to_page(p, "Change the cause, or hold more");
     else if (asks)
         put_question(p, o);
 }

@@ -139,7 +139,8 @@ static void put_heading(struct link_page *p)
 
     wf_buf_puts(p->out, "<div class=\"row\">");
     if (p->task == ALERTS && a->state == WF__ALERT_STATE__SILENCED)
-        put_badge(p, "dim", WF_ICON_INFO, "Suppressed");
+        put_badge(p, "dim", WF_ICON_INFO,
+                  a->hold && a->hold->kind == WF__HOLD_KIND__DEPENDENCY ? "Waiting" : "Suppressed");
     else if (p->waiting && (p->task == ALERTS || p->task == WARNING))
         put_badge(p, "solid", WF_ICON_BELL, "Triggered");
     if (*severity_of(a))

@@ -309,7 +309,8 @@ static void one_tap_names_the_cause_and_another_pages_a_team(void **state)
     assert_true(is_silenced(w, 3));
     visit(w, "?outage", NULL);
     assert_true(shows("2 alerts wait for db (ALT-2)") && shows("<b>Sales</b> shop"));
-    assert_false(shows("This is<br>the cause"));
+    visit(w, "", NULL);
+    assert_true(shows("Change the cause") && !shows("This is<br>the cause"));
     assert_int_equal(visit(w, "", "do=release&behind=ALT-2&team=sales"), 200);
     assert_false(is_silenced(w, 3));
 }

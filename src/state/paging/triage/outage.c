@@ -184,15 +184,20 @@ static void add_alerting(struct wf_db *db, struct wf_arena *a, int64_t near, wf_
 {
     g_autoptr(GHashTable) services = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     size_t paging = 0;
+    bool named = false;
 
     if (wf_schema_version(db) < WF_SCHEMA_9)
         return;
     wf_nearby_alerts(db, near, at - WF_CAUSE_WINDOW_MS, at + WF_CAUSE_WINDOW_MS, count_alert,
                      services);
     g_autoptr(GList) all = g_list_sort(g_hash_table_get_values(services), by_first);
-    for (const GList *s = all; s; s = s->next)
-        paging += ((const struct alerting *)s->data)->pages;
-    if (g_hash_table_size(services) < ALERTING_MIN || paging < 2)
+    for (const GList *s = all; s; s = s->next) {
+        const struct alerting *found = s->data;
+        paging += found->pages;
+        named |= wf_db_int(db, 0, "SELECT 1 FROM named_causes WHERE cause = ?", "i", found->worst);
+    }
+    // A person may have named the wrong cause, so the question remains.
+    if (g_hash_table_size(services) < ALERTING_MIN || (paging < 2 && !named))
         return;
     out->alerting = wf_arena_calloc(a, ALERTING_MAX, sizeof(void *));
     for (const GList *s = all; s && out->n_alerting < ALERTING_MAX; s = s->next) {

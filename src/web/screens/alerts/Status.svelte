@@ -4,12 +4,13 @@
   import { isDuty, isRequest } from '../../api/alert';
   import { word } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
-  import { burns } from './alerts';
+  import { burns, waitingText } from './alerts';
 
   const { alert }: { alert: Alert } = $props();
   const icons = ['bell', 'bell', 'check', 'mute', 'check'] as const;
   const label = $derived.by(() => {
     if (alert.state === AlertState.TRIGGERED && (isRequest(alert) || isDuty(alert))) return 'Waiting';
+    if (alert.state === AlertState.SILENCED && waitingText(alert)) return 'Waiting';
     if (alert.state === AlertState.RESOLVED && isRequest(alert)) return 'Closed';
     return alert.state === AlertState.ACKNOWLEDGED && isRequest(alert) ? 'Accepted' : word(AlertState[alert.state]);
   });

@@ -120,7 +120,7 @@
 {#if rows.length && me.responds}
   <details class={{ card: incident }} open={!hasCause}>
     <summary>
-      <h2 class="grow">{hasCause ? 'Other services are still alerting' : `${began} Which is the cause?`}</h2>
+      <h2 class="grow">{hasCause ? 'Change the cause, or hold more' : `${began} Which is the cause?`}</h2>
       <Icon name="down" />
     </summary>
     <p>

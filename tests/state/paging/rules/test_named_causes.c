@@ -228,7 +228,7 @@ CASE(some_alerts_cannot_be_causes)
     refused(&rig.w, "UNKNOWN_ALERT", "ALT-99");
 }
 
-CASE(three_services_are_asked_for_the_cause_until_one_holds_the_others)
+CASE(three_services_are_asked_for_the_cause_also_to_correct_it)
 {
     three_alerts();
     const Wf__GetOutageResponse *r = outage("ALT-2", "");
@@ -240,7 +240,7 @@ CASE(three_services_are_asked_for_the_cause_until_one_holds_the_others)
     act("sam", "acknowledge", 3);
     hold("sam", "'behind':'ALT-3'");
     until(61);
-    assert_int_equal(outage("ALT-2", "")->n_alerting, 0);
+    assert_int_equal(outage("ALT-2", "")->n_alerting, 3);
 }
 
 CASE(two_services_are_not_asked)
@@ -297,7 +297,7 @@ int main(void)
         PAGING_TEST(it_compares_the_cause_s_labels),
         PAGING_TEST(the_right_cause_replaces_a_wrong_one),
         PAGING_TEST(some_alerts_cannot_be_causes),
-        PAGING_TEST(three_services_are_asked_for_the_cause_until_one_holds_the_others),
+        PAGING_TEST(three_services_are_asked_for_the_cause_also_to_correct_it),
         PAGING_TEST(two_services_are_not_asked),
         PAGING_TEST(an_incident_lists_the_symptoms_by_team),
     };
