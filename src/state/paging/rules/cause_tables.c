@@ -426,6 +426,7 @@ static void count_symptom(struct wf_op *op, const struct wf_alert *a, int64_t wa
 
 static void store_symptom(struct wf_op *op, const struct wf_alert *a)
 {
+    enum { PAUSE_MS = 1000 };
     struct wf_db *db = &op->s->db;
     int64_t was = wf_symptom_cause(db, a->number), is = cause_in(a->m);
 
@@ -443,9 +444,10 @@ static void store_symptom(struct wf_op *op, const struct wf_alert *a)
               " WHERE (service, urgent, named, ended_at) <> (?3, ?4, excluded.named, 0)",
               "iisii", a->number, is, a->m->service, (int64_t)(a->m->urgency == WF__URGENCY__HIGH),
               op->time);
-    // The cause's timer may have run out just before its page arrived.
+    // The cause's timer may have run out just before its page arrived. It then pauses, so that the two never keep each
+    // other busy.
     if (wf_due_at(db, WF_DUE_CAUSE, wf_due_id(op, is)) == 0)
-        wf_due_set(op, WF_DUE_CAUSE, wf_due_id(op, is), op->time);
+        wf_due_set(op, WF_DUE_CAUSE, wf_due_id(op, is), op->time + (was == is ? PAUSE_MS : 0));
 }
 
 void wf_causes_store(struct wf_op *op, const struct wf_alert *a)

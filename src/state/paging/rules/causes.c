@@ -263,7 +263,7 @@ Wf__Hold *wf_cause_hold_late(struct wf_op *op, const struct wf_alert *a)
     bool held = wf_cause_find(&c, wf_timestamp_ms(m->triggered_at), paging, &found);
     wf_holds_count(op, WF_SILENCE_STEPS - c.steps);
     return held ? wf_hold_new(&c, WF__HOLD_KIND__DEPENDENCY, found.cause.service, found.cause.alert,
-                              found.limit)
+                              found.review_at)
                 : NULL;
 }
 
@@ -432,6 +432,7 @@ static bool offer(struct search *s, struct wf_cause *cause, bool named)
     size_t rank = rank_of(s, cause, named);
     if (best->cause.alert == 0 || rank > s->best_rank) {
         best->cause = *cause;
+        best->review_at = limit;
         s->best_rank = rank;
     }
     best->limit = MAX(best->limit, limit);
@@ -503,5 +504,5 @@ Wf__Hold *wf_cause_hold(struct wf_case *c, wf_unix_ms opened)
     if (!wf_cause_find(c, opened, false, &found))
         return NULL;
     return wf_hold_new(c, WF__HOLD_KIND__DEPENDENCY, found.cause.service, found.cause.alert,
-                       c->alert ? found.limit : found.pages_at);
+                       c->alert ? found.review_at : found.pages_at);
 }

@@ -58,8 +58,9 @@ struct wf_named_cause {
 // The cause that holds an alert.
 struct wf_cause_match {
     struct wf_cause cause;
-    wf_unix_ms limit;    // the alert pages then, whatever happens to the cause
-    wf_unix_ms pages_at; // if nobody acts again
+    wf_unix_ms limit;     // the alert pages then, whatever happens to the cause
+    wf_unix_ms review_at; // that cause's own limit. The other causes may hold it no longer by then
+    wf_unix_ms pages_at;  // if nobody acts again
 };
 
 // False for tests, drills, hotline calls, requests and Watchfire's own alerts. alert is NULL in a forecast.

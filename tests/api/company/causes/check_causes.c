@@ -31,6 +31,8 @@ struct record {
     int64_t inherited_at;  // the last answer to the leader of its group
     int64_t named_at;
     bool has_grace;
+    bool needs_others;   // it is acknowledged, and its step goes on for other people
+    bool had_others;     // that has been so
     GHashTable *named;   // the services that a person has put behind it
     GHashTable *holding; // the services of its urgent symptoms, each with the time of the first
     // As a symptom.
@@ -248,7 +250,7 @@ static void follow_pages(struct record *r)
 {
     const GPtrArray *attempts = attempts_for(r->track);
     int64_t disturbed = MAX(MAX(seen.changed_at, r->named_at), commands_on(r->track->key)->last_at);
-    bool restarted = disturbed > r->phase_since + SECOND;
+    bool restarted = disturbed > r->phase_since + SECOND || r->had_others;
 
     r->may_work_until = r->works_until = 0;
     EACH_ATTEMPT (a, attempts) {
@@ -299,8 +301,9 @@ static void follow(struct record *r)
         follow_end(r);
     } else if (phase != r->phase ||
                (phase == PAGING && r->track->answer.worse_at > r->seen_until)) {
+        if (phase != PAGING || !r->needs_others) // otherwise their pages still count
+            r->phase_since = r->seen_until + 1;
         r->phase = phase;
-        r->phase_since = r->seen_until + 1;
         r->may_work_until = r->works_until = r->sending_since = 0;
         r->has_grace = false;
     }
@@ -308,6 +311,8 @@ static void follow(struct record *r)
         follow_answer(r);
     else if (phase == PAGING)
         follow_pages(r);
+    r->needs_others = phase == HAS_ANSWER && a->escalates_at;
+    r->had_others |= r->needs_others;
     r->waits = cause_hold_of(a) != NULL;
     r->seen_until = seen.now;
 }

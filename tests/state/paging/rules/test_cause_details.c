@@ -6,6 +6,7 @@
 
 #include "base/version.h"
 #include "domain/pager/forward_key.h"
+#include "state/core/db/marks.h"
 #include "state/core/machine.h"
 #include "thief.h"
 
@@ -217,6 +218,39 @@ CASE(a_commander_s_action_counts_before_a_late_timer)
     until(1802);
     is(1, ACKNOWLEDGED);
     drain();
+}
+
+CASE(another_cause_raises_the_limit_only_while_it_holds)
+{
+    without_dependencies();
+    add_service("cache", "chris", "");
+    change_service("web", "dependsOn", "['cache']");
+    change_service("shop", "dependsOn", "['db','cache']");
+    raise_in("cache");
+    raise_in("web");
+    raise_in("db");
+    snooze(3);
+    raise_in("shop");
+    waits_for(4, "ALT-3");
+    until(500);
+    recover(2);
+    until(1000);
+    snooze(3);
+    drain();
+    until(1801);
+    got("1800 ricardo NTFY ALT-4");
+}
+
+CASE(a_symptom_s_steps_count_from_its_release)
+{
+    unanswered_outage();
+    recover(3);
+    until(100);
+    ok("ada", "create_silence", "'silence':{'name':'s','service':'db','ends_at':'%s'}",
+       wf_rfc3339(rig.w.now + 3600000, (char[WF_RFC3339_SIZE]){0}));
+    until(101);
+    got("100 tia NTFY ALT-2");
+    assert_int_equal(seconds_of(alert(2)->people[0]->paged_at), 100);
 }
 
 static void cause_waits_at_primary_pager(void)
@@ -522,6 +556,23 @@ CASE(a_naming_reports_each_service_once_and_what_it_skips)
     drain();
 }
 
+CASE(a_naming_has_limits)
+{
+    g_autoptr(GString) ids = g_string_new("'ALT-2'");
+
+    answered_outage();
+    recover(2);
+    for (int i = 1; i < 1000; i++)
+        g_string_append(ids, ",'ALT-2'");
+    ok("sam", "hold_alerts", "'behind':'ALT-1','alert_ids':[%s]", ids->str);
+    Wf__HoldAlertsResponse *r = RESPONSE(hold_alerts);
+    assert_int_equal(r->n_skipped, 100);
+    wf__hold_alerts_response__free_unpacked(r, NULL);
+    assert_int_equal(
+        ask("sam", "hold_alerts", "'behind':'ALT-1','alert_ids':[%s,'ALT-3']", ids->str),
+        WF_INVALID_ARGUMENT);
+}
+
 CASE(a_link_says_what_it_has_done)
 {
     without_dependencies();
@@ -684,6 +735,8 @@ int main(void)
         PAGING_TEST(an_answer_that_expires_a_moment_late_still_pages_its_owner_first),
         PAGING_TEST(maintenance_keeps_the_answer_but_not_the_symptoms),
         PAGING_TEST(a_commander_s_action_counts_before_a_late_timer),
+        PAGING_TEST(another_cause_raises_the_limit_only_while_it_holds),
+        PAGING_TEST(a_symptom_s_steps_count_from_its_release),
         PAGING_TEST(an_answer_in_the_primary_pager_counts_for_thirty_minutes),
         PAGING_TEST(an_old_answer_in_the_primary_pager_counts_from_its_own_time),
         PAGING_TEST(an_answer_leaves_an_alert_of_low_urgency_alone),
@@ -702,6 +755,7 @@ int main(void)
         PAGING_TEST(a_release_takes_only_the_listed_services),
         PAGING_TEST(a_wrong_release_is_refused),
         PAGING_TEST(a_naming_reports_each_service_once_and_what_it_skips),
+        PAGING_TEST(a_naming_has_limits),
         PAGING_TEST(a_link_says_what_it_has_done),
         PAGING_TEST(a_naming_by_somebody_else_is_no_work_on_the_cause),
         PAGING_TEST(a_commander_s_naming_is_activity_in_the_incident),

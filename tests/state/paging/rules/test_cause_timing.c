@@ -65,6 +65,22 @@ CASE(a_late_receipt_holds_new_symptoms)
     got("600 ricardo NTFY ALT-2");
 }
 
+CASE(a_late_receipt_counts_also_after_the_recovery)
+{
+    with_dependencies();
+    change_service("shop", "waitBeforePaging", "'120s'");
+    unsigned page = cause_awaits_receipt();
+    raise_in("shop");
+    until(60);
+    receipt(page, "DELIVERED");
+    recover(1);
+    until(599);
+    drain();
+    is(2, SILENCED);
+    until(601);
+    got("600 ricardo NTFY ALT-2");
+}
+
 CASE(a_forecast_does_not_wait_for_a_page_that_is_overdue)
 {
     Wf__SimulateAlertRequest q = WF__SIMULATE_ALERT_REQUEST__INIT;
@@ -254,6 +270,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_receipt_during_the_release_holds_the_rest_for_ten_minutes),
         PAGING_TEST(a_late_receipt_holds_new_symptoms),
+        PAGING_TEST(a_late_receipt_counts_also_after_the_recovery),
         PAGING_TEST(a_forecast_does_not_wait_for_a_page_that_is_overdue),
         PAGING_TEST(an_outage_stays_widespread_after_its_first_cause_is_forgotten),
         PAGING_TEST(a_stall_over_two_timers_pages_only_the_owner),
