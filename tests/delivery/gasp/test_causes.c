@@ -200,6 +200,41 @@ TEST(the_merge_repeats_no_page_for_an_acknowledged_symptom)
     is(2, TRIGGERED);
 }
 
+TEST(a_symptom_s_acknowledgement_does_not_expire_at_the_server)
+{
+    add_services("'web'");
+    ok("ada", "update_service", "'service':{'name':'shop','ack_timeout':'120s'}");
+    raise_in("shop");
+    got("0 ricardo NTFY ALT-1");
+    raise_in("web");
+    got("0 sam NTFY ALT-2");
+    act("ricardo", "acknowledge", 1);
+    act("sam", "acknowledge", 2);
+    lose_quorum_at(50);
+    nothing_until(300);
+    heal();
+    nothing_until(330);
+    is(1, ACKNOWLEDGED);
+}
+
+// The cluster ends the silence before it learns of the recovery.
+TEST(a_silenced_cause_has_no_grace_after_the_merge)
+{
+    add_services("'web'");
+    raise_in("shop");
+    got("0 ricardo NTFY ALT-1");
+    raise_in("web");
+    got("0 sam NTFY ALT-2");
+    ok("ada", "create_silence", "'silence':{'name':'s','service':'web','ends_at':'%s'}",
+       wf_rfc3339(rig.w.now + 100000, (char[WF_RFC3339_SIZE]){0}));
+    lose_quorum_at(10);
+    answer_at_syd("sam", "resolve_alert", "ALT-2");
+    run(200);
+    heal();
+    nothing_until(230);
+    is(1, TRIGGERED);
+}
+
 TEST(the_server_knows_that_the_outage_was_widespread)
 {
     outage();
@@ -342,6 +377,8 @@ int main(void)
         CASE(an_expired_answer_pages_only_its_owner),
         CASE(the_merge_repeats_no_page_after_an_expired_answer),
         CASE(the_merge_repeats_no_page_for_an_acknowledged_symptom),
+        CASE(a_symptom_s_acknowledgement_does_not_expire_at_the_server),
+        CASE(a_silenced_cause_has_no_grace_after_the_merge),
         CASE(the_server_knows_that_the_outage_was_widespread),
         CASE(a_recovery_at_the_server_has_its_grace),
         CASE(the_grace_goes_on_after_the_merge),

@@ -422,7 +422,7 @@ static void check_match(const struct record *r, const struct record *cause)
     }
     g_autoptr(GList) all = g_hash_table_get_values(known.records);
     EACH_RECORD(other, all) // a cause that holds it need not be the one that it shows
-    widespread |= other->may_work_until > seen.since &&
+    widespread |= (other->phase == PAGING || other->may_work_until > seen.since) &&
                   (is_named(a, other) || was_widespread(other, a->service, NEVER));
     // A recovered cause keeps the symptoms that it had under the earlier settings.
     REQUIRE((is_ordinary(a) && in_time && (is_named(a, cause) || is_dependent(a, cause)) &&
@@ -478,8 +478,9 @@ static bool must_hold(const struct record *cause, const struct record *r)
         cause->alert->doubted || (cause->phase == ENDED && opened >= cause->phase_since) ||
         known.services_changed_at >= MIN(opened, time_of(cause->alert->triggered_at)))
         return false;
-    // Escalating a cause does not restart its ten minutes.
-    if (!stops_pages && commands_on(cause->track->key)->asked_to_page_at != 0)
+    // Escalating a cause does not restart its ten minutes, and a partial acknowledgement voids earlier pages.
+    if (!stops_pages &&
+        (commands_on(cause->track->key)->asked_to_page_at != 0 || cause->had_others))
         return false;
     // A server without a quorum may have seen other pages and answers, or have paged first.
     if (cause->phase != HAS_ANSWER && had_outage_since(MIN(opened, cause->phase_since)))

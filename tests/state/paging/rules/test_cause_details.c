@@ -142,8 +142,8 @@ CASE(a_shadow_cause_stops_no_alert_from_before_the_shadow_mode)
     change_service("db", "shadow", "true");
     change_service("web", "shadow", "true");
     raise_in("db");
-    until(1);
-    is(1, TRIGGERED);
+    until(301);
+    got("300 chris NTFY ALT-1");
     act("tia", "acknowledge", 1);
     ok("tia", "hold_alerts", "'behind':'ALT-2','alert_ids':['ALT-1']");
     Wf__HoldAlertsResponse *r = RESPONSE(hold_alerts);
@@ -362,6 +362,27 @@ CASE(a_recovered_cause_s_page_holds_an_alert_that_was_still_waiting)
     until(601);
     got("600 ricardo NTFY ALT-2");
     until(1000);
+}
+
+CASE(a_dependency_that_had_paged_before_it_waited_still_pages_first)
+{
+    without_dependencies();
+    change_service("shop", "dependsOn", "['db']");
+    change_service("web", "dependsOn", "['shop']");
+    raise_in("shop");
+    got("0 ricardo NTFY ALT-1");
+    raise_in("web");
+    until(60);
+    raise_in("db");
+    got("60 sam NTFY ALT-3");
+    act("sam", "acknowledge", 3);
+    until(1000);
+    recover(3);
+    until(2199);
+    got("1600 ricardo NTFY ALT-1");
+    quiet();
+    until(2201);
+    got("2200 tia NTFY ALT-2");
 }
 
 CASE(a_cause_without_symptoms_is_forgotten)
@@ -743,6 +764,7 @@ int main(void)
         PAGING_TEST(a_cause_that_recovers_unanswered_stops_nothing),
         PAGING_TEST(a_person_who_resolves_the_cause_stops_its_symptoms),
         PAGING_TEST(a_recovered_cause_s_page_holds_an_alert_that_was_still_waiting),
+        PAGING_TEST(a_dependency_that_had_paged_before_it_waited_still_pages_first),
         PAGING_TEST(a_cause_without_symptoms_is_forgotten),
         PAGING_TEST(a_merged_cause_s_repeats_do_not_extend_its_grace),
         PAGING_TEST(another_open_cause_takes_over_at_once),
