@@ -2,6 +2,7 @@
 // Causes and symptoms when things happen late, at once, or are taken back: receipts, stalls, slices, clocks and revocations.
 #include "outage_rig.h"
 
+#include "base/version.h"
 #include "state/core/machine.h"
 #include "thief.h"
 
@@ -265,6 +266,58 @@ CASE(a_revoked_answer_pages_the_owner_before_any_symptom)
     got("1600 ricardo NTFY ALT-3");
 }
 
+CASE(a_simulation_gives_the_time_of_the_page)
+{
+    Wf__SimulateAlertRequest q = WF__SIMULATE_ALERT_REQUEST__INIT;
+    Google__Protobuf__Timestamp at;
+
+    with_dependencies();
+    raise_in("db");
+    got("0 sam NTFY ALT-1");
+    raise_in("web");
+    act("sam", "acknowledge", 1);
+    wf_timestamp_init(q.at = &at, rig.w.now);
+    q.service = "shop";
+    const Wf__SimulateAlertResponse *r = query(&rig.w, &q.base);
+    assert_int_equal(seconds_of(r->people[0]->paged_at), 2400);
+    assert_non_null(strstr(r->notes[0], "waits for ALT-1 of db until"));
+}
+
+CASE(the_holds_survive_a_restart)
+{
+    unanswered_outage();
+    world_reopen(&rig.w);
+    recover(2);
+    until(601);
+    got("600 ricardo NTFY ALT-3");
+}
+
+static int open_at_schema_8(void **state)
+{
+    world_schema = WF_SCHEMA_8;
+    int rc = rig_open(state);
+    world_schema = WF_SCHEMA_VERSION;
+    return rc;
+}
+
+CASE(the_upgrade_keeps_symptoms_and_releases_the_rest)
+{
+    with_dependencies();
+    raise_with("db", "db", "ERROR", "");
+    got("0 sam NTFY ALT-1");
+    act("sam", "acknowledge", 1);
+    raise_with("web", "web", "ERROR", "");
+    raise_in("shop");
+    is(3, SILENCED);
+    until(100);
+    ok(NULL, "migrate", "'schema':9");
+    until(1000);
+    got("100 ricardo NTFY ALT-3");
+    recover(1);
+    until(1601);
+    got("1600 tia NTFY ALT-2");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -281,6 +334,10 @@ int main(void)
         PAGING_TEST(a_renamed_service_is_still_a_single_service),
         PAGING_TEST(a_revoked_credential_s_naming_ends),
         PAGING_TEST(a_revoked_answer_pages_the_owner_before_any_symptom),
+        PAGING_TEST(a_simulation_gives_the_time_of_the_page),
+        PAGING_TEST(the_holds_survive_a_restart),
+        cmocka_unit_test_setup_teardown(the_upgrade_keeps_symptoms_and_releases_the_rest,
+                                        open_at_schema_8, rig_close),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

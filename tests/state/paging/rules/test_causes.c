@@ -2,7 +2,6 @@
 // Rules 1 to 5 of state/paging/rules/causes.c. test_named_causes.c has rule 6.
 #include "outage_rig.h"
 
-#include "base/version.h"
 #include "state/core/machine.h"
 
 #define CASE(name) static void name(__attribute__((unused)) void **state)
@@ -725,58 +724,6 @@ CASE(an_alert_that_got_worse_before_the_cause_stops)
     is(1, SILENCED);
 }
 
-// --- forecasts, restarts and upgrades -----------------------------------------------------------
-
-CASE(a_simulation_gives_the_time_of_the_page)
-{
-    Wf__SimulateAlertRequest q = WF__SIMULATE_ALERT_REQUEST__INIT;
-    Google__Protobuf__Timestamp at;
-
-    with_dependencies();
-    raise_in("db");
-    got("0 sam NTFY ALT-1");
-    raise_in("web");
-    act("sam", "acknowledge", 1);
-    wf_timestamp_init(q.at = &at, rig.w.now);
-    q.service = "shop";
-    const Wf__SimulateAlertResponse *r = query(&rig.w, &q.base);
-    assert_int_equal(seconds_of(r->people[0]->paged_at), 2400);
-    assert_non_null(strstr(r->notes[0], "waits for ALT-1 of db until"));
-}
-
-CASE(the_holds_survive_a_restart)
-{
-    unanswered_outage();
-    world_reopen(&rig.w);
-    symptoms_page_at(600);
-}
-
-static int open_at_schema_8(void **state)
-{
-    world_schema = WF_SCHEMA_8;
-    int rc = rig_open(state);
-    world_schema = WF_SCHEMA_VERSION;
-    return rc;
-}
-
-CASE(the_upgrade_keeps_symptoms_and_releases_the_rest)
-{
-    with_dependencies();
-    raise_with("db", "db", "ERROR", "");
-    got("0 sam NTFY ALT-1");
-    act("sam", "acknowledge", 1);
-    raise_with("web", "web", "ERROR", "");
-    raise_in("shop");
-    is(3, SILENCED);
-    until(100);
-    ok(NULL, "migrate", "'schema':9");
-    until(1000);
-    got("100 ricardo NTFY ALT-3");
-    recover(1);
-    until(1601);
-    got("1600 tia NTFY ALT-2");
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -833,10 +780,6 @@ int main(void)
         PAGING_TEST(an_alert_that_was_escalated_before_the_cause_keeps_paging),
         PAGING_TEST(a_paging_alert_that_gets_worse_after_the_cause_keeps_paging),
         PAGING_TEST(an_alert_that_got_worse_before_the_cause_stops),
-        PAGING_TEST(a_simulation_gives_the_time_of_the_page),
-        PAGING_TEST(the_holds_survive_a_restart),
-        cmocka_unit_test_setup_teardown(the_upgrade_keeps_symptoms_and_releases_the_rest,
-                                        open_at_schema_8, rig_close),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
