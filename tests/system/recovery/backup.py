@@ -30,8 +30,12 @@ def readiness(c, node):
 
 
 def waits_for(c, node, missing):
-    """Whether it says so."""
-    return missing.name + " is missing" in readiness(c, node)
+    """Anybody learns that it waits, and its log says for whom."""
+    said = readiness(c, node)
+    check(missing.name not in said, "/readyz names another server: " + said)
+    with open(node.log) as log:
+        last = [line for line in log if "waiting for all initial members" in line][-1:]
+    return "waiting for all initial members" in said and any("missing=" + missing.name in line for line in last)
 
 
 def restore_killed(c, node, path, first, step):

@@ -51,8 +51,8 @@ static const char *advice_for(const struct wf_client_error *err)
         {WF_WHY_NO_QUORUM, "page, ack and reads with --stale still work; watchfire cluster status\n"
                            "shows which servers are missing"},
         {WF_WHY_NOT_BEGUN,
-         "a new cluster starts when all initial members are running; the servers' logs and\n"
-         "https://HOST:PORT/readyz name any that is missing"},
+         "a new cluster starts when all initial members are running; the servers' logs name\n"
+         "any that is missing"},
         {WF_WHY_RESOLVE_FAILED,
          "check the hostname in --endpoint, WATCHFIRE_ENDPOINTS or the configuration file;\n"
          "if DNS is down, add the hostname to /etc/hosts"},
