@@ -155,10 +155,10 @@ static bool send_one(const char *node)
     if (d->page->news)
         describe_news(m, d);
     snprintf(provider, sizeof provider, "%s", d->page->attempts[m->attempt - 1]->provider);
-    if (d->page->outbound)
-        describe_outbound(m, d->page->outbound->id, provider);
     m->about_symptoms = d->page->notice_kind == WF__NOTICE_KIND__SYMPTOMS_WAITING ||
                         d->page->n_held_services > 0 || (d->page->post && d->page->post->cause);
+    if (d->page->outbound) // this reads again, which frees d
+        describe_outbound(m, d->page->outbound->id, provider);
     const char *outcome = rig.outcome ? rig.outcome(node, provider) : "SENT";
     if (!outcome)
         return true;
