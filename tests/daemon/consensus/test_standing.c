@@ -34,7 +34,8 @@ static void a_node_is_ready_or_says_why_not(void **state)
     assert_string_equal(judged(&st, -1, true).reason, "it is catching up with the leader");
     assert_string_equal(judged(&st, 12000, true).reason, "its state is 12s old");
     strcpy(st.status.missing, "syd-1");
-    assert_non_null(strstr(judged(&st, 0, true).reason, "syd-1 is missing"));
+    assert_non_null(strstr(judged(&st, 0, true).reason, "waiting for all initial members"));
+    assert_null(strstr(judged(&st, 0, true).reason, "syd-1")); // anybody can read it
     disk.hung = true;
     assert_string_equal(judged(&st, 0, true).reason, "its log's disk is hung");
     st.status.serving = false;
