@@ -239,7 +239,9 @@ static const char *act_on_outage(struct wf_op *op, Wf__Page *p, const Wf__Actor 
         return wf_outage_release_words(op, wf_outage_release(op, &member, c->release));
     struct wf_meta before = wf_apply_try(op);
     answer_all(op, p, by, WF__ANSWER__ACKNOWLEDGE, &(uint32_t){0});
+    op->contact = wf_contact_id(op->arena, (int64_t)p->contact); // the naming rests on it
     const Wf__HoldAlertsResponse *held = wf_outage_hold(op, &member, c->hold);
+    op->contact = NULL;
     if (held)
         wf_apply_keep(op);
     else
