@@ -39,7 +39,7 @@ int wf_cli_show_release(struct wf_cli *cli, const ProtobufCMessage *response)
     if (!wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
     wf_cli_line(cli,
-                r->released == 0   ? "No such alert waits for {behind}"
+                r->released == 0   ? "Nothing was done: no such alert waits"
                 : r->released == 1 ? "1 alert of {services} no longer waits"
                                    : "{released} alerts of {services} no longer wait",
                 response);

@@ -71,6 +71,7 @@ def page_us(cause, post):
           "Also open: INC-2, SEV1, postgres is down. Di commands.")
     edited(post, "Nothing in cart waits for postgres (%s) any more: 1 alert went back to the team." % cause)
     check(not post.buttons, "the last edit has kept the button")
+    shows(c.wf("alert release --behind %s --team cart-team" % cause), "Nothing was done: no such alert waits")
     check(sum("postgres is down (" in m.fields["text"] for m in slack.channel("#search").messages) == 1,
           "a team has several posts")
 
