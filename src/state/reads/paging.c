@@ -7,6 +7,7 @@
 #include "base/text/words.h"
 #include "domain/pager/alert_kind.h"
 #include "domain/pager/beside.h"
+#include "domain/pager/delivery/readers.h"
 #include "domain/pager/delivery/way.h"
 #include "domain/pager/match/signal.h"
 #include "proto/time.h"
@@ -174,7 +175,8 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
     to->medium = wf_medium_of(p);
     if (d->alert) {
         describe_own_alert(db, to, d->alert);
-        wf_request_name_incident(db, a, d->alert, !p->post);
+        wf_request_name_incident(db, a, d->alert,
+                                 !p->post && !wf_others_may_read(p->channel, d->address));
     }
     wf_chat_complete(db, a, d);
     d->stored_text = p->text;

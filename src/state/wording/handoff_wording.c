@@ -10,6 +10,7 @@
 #include "state/oncall/shifts.h"
 #include "state/paging/triage/handoff.h"
 #include "domain/wording/notices.h"
+#include "domain/wording/page_facts.h"
 #include "domain/wording/rules.h"
 #include "domain/wording/times.h"
 
@@ -101,7 +102,7 @@ static const char *alert_lines(const struct wording *w, Wf__HandoffAlert *const 
         text = add_line(w, text,
                         wf_arena_printf(w->a, "%s %s: %s%s (%s)", list[i]->id,
                                         name_of(w, "service", list[i]->service),
-                                        wf_arena_cut(w->a, list[i]->title, TITLE_SHOWN),
+                                        wf_shorten(w->a, list[i]->title, TITLE_SHOWN),
                                         w->summary_only ? "" : optional(w, ": ", list[i]->subject),
                                         alert_status(w, list[i], snoozed)));
     return add_rest(w, text, all);
@@ -117,7 +118,7 @@ static const char *silence_lines(const struct wording *w, const Wf__Handoff *h)
             w, text,
             wf_arena_printf(w->a, "%s: %s%s",
                             *s->service ? name_of(w, "service", s->service) : "All services",
-                            wf_arena_cut(w->a, s->title, TITLE_SHOWN),
+                            wf_shorten(w->a, s->title, TITLE_SHOWN),
                             optional(w, ", until ", time_of(w, wf_timestamp_ms(s->ends_at)))));
     }
     return add_rest(w, text, h->silence_count);

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "domain/pager/alert_kind.h"
-#include "domain/pager/delivery/channel.h"
+#include "domain/pager/delivery/readers.h"
 #include "domain/wording/page_facts.h"
 #include "proto/time.h"
 #include "state/core/db/rows.h"
@@ -266,9 +266,8 @@ void wf_word_situation(struct wf_db *db, struct wf_arena *a, wf_unix_ms now, Wf_
     if (!m || !m->signal || (!card && d->page->kind != WF__PAGE_KIND__ALERT) ||
         wf_schema_version(db) < WF_SCHEMA_9)
         return;
-    const struct wf_channel_info *channel = wf_channel_of(d->page->channel);
     const struct page p = {
-        db, a, now, d, m, .shared = card || (channel->is_shared && channel->is_shared(d->address))};
+        db, a, now, d, m, .shared = card || wf_others_may_read(d->page->channel, d->address)};
     if (card)
         word_hold(&p, m->hold ? m->hold : m->ack_hold);
     if (m->urgency != WF__URGENCY__HIGH || m->drill || m->signal->test || wf_alert_is_request(m) ||

@@ -122,6 +122,21 @@ CASE(a_private_incident_shows_no_title_and_no_channel_names_it)
     says("#all card ALT-", "");
 }
 
+// An incoming webhook would post this page to its own channel.
+CASE(slack_is_told_of_no_quiet_incident)
+{
+    ok("ada", "create_provider", "'provider':{'name':'slack','channel':'CHANNEL_SLACK'}");
+    int number = (int)wf_state_last_seq(rig.w.s) + 1;
+    ok("tia", "create_contact",
+       "'code':123456,'request':{'contact':{'channel':'CHANNEL_SLACK','address':'U0TIA'}}");
+    ok("tia", "verify_contact", "'contact_id':'con-%d','code':'123456'", number);
+    steps(STEP("tia", 86400));
+    ok("sam", "declare_restricted",
+       "'salt':" KEY ",'request':{'title':'A breach'},'visibility':'INCIDENT_VISIBILITY_QUIET'");
+    raise_in("web");
+    says("tia SLACK ALT-", "");
+}
+
 CASE(a_page_counts_the_other_services_that_began_alerting)
 {
     without_dependencies();
@@ -159,6 +174,26 @@ CASE(the_cause_s_page_says_who_waits)
     assert_string_equal(d->situation, "");
 }
 
+CASE(a_cause_s_summary_that_is_cut_in_a_password_shows_none_of_it)
+{
+    ok("sam", "update_contact", "'contact':{'id':'con-%d'},'update_mask':'noUpdates'",
+       contact("sam", "NTFY", ""));
+    contact("tia", "NTFY", "");
+    steps(STEP("tia", 86400));
+    add_service("db", "sam", "");
+    change_service("web", "dependsOn", "['db']");
+    rig.shows_symptom_news = true;
+    ok("ada", "trigger_alert",
+       "'service':'db','signal':{'summary':'%095d postgres://app:quince-pear-42@db.example.org'}",
+       0);
+    act("sam", "acknowledge", 1);
+    raise_with("web", "web", "ERROR", "");
+    until(10);
+    const char *text = newest("sam NTFY")->page->text;
+    assert_non_null(strstr(text, "postgres://[hidden]"));
+    assert_null(strstr(text, "qui"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -169,8 +204,10 @@ int main(void)
         PAGING_TEST(a_page_names_the_worst_incident_of_the_last_half_hour),
         PAGING_TEST(a_dependency_s_incident_is_named_at_any_age_and_severity),
         PAGING_TEST(a_private_incident_shows_no_title_and_no_channel_names_it),
+        PAGING_TEST(slack_is_told_of_no_quiet_incident),
         PAGING_TEST(a_page_counts_the_other_services_that_began_alerting),
         PAGING_TEST(the_cause_s_page_says_who_waits),
+        PAGING_TEST(a_cause_s_summary_that_is_cut_in_a_password_shows_none_of_it),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -7,6 +7,7 @@
 #include "base/assert.h"
 #include "base/limits/delivery.h"
 #include "domain/pager/delivery/channel.h"
+#include "domain/wording/page_facts.h"
 #include "domain/wording/team_pages.h"
 #include "proto/time.h"
 #include "state/core/db/rows.h"
@@ -271,7 +272,7 @@ static void tell_to_stand_down(struct wf_op *op, const struct wf_alert *a, const
         .facts = {.user = page->accepted_by,
                   .id = m->id,
                   .other_id = m->incident_id,
-                  .text = wf_arena_cut(op->arena, m->signal->summary, MESSAGE_SHOWN),
+                  .text = wf_shorten(op->arena, m->signal->summary, MESSAGE_SHOWN),
                   .detail = page->team,
                   .drill = m->drill}};
     Wf__Contact *all[WF_CONTACTS_MAX];

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "domain/pager/match/signal.h"
+#include "domain/wording/page_facts.h"
 #include "state/core/resources/display_names.h"
 #include "state/incident/incident.h"
 #include "state/paging/alerts/alerts.h"
@@ -26,7 +27,7 @@ bool wf_cause_facts(struct wf_db *db, struct wf_arena *a, int64_t cause, struct 
 
     if (!m || !m->signal)
         return false;
-    const char *summary = wf_arena_cut(a, wf_signal_current(m).summary, SUMMARY_SHOWN);
+    const char *summary = wf_shorten(a, wf_signal_current(m).summary, SUMMARY_SHOWN);
     const char *service =
         wf_arena_cut(a, wf_display_name_of(db, a, "service", m->service), SERVICE_SHOWN);
     const Wf__Incident *inc = wf_open_incident_of(db, a, m);

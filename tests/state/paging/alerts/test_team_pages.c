@@ -6,6 +6,7 @@
 
 #include "domain/pager/alert_kind.h"
 #include "state/paging.h"
+#include "state/wording/delivery_wording.h"
 #include "state/wording/descriptions.h"
 
 #define ONE   "'incident_id':'INC-1'"
@@ -333,6 +334,28 @@ static void an_acceptance_stands_down_whoever_was_paged(void **state)
     assert_true(person("ricardo")->relieved); // who has had no message gets none
 }
 
+static void a_message_that_is_cut_in_a_password_shows_none_of_it(void **state)
+{
+    const Wf__Delivery *d;
+
+    (void)state;
+    ok("tia", "update_contact", "'contact':{'id':'con-%d'},'update_mask':'noUpdates'",
+       contact("tia", "NTFY", ""));
+    contact("chris", "NTFY", "");
+    team("db", "'tia','chris'");
+    ok("sam", "call_people", "'targets':['db'],'why':'%099d postgres://app:quince@db.example.org'",
+       0);
+    paged(0, "tia chris");
+    act("chris", "acknowledge", 1);
+    until(10);
+    const struct message *m = next_message();
+    assert_non_null(m);
+    assert_int_equal(wf_state_delivery(rig.w.r, m->page, &d, NULL), WF_OK);
+    d = wf_state_word_delivery(rig.w.r, d, (struct wf_time_zone){0}, rig.w.now);
+    assert_non_null(strstr(d->page->text, "postgres://[hidden]"));
+    assert_null(strstr(d->page->text, "app:"));
+}
+
 static void two_teams_need_one_member_each(void **state)
 {
     (void)state;
@@ -462,6 +485,20 @@ static void a_private_incident_stays_unnamed(void **state)
     assert_string_equal(title_of_next_page(), "Private incident");
 }
 
+static void a_quiet_incident_is_named_only_where_nobody_else_reads(void **state)
+{
+    (void)state;
+    ok("ada", "create_provider", "'provider':{'name':'slack','channel':'CHANNEL_SLACK'}");
+    contact("tia", "NTFY", "");
+    contact("chris", "SLACK", "");
+    ok("sam", "declare_restricted", "'request':{'title':'Leak'},'visibility':%d,'salt':" KEY,
+       WF__INCIDENT_VISIBILITY__QUIET);
+    ok("sam", "call_people", ONE ",'targets':['tia'],'why':'we need eyes'");
+    assert_string_equal(title_of_next_page(), "[SEV3] Leak: we need eyes");
+    ok("sam", "call_people", ONE ",'targets':['chris'],'why':'we need eyes'");
+    assert_string_equal(title_of_next_page(), "we need eyes");
+}
+
 static int open_at_schema_8(void **state)
 {
     int newest = world_schema;
@@ -491,6 +528,7 @@ int main(void)
         PAGING_TEST(failed_pages_page_the_rest_at_once),
         PAGING_TEST(the_rest_join_a_private_incident_only_when_they_are_paged),
         PAGING_TEST(an_acceptance_stands_down_whoever_was_paged),
+        PAGING_TEST(a_message_that_is_cut_in_a_password_shows_none_of_it),
         PAGING_TEST(two_teams_need_one_member_each),
         PAGING_TEST(a_named_person_is_still_needed),
         PAGING_TEST(a_member_who_volunteers_accepts_for_the_team),
@@ -500,6 +538,7 @@ int main(void)
         PAGING_TEST(escalating_a_reassigned_alert_pages_the_rest),
         PAGING_TEST(a_request_names_its_incident),
         PAGING_TEST(a_private_incident_stays_unnamed),
+        PAGING_TEST(a_quiet_incident_is_named_only_where_nobody_else_reads),
         cmocka_unit_test_setup_teardown(before_the_migration_every_member_is_paged,
                                         open_at_schema_8, rig_close),
     };

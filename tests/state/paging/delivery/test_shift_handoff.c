@@ -223,6 +223,25 @@ static void the_handoff_message_has_alerts_silences_and_the_note(void **state)
     recorded("ada (admin of the cluster): no contact"); // for the alert about missing steps
 }
 
+static void a_title_that_is_cut_in_a_password_shows_none_of_it(void **state)
+{
+    (void)state;
+    contact("sam", "VOICE", AFTER(86000));
+    schedule("ops", ",'notices':true", 60, "1,2,3,1");
+    takes_updates("tia", "NTFY");
+    steps("{'schedules':['ops'],'wait':'86400s'}");
+    ok("ada", "trigger_alert",
+       "'service':'web','signal':{'summary':'%055d postgres://app:quince-pear-42@db.example.org'}",
+       0);
+    ok("sam", "snooze_alert", "'alert_id':'ALT-1','duration':'86400s'");
+    until(HOUR);
+    const Wf__Notice *n =
+        worded(got("3600 tia NTFY On call in ops now: tia. No longer: sam"))->notice;
+    assert_int_equal(n->n_sections, 1);
+    assert_has(n->sections[0]->value, "postgres://[hidden]");
+    assert_null(strstr(n->sections[0]->value, "qui"));
+}
+
 static void an_sms_begins_with_the_shift_and_has_the_note(void **state)
 {
     (void)state;
@@ -372,6 +391,7 @@ int main(int argc, char **argv)
         PAGING_TEST(a_shift_that_is_weeks_away_gets_its_reminder),
         PAGING_TEST(bad_reminders_are_refused),
         PAGING_TEST(the_handoff_message_has_alerts_silences_and_the_note),
+        PAGING_TEST(a_title_that_is_cut_in_a_password_shows_none_of_it),
         PAGING_TEST(an_sms_begins_with_the_shift_and_has_the_note),
         PAGING_TEST(a_note_skips_a_gap_arrives_once_and_lasts_one_shift),
         PAGING_TEST(a_note_goes_to_whoever_really_takes_over),
