@@ -477,7 +477,7 @@ static size_t end_of_words(const struct scan *t, const struct pair *p, struct sp
 // The label "key" often has the name of a Redis key or of a taint: "node.kubernetes.io/unreachable".
 static bool is_key_name(const char *name, size_t name_length, const char *value, size_t n)
 {
-    return is_among(name, name_length, "key") && count_of(value, n, isupper) == 0 &&
+    return is_among(name, name_length, "key routing_key") && count_of(value, n, isupper) == 0 &&
            (memchr(value, ':', n) ||
             (count_of(value, n, isdigit) == 0 && (memchr(value, '/', n) || memchr(value, '.', n))));
 }
@@ -618,8 +618,8 @@ static void scan_after_phrase(struct scan *t, const char *phrase)
 static void scan_formats(struct scan *t)
 {
     scan_vendors_tokens(t);
-    scan_after_phrase(t, "bearer ");
-    scan_after_phrase(t, "password is ");
+    for (const char *const *phrase = wf_secret_phrases; *phrase; phrase++)
+        scan_after_phrase(t, *phrase);
     for (const char *p = t->s; (p = strstr(p, " -u "));) { // curl
         size_t from = (size_t)(p - t->s) + strlen(" -u ");
         from += is_one_of(t->s[from], QUOTES);

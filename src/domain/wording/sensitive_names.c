@@ -18,7 +18,7 @@ static const char persons[] =
     "*username *userid usename firstname lastname fullname surname ssn iban dob birthdate passport "
     "cardnumber creditcard";
 static const char contacts[] =
-    "*email mail *emails *emailaddress *phone *phonenumber mobile msisdn";
+    "*email mail *emails *emailaddress *phone *phonenumber mobile msisdn recipient rcpt";
 
 // After a sensitive word, these still mean its value: "session_id", "phone_number".
 static const char value_words[] =
@@ -55,6 +55,10 @@ const char wf_auth_schemes[] =
 const char wf_address_tags[] = "mailto sip sips xmpp node unit name service instance host "
                                "source from to owner by peer cluster job";
 
+const char *const wf_secret_phrases[] = {
+    "bearer ", "password is ", "with password '", "identified by '", "sshpass -p ", "email)=(",
+    NULL};
+
 const struct wf_token_format wf_token_formats[] = {
     {"eyJ", .dotted = true},
     {"AKIA", .plain = true},
@@ -73,6 +77,11 @@ const struct wf_token_format wf_token_formats[] = {
     {.prefix = "sk_live_"},
     {.prefix = "rk_live_"},
     {.prefix = "whsec_"},
+    {.prefix = "sk-proj-"},
+    {.prefix = "sk-ant-"},
+    {.prefix = "SG."},
+    {.prefix = "dop_v1_"},
+    {"IncomingWebhook/", .is_address = true},
     {"hooks.slack.com/services/", .is_address = true},
     {"discord.com/api/webhooks/", .is_address = true},
     {"api.telegram.org/bot", .is_address = true},

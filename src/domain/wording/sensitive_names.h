@@ -38,6 +38,9 @@ extern const char wf_auth_schemes[];
 // Before a colon, these name what follows, as in "node:rabbit@mq-1". They are no user with a password.
 extern const char wf_address_tags[];
 
+// A secret or personal value follows these, as in PostgreSQL's "Key (email)=(...)". Ends with NULL.
+extern const char *const wf_secret_phrases[];
+
 struct wf_token_format {
     const char *prefix;
     bool dotted;     // it has a dot. Graph links have JSON in base64, which also begins like a JWT

@@ -324,12 +324,39 @@ static void random_secrets_never_pass(void **state)
     }
 }
 
+static void errors_of_databases_mail_and_vendors_are_filtered(void **state)
+{
+    static const char *const rows[][2] = {
+        {"Key (email)=(jo.b@mail.example) already exists.",
+         "Key (email)=([hidden]) already exists."},
+        {"ALTER USER app WITH PASSWORD 'Sq1pass99';", "ALTER USER app WITH PASSWORD '[hidden]';"},
+        {"CREATE USER app IDENTIFIED BY 'Idn7pass'", "CREATE USER app IDENTIFIED BY '[hidden]'"},
+        {"sshpass -p Ssh12345 ssh -p 2222 db", "sshpass -p [hidden] ssh -p 2222 db"},
+        {"550 recipient=jo@mail.example", "550 recipient=[hidden]"},
+        {"Incorrect key sk-proj-abcdEFGH1234abcdEFGH1234.", "Incorrect key [hidden]."},
+        {"Rejected sk-ant-api03-abcdEFGH1234abcdEFGH1234", "Rejected [hidden]"},
+        {"Rejected SG.abcdEFGH1234abcdEFGH12.abcdEFGH1234", "Rejected [hidden]"},
+        {"https://a.webhook.office.com/webhookb2/b/IncomingWebhook/0123456789abcdef0123/c fails",
+         "https://a.webhook.office.com/webhookb2/b/IncomingWebhook/[hidden] fails"},
+        {"routing_key=0123456789abcdef0123456789abcdef", "routing_key=[hidden]"},
+        {"routing_key=orders.created is unroutable"},
+        {"The pod is identified by kubernetes"},
+        {"Login with password authentication failed"},
+        {"recipient: mailbox is full"},
+    };
+
+    (void)state;
+    expect(wf_filter_text, rows, COUNT(rows));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(names_are_read_by_their_words),
         cmocka_unit_test_setup_teardown(values_after_their_names_are_hidden, begin, end),
         cmocka_unit_test_setup_teardown(credentials_in_addresses_are_hidden, begin, end),
+        cmocka_unit_test_setup_teardown(errors_of_databases_mail_and_vendors_are_filtered, begin,
+                                        end),
         cmocka_unit_test_setup_teardown(ordinary_text_stays, begin, end),
         cmocka_unit_test_setup_teardown(links_lose_credentials_and_still_work, begin, end),
         cmocka_unit_test_setup_teardown(learned_values_are_hidden_without_their_names, begin, end),
