@@ -40,6 +40,11 @@ static size_t listed(struct wf_db *db, enum wf_pager_mark kind, const char *inci
         out, WF_LINKED_MAX);
 }
 
+size_t wf_muster_calls(struct wf_db *db, const char *incident, int64_t out[WF_LINKED_MAX])
+{
+    return listed(db, WF_MARK_CALLS, incident, out);
+}
+
 static void enlist(struct wf_op *op, const struct wf_alert *a)
 {
     enum wf_pager_mark kind = a->service ? WF_MARK_ALERTS : WF_MARK_CALLS;

@@ -10,6 +10,7 @@
 #ifndef WF_STATE_MUSTER_H
 #define WF_STATE_MUSTER_H
 
+#include "base/limits/alerts.h"
 #include "state/core/facts.h"
 #include "state/paging/alerts/escalation.h"
 
@@ -31,6 +32,8 @@ struct wf_muster_call {
 // Pages these people, and returns the call.
 Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,
                           const struct wf_chosen *c);
+// Lists the numbers of the incident's calls, newest first. Returns how many there are.
+size_t wf_muster_calls(struct wf_db *db, const char *incident, int64_t out[WF_LINKED_MAX]);
 // Makes an open call one of that incident, and stores it.
 void wf_muster_move_call(struct wf_op *op, struct wf_alert *call, const Wf__Incident *inc);
 // Ends the call with that number, if it is open. why: "INC-4 is resolved".

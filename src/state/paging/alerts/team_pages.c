@@ -17,6 +17,7 @@
 #include "state/incident/incident.h"
 #include "state/incident/membership.h"
 #include "state/paging/alerts/escalation_parts.h"
+#include "state/paging/alerts/muster.h"
 #include "state/paging/alerts/person_state.h"
 #include "state/paging/alerts/team_choice.h"
 #include "state/paging/delivery/contacts.h"
@@ -243,6 +244,43 @@ static const char *who_accepts(struct wf_op *op, const Wf__Alert *m, const Wf__T
     return "";
 }
 
+// True if somebody has accepted the other request for the team since that time, or its on-call in person.
+static bool accepted_since(const Wf__Alert *other, const Wf__TeamPage *page, wf_unix_ms since)
+{
+    for (size_t i = 0; i < other->n_people; i++) {
+        const Wf__PagedPerson *p = other->people[i];
+        if (p->answer != WF__ANSWER__ACKNOWLEDGE || wf_timestamp_ms(p->answered_at) < since)
+            continue;
+        if (wf_team_page_has(page, p->user))
+            return true;
+        for (size_t k = 0; k < other->n_team_pages; k++)
+            if (strcmp(other->team_pages[k]->team, page->team) == 0 &&
+                strcmp(other->team_pages[k]->accepted_by, p->user) == 0)
+                return true;
+    }
+    return false;
+}
+
+// An impatient commander asks twice, and the team answers only one of the requests.
+static bool has_joined_meanwhile(struct wf_op *op, const struct wf_alert *a,
+                                 const Wf__TeamPage *page)
+{
+    int64_t calls[WF_LINKED_MAX];
+    size_t n = a->service || !*a->m->incident_id
+                   ? 0
+                   : wf_muster_calls(&op->s->db, a->m->incident_id, calls);
+    bool joined = false;
+
+    for (size_t i = 0; i < n && !joined; i++) {
+        struct wf_arena_mark mark = wf_arena_here(op->arena);
+        const Wf__Alert *other = wf_alert_read(&op->s->db, op->arena, calls[i]);
+        joined = other && accepted_since(other, page, wf_timestamp_ms(a->m->triggered_at));
+        wf_arena_back(op->arena, mark);
+    }
+    op->work++;
+    return joined;
+}
+
 // Returns a team of the person that has accepted, if the request needs the person for nothing else; or NULL.
 static const Wf__TeamPage *covering_team(const Wf__Alert *m, const Wf__PagedPerson *p)
 {
@@ -365,10 +403,14 @@ void wf_team_pages_fall_due(struct wf_op *op, const char *number)
         if (page->scope != WF__TEAM_PAGE_SCOPE__ON_CALL || *page->accepted_by)
             continue;
         wf_unix_ms end = end_of_wait(op, m, page);
-        if (end > op->time)
+        if (end > op->time) {
             next = MIN(next, end);
-        else
+        } else if (has_joined_meanwhile(op, &a, page)) {
+            changed |= page->other_members > 0;
+            page->other_members = 0;
+        } else {
             changed |= page_rest(op, &a, page, end);
+        }
     }
     size_t stood_down = a.service ? 0 : stand_down(op, &a);
     if (stood_down == STAND_DOWNS_PER_TICK)

@@ -107,6 +107,43 @@ static void only_the_person_on_call_is_paged_if_they_accept(void **state)
     assert_string_equal(description(), "tia has accepted for db.");
 }
 
+static void page_for_the_incident(const char *target)
+{
+    ok("sam", "call_people", ONE ",'targets':['%s'],'why':'Help'", target);
+}
+
+static void the_team_sleeps_if_it_has_accepted_a_second_request(void **state)
+{
+    (void)state;
+    tia_is_on_call();
+    assert_int_equal(declare(&rig.w, "sam", "Checkout fails"), WF_OK);
+    page_for_the_incident("db");
+    paged(0, "tia");
+    until(120);
+    page_for_the_incident("db");
+    got("120 tia NTFY ALT-2");
+    act("tia", "acknowledge", 2);
+    until(600);
+    assert_null(person("chris"));
+    assert_string_equal(description(), "tia is on call for db, and is paged.");
+}
+
+static void an_acceptance_from_before_the_request_does_not_count(void **state)
+{
+    (void)state;
+    tia_is_on_call();
+    assert_int_equal(declare(&rig.w, "sam", "Checkout fails"), WF_OK);
+    page_for_the_incident("db");
+    paged(0, "tia");
+    act("tia", "acknowledge", 1);
+    until(120);
+    page_for_the_incident("db");
+    got("120 tia NTFY ALT-2");
+    until(600);
+    got("420 chris NTFY ALT-2");
+    got("420 ricardo NTFY ALT-2");
+}
+
 static void before_the_migration_every_member_is_paged(void **state)
 {
     (void)state;
@@ -513,6 +550,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(only_the_person_on_call_is_paged_if_they_accept),
+        PAGING_TEST(the_team_sleeps_if_it_has_accepted_a_second_request),
+        PAGING_TEST(an_acceptance_from_before_the_request_does_not_count),
         PAGING_TEST(everybody_is_paged_on_request),
         PAGING_TEST(a_team_without_a_rotation_is_paged_whole),
         PAGING_TEST(the_secondary_is_not_woken_with_the_primary),
