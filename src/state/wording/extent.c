@@ -47,6 +47,7 @@ struct survey {
     GHashTable *by_hash;
     GPtrArray *rules;
     size_t bytes;
+    bool one_group;
 };
 
 // --- one packed alert ---------------------------------------------------------------------------
@@ -58,7 +59,7 @@ static struct wf_alert_glance glance_at(struct survey *s, sqlite3_stmt *row)
     size_t length = (size_t)sqlite3_column_bytes(row, 1);
 
     s->bytes += length;
-    return wf_alert_glance_at(doc, length);
+    return s->one_group ? wf_alert_glance_in_group(doc, length) : wf_alert_glance_at(doc, length);
 }
 
 static Wf__Alert *read_described(const struct survey *s, int64_t number)
@@ -214,16 +215,18 @@ static sqlite3_stmt *own_row(const struct survey *s, int64_t alert)
     return wf_db_query(s->db, "SELECT id, doc FROM alerts WHERE id = ?", "i", alert);
 }
 
-static void read_group(struct survey *s, int64_t leader, const char *service, Wf__PageExtent *e)
+// The alerts of a moved group change their service a moment after its first alert has paged.
+static void read_group(struct survey *s, int64_t leader, const Wf__Alert *m, Wf__PageExtent *e)
 {
+    s->one_group = true;
     if (!wf_db_int(s->db, 0, "SELECT 1 FROM followers WHERE leader = ?", "i", leader) ||
         count_problems(s, own_row(s, leader)) == 0)
         return;
     e->grouped = count_problems(
         s, wf_db_query(s->db,
                        "SELECT id, doc FROM followers CROSS JOIN alerts ON id = alert"
-                       " WHERE leader = ? AND owner = ?",
-                       "is", leader, service));
+                       " WHERE leader = ? AND (owner = ? OR ?)",
+                       "isi", leader, m->service, (int64_t)(*m->moved_group != '\0')));
 }
 
 static bool is_relieved(const struct survey *s, int64_t alert, const char *user)
@@ -279,9 +282,20 @@ Wf__Page *wf_state_current_bundle(struct wf_state_reader *r, const Wf__Delivery 
 
 // --- one alert ----------------------------------------------------------------------------------
 
+// True if a person has resolved the alert. The alerts of its group then end a moment later.
+static bool ends_its_group(const struct survey *s, int64_t alert)
+{
+    if (!wf_db_int(s->db, 0, "SELECT 1 FROM followers WHERE leader = ?", "i", alert))
+        return false;
+    const Wf__Alert *m = wf_alert_read(s->db, s->a, alert);
+    const Wf__PagedPerson *p = m ? wf_alert_person(m, m->resolved_by) : NULL;
+
+    return p && p->answer == WF__ANSWER__RESOLVE;
+}
+
 static void read_similar(struct survey *s, int64_t alert, const char *service, Wf__PageExtent *e)
 {
-    int64_t kept[SIMILAR_KEPT];
+    int64_t kept[SIMILAR_KEPT], ending = ends_its_group(s, alert) ? alert : 0;
     sqlite3_stmt *q = own_row(s, alert);
     uint64_t rule = wf_db_next(s->db, q) ? glance_at(s, q).rule : 0;
     unsigned rows = 0, found = 0;
@@ -289,8 +303,9 @@ static void read_similar(struct survey *s, int64_t alert, const char *service, W
     wf_db_done(q);
     q = wf_db_query(s->db,
                     "SELECT o.id, doc FROM open_alerts o CROSS JOIN alerts a ON a.id = o.id"
-                    " WHERE o.owner = ? AND o.id <> ? LIMIT ?",
-                    "sii", service, alert, (int64_t)SIMILAR_ROWS);
+                    " WHERE o.owner = ? AND o.id <> ? AND NOT EXISTS"
+                    " (SELECT 1 FROM followers f WHERE f.alert = o.id AND f.leader = ?) LIMIT ?",
+                    "siii", service, alert, ending, (int64_t)SIMILAR_ROWS);
     for (; wf_db_next(s->db, q); rows++) {
         if (glance_at(s, q).rule != rule)
             continue;
@@ -319,8 +334,11 @@ Wf__Delivery *wf_state_with_extent(struct wf_state_reader *r, const Wf__Delivery
     struct wf_state_audience audience;
     g_autoptr(GHashTable) by_hash = g_hash_table_new(g_int64_hash, g_int64_equal);
     g_autoptr(GPtrArray) rules = g_ptr_array_new();
-    struct survey s = {r->db,   &r->arena, wf_state_audience_init(&audience, r->db, &r->arena),
-                       by_hash, rules,     0};
+    struct survey s = {.db = r->db,
+                       .a = &r->arena,
+                       .to = wf_state_audience_init(&audience, r->db, &r->arena),
+                       .by_hash = by_hash,
+                       .rules = rules};
     Wf__PageExtent *e = out->extent = WF_NEW(s.a, Wf__PageExtent, wf__page_extent__init);
     const char *service = d->alert->service;
     bool bundle = pages && page->alerts > 1;
@@ -328,7 +346,7 @@ Wf__Delivery *wf_state_with_extent(struct wf_state_reader *r, const Wf__Delivery
     if (bundle)
         read_bundle(&s, page, e);
     else if (*service && (pages || card))
-        read_group(&s, (int64_t)page->alert, service, e);
+        read_group(&s, (int64_t)page->alert, d->alert, e);
     if (bundle || e->grouped > 0)
         list_problems(&s, e);
     else if (*service)

@@ -129,6 +129,39 @@ static void a_group_is_counted_when_its_page_is_sent(void **state)
                         "3 alerts, 2 problems|No primary: web-2|2 x A pod restarts: web-0, web-1");
 }
 
+static unsigned page_for_a_group_of_three(void)
+{
+    contact("sam", "SMS", AFTER(0));
+    steps(STEP("sam", 1800));
+    ok("ada", "update_service", "'service':{'name':'web','group_by':['service']}");
+    for (int i = 0; i < 3; i++)
+        trigger("CRITICAL", "Pod", "A pod restarts", i);
+    return got("0 sam SMS ALT-1")->page;
+}
+
+// The page leaves before the group's other alerts have followed.
+static void a_moved_group_is_counted_at_once(void **state)
+{
+    (void)state;
+    unsigned page = page_for_a_group_of_three();
+    contact("tia", "NTFY", "");
+    ok("ada", "create_policy", "'policy':{'name':'q','steps':[" STEP("tia", 600) "]}");
+    ok("ada", "create_service", "'service':{'name':'db','policy':'q'}");
+    ok("sam", "move_alert", "'alert_id':'ALT-1','service':'db'");
+    assert_string_equal(alert(2)->service, "web");
+    assert_string_equal(heading(page), "A pod restarts|web-0, web-1, web-2|3 alerts");
+    got("0 tia NTFY ALT-1");
+}
+
+static void a_group_that_a_person_resolves_is_not_called_open(void **state)
+{
+    (void)state;
+    unsigned page = page_for_a_group_of_three();
+    act("sam", "resolve", 1);
+    assert_int_not_equal(alert(2)->state, WF__ALERT_STATE__RESOLVED);
+    assert_int_equal(delivery(page)->extent->similar_count, 0);
+}
+
 static void similar_alerts_are_those_with_the_same_problem(void **state)
 {
     (void)state;
@@ -151,6 +184,8 @@ int main(void)
         PAGING_TEST(a_rule_with_many_summaries_is_one_problem),
         PAGING_TEST(one_alert_among_thousands_is_named),
         PAGING_TEST(a_group_is_counted_when_its_page_is_sent),
+        PAGING_TEST(a_moved_group_is_counted_at_once),
+        PAGING_TEST(a_group_that_a_person_resolves_is_not_called_open),
         PAGING_TEST(similar_alerts_are_those_with_the_same_problem),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

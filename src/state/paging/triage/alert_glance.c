@@ -76,14 +76,14 @@ static void read_signal(const struct wf_wire_field *signal, struct wf_alert_glan
     g->rule = wf_hash_field(g->scope, g->named ? &alertname : &g->summary);
 }
 
-struct wf_alert_glance wf_alert_glance_at(const uint8_t *doc, size_t length)
+static struct wf_alert_glance glance(const uint8_t *doc, size_t length, bool with_service)
 {
     enum { LOW_URGENCY_RANK = 10 };
     struct wf_wire w = wf_wire_of(doc, length);
     struct wf_alert_glance g = {.scope = UINT64_C(14695981039346656037)};
 
     for (struct wf_wire_field f; wf_wire_next(&w, &f) && f.number <= ALERT_URGENCY;) {
-        if (f.number == ALERT_SERVICE)
+        if (f.number == ALERT_SERVICE && with_service)
             g.scope = wf_hash_field(g.scope, &f);
         else if (f.number == ALERT_SIGNAL)
             read_signal(&f, &g);
@@ -93,4 +93,14 @@ struct wf_alert_glance wf_alert_glance_at(const uint8_t *doc, size_t length)
             g.rank += LOW_URGENCY_RANK;
     }
     return g;
+}
+
+struct wf_alert_glance wf_alert_glance_at(const uint8_t *doc, size_t length)
+{
+    return glance(doc, length, true);
+}
+
+struct wf_alert_glance wf_alert_glance_in_group(const uint8_t *doc, size_t length)
+{
+    return glance(doc, length, false);
 }

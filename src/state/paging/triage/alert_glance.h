@@ -21,6 +21,8 @@ struct wf_alert_glance {
 };
 
 struct wf_alert_glance wf_alert_glance_at(const uint8_t *doc, size_t length);
+// Leaves the service out of the hashes. A group is in two services while it is being moved.
+struct wf_alert_glance wf_alert_glance_in_group(const uint8_t *doc, size_t length);
 
 // Adds a field's bytes to a hash.
 uint64_t wf_hash_field(uint64_t hash, const struct wf_wire_field *f);
