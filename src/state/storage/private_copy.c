@@ -6,6 +6,7 @@
 #include "state/core/db/schema.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/outbox.h"
+#include "state/paging/delivery/overrun.h"
 #include "state/paging/delivery/slices.h"
 #include "state/paging/delivery/waiting.h"
 #include "state/paging/spool/alone.h"
@@ -38,6 +39,13 @@ static void take_over(struct wf_db *db)
               "UPDATE pages SET made_at = made_at - ?2 WHERE kind = 1"
               " AND id IN (SELECT page FROM outbox) AND id NOT IN " SENT_ALONE,
               "ii", receipt, (int64_t)WF_THROTTLE_MS);
+    // A repeat takes its page's place in the rate limits. If they held the repeat, the step would count as failed.
+    wf_db_run(db,
+              "UPDATE pages SET subject = ?2 WHERE kind = 1 AND id IN (SELECT page FROM outbox"
+              " CROSS JOIN told t USING(page) CROSS JOIN waiting w"
+              " ON w.alert = t.alert AND w.contact = t.contact WHERE live AND w.kind = 1)"
+              " AND id NOT IN " SENT_ALONE,
+              "is", receipt, WF_SUBJECT_REPEATED);
     wf_db_run(db, "DELETE FROM outbox WHERE page NOT IN " SENT_ALONE, "i", receipt);
 }
 

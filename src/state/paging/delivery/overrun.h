@@ -23,6 +23,9 @@ void wf_overrun_set_ends(struct wf_op *op, int64_t alert, int64_t contact, wf_un
 // again if their person has a new contact method.
 void wf_overrun_renew(struct wf_op *op, int64_t alert);
 
+// In a private copy: the subject of a page that was under way and is being repeated. Only the repeat counts towards limits.
+#define WF_SUBJECT_REPEATED "@the repeated"
+
 // A rate limit holds the contact method until then. Returns true if its next page exceeds the limit.
 bool wf_overrun_limited(struct wf_op *op, const Wf__Contact *c, wf_unix_ms until);
 // True if a step ends just now, so that its alert cannot wait for the contact method's following page.

@@ -386,6 +386,8 @@ enum counted { ALL_PAGES, REAL_PAGES, OFFER_PAGES };
 
 static bool is_counted(const struct wf_op *op, enum counted counted, const char *subject)
 {
+    if (op->s->alone && strcmp(subject, WF_SUBJECT_REPEATED) == 0)
+        return false;
     return counted == OFFER_PAGES ? strcmp(subject, WF_LANE_OFFERS) == 0
                                   : counted == ALL_PAGES || !wf_is_lane(op, subject);
 }
