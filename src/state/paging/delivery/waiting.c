@@ -103,14 +103,21 @@ static void add_before_schema_4(struct wf_op *op, int64_t contact, Wf__PageKind 
               text, (int64_t)may_pass);
 }
 
+// ends_at is the new deadline of a row that is waiting already.
+#define ADD_ROW(ends_at)                                                                           \
+    WF_INSERT(WF_TABLE_WAITING, "iiisiiiisi", "INSERT OR FAIL INTO waiting VALUES",                \
+              "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",                                                    \
+              " ON CONFLICT DO UPDATE SET rank = excluded.rank, since = excluded.since,"           \
+              " text = excluded.text, may_pass = excluded.may_pass, ends_at = " ends_at)
+
 static void add(struct wf_op *op, int64_t contact, Wf__PageKind kind, const struct wf_alert *a,
                 const char *text, wf_unix_ms meant, wf_unix_ms deadline)
 {
-    static const struct wf_insert row = WF_INSERT(
-        WF_TABLE_WAITING, "iiisiiiisi", "INSERT OR FAIL INTO waiting VALUES",
-        "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-        " ON CONFLICT DO UPDATE SET rank = excluded.rank, since = excluded.since,"
-        " text = excluded.text, may_pass = excluded.may_pass, ends_at = excluded.ends_at");
+    // If the person's previous step ends just now, its page keeps its last chance: see wf_overrun_last_chance().
+    // The review of held pages then gives the row the new deadline.
+    static const struct wf_insert row =
+        ADD_ROW("iif(ends_at = excluded.since, ends_at, excluded.ends_at)");
+    static const struct wf_insert row_before_schema_9 = ADD_ROW("excluded.ends_at");
     enum passing may_pass = kind != WF__PAGE_KIND__ALERT        ? STAYS
                             : a->m->urgency != WF__URGENCY__LOW ? MAY_PASS
                                                                 : passing_if_low(op, contact);
@@ -119,7 +126,8 @@ static void add(struct wf_op *op, int64_t contact, Wf__PageKind kind, const stru
         kind == WF__PAGE_KIND__ALERT && joins_others(op, contact, owner, may_pass, deadline);
 
     if (wf_has_schema(op, WF_SCHEMA_4))
-        wf_db_insert(&op->s->db, &row, contact, (int64_t)kind, (int64_t)may_pass, owner, a->number,
+        wf_db_insert(&op->s->db, wf_has_schema(op, WF_SCHEMA_9) ? &row : &row_before_schema_9,
+                     contact, (int64_t)kind, (int64_t)may_pass, owner, a->number,
                      wf_waiting_rank(a->m), meant, meant, text, deadline);
     else
         add_before_schema_4(op, contact, kind, may_pass, owner, a, text, meant);
