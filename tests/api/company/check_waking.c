@@ -341,8 +341,16 @@ static void find_step_people(struct track *t, const Wf__Policy *policy)
 {
     const Wf__PagedPerson *last = NULL;
 
-    EACH (p, t->alert, people)
-        last = p->reason && (!last || time_of(p->paged_at) >= time_of(last->paged_at)) ? p : last;
+    EACH (p, t->alert, people) {
+        if (!p->reason)
+            continue;
+        // A merge dates the alert's step back, but not the steps that it has passed on the way.
+        bool is_dated_back = last && near_outage(time_of(last->paged_at)) &&
+                             last->reason->step < p->reason->step &&
+                             (uint32_t)p->reason->step == t->alert->step;
+        if (!last || is_dated_back || time_of(p->paged_at) >= time_of(last->paged_at))
+            last = p;
+    }
     t->step_people = last ? user_bit(last->user) : 0;
     size_t step = last ? (size_t)last->reason->step : 0;
     if (!last || (step > 0 && step <= policy->n_steps && policy->steps[step - 1]->round_robin))

@@ -269,20 +269,32 @@ static void rename_alerts(const struct attempt *a, const Wf__ListAlertsResponse 
                 *name = alert_name(alert);
 }
 
-// True if the attempt has failed, and the majority has reached its user about all of its alerts since then.
-static bool is_moot(const struct attempt *failed, int64_t since)
+static bool majority_has_reached(const char *user, const char *alert, int64_t since)
 {
-    bool all = failed->health != WORKING;
-
-    for (const char **name = failed->alerts; all && *name; name++) {
-        all = false;
-        for (guint i = 0; i < seen.attempts->len; i++) {
-            const struct attempt *a = seen.attempts->pdata[i];
-            all |= a->health == WORKING && a->sent_at >= since &&
-                   g_str_equal(a->user, failed->user) && g_strv_contains(a->alerts, *name);
-        }
+    for (guint i = 0; i < seen.attempts->len; i++) {
+        const struct attempt *a = seen.attempts->pdata[i];
+        if (a->health == WORKING && a->sent_at >= since && g_str_equal(a->user, user) &&
+            g_strv_contains(a->alerts, alert))
+            return true;
     }
-    return all && *failed->alerts;
+    return false;
+}
+
+// A failed attempt does not count for the alerts about which the majority has reached its user since then.
+// Removes those from the attempt, and returns true if that leaves none.
+static bool drop_moot_alerts(struct attempt *a, int64_t since)
+{
+    guint n = g_strv_length((char **)a->alerts), kept = 0;
+
+    if (a->health == WORKING || n == 0)
+        return false;
+    const char **alerts = wf_arena_calloc(&stage.lasting, n + 1, sizeof *alerts);
+    for (guint i = 0; i < n; i++)
+        if (!majority_has_reached(a->user, a->alerts[i], since))
+            alerts[kept++] = a->alerts[i];
+    if (kept > 0) // the old list is shared with the message's other attempts
+        a->alerts = alerts;
+    return kept == 0;
 }
 
 void reveal_cut_off_attempts(const Wf__ListAlertsResponse *open, int64_t since)
@@ -297,7 +309,7 @@ void reveal_cut_off_attempts(const Wf__ListAlertsResponse *open, int64_t since)
     g_hash_table_remove_all(mock.cut_off.by_key);
     for (guint i = attempts->len; i-- > 0;) {
         rename_alerts(attempts->pdata[i], open);
-        if (is_moot(attempts->pdata[i], since))
+        if (drop_moot_alerts(attempts->pdata[i], since))
             g_ptr_array_remove_index(attempts, i);
     }
     g_ptr_array_extend(seen.attempts, attempts, NULL, NULL);
