@@ -594,8 +594,8 @@ static void scan_vendors_tokens(struct scan *t)
         for (const char *p = t->s; (p = strstr(p, f->prefix));) {
             size_t from = (size_t)(p - t->s), body = from + strlen(f->prefix);
             size_t to = end_of_token(t, body);
-            if (to - body >= TOKEN_MIN && !is_alnum(before(t, from)) &&
-                (!f->dotted || memchr(p, '.', to - from)) &&
+            if ((f->length ? to - body == f->length : to - body >= TOKEN_MIN) &&
+                !is_alnum(before(t, from)) && (!f->dotted || memchr(p, '.', to - from)) &&
                 !is_one_of(t->s[body], f->plain ? "-_" : ""))
                 hide(t, f->is_address ? body : from, to, true);
             p = t->s + to;

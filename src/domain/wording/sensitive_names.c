@@ -55,9 +55,17 @@ const char wf_auth_schemes[] =
 const char wf_address_tags[] = "mailto sip sips xmpp node unit name service instance host "
                                "source from to owner by peer cluster job";
 
-const char *const wf_secret_phrases[] = {
-    "bearer ", "password is ", "with password '", "identified by '", "sshpass -p ", "email)=(",
-    NULL};
+const char *const wf_secret_phrases[] = {"bearer ",
+                                         "password is ",
+                                         "with password '",
+                                         "identified by '",
+                                         "sshpass -p ",
+                                         "email)=(",
+                                         "duplicate entry '",
+                                         " -p",
+                                         "redis-cli -a ",
+                                         "login -p ",
+                                         NULL};
 
 const struct wf_token_format wf_token_formats[] = {
     {"eyJ", .dotted = true},
@@ -81,6 +89,12 @@ const struct wf_token_format wf_token_formats[] = {
     {.prefix = "sk-ant-"},
     {.prefix = "SG."},
     {.prefix = "dop_v1_"},
+    {"npm_", .length = 36},
+    {"wf_", .length = 43},
+    {"hooks/alertmanager/", .is_address = true},
+    {"hooks/grafana/", .is_address = true},
+    {"hooks/json/", .is_address = true},
+    {"hooks/tickets/", .is_address = true},
     {"IncomingWebhook/", .is_address = true},
     {"hooks.slack.com/services/", .is_address = true},
     {"discord.com/api/webhooks/", .is_address = true},
@@ -156,7 +170,9 @@ static struct wf_name_class classify_end(const char *before, const char *last, b
                                       .ambiguous = !*before || spaced,
                                       .plural = is_among(last, "users")};
     if (is_among(last, persons) ||
-        (is_among(last, "name") && is_among(before, "user first last full given family")) ||
+        (is_among(last, "name") &&
+         is_among(before, "user first last full given family cardholder patient customer")) ||
+        (is_among(last, "address") && is_among(before, "billing shipping home street postal")) ||
         (is_among(last, "number") && is_among(before, "card")) ||
         (is_among(last, "card") && is_among(before, "credit")) ||
         (is_among(last, "birth") && is_among(before, "of")))

@@ -43,6 +43,7 @@ extern const char *const wf_secret_phrases[];
 
 struct wf_token_format {
     const char *prefix;
+    size_t length;   // of the rest, if the prefix also begins ordinary names; otherwise 0
     bool dotted;     // it has a dot. Graph links have JSON in base64, which also begins like a JWT
     bool plain;      // a letter or a digit follows the prefix, unlike in "ASIA-PACIFIC"
     bool is_address; // the prefix says where, and is no part of the secret
