@@ -8,6 +8,7 @@
 #include "state/core/private_texts.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/symptom_posts.h"
 #include "state/redaction/batch.h"
 #include "state/site/post_edit.h"
 
@@ -389,6 +390,8 @@ static void refresh_chat(struct wf_op *op, int64_t number)
     wf_db_run(&op->s->db, "UPDATE chat_cards SET shows = '' WHERE alert = ?", "i", number);
     if (sqlite3_changes(op->s->db.conn) > 0 && wf_alert_load(op, number, &alert))
         wf_chat_follow(op, &alert);
+    if (wf_has_schema(op, WF_SCHEMA_9))
+        wf_symptom_posts_refresh(op, number);
 }
 
 // Writes the row at the cursor.

@@ -107,6 +107,14 @@ void wf_symptom_posts_follow(struct wf_op *op, const struct wf_cause_facts *caus
         follow_post(op, cause, "");
 }
 
+void wf_symptom_posts_refresh(struct wf_op *op, int64_t cause)
+{
+    wf_db_run(&op->s->db, "UPDATE symptom_posts SET shows = substr(shows, 1, 1) WHERE cause = ?",
+              "i", cause);
+    if (sqlite3_changes(op->s->db.conn) > 0)
+        wf_symptom_news_look(op, cause);
+}
+
 void wf_symptom_post_aim(struct wf_op *op, const char *room, Wf__Page *p)
 {
     sqlite3_stmt *q =

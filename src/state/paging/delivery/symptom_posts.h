@@ -12,6 +12,8 @@
 
 // Queues the posts and edits that the cause needs. It may set WF_DUE_SYMPTOM_NEWS for the rest.
 void wf_symptom_posts_follow(struct wf_op *op, const struct wf_cause_facts *cause);
+// The alert's text was redacted. If it is a cause, its posts are edited.
+void wf_symptom_posts_refresh(struct wf_op *op, int64_t cause);
 // Points a page for that room to the message that it edits, if there is one.
 void wf_symptom_post_aim(struct wf_op *op, const char *room, Wf__Page *p);
 // That page is over. message is the ID that the provider has given it, or "".

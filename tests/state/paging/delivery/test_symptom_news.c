@@ -158,6 +158,20 @@ CASE(a_team_has_one_post_that_is_edited_until_the_end)
                      1);
 }
 
+CASE(redacting_the_cause_edits_the_post)
+{
+    with_channel();
+    answered_cause();
+    raise_in("web");
+    until(60);
+    got("5 #t post: 1 alert in web is not paging: " SAM_WORKS ".");
+    ok("ada", "redact_text", "'alert_id':'ALT-1'");
+    until(120);
+    const struct message *edit = next_message();
+    assert_non_null(edit);
+    assert_true(strstr(edit->line, "#t edit: 1 alert in web") && !strstr(edit->line, "db fails"));
+}
+
 CASE(a_post_that_cannot_be_edited_is_followed_only_by_the_end)
 {
     with_channel();
@@ -289,6 +303,7 @@ int main(void)
         PAGING_TEST(those_who_were_paged_are_stood_down),
         PAGING_TEST(nobody_is_told_in_shadow_mode),
         PAGING_TEST(a_team_has_one_post_that_is_edited_until_the_end),
+        PAGING_TEST(redacting_the_cause_edits_the_post),
         PAGING_TEST(a_post_that_cannot_be_edited_is_followed_only_by_the_end),
         PAGING_TEST(a_post_names_no_quiet_incident),
         PAGING_TEST(a_storm_of_many_services_is_told_over_several_ticks),
