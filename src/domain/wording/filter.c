@@ -25,7 +25,7 @@ enum {
     WORD_SIZE = 24,
 };
 
-enum mark { IN_URL = 1, HIDE = 2, DROP = 4, KEEP = 8 };
+enum byte_mark { IN_URL = 1, HIDE = 2, DROP = 4, KEEP = 8 };
 
 struct wf_known_value {
     const char *text;
@@ -133,14 +133,14 @@ static size_t origin_of(const struct scan *t, size_t at)
     return t->origin ? t->origin[at] : at;
 }
 
-static void mark(struct scan *t, size_t from, size_t to, enum mark what)
+static void mark(struct scan *t, size_t from, size_t to, enum byte_mark what)
 {
     for (size_t i = origin_of(t, from); i < origin_of(t, to); i++)
         t->marks[i] |= what;
     t->found |= from < to && (what == HIDE || what == DROP);
 }
 
-static bool has_mark(const struct scan *t, size_t at, enum mark what)
+static bool has_mark(const struct scan *t, size_t at, enum byte_mark what)
 {
     return t->marks[origin_of(t, at)] & what;
 }
