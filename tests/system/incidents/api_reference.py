@@ -72,7 +72,7 @@ with Cluster(1) as c:
     listed = re.findall(r'<tr><td><a href="[^"]*#(\w+)"', index)
     check(sorted(listed) == sorted(re.findall(r"^  rpc (\w+)", sources, re.M)), "not every method is listed once")
     check("Take ownership of a resource" in index and "Vouch" not in index, "a method has its comment")
-    check(re.search("Maximum suppression time.*1 second to 1 day", site["/docs/api/Service"]),
+    check(re.search("The longest wait for a cause.*1 second to 1 day", site["/docs/api/Service"]),
           "a field's help or limit")
 
     step("required and output-only fields are marked")
