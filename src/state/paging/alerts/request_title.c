@@ -7,6 +7,7 @@
 #include "domain/wording/page_facts.h"
 #include "state/core/private_texts.h"
 #include "state/incident/incident.h"
+#include "state/core/db/rows.h"
 
 enum { TITLE_SHOWN = 60 }; // characters, so that an SMS or a lock screen has room for the message
 
