@@ -38,9 +38,14 @@ await withServer(async (server) => {
   step('one tap acknowledges, and stops the ticked alerts');
   await plain.goto(link);
   await row('wiki').getByRole('checkbox').press('Space');
-  await row('postgres').getByRole('button', { name: /This is\s+the cause/ }).press('Enter');
+  await row('postgres')
+    .getByRole('button', { name: /This is\s+the cause/ })
+    .press('Enter');
   await sees(plain, 'The alerts of checkout and catalog wait while somebody works on ALT-2');
-  await until('both alerts wait', async () => (await state('ALT-1')) === (await state('ALT-3')) && (await state('ALT-3')).endsWith('SILENCED'));
+  await until(
+    'both alerts wait',
+    async () => (await state('ALT-1')) === (await state('ALT-3')) && (await state('ALT-3')).endsWith('SILENCED'),
+  );
   await plain.getByRole('link', { name: 'Alerts that wait' }).press('Enter');
   await sees(plain, '2 alerts wait for this one');
   assert.deepEqual(

@@ -33,11 +33,13 @@ class Ntfy(Receiver):
     def do_POST(self):
         message = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         # A jump of the clock can make a server doubt a message that is on its way.
-        if "(may be a repeat)" not in text_of(message) or not messages(message["topic"], re.escape(message["message"][:40])):
+        known = messages(message["topic"], re.escape(message["message"][:40]))
+        if not known or "(may be a repeat)" not in text_of(message):
             self.server.arrived.append(message)
         self.send_response(200)
         self.end_headers()
-        self.wfile.write(json.dumps(dict(id=f"m{len(self.server.arrived)}", event="message", topic=message["topic"])).encode())
+        receipt = dict(id=f"m{len(self.server.arrived)}", event="message", topic=message["topic"])
+        self.wfile.write(json.dumps(receipt).encode())
 
 
 def messages(user=None, words=""):
@@ -105,7 +107,8 @@ def pass_until(minute):
 
 
 def expect_alarms(*users):
-    check([m["topic"] for m in alarms()] == list(users), f"at minute {c.minutes}, the alarms were:\n" + "\n\n".join(map(text_of, alarms())))
+    check([m["topic"] for m in alarms()] == list(users),
+          f"at minute {c.minutes}, the alarms were:\n" + "\n\n".join(map(text_of, alarms())))
 
 
 with TimedCluster() as c:
