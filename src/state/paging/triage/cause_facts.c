@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "state/core/db/rows.h"
 #include "state/paging/triage/cause_facts.h"
 
 #include <string.h>
