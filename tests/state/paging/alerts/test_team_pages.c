@@ -2,6 +2,7 @@
 // Paging a team pages whoever is on call for it, and the rest only when that person does not come.
 #include "paging_rig.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "domain/pager/alert_kind.h"
