@@ -2,6 +2,8 @@
 // In each situation of a cause, `simulate` and Symptom.pages_at give the time at which a new symptom really pages.
 #include "outage_rig.h"
 
+#include <string.h>
+
 #include "state/core/machine.h"
 
 static void paged(void)

@@ -2,6 +2,8 @@
 // Causes and symptoms when things happen late, at once, or are taken back: receipts, stalls, slices, clocks and revocations.
 #include "outage_rig.h"
 
+#include <string.h>
+
 #include "base/version.h"
 #include "state/core/machine.h"
 #include "thief.h"

@@ -2,6 +2,8 @@
 // Rules 1 to 5 of state/paging/rules/causes.c. test_named_causes.c has rule 6.
 #include "outage_rig.h"
 
+#include <string.h>
+
 #include "state/core/machine.h"
 
 #define CASE(name) static void name(__attribute__((unused)) void **state)

@@ -2,6 +2,8 @@
 // Rule 6 of state/paging/rules/causes.c, and what GetOutage shows.
 #include "outage_rig.h"
 
+#include <string.h>
+
 #include "state/core/machine.h"
 
 #define CASE(name) static void name(__attribute__((unused)) void **state)
