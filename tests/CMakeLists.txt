@@ -108,7 +108,7 @@ target_link_libraries(front_storm PRIVATE wf_prepared_state wf_api)
 target_link_options(front_storm PRIVATE
   -Wl,--wrap=malloc -Wl,--wrap=calloc -Wl,--wrap=realloc
   -Wl,--wrap=wf_state_query -Wl,--wrap=wf_state_certificate -Wl,--wrap=wf_state_token
-  -Wl,--wrap=wf_state_reader_open -Wl,--wrap=uv_now -Wl,--wrap=wf_clock_mono_ns)
+  -Wl,--wrap=wf_state_reader_open -Wl,--wrap=uv_now -Wl,--wrap=wf_clock_mono_ns -Wl,--wrap=wf_disk_rest)
 add_test(NAME api.storm COMMAND ${yielding} $<TARGET_FILE:front_storm> --seeds 10)
 add_test(NAME api.storm_starved COMMAND ${yielding} $<TARGET_FILE:front_storm> --seeds 10 --starve 200)
 add_test(NAME api.storm_starved_often COMMAND ${yielding} $<TARGET_FILE:front_storm> --seed 71 --seeds 10 --starve 40)

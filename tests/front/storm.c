@@ -138,6 +138,14 @@ wf_mono_ns __wrap_wf_clock_mono_ns(void)
     return __real_wf_clock_mono_ns() + clock_ms * 1000000;
 }
 
+// A backup rests for as long as it has worked, and would really sleep through the clock's leaps.
+void __wrap_wf_disk_rest(wf_mono_ns begin);
+
+void __wrap_wf_disk_rest(wf_mono_ns begin)
+{
+    (void)begin;
+}
+
 static int line_write(void *ctx, const uint8_t *data, size_t len)
 {
     struct line *l = ctx;
