@@ -243,7 +243,7 @@
       "a change set has another number of changes than the request says, or was dropped", \
       "stage it again under a new name") \
     X(STALE_REVISION, "ABORTED", \
-      "someone has changed the resource since the `revision` that was sent", \
+      "someone has changed the resource since the `revision` or `read_seq` that was sent", \
       "reload it, then repeat your change") \
     X(TASK_CLOSED, "FAILED_PRECONDITION", \
       "a closed task stays closed", \

@@ -43,7 +43,7 @@ const struct wf_field_row wf_field_conventions[] = {
     {"requests -InviteUserRequest -CreateTokenRequest -CreateLoginLinkRequest", "role", .traits = WF_REQUIRED},
     {"requests non-requests", "display_name", .paging = WF_PAGING_NONE},
     {WF_KINDS(NAME_IF_KEPT, ), "display_name", .traits = WF_LOOKUP_KEY},
-    {"requests", "request_id dry_run revision command_epoch", .not_drawn = PRECONDITION},
+    {"requests", "request_id dry_run revision read_seq command_epoch", .not_drawn = PRECONDITION},
     {"requests non-requests", "id request_id revision dry_run", .traits = WF_TERRAFORM_HIDDEN},
     {"requests non-requests", "manager", .traits = WF_TERRAFORM_KEPT},
     {0},
