@@ -2,9 +2,9 @@
 // Slack and Mattermost. An alert's text must mention nobody, and hide no link behind other words.
 #include <string.h>
 
+#include "delivery/notify/chat_buttons.h"
 #include "delivery/notify/chat_card.h"
 #include "delivery/notify/chat_message.h"
-#include "domain/pager/alert_kind.h"
 #include "domain/pager/match/signal.h"
 
 static const char slack_url[] = "https://slack.com";
@@ -52,39 +52,6 @@ static const char *text_of(const struct wf_letter *l, bool has_buttons)
                            *lines ? "\n" : "", lines);
 }
 
-// inbound/replies/chat_input.h reads what comes back.
-static json_t *button(const struct wf_letter *l, const char *word, const char *label)
-{
-    if (is_slack(l))
-        return wf_slack_button(word, label, l->token);
-    return json_pack("{ss ss ss s{ss+ s{ss ss}}}", "type", "button", "id", word, "name", label,
-                     "integration", "url", l->public_url, "/chat/button", "context", "name", word,
-                     "value", l->token);
-}
-
-// Returns the buttons of an alert's card, or of a page in a direct message. heard: we could believe them.
-static json_t *alert_actions(const struct wf_letter *l, bool heard)
-{
-    const Wf__Delivery *d = l->delivery;
-    const Wf__Alert *a = d->alert;
-    bool card = wf_page_is_card(d), call = !*a->service;
-    bool direct = is_slack(l) && (*d->address == 'U' || *d->address == 'W');
-    json_t *actions = wf_card_actions(l, d->card);
-    if (!heard || !l->token || (!card && !l->words.button) || l->provider->one_way ||
-        a->state == WF__ALERT_STATE__RESOLVED || !(card || direct))
-        return actions;
-    const char *all = wf_facts_scope(l->arena, &l->words.facts);
-    const char *verb = wf_alert_is_request(a) ? "Accept" : "Acknowledge";
-    if (!card || call || a->state != WF__ALERT_STATE__ACKNOWLEDGED)
-        json_array_append_new(
-            actions, button(l, "ack",
-                            card ? wf_arena_printf(l->arena, "%s%s", verb, all) : l->words.button));
-    if (!call && d->page->alerts <= 1)
-        json_array_append_new(actions,
-                              button(l, "resolve", wf_arena_printf(l->arena, "Resolve%s", all)));
-    return actions;
-}
-
 // Returns the coloured part of a message, or NULL.
 static json_t *content_of(const struct wf_letter *l, bool heard)
 {
@@ -99,7 +66,7 @@ static json_t *content_of(const struct wf_letter *l, bool heard)
                           ? json_pack("{ss ss}", "fallback", a->id, "text",
                                       wf_chat_lines(l, 0, wf_card_escape, link_syntax(l), TEXT_MAX))
                           : NULL;
-    json_t *actions = alert_actions(l, heard);
+    json_t *actions = wf_alert_buttons(l, heard);
     json_t *all =
         wf_chat_attachments(l,
                             a->state == WF__ALERT_STATE__RESOLVED    ? WF__CHAT_TONE__HEALTHY
