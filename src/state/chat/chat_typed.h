@@ -11,6 +11,7 @@
 struct wf_typed {
     struct wf_op *op;
     const Wf__ChatCommand *command;
+    const struct wf_verb *verb; // state/chat/chat_verbs.h
     Wf__Channel chat;
     Wf__Command *cmd; // the user's, which op->cmd points to
     char *rest;       // of the text

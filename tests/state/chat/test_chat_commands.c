@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "state/chat/chat_commands.h"
+#include "state/chat/chat_verbs.h"
 #include "state/core/machine.h"
 
 #define SITREP "broken: the API impact: all\\ndoing: a restart WHO: sam"
@@ -78,7 +79,7 @@ static void status_and_who_say_how_things_stand(void **state)
     refused(&rig.w, "UNKNOWN_NAME", "dev");
     type("sam", "status INC-9");
     refused(&rig.w, "UNKNOWN_INCIDENT", "INC-9");
-    assert_non_null(strstr(reply("sam", "reboot 1"), "there is no \"reboot\".\nstatus "));
+    assert_non_null(strstr(reply("sam", "reboot 1"), "there is no \"reboot\". Type help"));
 }
 
 static void ack_and_page_are_done_in_the_callers_name(void **state)
@@ -194,6 +195,30 @@ static void who_types_a_command_is_there(void **state)
     assert_null(incident(&rig.w, INC)->roles[0]->claim);
 }
 
+static void a_mistyped_command_gets_its_nearest_match(void **state)
+{
+    (void)state;
+    slack("");
+    assert_string_equal(reply("sam", "stauts"),
+                        "Nothing was done: there is no \"stauts\". Did you mean status?\n"
+                        "status [INC-42]: show what is open");
+    assert_non_null(strstr(reply("sam", "Acknowledge 4"), "Did you mean ack?"));
+    assert_non_null(strstr(reply("sam", "sev 1"), "Did you mean severity?"));
+    assert_non_null(strstr(reply("sam", "help"), "\nFor shifts: who"));
+    assert_non_null(strstr(reply("sam", "help incidents"), "\nreopen [INC-42]"));
+    assert_string_equal(reply("sam", "help ack"), "ack [ALT-42]: acknowledge an alert");
+}
+
+static void the_table_says_which_commands_only_read(void **state)
+{
+    (void)state;
+    assert_true(wf_verb_only_reads(" who ops", WF_SCHEMA_9));
+    assert_true(wf_verb_only_reads("sitrep inc-4 ", WF_SCHEMA_9));
+    assert_true(wf_verb_only_reads("help", WF_SCHEMA_9));
+    assert_false(wf_verb_only_reads("sitrep INC-4 new", WF_SCHEMA_9));
+    assert_false(wf_verb_only_reads("ack", WF_SCHEMA_9));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -205,6 +230,8 @@ int main(void)
         PAGING_TEST(a_request_counts_once_also_if_it_was_refused),
         PAGING_TEST(the_channel_says_which_incident_is_meant),
         PAGING_TEST(who_types_a_command_is_there),
+        PAGING_TEST(a_mistyped_command_gets_its_nearest_match),
+        cmocka_unit_test(the_table_says_which_commands_only_read),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/chat/chat_alerts.h"
+
+#include <string.h>
+
+#include "base/limits/alerts.h"
+#include "domain/pager/suggested_severity.h"
+#include "domain/wording/team_pages.h"
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/chat/chat_overview.h"
+#include "state/core/db/rows.h"
+#include "state/core/queries/audience.h"
+#include "state/core/refuse.h"
+#include "state/paging/alerts/command_handover.h"
+#include "state/paging/alerts/escalation.h"
+#include "state/paging/ingest/late.h"
+
+enum { SHOWN = 10 };
+
+static void say_who_is_paged(struct wf_typed *t, const Wf__Alert *m)
+{
+    struct wf_state_audience audience;
+    struct wf_audience *to = wf_state_audience_init(&audience, &t->op->s->db, t->op->arena);
+
+    for (size_t i = 0; i < m->n_team_pages; i++)
+        wf_typed_say(t, "%s", wf_describe_team_page(to, m->team_pages[i]));
+    for (size_t i = 0; i < m->n_people; i++) {
+        const Wf__PagedPerson *p = m->people[i];
+        if (p->unreachable || !p->reason || !*p->reason->team)
+            wf_typed_say(t, "%s %s", p->user, p->unreachable ? "CANNOT be reached" : "is paged");
+    }
+}
+
+void wf_verb_page(struct wf_typed *t)
+{
+    Wf__CallPeopleRequest r = WF__CALL_PEOPLE_REQUEST__INIT;
+    const char *targets[WF_TARGETS_MAX + 1];
+    bool named = wf_typed_names_incident(t);
+    const Wf__Incident *inc = named ? wf_typed_incident(t) : wf_typed_incident_here(t);
+    char *list = wf_typed_word(t);
+
+    if (named && !inc)
+        return;
+    if (!*t->rest) {
+        wf_refuse(t->op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
+                  "say whom and why: page ada,db the primary is gone");
+        return;
+    }
+    for (char *one; r.n_targets <= WF_TARGETS_MAX && (one = strsep(&list, ","));)
+        targets[r.n_targets++] = wf_typed_user(t, one);
+    r.targets = targets;
+    r.why = wf_typed_prose(t, t->rest);
+    r.incident_id = inc ? inc->id : "";
+    const Wf__CallPeopleResponse *done = wf_typed_ask(t, WF__COMMAND__REQUEST_CALL_PEOPLE, &r);
+    if (!done)
+        return;
+    wf_typed_say(t, "%s%s%s: %s", done->alert->id, inc ? " calls to " : "", r.incident_id,
+                 done->alert->signal->summary);
+    say_who_is_paged(t, done->alert);
+}
+
+// Returns the id of the only alert that pages the user now, or NULL after refusing.
+static const char *only_alert(struct wf_typed *t)
+{
+    struct wf_op *op = t->op;
+    struct wf_db *db = &op->s->db;
+    const char *found = NULL;
+    int64_t all[2 * SHOWN];
+    size_t n = wf_rows_numbers(
+        db,
+        wf_db_query(db, "SELECT alert FROM " WF_PAGED_TO " ORDER BY alert >> 12, alert", "s",
+                    op->actor->name),
+        all, 2 * SHOWN);
+    bool several = n == 2 * SHOWN;
+
+    for (size_t i = 0; i < n && !several; i++) {
+        const Wf__Alert *m = wf_alert_read(db, op->arena, all[i]);
+        const Wf__PagedPerson *p = m ? wf_alert_person(m, op->actor->name) : NULL;
+        if (!p || !p->rules_done_at)
+            continue;
+        several = found || (wf_said(op) < op->time && wf_timestamp_ms(p->paged_at) > wf_said(op));
+        found = m->id;
+    }
+    if (found && !several)
+        return found;
+    wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED, "%s: say which, like ack ALT-42",
+              several ? "several alerts have come to you" : "no alert pages you now");
+    return NULL;
+}
+
+// Without a severity, the command would declare SEV1 for a critical alert.
+static void suggest_declaration(struct wf_typed *t, const Wf__Alert *request)
+{
+    struct wf_op *op = t->op;
+    const char *id = request->worded_from->id;
+
+    if (wf_has_schema(op, WF_SCHEMA_8))
+        wf_typed_say(
+            t, "To take command: declare %s sev%d", id,
+            (int)wf_suggested_severity(wf_commander_subject(&op->s->db, op->arena, request)));
+    else
+        wf_typed_say(t, "To take command: declare %s", id);
+}
+
+void wf_verb_ack(struct wf_typed *t)
+{
+    Wf__AcknowledgeAlertRequest r = WF__ACKNOWLEDGE_ALERT_REQUEST__INIT;
+    const char *id = wf_typed_word(t);
+    const Wf__AcknowledgeAlertResponse *done;
+
+    // At the merge, other alerts may be paging the user.
+    if (t->op->spooled && t->op->spooled->alert != 0)
+        id = wf_alert_id(t->op->arena, (int64_t)t->op->spooled->alert);
+    r.alert_id = *id ? wf_typed_alert_id(t, id) : only_alert(t);
+    if (!r.alert_id || !(done = wf_typed_ask(t, WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT, &r)))
+        return;
+    wf_typed_say_alert(t, done->alert);
+    if (done->alert->for_commander && *done->alert->requested_by && done->alert->worded_from &&
+        !*done->alert->incident_id)
+        suggest_declaration(t, done->alert);
+}
+
+void wf_verb_commander(struct wf_typed *t)
+{
+    Wf__CallCommanderRequest r = WF__CALL_COMMANDER_REQUEST__INIT;
+    const char *id = wf_typed_word(t);
+    const Wf__CallCommanderResponse *done;
+
+    r.alert_id = wf_typed_alert_id(t, id);
+    if (!*id)
+        wf_refuse(t->op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
+                  "name the alert, as in: commander ALT-42");
+    else if ((done = wf_typed_ask(t, WF__COMMAND__REQUEST_CALL_COMMANDER, &r)))
+        wf_typed_say(t, "%s is paged as incident commander. You will be told the answer.",
+                     wf_display_name(t->op, done->alert->people[done->alert->n_people - 1]->user));
+}
+
+void wf_verb_move(struct wf_typed *t)
+{
+    Wf__MoveAlertRequest r = WF__MOVE_ALERT_REQUEST__INIT;
+    const char *id = wf_typed_word(t);
+    const Wf__MoveAlertResponse *done;
+
+    r.alert_id = wf_typed_alert_id(t, id);
+    r.service = wf_typed_word(t);
+    if (!*r.service)
+        wf_refuse(t->op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
+                  "name the alert and its new service, as in: move ALT-42 postgres");
+    else if ((done = wf_typed_ask(t, WF__COMMAND__REQUEST_MOVE_ALERT, &r)))
+        wf_typed_say_alert(t, done->alert);
+}

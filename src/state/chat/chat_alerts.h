@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+// The chat commands that page people, and act on an alert.
+#ifndef WF_STATE_CHAT_ALERTS_H
+#define WF_STATE_CHAT_ALERTS_H
+
+#include "state/chat/chat_typed.h"
+
+void wf_verb_page(struct wf_typed *t);
+void wf_verb_ack(struct wf_typed *t);
+void wf_verb_commander(struct wf_typed *t);
+void wf_verb_move(struct wf_typed *t);
+
+#endif

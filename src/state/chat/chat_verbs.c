@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/chat/chat_verbs.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "state/chat/chat_alerts.h"
+#include "state/chat/chat_incident.h"
+#include "state/chat/chat_outage.h"
+#include "state/chat/chat_overview.h"
+#include "state/chat/chat_sitrep.h"
+
+#define ALERTS(arguments, effect) .topic = WF_VERB_ALERTS, .usage = (arguments), .summary = (effect)
+#define SHIFTS(arguments, effect) .topic = WF_VERB_SHIFTS, .usage = (arguments), .summary = (effect)
+#define INCIDENTS(arguments, effect)                                                               \
+    .topic = WF_VERB_INCIDENTS, .usage = (arguments), .summary = (effect)
+
+// clang-format off
+static const struct wf_verb verbs[] = {
+    {"status", wf_verb_status, ALERTS("[INC-42]", "show what is open"), .access = WF_VERB_READS,
+     .synonyms = "list alerts incidents"},
+    {"page", wf_verb_page, ALERTS("[INC-42] WHO,WHO WHY",
+     "page people, schedules, services or a team's on-call (all:TEAM pages every member)"), .synonyms = "call"},
+    {"ack", wf_verb_ack, ALERTS("[ALT-42]", "acknowledge an alert"), .synonyms = "acknowledge"},
+    {"move", wf_verb_move, ALERTS("ALT-42 SERVICE", "give the alert to another service, which is paged"),
+     .since = WF_SCHEMA_8},
+    {"commander", wf_verb_commander, ALERTS("ALT-42", "page an incident commander"), .since = WF_SCHEMA_7},
+    {"hold", wf_verb_hold, ALERTS("[ALT-43 ...] behind ALT-42", "name the cause, so that the others stop paging"),
+     .since = WF_SCHEMA_9, .synonyms = "cause"},
+    {"release", wf_verb_release, ALERTS("[team TEAM, or SERVICE ...] behind ALT-42", "page for alerts that wait"),
+     .since = WF_SCHEMA_9},
+
+    {"who", wf_verb_who, SHIFTS("[SCHEDULE or INC-42]", "show who is on call, and who has which role"),
+     .access = WF_VERB_READS, .synonyms = "oncall on-call schedule"},
+
+    {"declare", wf_verb_declare, INCIDENTS("[ALT-42] [sev2] [TITLE]", "declare an incident, and command it"),
+     .since = WF_SCHEMA_4, .synonyms = "incident new create"},
+    {"brief", wf_verb_brief, INCIDENTS("[INC-42]", "show what a newcomer needs"), .since = WF_SCHEMA_4,
+     .access = WF_VERB_READS},
+    {"note", wf_verb_note, INCIDENTS("[INC-42] [TEXT]", "add to the timeline"), .since = WF_SCHEMA_4,
+     .synonyms = "comment"},
+    {"sitrep", wf_verb_sitrep, INCIDENTS("[INC-42] [new, or broken: ... impact: ... doing: ... who: ...]",
+     "show the newest sitrep, or post one"), .access = WF_VERB_READS_IF_BARE},
+    {"update", wf_verb_update, INCIDENTS("[INC-42] [investigating|identified|progress|resolved [next 30m]: TEXT]",
+     "tell customers"), .since = WF_SCHEMA_4},
+    {"task", wf_verb_task, INCIDENTS("[INC-42] [[@NAME] TITLE, or done 3]", "list, add or close tasks"),
+     .since = WF_SCHEMA_4, .access = WF_VERB_READS_IF_BARE, .synonyms = "action todo"},
+    {"severity", wf_verb_severity, INCIDENTS("[INC-42] sev1", "change the severity"), .since = WF_SCHEMA_4},
+    {"confirm", wf_verb_confirm, INCIDENTS("[INC-42] [REASON]", "confirm the incident"), .since = WF_SCHEMA_4},
+    {"major", wf_verb_major, INCIDENTS("[INC-42] [REASON]", "make it a major incident"), .since = WF_SCHEMA_4},
+    {"unconfirm", wf_verb_unconfirm, INCIDENTS("[INC-42] [REASON]", "go back to investigating"),
+     .since = WF_SCHEMA_4},
+    {"offer", wf_verb_offer, INCIDENTS("[INC-42] [ROLE @NAME]", "offer ic, ops, ops/GROUP, comms, scribe or liaison"),
+     .since = WF_SCHEMA_4, .synonyms = "role"},
+    {"accept", wf_verb_accept, INCIDENTS("[INC-42] [ROLE]", "accept an offered role"), .since = WF_SCHEMA_4},
+    {"decline", wf_verb_decline, INCIDENTS("[INC-42] [ROLE]", "decline an offered role"), .since = WF_SCHEMA_4},
+    {"take", wf_verb_take, INCIDENTS("[INC-42] ROLE [REASON]", "take a vacant role, or take over"),
+     .since = WF_SCHEMA_4, .synonyms = "claim"},
+    {"ic", wf_verb_ic, .since = WF_SCHEMA_4},
+    {"loop", wf_verb_loop, INCIDENTS("[INC-42]", "show what the commander is asked"), .access = WF_VERB_READS},
+    {"answer", wf_verb_answer, INCIDENTS("[INC-42] TEXT", "answer that question")},
+    {"later", wf_verb_later, INCIDENTS("[INC-42]", "postpone that question")},
+    {"resolve", wf_verb_resolve, INCIDENTS("[INC-42 or ALT-42] [REASON]", "resolve the incident, or an alert"),
+     .since = WF_SCHEMA_4, .synonyms = "close"},
+    {"reopen", wf_verb_reopen, INCIDENTS("[INC-42] [REASON]", "reopen a resolved incident"), .since = WF_SCHEMA_4},
+};
+// clang-format on
+
+const struct wf_verb *wf_verb_at(size_t i)
+{
+    return i < sizeof verbs / sizeof *verbs ? &verbs[i] : NULL;
+}
+
+static const char *next_word(const char *text)
+{
+    text += strspn(text, WF_BLANKS);
+    text += strcspn(text, WF_BLANKS);
+    return text + strspn(text, WF_BLANKS);
+}
+
+const struct wf_verb *wf_verb_find(const char *text, int schema)
+{
+    const char *name = text + strspn(text, WF_BLANKS);
+    size_t len = strcspn(name, WF_BLANKS);
+    const struct wf_verb *v;
+
+    for (size_t i = 0; (v = wf_verb_at(i)); i++)
+        if (v->since <= schema && strlen(v->name) == len && strncasecmp(name, v->name, len) == 0)
+            return v;
+    return NULL;
+}
+
+bool wf_verb_only_reads(const char *text, int schema)
+{
+    const struct wf_verb *v = wf_verb_find(text, schema);
+    const char *rest = next_word(text);
+
+    if (strncasecmp(rest, "INC-", strlen("INC-")) == 0)
+        rest = next_word(rest);
+    return !v || v->access == WF_VERB_READS || (v->access == WF_VERB_READS_IF_BARE && !*rest);
+}
