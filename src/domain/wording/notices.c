@@ -170,7 +170,7 @@ static const struct form notices[] = {
            .text = "This tests the provider {id:provider}. There is nothing to do.",
            .subject = "Provider test from Watchfire", LINK("Open providers", "/providers"),
            .why = "You get it because you are on call."),
-    // state/wording/handoff_wording.c completes these three from the schedule.
+    // state/wording/handoff_wording.c completes these four from the schedule.
     NOTICE(SHIFT_CHANGE, "On-call", SCHEDULE,
            .text = "On call in {id:schedule} now: <{to_users:user}><{!to_users}nobody><. No "
                    "longer: {from_users:user}>"),
@@ -181,6 +181,8 @@ static const struct form notices[] = {
            .lead = "If you cannot take it, request cover or swap it.", SCHEDULE,
            .why = "You chose this reminder in your profile.",
            .facts = {{"From", "{starts_at:moment}"}}),
+    NOTICE(SHIFT_ENDING, "Handoff", SCHEDULE,
+           .text = "Your shift in {id:schedule} ends {ends_at:moment}<. Next: {to_users:user}>"),
     NOTICE(HANDOFF_NOTE, "Handoff", BY("left you a note in {id:schedule}", ": {text}"),
            .subject = "Handoff note from " WHO, SCHEDULE),
     NOTICE(

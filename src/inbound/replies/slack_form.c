@@ -135,9 +135,9 @@ json_t *wf_slack_form(struct wf_arena *a, const Wf__ChatForm *form)
     if (!layout)
         return NULL;
     json_t *blocks = json_array();
-    if (*form->incident_id)
-        json_array_append_new(blocks, section(a, wf_arena_printf(a, "%s: %s", form->incident_id,
-                                                                 form->incident_title)));
+    if (*form->subject)
+        json_array_append_new(
+            blocks, section(a, wf_arena_printf(a, "%s: %s", form->subject, form->subject_title)));
     for (const struct field *f = layout->fields; f < layout->fields + FIELDS && f->name; f++) {
         json_t *element = f->input <= TEXT ? text_box(a, form, f) : menu(a, form, f);
         if (element)
@@ -147,7 +147,7 @@ json_t *wf_slack_form(struct wf_arena *a, const Wf__ChatForm *form)
                                                     "hint", f->hint ? plain(f->hint) : NULL));
     }
     return json_pack("{ss ss ss so so so so}", "type", "modal", "callback_id", layout->name,
-                     "private_metadata", form->incident_id, "title", plain(layout->title), "submit",
+                     "private_metadata", form->subject, "title", plain(layout->title), "submit",
                      plain(layout->submit), "close", plain("Cancel"), "blocks", blocks);
 }
 

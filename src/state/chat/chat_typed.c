@@ -82,8 +82,8 @@ Wf__ChatForm *wf_typed_form(struct wf_typed *t, const char *name, const Wf__Inci
     }
     Wf__ChatForm *form = t->reply->form = WF_NEW(t->op->arena, Wf__ChatForm, wf__chat_form__init);
     form->name = name;
-    form->incident_id = inc ? inc->id : "";
-    form->incident_title = inc ? inc->title : "";
+    form->subject = inc ? inc->id : "";
+    form->subject_title = inc ? inc->title : "";
     wf_typed_say(t, "Instead, %s", usage);
     return form;
 }

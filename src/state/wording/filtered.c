@@ -26,7 +26,8 @@ static const struct {
     {"ChatCard", "path"},
     {"ChatButton", "command"},
     {"ChatChoice", "value"},
-    {"ChatForm", "name incident_id values"},
+    {"ChatForm", "name subject values"},
+    {"ChatItem", "channel"},
 };
 
 struct pass {

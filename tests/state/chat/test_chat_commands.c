@@ -205,7 +205,7 @@ static void a_mistyped_command_gets_its_nearest_match(void **state)
     assert_non_null(strstr(reply("sam", "Acknowledge 4"), "Did you mean ack?"));
     assert_non_null(strstr(reply("sam", "sev 1"), "Did you mean severity?"));
     assert_non_null(strstr(reply("sam", "help"), "\nFor shifts: who"));
-    assert_non_null(strstr(reply("sam", "help incidents"), "\nreopen [INC-42]"));
+    assert_non_null(strstr(reply("sam", "help incidents"), "\nbrief [INC-42]"));
     assert_string_equal(reply("sam", "help ack"), "ack [ALT-42]: acknowledge an alert");
 }
 
