@@ -37,6 +37,11 @@
 #define WF_PROTO_DEPTH_MAX 16
 // One packed command: the largest request (a sitrep of four sections) and some room.
 #define WF_COMMAND_MAX (64 * 1024)
+// The largest command in the log. Only an update of a post-mortem may exceed WF_COMMAND_MAX, and only
+// from schema 9, because older versions cannot read it. If it exceeds WF_ENTRY_MAX, it has its own entry.
+#define WF_LONG_COMMAND_MAX (384 * 1024)
+// One packed event. The largest publishes both versions of a post-mortem.
+#define WF_EVENT_MAX (1024 * 1024)
 // One raft entry. Large enough to write 512 waiting notes at once; small enough to delay a
 // heartbeat by only a few milliseconds on a slow link.
 #define WF_ENTRY_MAX          (256 * 1024)

@@ -105,8 +105,8 @@
       "that check-in question is not open", \
       "look again: `watchfire ic loop`") \
     X(NO_POSTMORTEM, "NOT_FOUND", \
-      "the incident was never resolved, so it has no post-mortem", \
-      "resolve it first") \
+      "the incident was never resolved, so it has no post-mortem; or the requested version is not published", \
+      "resolve the incident, or publish the version") \
     X(PARTS_MISSING, "FAILED_PRECONDITION", \
       "a version of a post-mortem is published with all of its parts", \
       "write them: `watchfire help postmortem`") \

@@ -70,6 +70,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"AddLinkRequest", "url", .address = WF_ADDRESS_PLAIN, .traits = WF_REQUIRED},
     {"AddMemberRequest", "address", .address = WF_ADDRESS_HOST, .traits = WF_REQUIRED, .example = "host:port"},
     {"AddMemberRequest", "region", .traits = WF_REQUIRED},
+    {"AddNoteRequest", "happened_at", .paging = WF_PAGING_NONE},
     {"AddNoteRequest", "text", .traits = WF_REQUIRED},
     {"AddNoteRequest", "without_quorum", .not_drawn = IN_INCIDENT_STORIES},
     {"AddNoteRequest", "written_at", .paging = WF_PAGING_NONE},

@@ -61,6 +61,7 @@
 #include "state/practice/drill.h"
 #include "state/practice/loop.h"
 #include "state/practice/postmortem.h"
+#include "state/practice/postmortem_history.h"
 #include "state/probes/probe.h"
 #include "state/probes/probe_failures.h"
 #include "state/probes/silenced.h"

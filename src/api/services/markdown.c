@@ -10,7 +10,7 @@
 #include "api/services/rules.h"
 #include "documents/markdown/wait.h"
 
-enum { TEXTS_MAX = 200, TOTAL_MAX = 2 * WF_MARKDOWN_MAX, HEADING_MAX = 6, HEADING_DEFAULT = 3 };
+enum { TEXTS_MAX = 200, TOTAL_MAX = WF_MARKDOWN_MAX, HEADING_MAX = 6, HEADING_DEFAULT = 3 };
 
 static int render(struct wf_pool_job *job, struct wf_state_reader *reader, struct wf_arena *arena)
 {
@@ -50,7 +50,7 @@ void wf_render_markdown(struct wf_api *api, struct wf_call *call, const struct w
         total += strlen(request->texts[i]);
     if (request->n_texts > TEXTS_MAX || total > TOTAL_MAX) {
         wf_call_refuse(call, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
-                       "texts has more than 200 entries or 128 KiB: split it over several calls");
+                       "texts has more than 200 entries or 320 KiB: split it over several calls");
         return;
     }
     if (request->top_heading > HEADING_MAX) {

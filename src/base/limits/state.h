@@ -36,8 +36,12 @@
 #define WF_LOOP_S_MIN         60   // between two questions: with less, the commander only answers
 #define WF_LOOP_S_MAX         7200 // with more, a round of six outlasts a turn of command
 #define WF_LOOP_S_DEFAULT     300
+// Bytes of one part of a post-mortem: 10,000 words of Tamil or Malayalam, or 50,000 of English.
+#define WF_POSTMORTEM_PART_MAX (320 * 1024)
+// Bytes of all its parts, which one event publishes (WF_EVENT_MAX).
+#define WF_POSTMORTEM_TEXT_MAX (960 * 1024)
 // Events in a post-mortem's timeline, and its actions. Nobody reads more, and they fit in one answer.
-#define WF_PICKED_MAX  100
+#define WF_PICKED_MAX  500
 #define WF_ACTIONS_MAX 100
 #define WF_CUES_MAX    100  // of a drill's scenario, which is one command
 #define WF_SPEED_MAX   3600 // of a drill: an hour in a second

@@ -16,8 +16,8 @@
 
 #include "base/buf.h"
 
-// Longer texts are not formatted.
-#define WF_MARKDOWN_MAX (64 * 1024)
+// Longer texts are not formatted. The longest text is a part of a post-mortem.
+#define WF_MARKDOWN_MAX (320 * 1024)
 // The most bytes that either function appends for a text of this length.
 #define WF_MARKDOWN_OUTPUT_MAX(length) (1024 + 24 * (size_t)(length))
 

@@ -8,6 +8,15 @@
 #define HAPPENED "What happened"
 #define CHANGING "What we are changing"
 
+const struct wf_postmortem_part wf_postmortem_parts[WF_POSTMORTEM_PARTS] = {
+    {"what_happened", HAPPENED},
+    {"remedy", CHANGING},
+    {"public_title", "Public title"},
+    {"apology", "Apology"},
+    {"public_what_happened", HAPPENED ", for customers"},
+    {"public_remedy", CHANGING ", for customers"},
+};
+
 static void add(struct wf_postmortem_text *t, const char *heading, const char *markdown)
 {
     t->sections[t->n_sections++] = (struct wf_postmortem_section){heading, markdown};

@@ -8,6 +8,14 @@
 #include "watchfire/internal/v1/bulletin.pb-c.h"
 #include "watchfire/v1/postmortem.pb-c.h"
 
+// The texts that people write, in the order of reading.
+struct wf_postmortem_part {
+    const char *field; // of Postmortem
+    const char *label;
+};
+enum { WF_POSTMORTEM_PARTS = 6 };
+extern const struct wf_postmortem_part wf_postmortem_parts[WF_POSTMORTEM_PARTS];
+
 struct wf_postmortem_text {
     const char *title;
     struct wf_postmortem_section {

@@ -300,6 +300,13 @@ static const struct form notices[] = {
            .subject = "Please write the post-mortem of {id}", .heading = "{text}",
            .lead = WHO " assigned you the post-mortem of {id}.",
            POSTMORTEM("Write the post-mortem"), .sender = WHO),
+    NOTICE(POSTMORTEM_REPLACED, "Post-mortem",
+           .text = WHO " replaced your text in “{detail}” of the post-mortem of {id}. Its history "
+                       "still has your text.",
+           .subject = "Your text in the post-mortem of {id} was replaced", .heading = "{text}",
+           .lead = WHO " replaced your text in “{detail}”, perhaps without having seen it. You can "
+                       "read and restore your text under History.",
+           POSTMORTEM("Open the post-mortem"), .sender = WHO, .facts = {{INCIDENT}}),
     NOTICE(POSTMORTEM_DUE, "Reminder",
            .text = "The post-mortem of {id} is assigned to you, and not published: {text}",
            .subject = "The post-mortem of {id} is due", .heading = "{text}",

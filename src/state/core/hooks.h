@@ -174,6 +174,7 @@ struct wf_hooks {
 
     // state/practice/postmortem.h, for incident
     void (*postmortem_begin)(struct wf_op *op, const Wf__Incident *inc);
+    void (*postmortem_add_note)(struct wf_op *op, const Wf__Incident *inc, uint64_t seq);
 
     // state/practice/rotation.h, for roles, summons
     wf_unix_ms (*rotation_go_on)(struct wf_op *op, Wf__Incident *inc);

@@ -85,6 +85,8 @@
     WRITE(Postmortem, UpdateAction, RESPONDER, UPDATE_ACTION, update_action, wf_action_update) \
     READ(Postmortem, GetPostmortem, VIEWER, NULL, wf_query_postmortem) \
     READ(Postmortem, ListPostmortems, VIEWER, NULL, wf_query_postmortems) \
+    READ(Postmortem, ListPostmortemHistory, VIEWER, NULL, wf_query_postmortem_history) \
+    READ(Postmortem, GetPostmortemHistoryEntry, VIEWER, NULL, wf_query_postmortem_history_entry) \
     READ(Postmortem, ListActions, VIEWER, NULL, wf_query_actions) \
     LOOK(Postmortem, ExportPostmortem, VIEWER, wf_export_postmortem, NO_QUERY) \
     WRITE(Drill, StartDrill, RESPONDER, START_DRILL, start_drill, wf_drill_start) \

@@ -223,11 +223,13 @@ static int by_seq(const void *a, const void *b)
 // Checks the picked events, and puts them in order.
 static void check_timeline(struct wf_op *op, Wf__Postmortem *p)
 {
+    enum { PICKED_MAX_BEFORE_SCHEMA_9 = 100 };
     size_t n = p->n_timeline_seqs, kept = 0;
+    size_t max = wf_has_schema(op, WF_SCHEMA_9) ? WF_PICKED_MAX : PICKED_MAX_BEFORE_SCHEMA_9;
 
-    if (n > WF_PICKED_MAX) {
-        wf_refuse_field(op, WF_WHY_TOO_MANY, "timeline_seqs", WF_PICKED_MAX,
-                        "timeline_seqs has %zu events, at most %d", n, WF_PICKED_MAX);
+    if (n > max) {
+        wf_refuse_field(op, WF_WHY_TOO_MANY, "timeline_seqs", (int64_t)max,
+                        "timeline_seqs has %zu events, at most %zu", n, max);
         return;
     }
     uint64_t *seqs = wf_arena_calloc(op->arena, n + 1, sizeof *seqs);

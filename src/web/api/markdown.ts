@@ -10,7 +10,7 @@ const policy = (window as { trustedTypes?: Policies }).trustedTypes?.createPolic
 });
 
 const BATCH_TEXTS = 200;
-const BATCH_CHARACTERS = 40_000; // the server takes 128 KiB
+const BATCH_CHARACTERS = 100_000; // the server takes 320 KiB
 const CACHE_SIZE = 2_000;
 
 type Batch = { heading: number; texts: string[]; characters: number; html: Promise<string[]> };
