@@ -111,9 +111,10 @@ const char *wf_impact_words(enum wf_impact impact)
 
 const char *wf_bulletin_word(Wf__BulletinKind kind)
 {
-    static const char *const words[] = {"Update",    "Investigating", "Identified",  "Update",
-                                        "Resolved",  "Scheduled",     "In progress", "Completed",
-                                        "Cancelled", "Post-mortem",   "Moved"};
+    static const char *const words[] = {"Update",     "Investigating", "Identified",  "Update",
+                                        "Resolved",   "Scheduled",     "In progress", "Completed",
+                                        "Cancelled",  "Post-mortem",   "Moved",       "Extended",
+                                        "Rescheduled"};
 
     return words[(size_t)kind < sizeof words / sizeof *words ? kind : 0];
 }

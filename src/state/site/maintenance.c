@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/site/maintenance.h"
 
-#include <string.h>
 #include <sys/param.h>
 
 #include "domain/pager/time/monthly.h"
@@ -12,12 +11,11 @@
 #include "state/core/resources/things.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/rules/clocks.h"
-#include "state/site/auto_post.h"
+#include "state/site/announcement.h"
 #include "state/site/site.h"
 #include "state/site/stories.h"
 
 static const int64_t DAY = 24 * 3600000;
-enum { NOTICE_DAYS = 7 };
 
 // Finds the current or next window. False if the last one is over.
 static bool find_window(struct wf_db *db, struct wf_arena *a, const Wf__Maintenance *m,
@@ -104,106 +102,30 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
                         "maintenance must end after its beginning, and within a year from now");
 }
 
-static const char *owner_of(struct wf_op *op, const Wf__Maintenance *m)
-{
-    return wf_arena_printf(op->arena, "maintenance/%s", m->name);
-}
-
-// Returns the next bulletin of the open story, or the first of a new one. *was: how it stands.
-static Wf__Bulletin *next(struct wf_op *op, const Wf__Maintenance *m, Wf__StoryLevel *was)
-{
-    const Wf__Bulletin *last = wf_story_newest(&op->s->db, op->arena, owner_of(op, m));
-
-    *was = last ? last->level : WF__STORY_LEVEL__UNSPECIFIED;
-    return wf_bulletin_after(op->arena, *was != 0 ? last : NULL);
-}
-
-// Gives the last bulletin the times at which the work really took place. If the change that ends it has a new
-// text, that is the closing text.
-static void record_real_end(struct wf_op *op, const Wf__Maintenance *m, Wf__Bulletin *b,
-                            const char *announced)
-{
-    wf_unix_ms end = m->ends_at ? wf_timestamp_ms(m->ends_at) : b->ends_ms;
-
-    if (!*m->monthly)
-        b->starts_ms = wf_timestamp_ms(m->starts_at);
-    else if (end <= b->starts_ms || end > b->ends_ms) // it limits the series, not this window
-        end = b->ends_ms;
-    b->ends_ms = MAX(b->starts_ms, MIN(end, op->time));
-    b->outage_end_ms = b->ends_ms;
-    if (strcmp(m->body, announced) != 0)
-        b->body = m->body;
-}
-
-static void end(struct wf_op *op, const Wf__Maintenance *m, bool cancelled)
-{
-    Wf__StoryLevel was;
-    Wf__Bulletin *b = next(op, m, &was);
-
-    if (was == 0)
-        return;
-    cancelled = cancelled && was == WF__STORY_LEVEL__PLANNED;
-    b->kind = cancelled ? WF__BULLETIN_KIND__CANCELLED : WF__BULLETIN_KIND__COMPLETED;
-    b->level = WF__STORY_LEVEL__UNSPECIFIED;
-    const char *announced = b->body;
-    b->body = cancelled ? "This maintenance will not take place." : "The maintenance is over.";
-    if (!cancelled && wf_has_schema(op, WF_SCHEMA_8))
-        record_real_end(op, m, b, announced);
-    wf_story_add(op, owner_of(op, m), b);
-    wf_auto_post_maintenance_changed(op);
-}
-
-// True if the time has come for the window that was announced last.
-static bool has_begun(struct wf_op *op, const Wf__Maintenance *m)
-{
-    const Wf__Bulletin *last = wf_story_newest(&op->s->db, op->arena, owner_of(op, m));
-
-    return last && last->starts_ms <= op->time;
-}
-
 // Tells customers how it stands now, and sets when that changes.
 static void announce(struct wf_op *op, const Wf__Maintenance *m)
 {
-    Wf__StoryLevel was;
-    wf_unix_ms starts, ends;
+    struct wf_work_window window = {.repeats = *m->monthly != '\0'};
 
-    if (!find_window(&op->s->db, op->arena, m, op->time, &starts, &ends)) {
-        end(op, m, *m->monthly != '\0' && !has_begun(op, m));
-        wf_due_set(op, WF_DUE_WORKS, m->name, op->time + DAY);
-        return;
-    }
-    if (*m->monthly && starts - NOTICE_DAYS * DAY > op->time) {
-        end(op, m, !has_begun(op, m));
-        wf_due_set(op, WF_DUE_WORKS, m->name, starts - NOTICE_DAYS * DAY);
-        return;
-    }
-    Wf__Bulletin *b = next(op, m, &was);
-    b->starts_ms = starts;
-    b->ends_ms = ends;
-    bool begun = b->starts_ms <= op->time;
-    b->level = begun ? WF__STORY_LEVEL__MAINTENANCE : WF__STORY_LEVEL__PLANNED;
-    b->kind = b->level == was ? WF__BULLETIN_KIND__UPDATE
-              : begun         ? WF__BULLETIN_KIND__BEGUN
-                              : WF__BULLETIN_KIND__SCHEDULED;
-    b->title = m->display_name;
-    b->body = m->body;
-    b->groups = m->groups;
-    b->n_groups = m->n_groups;
-    wf_story_add(op, owner_of(op, m), b);
-    wf_auto_post_maintenance_changed(op);
-    wf_due_set(op, WF_DUE_WORKS, m->name, begun ? b->ends_ms : b->starts_ms);
+    if (!find_window(&op->s->db, op->arena, m, op->time, &window.starts, &window.ends) &&
+        window.repeats)
+        window.starts = window.ends = 0;
+    wf_unix_ms next = wf_announcement_follow(op, m, window);
+    wf_due_set(op, WF_DUE_WORKS, m->name, next != 0 ? next : op->time + DAY);
 }
 
 static void changed(struct wf_op *op, const void *before, const void *after)
 {
     const Wf__Maintenance *old = before;
 
+    if (!before)
+        wf_announcement_begin(op, ((const Wf__Maintenance *)after)->name);
     if (after) {
         wf_clock_keep(op, ((const Wf__Maintenance *)after)->time_zone);
         announce(op, after);
         return;
     }
-    end(op, old, true);
+    wf_announcement_end(op, old);
     wf_due_set(op, WF_DUE_WORKS, old->name, 0);
 }
 
@@ -235,13 +157,11 @@ void wf_maintenance_fall_due(struct wf_op *op, const char *name)
 {
     Wf__Maintenance *m = (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_maintenance, name);
     const Wf__Actor *caller = op->actor;
-    Wf__StoryLevel was;
     wf_unix_ms starts, ends;
 
     if (!m)
         return;
-    next(op, m, &was);
-    if (was != 0 ||
+    if (wf_announcement_is_open(op, name) ||
         (*m->monthly && find_window(&op->s->db, op->arena, m, op->time, &starts, &ends))) {
         announce(op, m);
         return;

@@ -22,7 +22,7 @@ static Wf__Bulletin *bulletin_after(struct wf_op *op, uint64_t story, uint64_t n
                     "ii", (int64_t)story, (int64_t)number));
 }
 
-static Wf__Bulletin *bulletin_before(struct wf_op *op, uint64_t story, uint64_t number)
+Wf__Bulletin *wf_bulletin_before(struct wf_op *op, uint64_t story, uint64_t number)
 {
     return wf_rows_doc(
         &op->s->db, op->arena, &wf__bulletin__descriptor,
@@ -134,8 +134,7 @@ static void replace_title(struct wf_op *op, const Wf__Bulletin *old, uint64_t fr
     }
 }
 
-// Recomputes what follows from the story's bulletins, and has the page rebuilt.
-static void refresh(struct wf_op *op, uint64_t story)
+void wf_story_refresh(struct wf_op *op, uint64_t story)
 {
     struct wf_db *db = &op->s->db;
     const Wf__Bulletin *last = NULL;
@@ -176,7 +175,7 @@ void wf_story_edit_post(struct wf_op *op, const Wf__Incident *inc, const Wf__Sta
     const struct wf_story merged = wf_returned_before_change(op, story_of_survivor(op, inc, b));
     wf_story_revised(op, (int64_t)b->story);
     bool generated = strcmp(b->title, wf_story_title(&op->s->db, op->arena, b)) == 0 &&
-                     !bulletin_before(op, b->story, b->number);
+                     !wf_bulletin_before(op, b->story, b->number);
     if (edit->body[0] != '\0' && !b->components_only)
         b->body = edit->body;
     if (edit->n_component_groups > 0 || (edit->states && edit->states->n_operational > 0)) {
@@ -196,7 +195,7 @@ void wf_story_edit_post(struct wf_op *op, const Wf__Incident *inc, const Wf__Sta
     const Wf__Bulletin *first = bulletin_after(op, b->story, 0);
     if (first && strcmp(title, b->title) != 0)
         replace_title(op, b, first->number, title);
-    refresh(op, b->story);
+    wf_story_refresh(op, b->story);
     wf_returned_after_change(op, &shown);
     wf_returned_after_change(op, &merged);
 }
@@ -220,7 +219,7 @@ void wf_story_withdraw_post(struct wf_op *op, const Wf__Incident *inc, const Wf_
 
     if (!b)
         return;
-    const Wf__Bulletin *before = bulletin_before(op, b->story, b->number);
+    const Wf__Bulletin *before = wf_bulletin_before(op, b->story, b->number);
     Wf__Bulletin *after = bulletin_after(op, b->story, b->number);
     const struct wf_story shown = wf_returned_before_change(op, b->story);
     const struct wf_story merged = wf_returned_before_change(op, story_of_survivor(op, inc, b));
@@ -234,7 +233,7 @@ void wf_story_withdraw_post(struct wf_op *op, const Wf__Incident *inc, const Wf_
                       before ? before->title : wf_story_title(db, op->arena, after ? after : b));
     if (before && !after)
         return_to_automatic(op, before);
-    refresh(op, b->story);
+    wf_story_refresh(op, b->story);
     wf_returned_after_change(op, &shown);
     wf_returned_after_change(op, &merged);
     wf_story_follow_merges(op, b->story);

@@ -11,6 +11,10 @@ Wf__Bulletin *wf_bulletin_of_post(struct wf_op *op, const Wf__Incident *inc,
                                   const Wf__StatusPost *post);
 // Replaces a stored bulletin.
 void wf_bulletin_store(struct wf_op *op, const Wf__Bulletin *b);
+// Returns the story's bulletin before the one with that number, or NULL.
+Wf__Bulletin *wf_bulletin_before(struct wf_op *op, uint64_t story, uint64_t number);
+// Recomputes what follows from the story's bulletins, and has the page rebuilt.
+void wf_story_refresh(struct wf_op *op, uint64_t story);
 
 // Both do nothing for a post that was never public, such as a drill's. In edit, empty fields stay.
 void wf_story_edit_post(struct wf_op *op, const Wf__Incident *inc, const Wf__StatusPost *post,

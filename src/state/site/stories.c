@@ -69,7 +69,7 @@ Wf__Bulletin *wf_bulletin_after(struct wf_arena *a, const Wf__Bulletin *before)
     return b;
 }
 
-static bool is_same(const Wf__Bulletin *a, const Wf__Bulletin *b)
+bool wf_bulletin_is_same(const Wf__Bulletin *a, const Wf__Bulletin *b)
 {
     bool same = a->level == b->level && a->starts_ms == b->starts_ms && a->ends_ms == b->ends_ms &&
                 a->n_groups == b->n_groups && strcmp(a->title, b->title) == 0 &&
@@ -104,7 +104,7 @@ void wf_story_add(struct wf_op *op, const char *owner, Wf__Bulletin *b)
     if (b->view && before) // updates stay in the order of their times
         b->at_ms = MAX(b->at_ms, before->at_ms);
     b->no_quorum = op->no_quorum;
-    b->same = b->same || (before && is_same(before, b));
+    b->same = b->same || (before && wf_bulletin_is_same(before, b));
     struct wf_bytes doc = wf_row_pack(op->arena, &b->base);
     wf_db_run(db, "INSERT INTO bulletins VALUES(?, ?, ?)", "iib", (int64_t)b->number,
               (int64_t)b->story, doc.data, doc.len);

@@ -36,6 +36,8 @@ uint64_t wf_story_last_number(struct wf_db *db);
 
 // Returns an empty bulletin; or one that goes on from before, with its story, level, title and groups.
 Wf__Bulletin *wf_bulletin_after(struct wf_arena *a, const Wf__Bulletin *before);
+// True if b tells customers nothing that a, the bulletin before it, has not told them.
+bool wf_bulletin_is_same(const Wf__Bulletin *a, const Wf__Bulletin *b);
 // Adds it to its story, or to a new one if it has none, and has subscribers told.
 void wf_story_add(struct wf_op *op, const char *owner, Wf__Bulletin *b);
 // Likewise, as the last bulletin of a story that continues in the story of other.

@@ -126,6 +126,8 @@
     X(COMPONENT, 2040, "", "<number>", ALL, "when the component at that position was added to the status page") \
     X(CHAT_LOST, 2041, "<room>", "|abandoned|told", ALL, "after it refused a post: the newest incident that avoids " \
       "it; 1 if its incident has left it; the last incident for which that was announced") \
+    X(ADDED_COMPONENT, 2042, "<incident>", "<hex>", ALL, "1 if the component with that hash was added to the incident " \
+      "after its last status post") \
     X(IMPORTED, 2300, "<source>", "<resource>", NONE, "the fingerprint of what an import has stored") \
     X(RESENT, 2301, "<number>", "|bulletin", ALL, "that event's enum wf_resent; the bulletin which that bulletin " \
       "repeats under the same key") \
