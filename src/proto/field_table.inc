@@ -318,6 +318,7 @@ const struct wf_field_row wf_field_rows[] = {
 
     {"Hold", "alert_id", .text = WF_TEXT_NAME},
     {"Hold", "cause", .text = WF_TEXT_NAME},
+    {"Hold", "maintenance", .text = WF_TEXT_NAME},
     {"Hold", "name", .text = WF_TEXT_NAME},
     {"Hold", "route", .text = WF_TEXT_NAME},
     {"HoldAlertsRequest", "behind", .traits = WF_REQUIRED, .example = "ALT-9"},
@@ -440,13 +441,21 @@ const struct wf_field_row wf_field_rows[] = {
     {"MailboxCondition", "failure", .text = WF_TEXT_NAME},
     {"MailboxCondition", "node", .text = WF_TEXT_NAME},
 
+    {"Maintenance", "began_at", .traits = WF_SET_BY_CLUSTER},
     {"Maintenance", "body", .text = WF_TEXT_PROSE},
     {"Maintenance", "display_name", .text = WF_TEXT_PROSE},
+    {"Maintenance", "exceptions", .traits = WF_SET_BY_CLUSTER},
+    {"Maintenance", "from_service", .traits = WF_SET_BY_CLUSTER},
     {"Maintenance", "groups", .text = WF_TEXT_NAME},
     {"Maintenance", "manager", .text = WF_TEXT_NAME},
     {"Maintenance", "monthly", .text = WF_TEXT_NAME},
     {"Maintenance", "name", .text = WF_TEXT_NAME, .example = "db-upgrade"},
+    {"Maintenance", "services", .text = WF_TEXT_NAME},
+    {"Maintenance", "status", .text = WF_TEXT_UNSTORED, .traits = WF_SET_BY_CLUSTER},
     {"Maintenance", "time_zone", .text = WF_TEXT_NAME},
+
+    {"MaintenanceException", "closing_text", .text = WF_TEXT_PROSE},
+    {"MaintenanceException", "resumed_services", .text = WF_TEXT_NAME},
 
     {"MarkSupportTicketsRequest", "mark", .traits = WF_REQUIRED},
 

@@ -40,7 +40,7 @@
     X(PrimaryPager, PrimaryPagers, primary_pager, PRIMARY_PAGER, ADMIN, ALL, "primary pager", "/backup-pager", WF_THINGS_MAX, "", SECRETS(primary_secrets), GRANT("primary-pager", "sends nothing"), PROSE, __VA_ARGS__) \
     X(Customer, Customers, customer, CUSTOMER, RESPONDER, ALL, "key customer", "/customers", WF_THINGS_MAX, "", NO_SECRETS, NO_GRANT, PROSE, __VA_ARGS__) \
     X(Hotline, Hotlines, hotline, HOTLINE, RESPONDER, ALL, "hotline", "/hotlines", WF_THINGS_MAX, "service", NO_SECRETS, NO_GRANT, PROSE, __VA_ARGS__) \
-    X(Maintenance, Maintenances, maintenance, MAINTENANCE, COMMANDER, ALL, "maintenance", "/maintenance", WF_THINGS_MAX, "", NO_SECRETS, NO_GRANT, PROSE, __VA_ARGS__) \
+    X(Maintenance, Maintenances, maintenance, MAINTENANCE, RESPONDER, ALL, "maintenance", "/maintenance", WF_THINGS_MAX, "", NO_SECRETS, GRANT("maintenance", "GOES ON"), PROSE, __VA_ARGS__) \
     X(Provider, Providers, provider, PROVIDER, ADMIN, WRITES, "provider", "/providers", WF_THINGS_MAX, "", SECRETS(providers), GRANT("provider", "sends, takes no answers"), PROSE, __VA_ARGS__) \
     X(Probe, Probes, probe, PROBE, RESPONDER, WRITES, "probe", "/probes", WF_PROBES_MAX, "service", SECRETS(probe_credentials), GRANT("probe", "GOES ON"), PROSE, __VA_ARGS__) \
     X(Schedule, Schedules, schedule, SCHEDULE, RESPONDER, NONE, "schedule", "/oncall", WF_SCHEDULES_MAX, "", NO_SECRETS, NO_GRANT, KEEPS_NAME, __VA_ARGS__)

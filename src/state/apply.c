@@ -117,6 +117,7 @@
 #include "state/reports/retention.h"
 #include "state/site/components.h"
 #include "state/site/site.h"
+#include "state/site/maintenance.h"
 #include "state/site/status.h"
 #include "state/site/subscribers.h"
 
@@ -185,7 +186,8 @@ static bool may_ask(struct wf_op *op, const struct rule *rule)
                          op->actor->name);
     if (!wf_need_certificate(op))
         return false;
-    return wf_check_call(op->who, rule->method, rule->role, &why) == WF_OK ||
+    return wf_check_call(op->who, rule->method, wf_maintenance_role(op, rule->role), &why) ==
+               WF_OK ||
            wf_refuse_err(op, &why);
 }
 

@@ -419,6 +419,7 @@ static const struct form notices[] = {
            .subject = WHO " has {detail} a self-monitoring alert",
            LINK("Open the alert", "/alerts/{id}"),
            .why = "You are paged about problems of Watchfire itself."),
+    NOTICE(MAINTENANCE_ENDING, "Reminder", .text = "The maintenance {text} ends {ends_at:moment}."),
     NOTICE(MONITORING_SILENCED, "Warning",
            .text = WHO " has silenced self-monitoring alerts< until {ends_at:moment}>, with "
                        "<the silence {id:silence}><{!id}a maintenance window>.",

@@ -111,6 +111,9 @@ enum wf_due {
     WF_DUE_TICKETS = 1522,   // an incident's support tickets are counted
 
     WF_DUE_OPEN_ENTRY = 1523, // a resolved incident is still open on the status page
+
+    WF_DUE_MAINTENANCE = 1350,        // a maintenance begins or stops suppressing alerts
+    WF_DUE_MAINTENANCE_ENDING = 1351, // its owner may need to extend it
 };
 
 // A thing of that kind falls due then, and at no other time; 0: never.

@@ -118,7 +118,7 @@ struct wf_state {
     // False saves the queries of rules that nobody uses. Nodes may differ in these, so nothing else
     // may follow from them.
     struct {
-        bool silences, routes, leaders, causes, drills, site, unended, skips;
+        bool silences, routes, leaders, causes, drills, site, unended, skips, maintenance;
     } may_have;
     // Of the spool's item that was merged last: see wf_spooled_heed().
     struct wf_heeded {

@@ -99,6 +99,7 @@
     HANDLE(Status, CheckStatusDraft, VIEWER, wf_check_draft) \
     READ(Status, ListStatusPosts, VIEWER, NULL, query_status) \
     LOOK(Status, PreviewStatusPost, VIEWER, wf_preview_status, NO_QUERY) \
+    WRITE(Maintenance, AdjustMaintenance, RESPONDER, ADJUST_MAINTENANCE, adjust_maintenance, wf_maintenance_adjust) \
     WRITE(Site, RenameComponent, ADMIN, RENAME_COMPONENT, rename_component, wf_component_rename) \
     WRITE(Site, CreateSubscriber, ADMIN, CREATE_SUBSCRIBER, create_subscriber, wf_subscriber_create) \
     WRITE(Site, DeleteSubscriber, ADMIN, DELETE_SUBSCRIBER, delete_subscriber, wf_subscriber_delete) \

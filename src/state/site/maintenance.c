@@ -171,3 +171,20 @@ void wf_maintenance_fall_due(struct wf_op *op, const char *name)
                   wf_arena_printf(op->arena, "The maintenance %s is over, and is deleted", name));
     op->actor = caller;
 }
+
+int wf_maintenance_role(const struct wf_op *op, int role)
+{
+    Wf__Command__RequestCase request = op->cmd->request_case;
+
+    return request == WF__COMMAND__REQUEST_CREATE_MAINTENANCE ||
+                   request == WF__COMMAND__REQUEST_UPDATE_MAINTENANCE ||
+                   request == WF__COMMAND__REQUEST_DELETE_MAINTENANCE
+               ? WF__ROLE__COMMANDER
+               : role;
+}
+
+void wf_maintenance_adjust(struct wf_op *op, const Wf__AdjustMaintenanceRequest *r)
+{
+    wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_BAD_RULE,
+              "this version cannot adjust the maintenance %s: update it instead", r->name);
+}

@@ -7,6 +7,10 @@
 
 #include "state/core/machine.h"
 
+// Returns the least role for op's command, whose method needs `role`. Before schema 9, all maintenance was announced.
+int wf_maintenance_role(const struct wf_op *op, int role);
+
+void wf_maintenance_adjust(struct wf_op *op, const Wf__AdjustMaintenanceRequest *r);
 void wf_maintenance_fall_due(struct wf_op *op, const char *name);
 
 #endif

@@ -30,6 +30,7 @@ struct wf_kind {
         const char *field;
         bool on_call;               // the users need a role with which they can act
         const struct wf_kind *kind; // of the things; NULL: users
+        bool optional; // they can be deleted, and their kind then takes them out of this field
     } names[8];
     // Whoever may change the service in its field "service" may change it. It has no manager.
     bool owned_by_service;
@@ -40,6 +41,12 @@ struct wf_kind {
     // update is recorded even if no field changes. May be NULL.
     const char *(*updating)(struct wf_op *op, const ProtobufCMessage *thing,
                             const Google__Protobuf__FieldMask *mask);
+    // True if the caller may change and delete the thing without owning it. May be NULL.
+    bool (*is_shared)(struct wf_op *op, const ProtobufCMessage *thing);
+    // Called after a Create, Update or Delete request has succeeded and has its op->response. before and after are
+    // as for changed(). May be NULL.
+    void (*finish)(struct wf_op *op, const ProtobufCMessage *request, const void *before,
+                   const void *after);
     // Refuses to delete a thing. May be NULL.
     bool (*may_go)(struct wf_op *op, const char *name);
     // Does what follows from a change. before is NULL for a new thing, after for a deleted one. May be
@@ -94,6 +101,10 @@ const char *wf_thing_named_by(struct wf_op *op, const struct wf_kind *k, const c
 void wf_thing_create(struct wf_op *op, const void *request);
 void wf_thing_update(struct wf_op *op, const void *request);
 void wf_thing_delete(struct wf_op *op, const void *request);
+
+// Stores a new thing that another rule has built and checked, and records that. No limit applies.
+void wf_thing_add(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing,
+                  const char *sentence);
 
 // Stores a thing that another rule has changed and checked, and puts that on the record.
 void wf_thing_replace(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing,

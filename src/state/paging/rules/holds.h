@@ -18,14 +18,15 @@ struct wf_case {
     const Wf__Service *service;
     const Wf__Signal *signal;
     wf_unix_ms at;
-    int64_t steps;          // that are left
-    const char *policy;     // that a route chose; NULL or "": none
-    bool time_in_doubt;     // in degraded mode: at may be far off
-    int64_t waited_ms;      // Alert.waited_before
-    const Wf__Actor *by;    // who triggers the alert by hand, or NULL
-    const Wf__Alert *alert; // NULL while it is routed or simulated
-    const char *wait_route; // the route whose wait the service has; NULL or "": none
-    bool without_causes;    // no service has a dependency or a named cause; it only saves queries
+    int64_t steps;            // that are left
+    const char *policy;       // that a route chose; NULL or "": none
+    bool time_in_doubt;       // in degraded mode: at may be far off
+    int64_t waited_ms;        // Alert.waited_before
+    const Wf__Actor *by;      // who triggers the alert by hand, or NULL
+    const Wf__Alert *alert;   // NULL while it is routed or simulated
+    const char *wait_route;   // the route whose wait the service has; NULL or "": none
+    bool without_causes;      // no service has a dependency or a named cause; it only saves queries
+    bool without_maintenance; // no Maintenance has a service; it only saves queries
 };
 enum { WF_ROW_STEPS = 128 }; // what reading a row counts as
 
