@@ -77,6 +77,7 @@
 #include "state/paging/alerts/move.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/alerts/outage_requests.h"
+#include "state/paging/delivery/chat_matches.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/distress.h"
 #include "state/paging/delivery/handoff_notes.h"

@@ -21,6 +21,8 @@
              "send no links that work without a login, and end those already sent"),               \
         FLAG("no-internal-postmortems", 0, "stakeholder.no_internal_postmortems", BOOL,            \
              "send only the public version of a post-mortem"),                                     \
+        FLAG("customer-updates", 0, "stakeholder.customer_updates", BOOL,                          \
+             "also send each status update for customers, ready to be passed on"),                 \
         PERSON_OWNER_FLAGS("stakeholder"),                                                         \
         CLEARABLE_FLAG("service", "stakeholder.services", LIST, "all", "only these services"),     \
         CLEARABLE_FLAG("min-severity", "stakeholder.min_severity", ENUM, "all",                    \
@@ -51,6 +53,8 @@ static const struct wf_cli_command commands[] = {
      .params =
          PARAMS(KEY_ARG("NAME", "stakeholder.name", STRING, "the stakeholder's name"), SETTINGS,
                 OFF_FLAG("links", "stakeholder.no_links", "send links that work without a login"),
+                OFF_FLAG("no-customer-updates", "stakeholder.customer_updates",
+                         "stop sending the status updates for customers"),
                 OFF_FLAG("internal-postmortems", "stakeholder.no_internal_postmortems",
                          "send the internal version of a post-mortem"))},
     {.noun = "stakeholder",

@@ -36,6 +36,8 @@
              "slack: create a channel for each incident; --incident-chat is the fallback"),        \
         CLEARABLE_FLAG("incident-channel-prefix", "provider.incident_channel_prefix", STRING,      \
                        "default", "slack: how the names of those channels begin (inc)"),           \
+        CLEARABLE_FLAG("report-service", "provider.report_service", STRING, "none",                \
+                       "the service that is alerted when somebody types /watchfire report"),       \
         CLEARABLE_FLAG("test-schedule", "provider.test_schedule", STRING, "none",                  \
                        "send a test page to whoever starts a shift in this schedule; or none"),    \
         CLEARABLE_FLAG("test-service", "provider.test_service", STRING, "none",                    \

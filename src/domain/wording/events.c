@@ -110,6 +110,8 @@ static const struct wf_phrase contact[] = {
      "An expired push subscription disabled " CONTACT},
     {"@ gave new default rules to the contact *",
      "{?/config.action=UPDATED}{actor} applied new default notification rules to " CONTACT},
+    {"The Slack account of $ is matched *", "The Slack account of {user:user} was matched by email address"},
+    {"The Slack account of $ is no longer *", "The Slack account of {user:user} is no longer matched by email address"},
     {"@ added the contact *", "{?/config.action=CREATED}{actor} added " CONTACT},
     {"@ confirmed the contact *", "{?/config.action=CREATED}{actor} confirmed " CONTACT},
     {"@ verified the contact *", "{?/config.action=UPDATED}{actor} verified " CONTACT},

@@ -96,6 +96,9 @@ static const struct {
      "{?other_id=check}{its} health check fails< from {text}><: {detail}>"},
     {WF_PROBLEM_PROVIDER_FAILING, "none of its servers is in the cluster"},
     {WF_PROBLEM_NO_COMPLIANCE_PROFILE, "{its} " WF_TWILIO_NO_PROFILE_TEXT},
+    {WF_PROBLEM_SLACK_APP_OUTDATED,
+     "{its} app works, but is outdated. After a reinstall, nobody would have to enter a member ID, "
+     "and Slack would show the Home tab"},
     {WF_PROBLEM_BUTTONS_FAILING, "{its} {detail} (on {text})"},
     {WF_PROBLEM_IN_MAINTENANCE, "{it} is in maintenance and pages nobody"},
     {WF_PROBLEM_MONITORS_SILENCED,

@@ -117,6 +117,10 @@ PROBLEM(NO_COMPLIANCE_PROFILE, PROVIDERS, WARNING, ADVICE, "reference/providers"
     "A Twilio account has no approved compliance profile, so it may reach only verified numbers",
     "submit a primary compliance profile in Twilio's Trust Hub",
     ADDED_IN(8, UNCHANGED))
+PROBLEM(SLACK_APP_OUTDATED, PROVIDERS, WARNING, ADVICE, "guides/chat",
+    "A Slack app lacks the scopes with which members are matched to users by email address",
+    "paste the current manifest (watchfire provider slack-manifest) under App Manifest in Slack, and reinstall the app",
+    ADDED_IN(9, UNCHANGED))
 PROBLEM(BUTTONS_FAILING, PROVIDERS, WARNING, LOW, "reference/providers",
     "A provider sends pages, but a server cannot fetch its Telegram button presses, or cannot keep its [Socket Mode"
     " connection](../guides/chat.md#socket-mode) to Slack",

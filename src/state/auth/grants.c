@@ -42,13 +42,15 @@ static const struct {
     [WF_GRANT_DRILL] = {"drill/", "plays no cues", "drill stop "},
     [WF_GRANT_LOGIN_EMAIL] = {"email/", "gets no login links", "user email --remove "},
     [WF_GRANT_SETTING] = {"setting/", "GOES ON", "settings set --help"},
+    [WF_GRANT_CHAT_MATCH] = {"", "", ""},
     WF_KINDS(OF_KIND, ) // from proto/kinds.h
 };
 
 #define COLUMNS "n, id, kind, what, maker, parent, orphan, owner, role FROM grants g"
-// True for a grant g that people can adopt at the time ?1: no session or acknowledgement, and nothing that has ended.
+// True for a grant g that people can adopt at the time ?1: no session, acknowledgement or chat match, and nothing
+// that has ended.
 #define LISTED                                                                                     \
-    "g.gone = 0 AND g.kind NOT IN (1, 11) AND (g.kind <> 5 OR EXISTS (SELECT 1 FROM tokens t"      \
+    "g.gone = 0 AND g.kind NOT IN (1, 11, 22) AND (g.kind <> 5 OR EXISTS (SELECT 1 FROM tokens t"  \
     " WHERE t.id = CAST(substr(g.id, 5) AS INTEGER) AND t.revoked <> 1 AND t.expires_at > ?1))"
 // Selects, as "tree", the grants that fit and all that rest on them through grants c that fit, too.
 #define TREE(roots, through)                                                                       \
@@ -60,6 +62,8 @@ static const struct {
 // The listed grants that rest on the access of the user ?2, and would outlast their removal.
 #define OF_USER                                                                                    \
     TREE("maker = ?2", "1") "SELECT " COLUMNS " WHERE id IN tree AND owner <> ?2 AND " LISTED
+
+_Static_assert(WF_GRANT_CHAT_MATCH == 22, "LISTED has the number");
 
 struct grant {
     Wf__Grant *m;

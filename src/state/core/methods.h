@@ -287,11 +287,12 @@
     HANDLE(Provider, ListProviderKinds, VIEWER, wf_list_provider_kinds) \
     HANDLE(Provider, TestProvider, ADMIN, wf_test_provider) \
     NODE(SOUNDING, sounding, wf_sounding_note) \
+    NODE(CHAT_MEMBERS, chat_members, wf_chat_matches_update) \
     WRITE(Vital, PushVital, RESPONDER, PUSH_VITAL, push_vital, wf_vital_push) \
-    MAKE(Contact, CreateContact, RESPONDER, CREATE_CONTACT, create_contact, wf_contact_create, wf_create_contact) \
-    WRITE(Contact, VerifyContact, RESPONDER, VERIFY_CONTACT, verify_contact, wf_contact_verify) \
+    MAKE(Contact, CreateContact, VIEWER, CREATE_CONTACT, create_contact, wf_contact_create, wf_create_contact) \
+    WRITE(Contact, VerifyContact, VIEWER, VERIFY_CONTACT, verify_contact, wf_contact_verify) \
     WRITE(Contact, UpdateContact, RESPONDER, UPDATE_CONTACT, update_contact, wf_contact_update) \
-    WRITE(Contact, DeleteContact, RESPONDER, DELETE_CONTACT, delete_contact, wf_contact_delete) \
+    WRITE(Contact, DeleteContact, VIEWER, DELETE_CONTACT, delete_contact, wf_contact_delete) \
     WRITE(Contact, TestContact, RESPONDER, TEST_CONTACT, test_contact, wf_contact_test) \
     READ(Contact, ListContacts, RESPONDER, NULL, wf_query_contacts) \
     LOOK(Contact, GetContactCard, RESPONDER, wf_get_contact_card, wf_query_contact_card) \

@@ -91,6 +91,12 @@ export default screen<Stakeholder>({
     servicesField,
     {
       kind: 'toggle',
+      key: 'customerUpdates',
+      label: 'Send customer updates',
+      hint: 'Each status update that customers get, ready to be passed on. For support and account managers.',
+    },
+    {
+      kind: 'toggle',
       key: 'noLinks',
       inverted: true,
       label: 'Links work without a login',

@@ -45,14 +45,15 @@
       .low_urgency = WF_LOW_DIRECT_MESSAGE, .is_shared = is_slack_channel, \
       .label = "Slack", .address_label = "Member ID", \
       .hint = "Open your Slack profile and choose Copy member ID.", \
-      .optional = "url chat_channel incident_channels create_incident_channels incident_channel_prefix", \
+      .optional = "url chat_channel incident_channels create_incident_channels incident_channel_prefix " \
+                  "report_service", \
       .secret = "bot token or webhook URL", \
       .chat = true, .workplace = true, .chat_prefix = "slack:") \
     X(MATTERMOST, mattermost, .valid = is_name, .address = "@name or channel", \
       .low_urgency = WF_LOW_DIRECT_MESSAGE, .is_shared = is_mattermost_channel, \
       .label = "Mattermost", .address_label = "Username", \
       .hint = "Start the name with @.", \
-      .example = "@ada, or ops", .optional = "url chat_channel incident_channels", \
+      .example = "@ada, or ops", .optional = "url chat_channel incident_channels report_service", \
       .secret = "bot token or webhook URL", .chat = true, .workplace = true, .chat_prefix = "mattermost:") \
     X(WEBHOOK, webhook, .valid = is_name, .address = "a name that the receiver knows", \
       .low_urgency = WF_LOW_PROGRAM, .is_shared = is_channel_name, \

@@ -37,6 +37,7 @@ static const struct input usual[] = {
     {"create_incident_channels", "Create a channel for each incident", "", "Responders are invited, and the brief is pinned. If Slack refuses, the incident gets one of the incident channels.", SHOWN},
     {"incident_channel_prefix", "Prefix of created channels", "inc", "As in #inc-42-checkout-fails.", ADVANCED},
     {"incident_channels", "Incident channels", "", "Each open incident gets one of these channels.", ADVANCED},
+    {"report_service", "Service for reported problems", "", "The ID of the service that is alerted when somebody types /watchfire report. Leave empty to turn that off.", ADVANCED},
     {"api_key", "API key SID", "SK0123abcd", "With an API key, enter its secret, a space and the auth token as the secret.", ADVANCED},
     {"dial_format", "Dial format", "{number}", "{number} includes the +, and {digits} does not. With 9 for an outside line: 900{digits}.", SHOWN},
     {"sip_register", "Register before each call", "", "For servers that accept calls only from registered phones.", SHOWN},

@@ -174,6 +174,9 @@
     X(POSTMORTEM_SAVED, 4270, "<incident>", "<field>", NONE, "the event that last changed that part of its post-mortem") \
     X(DATED_NOTE, 4271, "<incident>", "<number>", NONE, "that event, a note with happened_at, until the " \
       "post-mortem's timeline is drafted") \
+    X(CHAT_MATCH, 4222, "<ID>", "ambiguous|missing scope|restricted", ALL, "1 for a Slack member who fits the same " \
+      "user as another; for a provider that cannot read members; for an email contact method that a restricted " \
+      "credential has verified") \
     X(EXPIRING, 4300, "<credential>", "told|issued|used", NONE, "when the expiry of that token or client certificate " \
       "was announced; when the certificate was issued, and last used")
 

@@ -570,6 +570,11 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE outage_alerts(alert INTEGER NOT NULL, service TEXT NOT NULL,"
         " PRIMARY KEY(alert, service)) STRICT, WITHOUT ROWID",
         "CREATE INDEX outage_alerts_of ON outage_alerts(service, alert)",
+        // state/paging/delivery/chat_matches.h. The mark is WF_MARK_CHAT_MATCH, and channel 1 is email.
+        "INSERT INTO marks SELECT 4222, g.id, 'restricted', 1 FROM contacts c"
+        " JOIN grants g ON g.id = 'con-' || c.id JOIN tokens t ON g.parent = 'tok-' || t.id"
+        " JOIN users u ON u.name = t.owner WHERE c.channel = 1"
+        " AND (t.scopes <> '' OR t.role <> u.role) ORDER BY c.id",
         // state/paging/rules/former_steps.h
         "CREATE TABLE former_steps(policy TEXT, print INTEGER, step INTEGER, seq INTEGER NOT NULL,"
         " doc BLOB NOT NULL, PRIMARY KEY(policy, print, step)) STRICT, WITHOUT ROWID",

@@ -12,6 +12,7 @@
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/owners.h"
+#include "state/paging/delivery/chat_matches.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/provider.h"
@@ -151,6 +152,7 @@ static Wf__ProviderCondition *condition_of(struct wf_state_reader *r, const char
         name);
 
     c->provider = name;
+    c->cannot_match_members = wf_chat_matches_lack_scope(r->db, name);
     c->no_compliance_profile = wf_mark(r->db, WF_MARK_NO_COMPLIANCE_PROFILE, name, "") != 0;
     while (wf_db_next(r->db, q)) {
         wf_unix_ms good = sqlite3_column_int64(q, 1), bad = sqlite3_column_int64(q, 2);

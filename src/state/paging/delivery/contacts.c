@@ -24,6 +24,7 @@
 #include "state/incident/incident.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/chat_matches.h"
 #include "state/paging/delivery/devices.h"
 #include "state/paging/delivery/low_urgency.h"
 #include "state/paging/delivery/outbox.h"
@@ -64,13 +65,20 @@ Wf__Contact *wf_contact_read(struct wf_db *db, struct wf_arena *a, int64_t numbe
 
 Wf__Contact *wf_contact_at(struct wf_op *op, Wf__Channel channel, const char *address)
 {
-    struct wf_db *db = &op->s->db;
+    return wf_contact_find(&op->s->db, op->arena, channel, address);
+}
 
-    return wf_rows_doc(db, op->arena, &wf__contact__descriptor,
-                       wf_db_query(db,
-                                   "SELECT doc FROM contacts WHERE address = ? AND channel = ?"
-                                   " AND code = 0 ORDER BY id",
-                                   "si", address, (int64_t)channel));
+Wf__Contact *wf_contact_find(struct wf_db *db, struct wf_arena *a, Wf__Channel channel,
+                             const char *address)
+{
+    Wf__Contact *c =
+        wf_rows_doc(db, a, &wf__contact__descriptor,
+                    wf_db_query(db,
+                                "SELECT doc FROM contacts WHERE address = ? AND channel = ?"
+                                " AND code = 0 ORDER BY id",
+                                "si", address, (int64_t)channel));
+
+    return c || channel != WF__CHANNEL__SLACK ? c : wf_chat_match_at(db, a, address);
 }
 
 bool wf_user_responds(struct wf_db *db, const char *user)
@@ -88,8 +96,8 @@ bool wf_contact_usable(struct wf_db *db, const Wf__Contact *c)
 size_t wf_contacts_all(struct wf_db *db, struct wf_arena *a, const char *user,
                        Wf__Contact *out[WF_CONTACTS_MAX])
 {
-    sqlite3_stmt *q =
-        wf_db_query(db, "SELECT doc FROM contacts WHERE user = ? ORDER BY id", "s", user);
+    sqlite3_stmt *q = wf_db_query(
+        db, "SELECT doc FROM contacts WHERE user = ? AND code >= 0 ORDER BY id", "s", user);
     size_t n = 0;
 
     while (n < WF_CONTACTS_MAX && wf_db_next(db, q) &&
@@ -156,6 +164,7 @@ static void vouch(struct wf_op *op, const Wf__Contact *c, const char *on)
                          .what = wf_arena_printf(op->arena, "%s of %s", channel_of(c), c->user),
                          .owner = c->user,
                          .on = on});
+    wf_chat_matches_note_credential(op, c, on);
 }
 
 static const char *caller_has(struct wf_op *op, const char *done)
@@ -178,6 +187,7 @@ static void erase(struct wf_op *op, const Wf__Contact *c)
     if (c->verified)
         wf_alerts_look_for(op, c->user);
     wf_grant_forget(op, WF_GRANT_CONTACT, c->id);
+    wf_marks_drop(&op->s->db, WF_MARK_CHAT_MATCH, c->id);
 }
 
 void wf_contacts_drop(struct wf_op *op, const char *user)
@@ -187,6 +197,7 @@ void wf_contacts_drop(struct wf_op *op, const char *user)
 
     for (size_t i = 0; i < n; i++)
         erase(op, all[i]);
+    wf_chat_matches_drop(op, user);
     wf_marks_drop(&op->s->db, WF_MARK_ANSWERED, user);
     if (wf_has_schema(op, WF_SCHEMA_6)) // a new account with this name has lost nothing
         wf_marks_drop(&op->s->db, WF_MARK_WORKED,
@@ -276,10 +287,25 @@ static bool need_owner(struct wf_op *op, const char *user)
                      "only %s or an admin can change these contact methods", user);
 }
 
+// A viewer is never paged, but can type the chat commands that only read. c may be NULL.
+static bool is_for_viewers(const struct wf_op *op, const Wf__Contact *c)
+{
+    return c && wf_is_chat(c->channel) && wf_has_schema(op, WF_SCHEMA_9);
+}
+
+static bool need_role_for(struct wf_op *op, const Wf__Contact *c)
+{
+    return (is_for_viewers(op, c) && !op->who->lesser) || wf_need_role(op, WF__ROLE__RESPONDER);
+}
+
 static Wf__Contact *load(struct wf_op *op, const char *field, const char *id)
 {
     Wf__Contact *c = wf_contact_read(&op->s->db, op->arena, wf_contact_number(id));
 
+    if (c && c->matched)
+        c = NULL;
+    if (!need_role_for(op, c))
+        return NULL;
     if (!c)
         wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_CONTACT, field, 0,
                      "there is no contact \"%s\": see watchfire contact list",
@@ -338,7 +364,7 @@ static bool need_all_rights(struct wf_op *op, const Wf__Contact *c)
                          "a chat account acts with all rights of %s, and this token or session has "
                          "fewer: add it with a certificate",
                          c->user);
-    return wf_need_alert_rights(op, "a contact");
+    return is_for_viewers(op, c) || wf_need_alert_rights(op, "a contact");
 }
 
 static bool need_room(struct wf_op *op, const Wf__Contact *c)
@@ -451,13 +477,35 @@ static bool gives_rules(const Wf__UpdateContactRequest *r)
 
 // --- requests -----------------------------------------------------------------------------------
 
+static void add_verified(struct wf_op *op, Wf__Contact *c, const char *on);
+
+// Slack has confirmed the matched member's email address, so no code is needed.
+static void add_matched_member(struct wf_op *op, Wf__Contact *c)
+{
+    const Wf__Contact *match = wf_chat_match_of(&op->s->db, op->arena, c->user);
+
+    if (!match) {
+        wf_refuse_field(op, WF_WHY_REQUIRED, "address", 0,
+                        "no Slack member has a verified email address of %s: enter the member ID",
+                        wf_named(op, "user", c->user));
+        return;
+    }
+    c->address = match->address;
+    check_rules(op, c, NULL);
+    if (!wf_fits(op) || !need_room(op, c))
+        return;
+    add_verified(op, c, NULL);
+    wf_chat_matches_drop(op, c->user);
+    WF_ANSWER(op, Wf__CreateContactResponse, wf__create_contact_response__init)->contact = c;
+}
+
 void wf_contact_create(struct wf_op *op, const Wf__CreateContactCommand *cmd)
 {
     const Wf__Contact *given = cmd->request ? cmd->request->contact : NULL;
     Wf__Contact *c = WF_NEW(op->arena, Wf__Contact, wf__contact__init);
     int64_t number = (int64_t)op->s->meta.last_seq + 1;
 
-    if (!wf_need_message(op, "contact", given) ||
+    if (!need_role_for(op, given) || !wf_need_message(op, "contact", given) ||
         !wf_need_range(op, "code", cmd->code, 100000, 999999) ||
         !wf_need_device(op, given->channel, cmd->request->subscription))
         return;
@@ -466,12 +514,18 @@ void wf_contact_create(struct wf_op *op, const Wf__CreateContactCommand *cmd)
     c->user = given->user[0] != '\0' ? given->user : op->actor->name;
     c->channel = given->channel;
     c->address = given->address;
-    if (!wf_need_recipient(op, "user", c->user, WF__INCIDENT_ROLE__UNSPECIFIED) ||
+    if (!(is_for_viewers(op, c)
+              ? wf_need_person(op, "user", c->user)
+              : wf_need_recipient(op, "user", c->user, WF__INCIDENT_ROLE__UNSPECIFIED)) ||
         !need_owner(op, c->user) || !need_all_rights(op, c))
         return;
     wf_update(op, &c->base, &given->base, NULL, changeable);
     c->own_rules = c->own_rules || c->n_rules > 0;
     follow_defaults(op, c);
+    if (c->channel == WF__CHANNEL__SLACK && !*c->address && wf_has_schema(op, WF_SCHEMA_9)) {
+        add_matched_member(op, c);
+        return;
+    }
     check_address(op, c);
     check_rules(op, c, NULL);
     if (!wf_fits(op) || !need_room(op, c) || !need_own_number(op, c) || !need_way(op, c))
@@ -694,8 +748,9 @@ int wf_query_contacts(struct wf_state_reader *r, const Wf__ListContactsRequest *
         return rc;
     answer->contacts = wf_reader_rows(r, page.size);
     sqlite3_stmt *q = wf_db_query(
-        r->db, "SELECT doc FROM contacts WHERE id > ?1 AND ?2 IN ('', user) ORDER BY id", "is",
-        page.below == INT64_MAX ? 0 : page.below, req->user);
+        r->db,
+        "SELECT doc FROM contacts WHERE id > ?1 AND ?2 IN ('', user) AND code >= 0 ORDER BY id",
+        "is", page.below == INT64_MAX ? 0 : page.below, req->user);
     while (wf_db_next(r->db, q)) {
         Wf__Contact *c = wf_row_doc(r->db, &r->arena, &wf__contact__descriptor, q);
         if (!c || !wf_page_take(&page, &c->base, wf_contact_number(c->id)))
@@ -709,6 +764,8 @@ int wf_query_contacts(struct wf_state_reader *r, const Wf__ListContactsRequest *
         answer->contacts[answer->n_contacts++] = c;
     }
     wf_db_done(q);
+    const Wf__Contact *match = wf_chat_match_of(r->db, &r->arena, req->user);
+    answer->matched_slack_member = match ? match->address : "";
     answer->next_page_token = wf_page_next(&page, &r->arena);
     *out = &answer->base;
     return WF_OK;

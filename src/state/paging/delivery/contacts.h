@@ -20,8 +20,10 @@ const char *wf_contact_id(struct wf_arena *a, int64_t number);
 
 // Returns a contact in the arena; NULL: there is none.
 Wf__Contact *wf_contact_read(struct wf_db *db, struct wf_arena *a, int64_t number);
-// Returns the verified contact with that phone number, or NULL.
+// Return the verified contact with that address, or else the Slack member's match (chat_matches.h), or NULL.
 Wf__Contact *wf_contact_at(struct wf_op *op, Wf__Channel channel, const char *address);
+Wf__Contact *wf_contact_find(struct wf_db *db, struct wf_arena *a, Wf__Channel channel,
+                             const char *address);
 
 // True if the contact is there, verified and enabled, and its owner may act on alerts.
 bool wf_contact_usable(struct wf_db *db, const Wf__Contact *c);

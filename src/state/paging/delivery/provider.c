@@ -297,7 +297,8 @@ const struct wf_kind wf_kind_provider = {
     .service = &wf__provider_service__descriptor,
     .type = &wf__provider__descriptor,
     .names = {{.field = "test_schedule", .kind = &wf_kind_schedule},
-              {.field = "test_service", .kind = &wf_kind_service}},
+              {.field = "test_service", .kind = &wf_kind_service},
+              {.field = "report_service", .kind = &wf_kind_service}},
     .check = check,
     .changed = changed,
 };
