@@ -331,7 +331,11 @@ PROBLEM(MAILBOX_SENDER_REFUSED, SERVICES, WARNING, LOW, "runbooks/refused-traffi
     "read its newest emails, and allow their sender if it is yours")
 PROBLEM(CHAT_CHANNEL_FAILING, PROVIDERS, WARNING, LOW, "runbooks/refused-traffic",
     "One chat channel refuses posts, although its provider works",
-    "unarchive the channel, invite the bot, or choose another channel")
+    "unarchive the channel, invite the bot, let it post there, or choose another channel")
+PROBLEM(CHAT_GROUP_FAILING, PROVIDERS, WARNING, LOW, "runbooks/refused-traffic",
+    "A Slack user group cannot be updated, so it may not have the people who are on call",
+    "check the group's ID, that everyone in Slack may edit user groups, and that the people on call have member IDs",
+    ADDED_IN(9, UNCHANGED))
 PROBLEM(PROBE_NOT_RUNNING, SERVICES, WARNING, LOW, "runbooks/probe-not-running",
     "No region checks a probe's target",
     "correct the probe, or pause it")

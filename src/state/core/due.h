@@ -94,6 +94,11 @@ enum wf_due {
     WF_DUE_DEPENDENTS = 3602,   // a cause was answered or named, and alerts that page may stop
     WF_DUE_SYMPTOM_NEWS = 3603, // people are told which alerts wait for a cause
 
+    WF_DUE_CHAT_EDIT = 4436,  // a chat workspace may get its next edit
+    WF_DUE_CHAT_TEXT = 4437,  // an alert's cards get its new text
+    WF_DUE_CHAT_GROUP = 4438, // a Slack user group may have the wrong members
+    WF_DUE_TEAM_POSTS = 4439, // the channels of an incident's teams may need a post or an edit
+
     WF_DUE_NEEDLESS_PAGE = 4220, // a user is told that a cut-off node's page needed nobody
 
     WF_DUE_RESEND = 145,       // an incident's recipients get its current state after a merge

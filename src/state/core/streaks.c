@@ -35,6 +35,7 @@ static const struct rule {
     [WF_STREAK_ABSENCE] = {3, .ends_silently = true, .gap_ms = INT64_C(30) * 60000},
     [WF_STREAK_TOKEN_ALERTS] = {1, .ends_silently = true, .schema = WF_SCHEMA_7},
     [WF_STREAK_TOKEN_OTHER] = {2, .ends_silently = true, .schema = WF_SCHEMA_7},
+    [WF_STREAK_CHAT_GROUP] = {.threshold = 1, .schema = WF_SCHEMA_9},
 };
 
 // A mark's name is the kind and one of these fields, and its part is the streak's name.

@@ -23,6 +23,7 @@ enum wf_streak_kind {
     WF_STREAK_ABSENCE = 11,      // a member that has returned from an unplanned absence
     WF_STREAK_TOKEN_ALERTS = 12, // an expired API token's ID, for requests that would page
     WF_STREAK_TOKEN_OTHER = 13,  // the same, for a sender's other requests
+    WF_STREAK_CHAT_GROUP = 14,   // a Slack user group's ID
     WF_STREAK_KINDS
 };
 

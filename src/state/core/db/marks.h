@@ -178,7 +178,10 @@
       "user as another; for a provider that cannot read members; for an email contact method that a restricted " \
       "credential has verified") \
     X(EXPIRING, 4300, "<credential>", "told|issued|used", NONE, "when the expiry of that token or client certificate " \
-      "was announced; when the certificate was issued, and last used")
+      "was announced; when the certificate was issued, and last used") \
+    X(CHAT_EDITS, 4436, "<chat>", "", NONE, "until when the workspace's edits have used up its rate limit") \
+    X(CHAT_GROUP, 4438, "<group>", "members|next|schedule <schedule>", NONE, "a hash of the member IDs that the Slack " \
+      "user group was last given; when it is given them again; 1 for each of its schedules")
 
 // A row with its own macro can be used in WF_MARK_SQL().
 #define WF_MARK_ROW_HELD(X) X(HELD, 35, "<number>", "", ALL, "the event that says that this contact method's pages are delayed")
