@@ -246,8 +246,8 @@
       "someone has changed the resource since the `revision` or `read_seq` that was sent", \
       "reload it, then repeat your change") \
     X(TASK_CLOSED, "FAILED_PRECONDITION", \
-      "a closed task stays closed", \
-      "add a new one") \
+      "the task is closed, or a merge has moved it to another incident", \
+      "reopen it, or change it in that incident") \
     X(TEAM_RESTRICTED, "PERMISSION_DENIED", \
       "a team (`holder`) restricts who can resolve or silence its services' alerts", \
       "ask a member of the team, or an admin") \

@@ -74,6 +74,7 @@
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/answers.h"
 #include "state/paging/alerts/commanders.h"
+#include "state/paging/alerts/incident_merge.h"
 #include "state/paging/alerts/move.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/alerts/outage_requests.h"

@@ -25,6 +25,7 @@
 #include "state/core/resources/things.h"
 #include "state/customers/affected.h"
 #include "state/customers/tickets.h"
+#include "state/incident/assigned_tasks.h"
 #include "state/incident/incident.h"
 #include "state/incident/sitrep.h"
 #include "state/members/key_rotation.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// IncidentService beyond commands and queries: the overview, which also names the caller, and the salt of a
+// IncidentService beyond commands and queries: the reads that name the caller, and the salt of a
 // private incident.
 #include <openssl/rand.h>
 
@@ -25,6 +25,15 @@ void wf_get_overview(struct wf_api *api, struct wf_call *call, const struct wf_p
     if (rc == WF_OK)
         wf_wire_put_message(&api->scratch, CALLER, &actor.base);
     wf_read_reply(api, call, rc, &now, &err);
+}
+
+void wf_list_assigned_tasks(struct wf_api *api, struct wf_call *call,
+                            const struct wf_principal *who, const Wf__ReadInfo *info)
+{
+    Wf__ListAssignedTasksRequest q = *(const Wf__ListAssignedTasksRequest *)wf_call_request(call);
+
+    q.user = *q.user ? q.user : who->name;
+    wf_read_answer(api, call, &q.base, info);
 }
 
 void wf_declare_restricted(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)

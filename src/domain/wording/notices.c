@@ -335,6 +335,18 @@ static const struct form notices[] = {
            .heading = "{id} was merged into {other_id}<: {text}>",
            .lead = "<{user:user} merged it. >The response continues in {other_id}.",
            LINK("Open {other_id}", "/i/{other_id}"), .why = RESPONDED),
+#define TASK(did)                                                                                  \
+    .text = WHO " " did "<: {text}>", .heading = "<{text}><{!text}Task {number} of {id}>",         \
+    .lead = WHO " " did ".", .sender = WHO, .facts = {{INCIDENT}},                                 \
+    LINK("Open the tasks", "/i/{id}?tab=tasks")
+    NOTICE(TASK_ASSIGNED, "Task", TASK("assigned you task {number} of {id}"),
+           .subject = "Task for you in {id}<: {text}>"),
+    NOTICE(TASK_REOPENED, "Task", TASK("reopened your task {number} of {id}"),
+           .subject = "Your task in {id} was reopened<: {text}>"),
+    NOTICE(TASK_REASSIGNED, "Task",
+           TASK("<gave your task {number} of {id} to {to_users:user}><{!to_users}unassigned you "
+                "from task {number} of {id}>"),
+           .subject = "No longer your task in {id}<: {text}>"),
 #define COVERED "{user:user} accepted for {detail:team}, so you can stand down< from {other_id}>"
     NOTICE(TEAM_REQUEST_ACCEPTED, "Accepted", .text = COVERED "<: {text}> ({id})",
            .heading = COVERED, .lead = "<The request was: {text}>",

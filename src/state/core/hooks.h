@@ -51,6 +51,9 @@ struct wf_hooks {
     void (*commanders_changed)(struct wf_op *op, const void *before, const void *after);
     void (*commanders_check)(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s);
 
+    // state/paging/alerts/excused.h, for membership
+    void (*excuse_from_incident)(struct wf_op *op, const Wf__Incident *inc, const char *user);
+
     // state/paging/alerts/ledger.h, for near
     void (*ledger_put)(struct wf_op *op, const Wf__Actor *by, int64_t subject, Wf__PagerRecord *r,
                        const char *sentence);
@@ -103,6 +106,10 @@ struct wf_hooks {
     // state/paging/delivery/shift_reminders.h, for users
     void (*shift_reminders_check)(struct wf_op *op, const Wf__User *u);
     void (*shift_reminders_follow)(struct wf_op *op, const Wf__User *u);
+
+    // state/paging/delivery/task_notices.h, for tasks
+    bool (*task_notices_send)(struct wf_op *op, uint64_t incident, const Wf__Task *before,
+                              const Wf__Task *after);
 
     // state/paging/rules/clocks.h, for schedule
     void (*clock_keep)(struct wf_op *op, const char *time_zone);

@@ -70,6 +70,7 @@
     WRITE(Incident, UpdateImpact, RESPONDER, UPDATE_IMPACT, update_impact, wf_impact_update) \
     WRITE(Incident, AddTask, RESPONDER, ADD_TASK, add_task, wf_task_add) \
     WRITE(Incident, UpdateTask, RESPONDER, UPDATE_TASK, update_task, wf_task_update) \
+    LOOK(Incident, ListAssignedTasks, VIEWER, wf_list_assigned_tasks, wf_query_assigned_tasks) \
     WRITE(Incident, CorrectEvent, RESPONDER, CORRECT_EVENT, correct_event, wf_event_correct) \
     LOOK(Incident, GetOverview, VIEWER, wf_get_overview, query_overview) \
     READ(Incident, GetIncident, VIEWER, NULL, query_incident) \

@@ -588,18 +588,26 @@ static void pass_on(struct wf_op *op, const Wf__Incident *inc, Wf__Incident *oth
         wf_incident_store(op, other);
 }
 
-void wf_incident_merge(struct wf_op *op, const Wf__MergeIncidentRequest *r)
+Wf__Incident *wf_need_merge(struct wf_op *op, const Wf__MergeIncidentRequest *r,
+                            Wf__Incident **kept)
 {
-    Wf__Incident *inc = wf_incident_load(op, r->incident_id), *other;
+    Wf__Incident *inc = wf_incident_load(op, r->incident_id);
 
     if (!inc || !wf_need_text(op, "reason", r->reason, 0, WF_BODY_MAX) || !may_merge(op, inc, r) ||
-        !wf_need_open(op, inc, "merge it") || !(other = merge_into(op, inc, r->into)))
-        return;
+        !wf_need_open(op, inc, "merge it"))
+        return NULL;
+    *kept = merge_into(op, inc, r->into);
+    return *kept ? inc : NULL;
+}
+
+void wf_incident_close_as_duplicate(struct wf_op *op, Wf__Incident *inc, Wf__Incident *other,
+                                    const char *reason)
+{
     inc->duplicate_of = other->id;
     go(op, inc, WF__INCIDENT_STATE__RESOLVED,
        wf_arena_printf(op->arena, "@all: %s Is a Duplicate of %s%s", inc->id, other->id,
                        other->resolved_at ? ", Which Is Resolved" : ""),
-       wf_arena_printf(op->arena, "merged %s into %s", inc->id, other->id), r->reason);
+       wf_arena_printf(op->arena, "merged %s into %s", inc->id, other->id), reason);
     wf_incident_store(op, inc);
     if (wf_has_schema(op, WF_SCHEMA_7))
         pass_on(op, inc, other);
@@ -607,7 +615,6 @@ void wf_incident_merge(struct wf_op *op, const Wf__MergeIncidentRequest *r)
     op->s->hooks->customers_look(op, other);
     wf_note_append(op, wf_incident_number(other->id),
                    wf_arena_printf(op->arena, "%s was the same as this: %s", inc->id, inc->title));
-    WF_ANSWER_INCIDENT(op, inc, Wf__MergeIncidentResponse, wf__merge_incident_response__init);
 }
 
 // --- facts --------------------------------------------------------------------------------------

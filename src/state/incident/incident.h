@@ -90,8 +90,14 @@ void wf_incident_end(struct wf_op *op, Wf__Incident *inc, const char *done);
 
 void wf_incident_declare(struct wf_op *op, const Wf__DeclareIncidentRequest *r);
 void wf_incident_change_state(struct wf_op *op, const Wf__ChangeIncidentStateRequest *r);
-void wf_incident_merge(struct wf_op *op, const Wf__MergeIncidentRequest *r);
 void wf_incident_update(struct wf_op *op, const Wf__UpdateIncidentRequest *r);
+
+// The two halves of a merge (state/paging/alerts/incident_merge.h). The first checks the request, and returns the
+// duplicate, or NULL after refusing. The second resolves and stores the duplicate.
+Wf__Incident *wf_need_merge(struct wf_op *op, const Wf__MergeIncidentRequest *r,
+                            Wf__Incident **kept);
+void wf_incident_close_as_duplicate(struct wf_op *op, Wf__Incident *inc, Wf__Incident *other,
+                                    const char *reason);
 
 // Returns the text with WF_DRILL_MARK before it, once.
 const char *wf_drill_marked(struct wf_arena *a, const char *text);

@@ -61,8 +61,11 @@ void wf_task_add(struct wf_op *op, const Wf__AddTaskRequest *r)
     tell(op, incident, t,
          wf_event_new(op, WF__EVENT__WHAT_TASK, "%s added task %u: %s%s%s", op->display, t->number,
                       t->title, owner[0] != '\0' ? ", for " : "", owner));
-    wf_db_run(&op->s->db, "INSERT INTO tasks VALUES(?, ?, ?, ?, 0, ?, ?)", "iissis",
-              (int64_t)incident, (int64_t)t->number, t->title, t->owner, op->time, op->actor->name);
+    wf_db_run(&op->s->db,
+              "INSERT INTO tasks(incident, number, title, owner, closed, at, added_by)"
+              " VALUES(?, ?, ?, ?, 0, ?, ?)",
+              "iissis", (int64_t)incident, (int64_t)t->number, t->title, t->owner, op->time,
+              op->actor->name);
     answer->task = t;
 }
 

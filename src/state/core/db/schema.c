@@ -575,6 +575,10 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " JOIN grants g ON g.id = 'con-' || c.id JOIN tokens t ON g.parent = 'tok-' || t.id"
         " JOIN users u ON u.name = t.owner WHERE c.channel = 1"
         " AND (t.scopes <> '' OR t.role <> u.role) ORDER BY c.id",
+        // state/incident/tasks.h. A task that a merge has moved is closed, and names its new incident and number.
+        "ALTER TABLE tasks ADD moved_to INTEGER NOT NULL DEFAULT 0",
+        "ALTER TABLE tasks ADD moved_as INTEGER NOT NULL DEFAULT 0",
+        "CREATE INDEX tasks_assigned ON tasks(owner, incident, number) WHERE closed = 0",
         // state/paging/rules/former_steps.h
         "CREATE TABLE former_steps(policy TEXT, print INTEGER, step INTEGER, seq INTEGER NOT NULL,"
         " doc BLOB NOT NULL, PRIMARY KEY(policy, print, step)) STRICT, WITHOUT ROWID",
