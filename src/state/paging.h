@@ -22,6 +22,8 @@ int wf_state_delivery(struct wf_state_reader *r, uint64_t page, const Wf__Delive
 // Reads only the page, its recipient and its provider. Its alert has only an ID and a service.
 int wf_state_envelope(struct wf_state_reader *r, uint64_t page, const Wf__Delivery **out,
                       struct wf_err *err);
+// Returns the delivery of a page that is in the reader's memory. The reader's messages stay.
+const Wf__Delivery *wf_state_delivery_of(struct wf_state_reader *r, Wf__Page *page);
 
 // Reads what a link shows beside a delivery, which must have an alert, and marks the alert's people who
 // are not notified. The reader's messages stay.

@@ -23,7 +23,4 @@ struct wf_page_link {
 int wf_state_briefing(struct wf_state_reader *r, struct wf_page_link link, const Wf__Delivery *d,
                       struct wf_briefing *out, struct wf_err *err);
 
-// Returns the delivery of a page that is in the reader's memory. The reader's messages stay.
-const Wf__Delivery *wf_state_delivery_of(struct wf_state_reader *r, Wf__Page *page);
-
 #endif

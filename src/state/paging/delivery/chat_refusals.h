@@ -6,7 +6,7 @@
 #include "state/core/machine.h"
 
 // Call it when a post has arrived or is given up. A refusal counts for the channel's streak
-// (state/core/streaks.h), unless the provider was blamed for it.
+// (state/core/streaks.h), unless the provider was blamed for it. An open incident leaves a channel that refuses.
 void wf_chat_track_refusals(struct wf_op *op, const Wf__Page *p, const char *room, bool arrived);
 
 // Returns why the last attempt of a page failed, or NULL if the page is no longer stored.
