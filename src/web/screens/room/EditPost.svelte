@@ -6,14 +6,19 @@
   import type { Incident } from '$proto/incident_pb';
   import { StatusService, type StatusPost } from '$proto/status_pb';
   import { client } from '../../api/client';
-  import { isOpen } from '../../api/incident';
   import Dialog from '../../parts/Dialog.svelte';
   import Groups from '../../parts/Groups.svelte';
   import ComponentStates from '../status/ComponentStates.svelte';
-  import { hasComponent, postedState, proposedState, statesOf, type State } from '../status/states';
+  import { hasComponent, ownState, proposedState, statesOf, type State } from '../status/states';
   import { asCommander } from './command';
 
-  let { incident, post, onclose }: { incident: Incident; post: StatusPost; onclose: () => void } = $props();
+  interface Props {
+    incident: Incident;
+    post: StatusPost;
+    hasStates: boolean; // its states count on the status page
+    onclose: () => void;
+  }
+  let { incident, post, hasStates, onclose }: Props = $props();
   const api = client(StatusService),
     saved = untrack(() => post);
   let body = $state(saved.body),
@@ -22,8 +27,8 @@
   const chosen = new SvelteMap<string, State>();
   const stateOf = (name: string) =>
     chosen.get(name) ??
-    (hasComponent(saved.componentGroups, name) ? postedState([saved], name) : proposedState(incident, [], name));
-  const restated = $derived(isOpen(incident) && (chosen.size > 0 || components !== saved.componentGroups));
+    (hasComponent(saved.componentGroups, name) ? ownState(saved, name) : proposedState(incident, [], name));
+  const restated = $derived(hasStates && (chosen.size > 0 || components !== saved.componentGroups));
   let advised = $state(false),
     overrideFindings = $state(false);
 
@@ -49,7 +54,7 @@
     Heading <input class="field" dir="auto" required={saved.title !== ''} placeholder="Unchanged" bind:value={title} />
   </label>
   <Groups chosen={components} onchange={(names) => (components = names)} />
-  {#if isOpen(incident)}
+  {#if hasStates}
     <ComponentStates {components} {stateOf} onchange={(name, state) => chosen.set(name, state)} />
   {/if}
   {#if advised}<label class="tick">

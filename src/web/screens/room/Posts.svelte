@@ -13,7 +13,7 @@
   import { nameOf } from '../../shell/who.svelte';
   import EditPost from './EditPost.svelte';
   import { postKinds } from './feed';
-  import { wasInterrupted } from './outage';
+  import { statesCount, wasInterrupted } from './outage';
   import Outage from './Outage.svelte';
   import PostMark from './PostMark.svelte';
   import { asCommander } from './command';
@@ -85,7 +85,10 @@
     {/each}
   </ul>
 </section>
-{#if editing}<EditPost {incident} post={editing} onclose={() => (editing = undefined)} />{/if}
+{#if editing}
+  {const hasStates = $derived(statesCount(brief, $list.data?.posts ?? [], editing))}
+  <EditPost {incident} post={editing} {hasStates} onclose={() => (editing = undefined)} />
+{/if}
 {#if withdrawing}
   <Dialog
     title="Withdraw status post {withdrawing.number}?"

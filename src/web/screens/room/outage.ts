@@ -41,6 +41,16 @@ export function wasInterrupted(posts: StatusPost[]): boolean {
   return reopened || recovered;
 }
 
+// True if the post's states count on the status page. They do not once the entry is resolved, unless the outage was
+// added afterwards. Takes all posts newest first.
+export function statesCount(brief: GetBriefResponse, posts: StatusPost[], post: StatusPost): boolean {
+  const resolved = moment(brief.incident?.resolvedAt) || Infinity;
+  const isAfterEnd = (one: StatusPost): boolean => one.kind === StatusKind.RESOLVED || moment(one.postedAt) > resolved;
+  if (posts.every(isAfterEnd)) return !!brief.statusOutage;
+  const end = posts.find(({ kind, postedAt }) => kind === StatusKind.RESOLVED && moment(postedAt) >= resolved);
+  return post.kind !== StatusKind.RESOLVED && (!end || post.number < end.number);
+}
+
 // For a request. A time of 0 stays as it is.
 export function outageTimes(start: number, end: number) {
   const exact = (ms: number) => (ms ? { seconds: BigInt(Math.floor(ms / 1000)), nanos: (ms % 1000) * 1e6 } : undefined);

@@ -22,11 +22,14 @@ export function statesOf(components: string[], stateOf: (component: string) => S
 const affects = (post: StatusPost, component: string): boolean =>
   post.kind !== StatusKind.RESOLVED && hasComponent(post.componentGroups, component);
 
+export const ownState = (post: StatusPost, component: string): State | undefined =>
+  (Object.keys(LABELS) as State[]).find((one) => hasComponent(post.states?.[one], component));
+
 // The state that one of these posts has set, and that still applies. The newest post comes first.
 export function postedState(posts: StatusPost[], component: string): State | undefined {
   for (const post of posts) {
     if (!affects(post, component)) break;
-    const state = (Object.keys(LABELS) as State[]).find((one) => hasComponent(post.states?.[one], component));
+    const state = ownState(post, component);
     if (state) return state;
   }
 }
