@@ -351,9 +351,10 @@ static bool downgrade(struct wf_op *op, struct wf_bytes *command)
 static int unpack(struct wf_op *op, struct wf_bytes command, struct wf_err *err)
 {
     const ProtobufCMessageDescriptor *d = &wf__command__descriptor;
+    size_t max = wf_has_schema(op, WF_SCHEMA_9) ? WF_LONG_COMMAND_MAX : WF_COMMAND_MAX;
     struct wf_err why;
 
-    if (wf_proto_check(d, command.data, command.len, WF_COMMAND_MAX, &why) != WF_OK) {
+    if (wf_proto_check(d, command.data, command.len, max, &why) != WF_OK) {
         refuse_malformed(op, &why);
         return WF_OK;
     }

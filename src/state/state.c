@@ -125,7 +125,7 @@ int wf_state_open(struct wf_state **out, const char *dir, struct wf_err *err)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory opening the state");
     wf_arena_init_sure(&s->arena);
     wf_memo_init(&s->memo);
-    wf_buf_init(&s->canonical, WF_HELD_BYTES + WF_MESSAGE_MAX);
+    wf_buf_init(&s->canonical, WF_HELD_BYTES + WF_EVENT_MAX);
     wf_buf_init(&s->results, WF_RESULTS_MAX);
     snprintf(path, sizeof path, "%s/state.db", dir ? dir : "");
     s->dir = dir ? strdup(dir) : NULL;

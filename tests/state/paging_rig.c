@@ -33,7 +33,7 @@ static int kind_of(const char *who)
 
 static int apply(const char *who, const char *command, const char *body)
 {
-    static uint8_t packed[WF_COMMAND_MAX];
+    static uint8_t packed[WF_LONG_COMMAND_MAX];
     ProtobufCMessage *m;
     struct wf_arena a;
     struct wf_err err;

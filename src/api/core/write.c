@@ -17,6 +17,7 @@
 #include "base/assert.h"
 #include "base/hash.h"
 #include "base/limits/alerts.h"
+#include "base/limits/state.h"
 #include "base/text/utf8.h"
 #include "net/http/usual.h"
 #include "domain/pager/match/signal.h"
@@ -28,6 +29,7 @@
 #include "proto/wire.h"
 #include "net/rpc/client_codec.h"
 #include "state/core/allowance.h"
+#include "state/core/db/schema.h"
 #include "state/wording/descriptions.h"
 #include "state/cluster/requests.h"
 
@@ -428,8 +430,11 @@ static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const stru
         c.m.sender = *view.leader ? view.leader : api->o.node;
     }
     struct wf_ask *ask = wf_ask_command(&c, on_done, w);
-    if (ask)
-        ask->own = may_use_reserve(api, rule, who, ask->command.len);
+    if (!ask)
+        return NULL;
+    ask->own = may_use_reserve(api, rule, who, ask->command.len);
+    ask->may_be_long = rule->command_case == WF__COMMAND__REQUEST_UPDATE_POSTMORTEM &&
+                       api->o.port->board->schema >= WF_SCHEMA_9;
     return ask;
 }
 
@@ -494,12 +499,17 @@ static int check_spool_order(const struct wf_api *api, const struct wf_rule *rul
                           "written; try again in a moment");
 }
 
-// A runbook's own limit is lower, and is the one that its author needs to know.
-static void refuse_oversized(struct wf_api *api, struct wf_call *call)
+// The limits of a runbook and of a post-mortem's part are lower, and their authors need to know those.
+static void refuse_oversized(struct wf_api *api, struct wf_call *call, bool is_postmortem)
 {
     const Wf__Runbook *runbook = (const void *)wf_field_message(wf_call_request(call), "runbook");
     struct wf_err err;
-    if (!runbook || wf_runbook_check_size(strlen(runbook->body), &err) == WF_OK)
+    if (is_postmortem)
+        wf_fail_reason(&err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
+                       "the text is too long: a part of a post-mortem has at most %d bytes. Send "
+                       "long parts in separate requests",
+                       WF_POSTMORTEM_PART_MAX);
+    else if (!runbook || wf_runbook_check_size(strlen(runbook->body), &err) == WF_OK)
         wf_fail_reason(&err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
                        "the request exceeds the limit of %d bytes", WF_COMMAND_MAX);
     wf_api_fail(api, call, &err);
@@ -524,8 +534,8 @@ void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rul
     }
     struct write *w = malloc(sizeof *w);
     struct wf_ask *ask = w ? build(api, call, rule, who, x, w) : NULL;
-    if (ask && ask->command.len > WF_COMMAND_MAX) {
-        refuse_oversized(api, call);
+    if (ask && ask->command.len > (ask->may_be_long ? WF_LONG_COMMAND_MAX : WF_COMMAND_MAX)) {
+        refuse_oversized(api, call, ask->may_be_long);
         wf_ask_free(ask);
         free(x->extra);
         free(w);

@@ -153,7 +153,7 @@ void wf_export_log(struct wf_api *api, struct wf_call *call, const struct wf_pri
     x->last_seq = end.seq;
     wf_read_info_keep(&x->info, info);
     x->seen = q->after_seq;
-    wf_buf_init(&x->message, EXPORT_BYTES + 4 * WF_COMMAND_MAX);
+    wf_buf_init(&x->message, EXPORT_BYTES + WF_EVENT_MAX + WF_COMMAND_MAX);
     wf_call_set_user(call, x, export_over, free);
     wf_call_on_writable(call, export_wait);
     export_wait(call, x);

@@ -78,7 +78,7 @@ struct wf_watches *wf_watches_new(void)
         free(w);
         return NULL;
     }
-    wf_buf_init(&w->bytes, CHUNK_BYTES + WF_COMMAND_MAX * 2);
+    wf_buf_init(&w->bytes, CHUNK_BYTES + WF_EVENT_MAX + WF_COMMAND_MAX);
     wf_line_init(&w->behind);
     return w;
 }

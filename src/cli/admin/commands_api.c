@@ -155,7 +155,7 @@ static int read_body(struct wf_cli *cli, json_t **body, struct wf_err *err)
 {
     const char *file = wf_cli_args_get(&cli->args, "input"),
                *data = wf_cli_args_get(&cli->args, "data");
-    WF_SCOPED_BUF(text, WF_JSON_MAX);
+    WF_SCOPED_BUF(text, WF_MESSAGE_MAX);
     json_error_t problem;
     if (file && data)
         return wf_fail(err, WF_INVALID_ARGUMENT, "give --input or --data, not both");

@@ -27,6 +27,7 @@ struct wf_ask {
     void *user;              // the caller's data
     struct wf_bytes command; // packed; stored behind the struct
     bool own;                // a command about the cluster, accepted even if disks are short
+    bool may_be_long;        // the command's limit is WF_LONG_COMMAND_MAX
     bool release;            // gives something back, and is never refused
 
     // The answer. err is NULL on success. err and result are freed with the ask.

@@ -150,6 +150,8 @@ static int take(struct wf_clerk *c, struct wf_ask *ask)
     switch (ask->kind) {
     case WF_ASK_COMMAND:
         ask->index = uv_hrtime();
+        if (ask->may_be_long)
+            return wf_node_propose_long(c->standing->node, ask->command, on_proposed, ask);
         return ask->own ? wf_node_propose_own(c->standing->node, ask->command, on_proposed, ask)
                         : wf_node_propose(c->standing->node, ask->command, on_proposed, ask);
     case WF_ASK_READ:

@@ -27,7 +27,11 @@ int wf_json_write(const struct wf_schema *s, const ProtobufCMessage *msg, unsign
 // Appends a string in quotes. Bytes that are not UTF-8 become U+FFFD.
 int wf_json_put_string(struct wf_buf *out, const char *text, size_t len);
 
-// Reads at most WF_JSON_MAX bytes of JSON into a new message of type d. The message is in memory of
+// Returns the most bytes of JSON for a message of type d: WF_JSON_MAX, or more for a request that has
+// long texts.
+size_t wf_json_max(const ProtobufCMessageDescriptor *d);
+
+// Reads at most wf_json_max(d) bytes of JSON into a new message of type d. The message is in memory of
 // *a, which must outlive it; never call protobuf_c_message_free_unpacked(). Enum values are known
 // ones, and strings are UTF-8 without NUL. Errors are INVALID_ARGUMENT with the path of the field
 // first ("incident.services[3]: ...") and reason MALFORMED, UNKNOWN_FIELD, UNKNOWN_ENUM or

@@ -483,6 +483,15 @@ static int parse_failed(const json_error_t *e, bool no_mem, struct wf_err *err)
                               : "");
 }
 
+size_t wf_json_max(const ProtobufCMessageDescriptor *d)
+{
+    // Many JSON encoders write each non-ASCII character as six bytes.
+    bool has_long_texts = strcmp(d->name, "watchfire.v1.UpdatePostmortemRequest") == 0 ||
+                          strcmp(d->name, "watchfire.v1.RenderMarkdownRequest") == 0;
+
+    return has_long_texts ? WF_MESSAGE_MAX : WF_JSON_MAX;
+}
+
 int wf_json_read(const struct wf_schema *s, const ProtobufCMessageDescriptor *d, const char *text,
                  size_t len, struct wf_arena *a, ProtobufCMessage **out, struct wf_err *err)
 {
@@ -493,9 +502,9 @@ int wf_json_read(const struct wf_schema *s, const ProtobufCMessageDescriptor *d,
     json_error_t e;
 
     WF_ASSERT(t);
-    if (len > WF_JSON_MAX)
+    if (len > wf_json_max(d))
         return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_LONG,
-                              "JSON of %zu bytes, at most %d are taken", len, WF_JSON_MAX);
+                              "JSON of %zu bytes, at most %zu are taken", len, wf_json_max(d));
     wf_arena_init(&tree, WF_JSON_MEMORY_MAX);
     json_t *j;
     int rc = wf_json_tree(text, len, JSON_REJECT_DUPLICATES | JSON_DECODE_ANY, &tree, &j, &e);

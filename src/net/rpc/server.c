@@ -10,6 +10,7 @@
 #include "net/rpc/connect.h"
 #include "net/rpc/envelope.h"
 #include "net/rpc/health.h"
+#include "net/rpc/json.h"
 #include "net/rpc/reflection.h"
 #include "net/rpc/route.h"
 
@@ -297,7 +298,7 @@ static int admit(struct wf_call *call, struct wf_err *err)
 
 static void start_call(struct wf_call *call)
 {
-    size_t max = call->json ? WF_JSON_MAX : WF_MESSAGE_MAX;
+    size_t max = call->json ? wf_json_max(call->method->request) : WF_MESSAGE_MAX;
     struct wf_err err;
 
     if (call->codec->framed)

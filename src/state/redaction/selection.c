@@ -30,6 +30,7 @@ struct target {
     Wf__RedactableField **fields;
     bool *quoted; // for each field: Watchfire copies it into sentences
     size_t n, bytes;
+    bool whole;    // a post-mortem's event, whose parts may exceed BYTES_MAX
     bool optional; // the fields that follow are not redacted by default
 };
 
@@ -37,7 +38,7 @@ static void add(struct target *t, const char *path, const char *text, bool by_de
 {
     uint8_t hash[WF_HASH_SIZE];
 
-    if (t->n == FIELDS_MAX || t->bytes > BYTES_MAX || strcmp(text, WF_REDACTED) == 0 ||
+    if (t->n == FIELDS_MAX || (t->bytes > BYTES_MAX && !t->whole) || strcmp(text, WF_REDACTED) == 0 ||
         !text[strspn(text, " \t\r\n")])
         return;
     Wf__RedactableField *f = WF_NEW(t->arena, Wf__RedactableField, wf__redactable_field__init);
@@ -119,6 +120,7 @@ static int load_event(struct target *t, uint64_t seq, struct wf_err *err)
     if (rc != WF_OK)
         return rc;
     wf_private_reveal(t->db, t->arena, wf_member_name(t->who), 0, &e->base);
+    t->whole = e->what_case == WF__EVENT__WHAT_POSTMORTEM;
     add_message(t, &e->base, "");
     if (e->what_case == WF__EVENT__WHAT_PAGER) {
         t->alert = wf_alert_number(e->pager->alert_id);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/site/shown.h"
 
+#include <sys/param.h>
+
 #include "base/limits.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
@@ -31,7 +33,10 @@ static const Wf__Bulletin *read_part(struct wf_db *db, struct wf_arena *a,
         const Wf__Bulletin *b = wf_row_doc(db, a, &wf__bulletin__descriptor, q);
         if (!b)
             break;
-        *bytes -= POST_COST + sqlite3_column_bytes(q, 0);
+        // A long post-mortem must not displace the updates from which uptime is computed.
+        *bytes -= POST_COST + (b->kind == WF__BULLETIN_KIND__POST_MORTEM
+                                   ? MIN(sqlite3_column_bytes(q, 0), WF_COMMAND_MAX)
+                                   : sqlite3_column_bytes(q, 0));
         entries[n++].stored = b;
         if (!part.bytes && b->level == 0)
             break;

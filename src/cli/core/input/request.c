@@ -399,7 +399,7 @@ static int set_param(ProtobufCMessage *msg, const struct wf_cli_param *p, const 
 static int set_text(ProtobufCMessage *msg, const struct wf_cli_param *p, const char *path, FILE *in,
                     struct wf_err *err)
 {
-    WF_SCOPED_BUF(text, WF_COMMAND_MAX);
+    WF_SCOPED_BUF(text, WF_LONG_COMMAND_MAX);
     int rc = wf_text_file_read(path, in, &text, err);
     while (text.len > 0 && text.data[text.len - 1] == '\n')
         text.len--;

@@ -20,7 +20,7 @@ void wf_batch_put_header(uint8_t *out, uint64_t index, wf_unix_ms time, uint32_t
 
 uint8_t *wf_batch_put_command(uint8_t *out, uint64_t via, struct wf_bytes command)
 {
-    WF_ASSERT(command.len <= WF_COMMAND_MAX && via != 0);
+    WF_ASSERT(command.len <= WF_LONG_COMMAND_MAX && via != 0);
     out = wf_put_le(out, via, 8);
     out = wf_put_le(out, command.len, 4);
     if (command.len > 0)
@@ -43,7 +43,7 @@ int wf_batch_decode(struct wf_bytes in, struct wf_bytes *commands, uint64_t *via
         via[i] = wf_get_u64(&r);
         commands[i].len = wf_get_u32(&r);
         commands[i].data = wf_get_bytes(&r, commands[i].len);
-        if (r.failed || commands[i].len > WF_COMMAND_MAX || via[i] == 0)
+        if (r.failed || commands[i].len > WF_LONG_COMMAND_MAX || via[i] == 0)
             return WF_DATA_LOSS;
     }
     if (r.left != 0)

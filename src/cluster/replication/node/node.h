@@ -157,6 +157,9 @@ typedef void (*wf_propose_cb)(void *ctx, const struct wf_err *err, uint64_t inde
 
 // Proposes a command (copied; at most WF_COMMAND_MAX bytes). A follower forwards it to the leader.
 int wf_node_propose(struct wf_node *node, struct wf_bytes command, wf_propose_cb cb, void *ctx);
+// The same, up to WF_LONG_COMMAND_MAX bytes. The caller must know that all members can read so many.
+int wf_node_propose_long(struct wf_node *node, struct wf_bytes command, wf_propose_cb cb,
+                         void *ctx);
 // Proposes a command of the cluster itself, not of a client. It never fails with DISK_LOW.
 int wf_node_propose_own(struct wf_node *node, struct wf_bytes command, wf_propose_cb cb, void *ctx);
 

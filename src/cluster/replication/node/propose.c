@@ -112,7 +112,7 @@ void propose_accept(struct wf_node *n, struct proposal *p)
     WF_ASSERT((p->cb != NULL) != (p->peer != 0)); // either a local caller or a peer gets the answer
     if (n->stopping || n->dead) {
         proposal_finish(n, p, WF_UNAVAILABLE, WF_WHY_STOPPING);
-    } else if (p->len > WF_COMMAND_MAX) {
+    } else if (p->len > WF_LONG_COMMAND_MAX) {
         proposal_finish(n, p, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG);
     } else if (n->fenced) {
         proposal_finish(n, p, WF_UNAVAILABLE, WF_WHY_FENCED);
@@ -129,16 +129,16 @@ void propose_accept(struct wf_node *n, struct proposal *p)
     }
 }
 
-static int propose(struct wf_node *n, struct wf_bytes command, bool own, wf_propose_cb cb,
-                   void *ctx)
+static int propose(struct wf_node *n, struct wf_bytes command, size_t max, bool own,
+                   wf_propose_cb cb, void *ctx)
 {
-    bool fits = command.len <= WF_COMMAND_MAX;
+    bool fits = command.len <= max;
     struct proposal *p = proposal_new(fits ? command : (struct wf_bytes){NULL, 0});
 
     if (!p)
         return WF_RESOURCE_EXHAUSTED;
     if (!fits)
-        p->len = command.len;
+        p->len = SIZE_MAX; // so that it is refused
     p->own = own;
     p->cb = cb;
     p->ctx = ctx;
@@ -148,12 +148,17 @@ static int propose(struct wf_node *n, struct wf_bytes command, bool own, wf_prop
 
 int wf_node_propose(struct wf_node *n, struct wf_bytes command, wf_propose_cb cb, void *ctx)
 {
-    return propose(n, command, false, cb, ctx);
+    return propose(n, command, WF_COMMAND_MAX, false, cb, ctx);
+}
+
+int wf_node_propose_long(struct wf_node *n, struct wf_bytes command, wf_propose_cb cb, void *ctx)
+{
+    return propose(n, command, WF_LONG_COMMAND_MAX, false, cb, ctx);
 }
 
 int wf_node_propose_own(struct wf_node *n, struct wf_bytes command, wf_propose_cb cb, void *ctx)
 {
-    return propose(n, command, true, cb, ctx);
+    return propose(n, command, WF_COMMAND_MAX, true, cb, ctx);
 }
 
 // --- entries -----------------------------------------------------------------------------------

@@ -81,7 +81,7 @@ static const struct field forward[] = {
     NUMBER(forward.origin),
     NUMBER(forward.seq),
     FLAG(forward.own),
-    BYTES(forward.command, WF_COMMAND_MAX),
+    BYTES(forward.command, WF_LONG_COMMAND_MAX),
 };
 static const struct field status[] = {
     PLACE(status.term),

@@ -128,7 +128,7 @@ static void lengths_are_not_trusted(void **state)
     wf_buf_put_u64(&b, 1);
     wf_buf_put_u64(&b, 1);
     wf_buf_put_u8(&b, 0);
-    wf_buf_put_u32(&b, WF_COMMAND_MAX + 1);
+    wf_buf_put_u32(&b, WF_LONG_COMMAND_MAX + 1);
     assert_int_equal(decode(b.data, b.len, NULL), WF_INVALID_ARGUMENT);
     wf_buf_free(&b);
 }
