@@ -31,6 +31,8 @@
 #include "state/paging/alerts/commanders.h"
 #include "state/paging/alerts/deserted.h"
 #include "state/paging/alerts/escalation.h"
+#include "state/paging/alerts/excused.h"
+#include "state/paging/alerts/incident_merge.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/alerts/no_steps.h"
@@ -52,6 +54,7 @@
 #include "state/paging/delivery/slices.h"
 #include "state/paging/delivery/stand_down.h"
 #include "state/paging/delivery/symptom_news.h"
+#include "state/paging/delivery/task_notices.h"
 #include "state/paging/rules/cause_tables.h"
 #include "state/paging/spool/needless_pages.h"
 #include "state/paging/ingest/late_firing.h"
@@ -127,6 +130,7 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_NEEDLESS_PAGE] = wf_needless_pages_fall_due,
     [WF_DUE_UNREACHABLE] = wf_shift_warnings_fall_due,
     [WF_DUE_STAND_DOWN] = wf_stand_down_fall_due,
+    [WF_DUE_OLD_MERGE] = wf_old_merge_fall_due,
     [WF_DUE_CALL_LINK] = wf_call_link_fall_due,
     [WF_DUE_REMINDER] = wf_five_minutes_fall_due,
     [WF_DUE_PROMPT] = wf_loop_fall_due,
@@ -202,6 +206,7 @@ const struct wf_hooks wf_state_hooks = {
     .alerts_look_for = wf_alerts_look_for,
     .commanders_changed = wf_commanders_changed,
     .commanders_check = wf_commanders_check,
+    .excuse_from_incident = wf_excuse_from_incident,
     .ledger_put = wf_ledger_put,
     .ledger_record = wf_ledger_record,
     .muster_declared = wf_muster_declared,
@@ -229,6 +234,7 @@ const struct wf_hooks wf_state_hooks = {
     .notify_cover = wf_notify_cover,
     .notify_time_off_conflict = wf_notify_time_off_conflict,
     .notify_shift_changes = wf_notify_shift_changes,
+    .task_notices_send = wf_task_notices_send,
     .clock_keep = wf_clock_keep,
     .alone_settles = wf_alone_settles,
     .updates_wait = wf_updates_wait,

@@ -3,6 +3,7 @@
 #include "cli/core/commands/command_params.h"
 #include "cli/core/output/list_entry.h"
 #include "cli/incident/runs.h"
+#include "cli/incident/task.h"
 #include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/status.pb-c.h"
 
@@ -195,6 +196,7 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(INCIDENT_ARG, ARG("TITLE", "title", TEXT, "what needs doing"),
                       FLAG("owner", 'o', "owner", STRING, "the owner"), FILE_FLAG),
      VIEW("task", "number"),
+     .show = wf_cli_show_task,
      .done = "Task {task.number} of {INCIDENT}: {task.title}",
      .next = "watchfire task assign {INCIDENT} {task.number} NAME"},
     {.noun = "task",
@@ -207,12 +209,22 @@ static const struct wf_cli_command commands[] = {
      VIEW("task", "number"),
      .done = "Task {task.number} of {INCIDENT} is closed: {task.title}"},
     {.noun = "task",
+     .verb = "reopen",
+     .summary = "Reopen a closed task",
+     INCIDENT_CALL("UpdateTask"),
+     .presets = PRESETS({"task.closed", "false"}),
+     .params = PARAMS(INCIDENT_ARG, KEY_ARG("NUMBER", "task.number", NUMBER, "the task")),
+     VIEW("task", "number"),
+     .show = wf_cli_show_task,
+     .done = "Task {task.number} of {INCIDENT} is open again: {task.title}"},
+    {.noun = "task",
      .verb = "assign",
      .summary = "Assign a task",
      INCIDENT_CALL("UpdateTask"),
      .params = PARAMS(INCIDENT_ARG, KEY_ARG("NUMBER", "task.number", NUMBER, "the task"),
                       ARG("NAME", "task.owner", STRING, "the owner")),
      VIEW("task", "number"),
+     .show = wf_cli_show_task,
      .done = "Task {task.number} of {INCIDENT} is {task.owner}'s: {task.title}"},
     {.noun = "task",
      LIST_VERB("tasks", "number"),

@@ -16,9 +16,11 @@ static int confirm(struct wf_cli *cli, const Wf__MergeIncidentRequest *merge)
                                                   &q.base, &response, NULL) != WF_CLIENT_OK)
         return code;
     const Wf__PreviewMergeResponse *preview = (const void *)response;
+    for (size_t i = 0; i < preview->n_moves; i++)
+        wf_cli_say(cli, "", preview->moves[i]);
     for (size_t i = 0; i < preview->n_effects; i++)
         wf_cli_say(cli, "", preview->effects[i]);
-    if (preview->n_effects > 0)
+    if (preview->n_moves + preview->n_effects > 0)
         code = wf_cli_ask_to_continue(cli);
     protobuf_c_message_free_unpacked(response, NULL);
     return code;

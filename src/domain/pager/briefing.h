@@ -59,6 +59,9 @@ struct wf_briefing {
     struct wf_earlier_note notes[WF_BRIEFING_NOTES]; // of earlier occurrences, newest first
     size_t n_notes;
 
+    Wf__Task **tasks; // the reader's open tasks in that incident
+    size_t n_tasks;
+
     struct wf_link_outage outage; // empty unless the link is personal
 
     Wf__Severity severity; // of the incident that the link's button would declare

@@ -11,7 +11,9 @@ struct wf_incident_updates {
     const Wf__Stakeholder *stakeholder;
     const Wf__Event *event; // the update that has the link
     const Wf__Incident *incident;
-    const char *commander;                             // the display name, or ""
+    const Wf__Incident
+        *merged;           // the link's own incident, if the page shows the incident that was kept
+    const char *commander; // the display name, or ""
     const Wf__Sitrep *sitreps[WF_UPDATE_LINK_SITREPS]; // the current versions, newest first
     size_t n_sitreps;
 };

@@ -57,7 +57,8 @@ void wf_describe_event(struct wf_audience *to, Wf__Event *e)
     static const struct wf_phrase announcements[] = {{"* -> *", "{1} → {2}"}, {0}};
     to->seq = e->seq;
     e->description = join(to, sentence(to, e), wf_post_label(to->arena, e->no_quorum));
-    const char *actor = wf_actor_name(to, e);
+    bool by_node = e->actor && e->actor->kind == WF__ACTOR_KIND__NODE;
+    const char *actor = by_node ? "Watchfire" : wf_actor_name(to, e);
     const char *rest = actor ? after(e->description, actor) : NULL;
     to->seq = 0;
     if (*e->announcement) {

@@ -32,9 +32,10 @@ static const struct wf_phrase nouns[] = {WF_KINDS(NOUN, ){0}};
 static const struct wf_phrase keys[] = {
     {"*", "the integration key {1:integration!}"}, {"*", "an integration key"}, {0}};
 
-// A note of an incident, after its author. Watchfire writes one when an alert is attached.
+// A note of an incident, after its author. Watchfire writes one when an alert is attached, and at a merge.
 static const struct wf_phrase notes[] = {
     {"ALT-$ of $ belongs to this: *", "attached ALT-{1} on {2:service}: {3:summary}"},
+    {"Moved * from INC-$ to INC-$", "moved {1} from INC-{2} to INC-{3}"},
     {"*", "added a note: {1}"},
     {0}};
 

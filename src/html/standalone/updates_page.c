@@ -95,8 +95,13 @@ void wf_updates_page(struct wf_buf *out, const struct wf_incident_updates *u,
     put_heading(out, inc);
     if (inc->resolved_at && *inc->duplicate_of) {
         wf_standalone_notice(out, "you", WF_ICON_INFO);
-        wf_standalone_put(out, "The response continues as ", inc->duplicate_of, SIZE_MAX,
+        wf_standalone_put(out, "This incident was merged into ", inc->duplicate_of, SIZE_MAX,
                           "." WF_NOTICE_END);
+    } else if (u->merged) {
+        wf_standalone_notice(out, "you", WF_ICON_INFO);
+        wf_standalone_put(out, "<span>", u->merged->id, SIZE_MAX,
+                          " was merged into this incident: ");
+        wf_standalone_put(out, "<bdi>", u->merged->title, SIZE_MAX, "</bdi></span>" WF_NOTICE_END);
     }
     put_facts(out, u, clock);
     for (size_t i = 0; i < u->n_sitreps; i++)

@@ -14,6 +14,7 @@
 #include "domain/pager/match/signal.h"
 #include "proto/time.h"
 #include "inbound/replies/link_parts.h"
+#include "inbound/replies/link_tasks.h"
 
 Wf__Answer wf_link_page_answer(const char *word)
 {
@@ -396,6 +397,7 @@ static void put_page(struct link_page *p)
     wf_link_put_status(p);
     put_heading(p);
     wf_link_put_outage(p, false);
+    wf_link_put_tasks(p->out, p->v, room(p, LINE));
     if (p->task != ALERTS)
         wf_link_put_sitrep(p->out, p->v, p->briefing);
     if (is_working(p))

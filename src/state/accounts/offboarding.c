@@ -323,7 +323,7 @@ static void transfer_task(struct handover *h, uint64_t incident, uint32_t number
     if (!take(h, inherits ? "incident task" : REMOVED "task assignment", request.incident_id, 1))
         return;
     op->private_incident = is_private ? incident : 0; // the request has no text
-    wf_task_update(op, &request);
+    wf_task_transfer(op, &request);
     op->private_incident = 0;
 }
 

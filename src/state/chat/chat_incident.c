@@ -292,7 +292,8 @@ static void remind_of_customers(struct wf_typed *t, const Wf__Incident *inc)
     const Wf__Bulletin *shown = wf_story_newest(&t->op->s->db, a, inc->id); // may be a duplicate's
     bool open = shown && shown->level != 0 && wf_has_schema(t->op, WF_SCHEMA_7);
 
-    if (!open && (!post || post->kind == WF__STATUS_KIND__RESOLVED))
+    if ((!open && (!post || post->kind == WF__STATUS_KIND__RESOLVED)) ||
+        (inc->drill && wf_has_schema(t->op, WF_SCHEMA_9))) // its posts were never published
         return;
     wf_typed_say(
         t, "The status page still shows it as open. Tell customers with: update %s resolved: TEXT",
@@ -363,6 +364,9 @@ static void add_task(struct wf_typed *t, const Wf__Incident *inc)
     if (done)
         wf_typed_say(t, "Task %u of %s is added%s%s: %s", done->task->number, inc->id,
                      *r.owner ? " for " : "", wf_display_name(t->op, r.owner), r.title);
+    if (done && done->assignee_not_notified)
+        wf_typed_say(t, "%s could not be notified: tell them yourself.",
+                     wf_display_name(t->op, r.owner));
 }
 
 void wf_verb_task(struct wf_typed *t)

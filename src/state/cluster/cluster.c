@@ -25,6 +25,7 @@
 #include "state/oncall/shifts.h"
 #include "state/outbound/opt_in.h"
 #include "state/outbound/rounds.h"
+#include "state/paging/alerts/incident_merge.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/ingest/episodes.h"
@@ -123,6 +124,8 @@ void wf_cluster_migrate(struct wf_op *op, const Wf__MigrateCommand *c)
         wf_mark_set(&op->s->db, WF_MARK_UPGRADED, "8", "", op->time);
     if (!watched_pushes && wf_has_schema(op, WF_SCHEMA_9))
         wf_vitals_migrated(op);
+    if (!watched_pushes && wf_has_schema(op, WF_SCHEMA_9))
+        wf_old_merges_look(op);
 }
 
 void wf_cluster_genesis(struct wf_op *op, const Wf__GenesisCommand *c)

@@ -2,12 +2,15 @@
 #include "state/incident/assigned_tasks.h"
 
 #include <stdint.h>
+#include <string.h>
 
+#include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
 #include "state/core/private_texts.h"
 #include "state/core/queries/page.h"
 #include "state/core/queries/reader.h"
 #include "state/incident/incident.h"
+#include "state/incident/tasks.h"
 
 // A task's key has its incident in the upper half, and its number in the lower half.
 static sqlite3_stmt *select_below(struct wf_db *db, const char *user, int64_t key)
@@ -55,6 +58,17 @@ size_t wf_assigned_tasks(struct wf_db *db, struct wf_arena *a, const char *user,
             (*out)[n++] = row;
     }
     wf_db_done(q);
+    return n;
+}
+
+size_t wf_assigned_tasks_in(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
+                            const char *user, Wf__Task ***out)
+{
+    size_t n = 0, all = *user ? wf_tasks_open(db, a, wf_incident_number(inc->id), out) : 0;
+
+    for (size_t i = 0; i < all; i++)
+        if (strcmp((*out)[i]->owner, user) == 0)
+            (*out)[n++] = (*out)[i];
     return n;
 }
 

@@ -9,6 +9,7 @@
 #include "base/limits/state.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
+#include "state/core/hooks.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/incident/incident.h"
@@ -123,6 +124,11 @@ static bool may_be_offered(struct wf_op *op, const Wf__Incident *inc,
         return wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_ALREADY_HOLDER, role->holder,
                                 role->epoch, "%s holds %s already", wf_display_name(op, r->to),
                                 label);
+    if (wf_has_schema(op, WF_SCHEMA_9) && !op->s->hooks->drill_may_call(op, inc, r->to))
+        return wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_IS_A_DRILL, "to", 0,
+                            "%s takes no part in the drill %s, and would not be paged: they can "
+                            "take the role themselves",
+                            wf_display_name(op, r->to), inc->id);
     if (role && role->offer && !lapsed(op, role->offer) && !is_automatic(op, inc, role->offer))
         return refuse_open_offer(op, label, role->offer);
     if (!role && r->group[0] != '\0' && groups >= WF_OPS_GROUPS_MAX)

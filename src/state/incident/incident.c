@@ -22,6 +22,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/resources/update.h"
 #include "state/incident/activity.h"
+#include "state/incident/duplicates.h"
 #include "state/incident/notes.h"
 #include "state/incident/private_writes.h"
 #include "state/incident/roles.h"
@@ -423,6 +424,7 @@ static void enter(struct wf_op *op, Wf__Incident *inc, int to)
         if (!wf_is_private(inc))
             op->s->hooks->postmortem_begin(op, inc);
         wf_roles_settle(op, inc, "the incident was resolved");
+        wf_duplicates_end(op, inc);
         if (wf_has_schema(op, WF_SCHEMA_8) &&
             wf_db_int(&op->s->db, 0, "SELECT 1 FROM providers", ""))
             wf_due_set(op, WF_DUE_STAND_DOWN, inc->id, op->time);

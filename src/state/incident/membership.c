@@ -12,6 +12,7 @@
 #include "state/core/resources/things.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
+#include "state/incident/tasks.h"
 
 size_t wf_incident_members(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
                            const char ***out)
@@ -262,6 +263,10 @@ void wf_incident_remove_member(struct wf_op *op, const Wf__RemoveIncidentMemberR
     e->privacy->n_users = 1;
     wf_event_append(op, op->private_incident, e);
     wf_incident_store(op, inc);
+    if (wf_has_schema(op, WF_SCHEMA_9)) {
+        op->s->hooks->excuse_from_incident(op, inc, user);
+        wf_tasks_unassign(op, op->private_incident, user);
+    }
     Wf__RemoveIncidentMemberResponse *answer =
         WF_ANSWER(op, Wf__RemoveIncidentMemberResponse, wf__remove_incident_member_response__init);
     answer->n_members = wf_incident_members(&op->s->db, op->arena, inc, &answer->members);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Tasks of an incident. Everybody with the responder role may add and change them, in any state. An
-// owner is a person known to the cluster who may take part. A closed task cannot be reopened
-// (TASK_CLOSED). A change that changes nothing is refused.
+// owner is a person known to the cluster who may take part. A closed task must be reopened before any other change
+// (TASK_CLOSED), which is possible from schema 9. A change that changes nothing is refused.
 #ifndef WF_STATE_TASKS_H
 #define WF_STATE_TASKS_H
 
@@ -9,5 +9,16 @@
 
 void wf_task_add(struct wf_op *op, const Wf__AddTaskRequest *r);
 void wf_task_update(struct wf_op *op, const Wf__UpdateTaskRequest *r);
+// The same, but the former owner is not notified, because they are leaving.
+void wf_task_transfer(struct wf_op *op, const Wf__UpdateTaskRequest *r);
+
+// Returns the incident's open tasks in the order of their numbers, in the arena.
+size_t wf_tasks_open(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__Task ***out);
+// Returns how many more open tasks the incident can have.
+size_t wf_tasks_room(struct wf_db *db, uint64_t incident);
+
+// These require schema 9. The first gives an open task the next number of the incident `to`, which must have room.
+void wf_task_move(struct wf_op *op, uint64_t from, uint64_t to, const Wf__Task *task);
+void wf_tasks_unassign(struct wf_op *op, uint64_t incident, const char *user);
 
 #endif

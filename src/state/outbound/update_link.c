@@ -13,6 +13,7 @@
 #include "state/incident/incident.h"
 #include "state/incident/sitrep.h"
 #include "state/outbound/opt_in.h"
+#include "state/outbound/stakeholder.h"
 
 void wf_update_links_end(struct wf_op *op, const char *stakeholder)
 {
@@ -61,10 +62,22 @@ int wf_state_update_link(struct wf_state_reader *r, uint64_t holder, uint64_t se
     return wf_reader_end(r, begun, WF_OK, err);
 }
 
+// After a merge, the page shows the incident that was kept, if the stakeholder gets its updates anyway.
+static const Wf__Incident *follow_merges(struct wf_state_reader *r, struct wf_incident_updates *u)
+{
+    const Wf__Incident *kept = wf_incident_survivor(r->db, &r->arena, u->incident);
+
+    if (kept != u->incident && wf_stakeholder_wants(r->db, u->stakeholder, kept)) {
+        u->merged = u->incident;
+        u->incident = kept;
+    }
+    return u->incident;
+}
+
 int wf_state_sitreps_for_link(struct wf_state_reader *r, struct wf_incident_updates *u,
                               struct wf_err *err)
 {
-    const Wf__Incident *inc = u->incident;
+    const Wf__Incident *inc = follow_merges(r, u);
     size_t bytes = 0;
 
     u->commander = wf_display_name_of(r->db, &r->arena, "user", inc->commander);

@@ -21,7 +21,7 @@ uint64_t wf_update_link_holder(struct wf_db *db, struct wf_arena *a, const Wf__S
 // if one is missing, or the incident is a drill. The results stay until the reader's next query.
 int wf_state_update_link(struct wf_state_reader *r, uint64_t holder, uint64_t seq,
                          struct wf_incident_updates *out, bool *ended, struct wf_err *err);
-// Adds the commander's name and the sitreps to that.
+// Follows the incident's merges, and adds the commander's name and the sitreps.
 int wf_state_sitreps_for_link(struct wf_state_reader *r, struct wf_incident_updates *u,
                               struct wf_err *err);
 

@@ -14,6 +14,7 @@
 #include "state/incident/notes.h"
 #include "state/incident/roles.h"
 #include "state/paging/alerts/commanders.h"
+#include "state/practice/drill.h"
 
 enum { TURN_MIN_S = 60, TURN_MAX_S = 86400 };
 
@@ -27,7 +28,8 @@ static size_t place_of(const char *user, const char *const *list, size_t n)
     return i;
 }
 
-// Returns the first one behind the commander who may command and was not asked, or "".
+// Returns the first one behind the commander who may command and was not asked, or "". A drill
+// asks only those who take part.
 static const char *next_of(struct wf_op *op, const Wf__Incident *inc)
 {
     const Wf__CommandRotation *t = inc->rotation;
@@ -38,7 +40,8 @@ static const char *next_of(struct wf_op *op, const Wf__Incident *inc)
     for (size_t i = 0; i < t->n_users; i++) {
         size_t k = (first + i) % t->n_users;
         if (k != own && place_of(t->users[k], t->asked, t->n_asked) == t->n_asked &&
-            wf_may_hold(op, t->users[k], WF__INCIDENT_ROLE__COMMANDER))
+            wf_may_hold(op, t->users[k], WF__INCIDENT_ROLE__COMMANDER) &&
+            (!wf_has_schema(op, WF_SCHEMA_9) || wf_drill_may_call(op, inc, t->users[k])))
             return t->users[k];
     }
     return "";

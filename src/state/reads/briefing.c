@@ -11,6 +11,7 @@
 #include "state/core/private_texts.h"
 #include "state/core/queries/reader.h"
 #include "state/core/resources/display_names.h"
+#include "state/incident/assigned_tasks.h"
 #include "state/incident/incident.h"
 #include "state/incident/sitrep.h"
 #include "state/paging/alerts/alerts.h"
@@ -120,6 +121,8 @@ int wf_state_briefing(struct wf_state_reader *r, struct wf_page_link link, const
                                 .severity = wf_suggested_severity(subject)};
     if (inc && !out->needs_login)
         add_incident(r, d->alert, inc, out);
+    if (out->incident)
+        out->n_tasks = wf_assigned_tasks_in(r->db, a, inc, d->page->user, &out->tasks);
     if (subject && trusted && d->service && !d->service->runbooks_need_login)
         add_earlier_notes(r, subject, out);
     if (subject && trusted && *d->alert->service)

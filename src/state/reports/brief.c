@@ -5,32 +5,16 @@
 #include "state/core/events/events.h"
 #include "state/customers/summary.h"
 #include "state/customers/unreached.h"
+#include "state/incident/duplicates.h"
 #include "state/incident/membership.h"
 #include "state/incident/notes.h"
+#include "state/incident/tasks.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/triage/outage.h"
 #include "state/paging/triage/service_changes.h"
 #include "state/practice/alert_timeline.h"
 
 enum { TIMELINE_LINES = 20 };
-
-static void tasks(struct wf_db *db, struct wf_arena *a, int64_t incident, Wf__GetBriefResponse *b)
-{
-    b->tasks = wf_arena_alloc(a, WF_TASKS_MAX * sizeof(void *));
-    sqlite3_stmt *q = wf_db_query(db,
-                                  "SELECT number, title, owner, at FROM tasks INDEXED BY tasks_open"
-                                  " WHERE incident = ? AND closed = 0 ORDER BY number",
-                                  "i", incident);
-    while (b->n_tasks < WF_TASKS_MAX && wf_db_next(db, q)) {
-        Wf__Task *t = WF_NEW(a, Wf__Task, wf__task__init);
-        t->number = (uint32_t)sqlite3_column_int64(q, 0);
-        t->title = wf_arena_text(a, wf_db_text(q, 1));
-        t->owner = wf_arena_text(a, wf_db_text(q, 2));
-        t->updated_at = wf_arena_time(a, sqlite3_column_int64(q, 3));
-        b->tasks[b->n_tasks++] = t;
-    }
-    wf_db_done(q);
-}
 
 static void tickets(struct wf_db *db, struct wf_arena *a, int64_t incident, Wf__GetBriefResponse *b)
 {
@@ -88,7 +72,8 @@ void wf_brief_fill(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__
     b->unreached_cut = unreached.cut;
     b->n_members = wf_incident_members(db, a, b->incident, &b->members);
     b->customers = wf_customer_summary(db, a, b->incident);
-    tasks(db, a, (int64_t)incident, b);
+    b->n_tasks = wf_tasks_open(db, a, incident, &b->tasks);
+    b->n_merged_responders = wf_merged_responders(db, a, b->incident, &b->merged_responders);
     tickets(db, a, (int64_t)incident, b);
     links(db, a, (int64_t)incident, b);
     b->n_changes = wf_changes_of_incident(db, a, incident, &b->changes);

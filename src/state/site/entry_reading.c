@@ -7,6 +7,7 @@
 #include "state/core/private_texts.h"
 #include "state/core/queries/reader.h"
 #include "state/incident/incident.h"
+#include "state/paging/alerts/merge_plan.h"
 #include "state/site/shown.h"
 #include "state/site/site.h"
 #include "state/site/stories.h"
@@ -141,6 +142,10 @@ int wf_query_merge_preview(struct wf_state_reader *r, const Wf__PreviewMergeRequ
         into->drill || wf_is_private(inc) || wf_is_private(into) ||
         (into->visibility && !inc->visibility) || (into->resolved_at && !passes_on))
         return WF_OK;
+    if (wf_schema_version(r->db) >= WF_SCHEMA_9) {
+        const struct wf_merge_plan plan = wf_merge_plan(r->db, a, inc, into);
+        answer->n_moves = wf_merge_plan_describe(r->db, a, &plan, &answer->moves);
+    }
     if (wf_site_read(r->db, a))
         preview_page(r->db, a, inc, into, answer);
     if (passes_on && !inc->visibility)

@@ -45,12 +45,35 @@ size_t wf_muster_calls(struct wf_db *db, const char *incident, int64_t out[WF_LI
     return listed(db, WF_MARK_CALLS, incident, out);
 }
 
+int64_t wf_muster_next_open_call(struct wf_db *db, const char *incident, int64_t after)
+{
+    return wf_db_int(db, 0,
+                     "SELECT min(n) FROM marks CROSS JOIN open_alerts ON id = n"
+                     " WHERE kind = ? AND name = ? AND n > ?",
+                     "isi", (int64_t)WF_MARK_CALLS, incident, after);
+}
+
+void wf_muster_trim(struct wf_db *db, enum wf_pager_mark kind, const char *incident)
+{
+    wf_db_run(db,
+              "DELETE FROM marks WHERE kind = ?1 AND name = ?2 AND n <= (SELECT n FROM marks"
+              " WHERE kind = ?1 AND name = ?2 ORDER BY n DESC LIMIT 1 OFFSET ?3)"
+              " AND NOT (?4 AND EXISTS(SELECT 1 FROM open_alerts WHERE id = n))",
+              "isii", (int64_t)kind, incident, (int64_t)WF_LINKED_MAX,
+              (int64_t)(kind == WF_MARK_CALLS));
+}
+
 static void enlist(struct wf_op *op, const struct wf_alert *a)
 {
     enum wf_pager_mark kind = a->service ? WF_MARK_ALERTS : WF_MARK_CALLS;
     struct wf_db *db = &op->s->db;
     int64_t all[WF_LINKED_MAX];
 
+    if (kind == WF_MARK_CALLS && wf_has_schema(op, WF_SCHEMA_9)) {
+        wf_mark_set(db, kind, a->m->incident_id, a->m->id, a->number);
+        wf_muster_trim(db, kind, a->m->incident_id);
+        return;
+    }
     if (listed(db, kind, a->m->incident_id, all) == WF_LINKED_MAX)
         wf_mark_set(db, kind, a->m->incident_id, wf_alert_id(op->arena, all[WF_LINKED_MAX - 1]), 0);
     wf_mark_set(db, kind, a->m->incident_id, a->m->id, a->number);
@@ -84,10 +107,13 @@ Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,
     if (call->low)
         a.m->urgency = WF__URGENCY__LOW;
     if (call->incident) {
-        a.m->incident_id = call->incident->id;
+        // Somebody's screen or chat channel may still show a duplicate.
+        a.m->incident_id = call->by != &wf_the_pager && wf_has_schema(op, WF_SCHEMA_9)
+                               ? wf_incident_survivor(&op->s->db, op->arena, call->incident)->id
+                               : call->incident->id;
         a.m->drill = drill;
         enlist(op, &a);
-        wf_activity_note(op, wf_incident_number(call->incident->id), call->by);
+        wf_activity_note(op, wf_incident_number(a.m->incident_id), call->by);
     }
     if (call->teams)
         wf_team_pages_begin(op, a.m, call->teams);
@@ -120,9 +146,16 @@ bool wf_muster_dismiss_all(struct wf_op *op, const Wf__Incident *inc)
     const char *why = wf_arena_printf(op->arena, "%s is resolved", inc->id);
     int64_t all[WF_LINKED_MAX];
     size_t n = listed(&op->s->db, WF_MARK_CALLS, inc->id, all);
+    bool has_older = n == WF_LINKED_MAX && wf_has_schema(op, WF_SCHEMA_9);
 
     while (n > 0 && op->s->people < WF_ENTRY_PEOPLE)
         wf_muster_dismiss(op, all[--n], &wf_the_pager, why);
+    for (int64_t call = 0;
+         has_older && (call = wf_muster_next_open_call(&op->s->db, inc->id, call)) != 0;) {
+        if (op->s->people >= WF_ENTRY_PEOPLE)
+            return false;
+        wf_muster_dismiss(op, call, &wf_the_pager, why);
+    }
     return n == 0;
 }
 

@@ -6,11 +6,13 @@
 // - A call to an incident carries its call_url, and ends when the incident is resolved.
 // - Declaring from an alert acknowledges it. If it was escalated or reassigned, and is paging people other
 //   than the declarer, they get a call instead (since schema 4).
-// - An incident shows its newest WF_LINKED_MAX alerts, and as many calls.
+// - An incident shows its newest WF_LINKED_MAX alerts, and as many calls. From schema 9, an older call stays in its
+//   list while it is open, so that it ends with the incident.
 #ifndef WF_STATE_MUSTER_H
 #define WF_STATE_MUSTER_H
 
 #include "base/limits/alerts.h"
+#include "state/core/db/marks.h"
 #include "state/core/facts.h"
 #include "state/paging/alerts/escalation.h"
 
@@ -34,6 +36,10 @@ Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,
                           const struct wf_chosen *c);
 // Lists the numbers of the incident's calls, newest first. Returns how many there are.
 size_t wf_muster_calls(struct wf_db *db, const char *incident, int64_t out[WF_LINKED_MAX]);
+// Returns the incident's first open call with a number above `after`, or 0.
+int64_t wf_muster_next_open_call(struct wf_db *db, const char *incident, int64_t after);
+// Shortens the incident's list of alerts or calls to its limit.
+void wf_muster_trim(struct wf_db *db, enum wf_pager_mark kind, const char *incident);
 // Makes an open call one of that incident, and stores it.
 void wf_muster_move_call(struct wf_op *op, struct wf_alert *call, const Wf__Incident *inc);
 // Ends the call with that number, if it is open. why: "INC-4 is resolved".

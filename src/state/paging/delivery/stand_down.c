@@ -111,6 +111,12 @@ static void list_responders(struct wf_op *op, const Wf__Incident *inc)
     }
 }
 
+void wf_stand_down_list_now(struct wf_op *op, const Wf__Incident *inc)
+{
+    if (wf_due_at(&op->s->db, WF_DUE_STAND_DOWN, inc->id) != 0)
+        list_responders(op, inc);
+}
+
 // --- the notice ---
 
 // Returns the person who resolved or merged the incident, or "" if a program did.

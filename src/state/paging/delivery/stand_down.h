@@ -20,6 +20,9 @@ static inline bool wf_is_stand_down(Wf__NoticeKind kind)
            kind == WF__NOTICE_KIND__ALERT_ALREADY_ACKNOWLEDGED;
 }
 
+// Notes who is to be told that inc has just ended, before its requests and alerts move to another incident.
+void wf_stand_down_list_now(struct wf_op *op, const Wf__Incident *inc);
+
 // The handler of WF_DUE_STAND_DOWN, which is set when the incident with that ID ends.
 void wf_stand_down_fall_due(struct wf_op *op, const char *id);
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "state/incident/duplicates.h"
 #include "state/paging/triage/alert_search.h"
 
 #include <glib.h>
@@ -129,8 +130,10 @@ static bool content_matches(struct search *s, struct wf_alert_scan *scan)
                              ? wf_row_doc(s->reader->db, a, &wf__alert__descriptor, scan->rows)
                              : NULL;
     bool matches = m &&
-                   (!*q->incident_id || (*m->service && s->incident &&
-                                         wf_incident_number(m->incident_id) == s->incident)) &&
+                   (!*q->incident_id ||
+                    (*m->service && s->incident &&
+                     wf_incident_leads_to(s->reader->db, a, wf_incident_number(m->incident_id),
+                                          s->incident))) &&
                    (!*q->assignee || is_assigned(m, q->assignee)) &&
                    (!s->teams || is_in_team(s, m->service)) &&
                    wf_alert_words_match(&s->words, a, s->text, m) &&
