@@ -137,11 +137,16 @@ static int query_incidents(struct wf_state_reader *r, const Wf__ListIncidentsReq
 // --- what belongs to an incident ----------------------------------------------------------------
 
 // Returns the next event of a page, or NULL at its end. The query returns seq and key.
-static Wf__Event *next_on_page(struct wf_state_reader *r, sqlite3_stmt *q, struct wf_page *page)
+static Wf__Event *next_on_page(struct wf_state_reader *r, sqlite3_stmt *q, struct wf_page *page,
+                               bool without_postmortem_text)
 {
+    enum { OMITTED_SHARE = 16 }; // omitted text counts a little, because it was read
+
     if (!wf_db_next(r->db, q))
         return NULL;
     Wf__Event *e = wf_event_read(r->db, &r->arena, (uint64_t)sqlite3_column_int64(q, 0));
+    if (e && without_postmortem_text)
+        page->bytes += wf_postmortem_omit_text(e) / OMITTED_SHARE;
     if (e && wf_page_take(page, &e->base, sqlite3_column_int64(q, 1)))
         return e;
     wf_db_done(q);
@@ -164,7 +169,7 @@ static Wf__Event *next_sitrep(struct wf_state_reader *r, const Wf__ListSitrepsRe
         "SELECT seq, number << 32 | version FROM sitreps WHERE incident = ? AND number >= ?"
         " AND (number, version) < (?, ?) ORDER BY number DESC, version DESC",
         "iiii", (int64_t)incident, (int64_t)req->number, number, version);
-    Wf__Event *e = next_on_page(r, q, page);
+    Wf__Event *e = next_on_page(r, q, page, false);
 
     wf_db_done(q);
     return e;
@@ -208,7 +213,7 @@ static int query_status(struct wf_state_reader *r, const Wf__ListStatusPostsRequ
                                   "SELECT seq, number FROM status_posts WHERE incident = ?"
                                   " AND number < ? ORDER BY number DESC LIMIT ?",
                                   "iii", (int64_t)number, page.below, (int64_t)page.size + 1);
-    for (Wf__Event *e; (e = next_on_page(r, q, &page));)
+    for (Wf__Event *e; (e = next_on_page(r, q, &page, false));)
         if (wf_status_of(e))
             answer->posts[answer->n_posts++] = wf_status_of(e);
     answer->next_page_token = wf_page_next(&page, &r->arena);
@@ -274,7 +279,7 @@ static void list_events(struct wf_state_reader *r, const Wf__ListEventsRequest *
                           "SELECT seq, seq FROM events WHERE incident = ? AND seq > ? AND seq < ?"
                           " ORDER BY seq LIMIT ?",
                           "iiii", (int64_t)incident, after, before, limit);
-    for (Wf__Event *e; (e = next_on_page(r, q, page));)
+    for (Wf__Event *e; (e = next_on_page(r, q, page, req->without_postmortem_text));)
         *out++ = e;
 }
 

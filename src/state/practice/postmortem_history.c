@@ -7,9 +7,70 @@
 
 #include "domain/pager/postmortem.h"
 #include "proto/fields.h"
+#include "state/core/db/marks.h"
 #include "state/core/events/events.h"
 #include "state/core/queries/page.h"
 #include "state/core/queries/reader.h"
+#include "state/paging/delivery/notices.h"
+
+// False if the new text only adds to the old text.
+static bool drops_text(const char *old, const char *new)
+{
+    if (strstr(new, old))
+        return false;
+    g_auto(GStrv) old_lines = g_strsplit(old, "\n", -1), new_lines = g_strsplit(new, "\n", -1);
+    g_autoptr(GTree) kept = g_tree_new((GCompareFunc)strcmp);
+    for (char **line = new_lines; *line; line++)
+        g_tree_insert(kept, *line, *line);
+    for (char **line = old_lines; *line; line++)
+        if (**line && !g_tree_lookup(kept, *line))
+            return true;
+    return false;
+}
+
+void wf_postmortem_saved(struct wf_op *op, const Wf__Postmortem *before,
+                         const Wf__Postmortem *after, uint64_t seq, bool had_revision)
+{
+    struct wf_db *db = &op->s->db;
+    const char *id = after->incident_id;
+
+    for (size_t i = 0; i < WF_POSTMORTEM_PARTS; i++) {
+        const struct wf_postmortem_part *part = &wf_postmortem_parts[i];
+        const char *old = wf_field_text(&before->base, part->field);
+        const char *new = wf_field_text(&after->base, part->field);
+        if (strcmp(old, new) == 0)
+            continue;
+        int64_t last = wf_mark(db, WF_MARK_POSTMORTEM_SAVED, id, part->field);
+        wf_mark_set(db, WF_MARK_POSTMORTEM_SAVED, id, part->field, (int64_t)seq);
+        if (had_revision || last == 0 || !drops_text(old, new))
+            continue;
+        const Wf__Event *replaced = wf_event_read(db, op->arena, (uint64_t)last);
+        if (replaced && replaced->actor)
+            wf_notices_assigned(
+                op, replaced->actor->name,
+                WF_NOTICE(POSTMORTEM_REPLACED,
+                          wf_arena_printf(op->arena,
+                                          "%s replaced your text in the post-mortem of %s",
+                                          op->actor->name, id),
+                          .user = op->actor->name, .id = id, .text = after->title,
+                          .detail = part->label, .drill = after->drill));
+    }
+}
+
+size_t wf_postmortem_omit_text(Wf__Event *e)
+{
+    size_t bytes = 0;
+
+    if (e->what_case != WF__EVENT__WHAT_POSTMORTEM || !e->postmortem->postmortem)
+        return 0;
+    for (size_t i = 0; i < WF_POSTMORTEM_PARTS; i++) {
+        const char **text =
+            wf_field_at(&e->postmortem->postmortem->base, wf_postmortem_parts[i].field);
+        bytes += strlen(*text);
+        *text = "";
+    }
+    return bytes;
+}
 
 // A page ends after its events had this many bytes, which are read but not sent.
 enum { PAGE_READ_BYTES = 8 * 1024 * 1024 };
