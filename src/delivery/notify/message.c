@@ -275,12 +275,6 @@ static const char *release_command(struct wf_arena *a, const Wf__Delivery *d)
                : "";
 }
 
-bool wf_post_is_editable(const Wf__ChatPost *post)
-{
-    return post && (post->card || post->action == WF__CHAT_ACTION__BRIEF ||
-                    post->action == WF__CHAT_ACTION__SYMPTOMS);
-}
-
 static void word_notice(struct wf_arena *a, struct wf_wording *w, const Wf__Delivery *d,
                         const char *link)
 {

@@ -8,6 +8,7 @@
 #include <stdbool.h>
 
 #include "base/arena.h"
+#include "domain/pager/delivery/chat_post.h"
 #include "domain/wording/page_facts.h"
 
 struct wf_wording {
@@ -56,8 +57,6 @@ struct wf_chat_link wf_message_chat_link(struct wf_arena *a, const Wf__Delivery 
 void wf_message_add_console_link(struct wf_arena *a, struct wf_wording *w, const Wf__Delivery *d,
                                  const char *console_url);
 
-// True if a post with a `message` replaces that message. Other posts answer in its thread. post may be NULL.
-bool wf_post_is_editable(const Wf__ChatPost *post);
 // True if the message asks its recipient to answer an alert or a request.
 bool wf_message_is_page(const Wf__Delivery *d);
 // Returns the first line of a message, with the marks for no quorum and for a possible repeat.
