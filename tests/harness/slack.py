@@ -19,6 +19,7 @@ import uuid
 from aiohttp import WSMsgType, web
 
 from . import block_kit
+from .slack_members import Members
 from .vendor_limits import Limits
 
 BOT_TOKEN, APP_TOKEN, SIGNING_SECRET = "xoxb-mock-bot", "xapp-1-mock-app", "mock-signing-secret"
@@ -91,7 +92,7 @@ class Reply:
         return (self.payload or {}).get("errors", {})
 
 
-class Slack:
+class Slack(Members):
     """tls is a server's SSLContext; without it the mock speaks plain HTTP. The proxy hands connections that are not for
     the mock to the proxy at the loopback port next_proxy, or refuses them.
 
@@ -100,6 +101,7 @@ class Slack:
 
     def __init__(self, tls=None, next_proxy=None):
         self.channels, self.users, self.groups, self.views = {}, {BOT}, {}, {}
+        self.people, self.withheld_scopes = {}, set()
         self.calls, self.problems, self.connections, self.cut_off = [], [], [], set()
         self.manifest = self.post_signed = None
         self.limits = Limits()
@@ -163,7 +165,8 @@ class Slack:
         self.channels[channel.id] = channel
         return channel
 
-    def add_user(self, member):
+    def add_user(self, member, email=None, **fields):
+        self.describe(member, TEAM, email, **fields)
         self.users.add(member)
         self.add_channel(member, private=True, members=(BOT, member), prefix="D")
         return member
@@ -225,12 +228,19 @@ class Slack:
             raise ApiError("invalid_auth" if token else "not_authed")
         if (token == APP_TOKEN) != (method == "apps.connections.open"):
             raise ApiError("not_allowed_token_type")
+        self._admit_members(method)
         if method in SCOPES:
             self._need_scope(SCOPES[method])
         if self._faults.get(method):
             raise ApiError(self._faults[method].pop())
 
+    @staticmethod
+    def refuse(error):
+        raise ApiError(error)
+
     def _has_scope(self, scope):
+        if scope in self.withheld_scopes:
+            return False
         return not self.manifest or scope in self.manifest["oauth_config"]["scopes"]["bot"]
 
     def _need_scope(self, scope):

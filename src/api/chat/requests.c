@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "api/chat/responses.h"
+#include "api/chat/sender.h"
 #include "api/core/fetches.h"
 #include "base/limits/intake.h"
 #include "delivery/notify/chat_card.h"
@@ -150,6 +151,9 @@ static int add_answer(struct wf_visit *v, const struct wf_chat_input *in, const 
     if (!d->alert || d->alert->state == WF__ALERT_STATE__RESOLVED)
         return WF_OK;
     button.member = in->command.member;
+    if (d->page->channel == WF__CHANNEL__SLACK &&
+        !wf_slack_identify(v, d->provider->name, button.member, &button.sender))
+        return wf_fail(err, WF_UNAVAILABLE, "the request waits for Slack");
     if (d->page->channel == WF__CHANNEL__SLACK)
         button.id = v->kept || *in->command.id ? in->command.id
                                                : wf_request_header(v->http, "x-slack-signature");
@@ -260,6 +264,9 @@ static int begin_command(struct wf_visit *v, struct wf_err *err)
     c->provider = v->note;
     if (chat_of(v) == WF__CHANNEL__MATTERMOST && !quote_linked_post(v, c))
         return wf_fail(err, WF_UNAVAILABLE, "the request waits for Mattermost");
+    if (chat_of(v) == WF__CHANNEL__SLACK &&
+        !wf_slack_identify(v, c->provider, c->member, &c->sender))
+        return wf_fail(err, WF_UNAVAILABLE, "the request waits for Slack");
     struct wf_draft_findings *found = wf_arena_alloc(v->arena, sizeof *found);
     wf_draft_findings(found, wf_chat_value(c->values, c->n_values, "body"));
     c->findings = found->list;

@@ -213,7 +213,7 @@ static void read_result(struct answer *a)
     if (!r)
         return;
     a->text = without_markdown(v, worded(a, r->text));
-    if (strncasecmp(typed + strspn(typed, " "), "status", strlen("status")) == 0)
+    if (!r->for_visitor && strncasecmp(typed + strspn(typed, " "), "status", strlen("status")) == 0)
         a->text = with_health(v, with_open_alerts(v, a->text));
     if (v->spooled && !r->rejected)
         a->text = with_quorum_warning(v, a->text, r->stale);

@@ -188,6 +188,15 @@ static void check_compliance(struct wf_diagnosis *d, const Wf__ListProvidersResp
                              "submit a primary compliance profile in Twilio's Trust Hub");
 }
 
+static void check_slack_apps(struct wf_diagnosis *d, const Wf__ListProvidersResponse *r)
+{
+    for (size_t i = 0; i < r->n_conditions; i++)
+        if (r->conditions[i]->cannot_match_members)
+            wf_doctor_report(d, WF_PROBLEM_SLACK_APP_OUTDATED,
+                             WF_DOCTOR_TEXT(d, "provider %s", r->conditions[i]->provider), NULL,
+                             wf_problems[WF_PROBLEM_SLACK_APP_OUTDATED].step);
+}
+
 int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct wf_err *err)
 {
     Wf__ListProvidersRequest request = WF__LIST_PROVIDERS_REQUEST__INIT;
@@ -221,6 +230,7 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
         if (health[i].failing_nodes)
             share_cause(d, &health[i], r->n_providers - i);
     check_compliance(d, r);
+    check_slack_apps(d, r);
     d->no_provider = !any;
     if (!any) {
         Wf__DoctorFinding *f = wf_doctor_add(

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: contacts.
+#include "cli/core/cli.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/core/output/list_entry.h"
 #include "watchfire/v1/contact.pb-c.h"
@@ -14,6 +15,18 @@
 #define NO_UPDATES_FLAG                                                                            \
     FLAG("no-updates", 0, "contact.no_updates", BOOL, "send no acknowledged or resolved notices")
 
+// A Slack account that was matched by email address needs no code.
+static int show_added(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__Contact *c = ((const Wf__CreateContactResponse *)response)->contact;
+
+    if (!c || !c->verified || !wf_cli_for_people(cli))
+        return wf_cli_show(cli, response);
+    wf_cli_line(cli, "{contact.id} is created: pages for {contact.user} go to {contact.address}",
+                response);
+    return WF_CLI_EXIT_OK;
+}
+
 static const struct wf_cli_command commands[] = {
     {.noun = "contact",
      .verb = "add",
@@ -21,14 +34,16 @@ static const struct wf_cli_command commands[] = {
      .summary = "Add a contact method and send it a verification code",
      CONTACT_CALL("CreateContact"),
      .params = PARAMS(ARG("CHANNEL", "contact.channel", ENUM, "how"),
-                      ARG("ADDRESS", "contact.address", STRING,
-                          "+15551230100, an email address, a topic, a user key"),
+                      OPT_ARG("ADDRESS", "contact.address", STRING,
+                              "+15551230100, an email address, a topic, a user key; slack needs "
+                              "none if your email address is known there"),
                       FLAG("user", 'u', "contact.user", STRING, "its owner (you)"),
                       FLAG("rule", 0, "contact.rules", FORM, RULE_HELP), NO_UPDATES_FLAG),
      VIEW("contact", "id"),
      .done = "{contact.id} is created; sending a code to {contact.address}",
      .next = "within an hour: watchfire contact verify {contact.id} CODE\n"
-             "if no code arrives, check: watchfire contact list"},
+             "if no code arrives, check: watchfire contact list",
+     .show = show_added},
     {.noun = "contact",
      .verb = "verify",
      .summary = "Verify a contact method so that it receives pages",

@@ -30,6 +30,11 @@ static int put_contacts(struct wf_cli *cli, const Wf__ReadInfo *read)
         fputs("No page can reach you: see watchfire contact add --help\n", cli->out);
     else if (r)
         wf_print_named_list(&cli->printer, found, "contacts", 0);
+    if (r && *r->matched_slack_member)
+        wf_cli_line(cli,
+                    "Slack's commands and buttons know you as {matched_slack_member}. To be paged "
+                    "there too: watchfire contact add slack",
+                    found);
     for (size_t i = 0; r && i < r->n_contacts; i++)
         if (r->contacts[i]->test_at)
             wf_cli_line(cli, "{id} gets a test: {test_at}", &r->contacts[i]->base);

@@ -55,6 +55,8 @@ const char *wf_event_type(const Wf__Event *e)
         return "incident.sitrep";
     case WF__EVENT__WHAT_STATUS:
         return "incident.status_posted";
+    case WF__EVENT__WHAT_STATUS_CHANGED: // only for stakeholders
+        return "incident.status_changed";
     case WF__EVENT__WHAT_POSTMORTEM: // only for stakeholders
         return e->postmortem->stakeholders_get != WF__POSTMORTEM_VERSION__UNSPECIFIED
                    ? "incident.postmortem"

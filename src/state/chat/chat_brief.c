@@ -25,6 +25,7 @@
 #include "state/incident/sitrep.h"
 #include "state/paging/alerts/command_handover.h"
 #include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/incident_channel.h"
 #include "state/paging/triage/service_changes.h"
 #include "state/site/status.h"
@@ -397,13 +398,8 @@ const char *wf_state_chat_zone(struct wf_state_reader *r, struct wf_arena *a, Wf
                                const char *member)
 {
     struct wf_err err;
-    const char *user = wf_rows_text(
-        r->db, a,
-        wf_db_query(
-            r->db,
-            "SELECT user FROM contacts WHERE address = ? AND channel = ? AND code = 0 ORDER BY id",
-            "si", member, (int64_t)chat));
-    const char *zone = user ? wf_user_zone(r->db, a, user) : NULL;
+    const Wf__Contact *c = member ? wf_contact_find(r->db, a, chat, member) : NULL;
+    const char *zone = c ? wf_user_zone(r->db, a, c->user) : NULL;
 
     return wf_reader_finish(r, WF_OK, &err) == WF_OK ? zone : NULL;
 }

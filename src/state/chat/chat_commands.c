@@ -5,32 +5,29 @@
 #include "state/auth/principal.h"
 #include "state/chat/chat_help.h"
 #include "state/chat/chat_verbs.h"
+#include "state/chat/chat_visitors.h"
 #include "state/core/refuse.h"
 #include "state/core/resources/things.h"
 #include "state/incident/acting.h"
 #include "state/paging/alerts/answers.h"
 #include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/chat_matches.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/incident_channel.h"
 #include "state/paging/ingest/late.h"
 
-// Returns the contact method by which the chat's member is a user, or NULL after refusing.
-static const Wf__Contact *member_contact(struct wf_op *op, const Wf__Provider *p,
-                                         const Wf__ChatCommand *c)
+// contact is NULL if the sender is no user. Logs before schema 9 refuse those.
+static bool may_be_served(struct wf_op *op, const Wf__Provider *p, const Wf__ChatCommand *c,
+                          const Wf__Contact *contact)
 {
-    const Wf__Contact *contact = wf_contact_at(op, p->channel, c->member);
-
-    if (!contact || contact->disabled) {
-        wf_refuse(
+    if (!contact && !wf_has_schema(op, WF_SCHEMA_9))
+        return wf_refuse(
             op, WF_FAILED_PRECONDITION, WF_WHY_UNKNOWN_CONTACT,
             "nobody has your account as a verified contact that is on: watchfire contact add %s %s",
             p->channel == WF__CHANNEL__SLACK ? "slack" : "mattermost",
             wf_arena_cut(op->arena, c->member, 64));
-        return NULL;
-    }
-    return wf_need_trusted_provider(op, p->name, op->time) && wf_need_trusted_contact(op, contact)
-               ? contact
-               : NULL;
+    return wf_need_trusted_provider(op, p->name, op->time) &&
+           (!contact || wf_need_trusted_contact(op, contact));
 }
 
 static void carry_out(struct wf_typed *t)
@@ -78,8 +75,11 @@ void wf_chat_obey(struct wf_op *op, const Wf__ChatCommand *c)
         wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NO_PROVIDER, "%s takes no commands", p->name);
         return;
     }
-    const Wf__Contact *contact = member_contact(op, p, c);
-    if (!contact)
+    wf_chat_match_sender(op, p->name, c->sender);
+    const Wf__Contact *contact = wf_contact_at(op, p->channel, c->member);
+    if (contact && contact->disabled)
+        contact = NULL;
+    if (!may_be_served(op, p, c, contact))
         return;
     t.rest = wf_arena_text(op->arena, c->text);
     t.chat = p->channel;
@@ -88,8 +88,12 @@ void wf_chat_obey(struct wf_op *op, const Wf__ChatCommand *c)
     t.own_channel = t.channel != 0;
     if (!t.own_channel)
         t.channel = wf_chat_incident(op, p->channel, c->channel_id, c->channel_name);
-    obey_once(&t, contact);
-    t.reply->stale = op->s->alone && op->cmd->request_case == WF__COMMAND__REQUEST_CHAT;
+    if (contact)
+        obey_once(&t, contact);
+    else
+        wf_chat_serve_visitor(&t, p);
+    t.reply->stale =
+        op->s->alone && op->cmd->request_case == WF__COMMAND__REQUEST_CHAT && !t.changed;
     op->contact = NULL;
     if (wf_fits(op))
         op->response = &t.reply->base;

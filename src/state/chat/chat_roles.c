@@ -87,7 +87,7 @@ static void show_menus(struct wf_typed *t, const Wf__Incident *inc, struct role 
     Wf__ChatCard *card = wf_typed_card(t);
     sqlite3_stmt *q = wf_db_query(
         &op->s->db,
-        "SELECT DISTINCT user FROM contacts WHERE channel = ? AND code = 0 ORDER BY user", "i",
+        "SELECT DISTINCT user FROM contacts WHERE channel = ? AND code <= 0 ORDER BY user", "i",
         (int64_t)t->chat);
 
     for (bool room = true; room && wf_db_next(&op->s->db, q);) {

@@ -39,7 +39,7 @@ static bool split(char *text, const char *parts[4])
     return true;
 }
 
-static void say_sitrep(struct wf_typed *t, const Wf__Incident *inc, const Wf__Sitrep *s)
+void wf_typed_say_sitrep(struct wf_typed *t, const Wf__Incident *inc, const Wf__Sitrep *s)
 {
     static const char *const labels[] = {"What is broken", "Impact", "Being done", "Who"};
     const char *const parts[] = {s->what_is_broken, s->impact, s->being_done, s->who};
@@ -93,7 +93,7 @@ void wf_verb_sitrep(struct wf_typed *t)
         const Wf__Sitrep *s =
             wf_sitrep_read(&t->op->s->db, t->op->arena, wf_incident_number(inc->id), 0);
         if (s)
-            say_sitrep(t, inc, s);
+            wf_typed_say_sitrep(t, inc, s);
         else
             wf_typed_say(t, "%s has no sitrep yet: %s", inc->id, inc->title);
         return;
@@ -111,7 +111,7 @@ void wf_verb_sitrep(struct wf_typed *t)
     if (was_just_confirmed(t, &r))
         wf_typed_say(t, "This sitrep of %s is already posted.", inc->id);
     else if ((done = wf_typed_ask(t, WF__COMMAND__REQUEST_POST_SITREP, &r)))
-        say_sitrep(t, inc, done->sitrep);
+        wf_typed_say_sitrep(t, inc, done->sitrep);
 }
 
 void wf_verb_loop(struct wf_typed *t)

@@ -10,4 +10,7 @@ void wf_verb_loop(struct wf_typed *t);
 void wf_verb_answer(struct wf_typed *t);
 void wf_verb_later(struct wf_typed *t);
 
+// Adds the sitrep to the reply.
+void wf_typed_say_sitrep(struct wf_typed *t, const Wf__Incident *inc, const Wf__Sitrep *s);
+
 #endif

@@ -17,6 +17,7 @@ struct wf_typed {
     char *rest;       // of the text
     uint64_t channel; // the incident that has the channel, or had it last; 0: none
     bool own_channel; // the channel was created for that incident
+    bool changed;     // the verb has changed the state without wf_typed_ask()
     Wf__AnswerResult *reply;
 };
 

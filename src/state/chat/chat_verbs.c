@@ -5,9 +5,11 @@
 #include <strings.h>
 
 #include "state/chat/chat_alerts.h"
+#include "state/chat/chat_customers.h"
 #include "state/chat/chat_incident.h"
 #include "state/chat/chat_outage.h"
 #include "state/chat/chat_overview.h"
+#include "state/chat/chat_report.h"
 #include "state/chat/chat_sitrep.h"
 
 #define ALERTS(arguments, effect) .topic = WF_VERB_ALERTS, .usage = (arguments), .summary = (effect)
@@ -21,6 +23,7 @@ static const struct wf_verb verbs[] = {
      .synonyms = "list alerts incidents"},
     {"page", wf_verb_page, ALERTS("[INC-42] WHO,WHO WHY",
      "page people, schedules, services or a team's on-call (all:TEAM pages every member)"), .synonyms = "call"},
+    {"report", wf_verb_report, ALERTS("TEXT", "report a problem to whoever is on call"), .since = WF_SCHEMA_9},
     {"ack", wf_verb_ack, ALERTS("[ALT-42]", "acknowledge an alert"), .synonyms = "acknowledge"},
     {"move", wf_verb_move, ALERTS("ALT-42 SERVICE", "give the alert to another service, which is paged"),
      .since = WF_SCHEMA_8},
@@ -43,6 +46,8 @@ static const struct wf_verb verbs[] = {
      "show the newest sitrep, or post one"), .access = WF_VERB_READS_IF_BARE},
     {"update", wf_verb_update, INCIDENTS("[INC-42] [investigating|identified|progress|resolved [next 30m]: TEXT]",
      "tell customers"), .since = WF_SCHEMA_4},
+    {"customers", wf_verb_customers, INCIDENTS("[INC-42]", "show what customers were told"), .since = WF_SCHEMA_9,
+     .access = WF_VERB_READS},
     {"task", wf_verb_task, INCIDENTS("[INC-42] [[@NAME] TITLE, or done 3]", "list, add or close tasks"),
      .since = WF_SCHEMA_4, .access = WF_VERB_READS_IF_BARE, .synonyms = "action todo"},
     {"severity", wf_verb_severity, INCIDENTS("[INC-42] sev1", "change the severity"), .since = WF_SCHEMA_4},

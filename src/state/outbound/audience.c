@@ -61,11 +61,13 @@ static bool is_active(const struct audience *to, int64_t kind, const char *name)
     return !wf_orphaned(to->db, wf_subscription_id(to->a, (struct wf_subscription){kind, name}));
 }
 
-static void add_stakeholders(struct audience *to, const Wf__Incident *inc)
+static void add_stakeholders(struct audience *to, const Wf__Incident *inc, Wf__PostKind kind)
 {
     for (sqlite3_stmt *q = all_of(to->db, WF_STAKEHOLDER); wf_db_next(to->db, q);) {
         const Wf__Stakeholder *s = wf_row_doc(to->db, to->a, &wf__stakeholder__descriptor, q);
-        if (!s || !wf_stakeholder_wants(to->db, s, inc) || !is_active(to, WF_STAKEHOLDER, s->name))
+        if (!s || !wf_stakeholder_wants(to->db, s, inc) ||
+            !is_active(to, WF_STAKEHOLDER, s->name) ||
+            (kind == WF__POST_KIND__STATUS && !s->customer_updates))
             continue;
         size_t n = s->n_emails + (*s->chat_provider != '\0');
         add_name(to, wf_arena_printf(to->a, "%s (%zu address%s)",
@@ -145,7 +147,7 @@ static void add_followers(struct audience *to, const Wf__Incident *inc, Wf__Post
     if (kind == WF__POST_KIND__ROLE_OFFER)
         return;
     if (kind != WF__POST_KIND__ROLE) {
-        add_stakeholders(to, inc);
+        add_stakeholders(to, inc, kind);
         add_webhooks(to, inc, severity ? "incident.updated" : "incident.state_changed");
     }
     if (!severity && !inc->visibility)
@@ -191,9 +193,10 @@ const char **wf_audience_of_post(struct wf_db *db, struct wf_arena *a,
     if (kind == WF__POST_KIND__STATUS) {
         if (!inc->drill)
             add_customers(&to);
+        add_stakeholders(&to, inc, kind);
         add_webhooks(&to, inc, "incident.status_posted");
     } else if (kind != WF__POST_KIND__NOTE && !is_change) {
-        add_stakeholders(&to, inc);
+        add_stakeholders(&to, inc, kind);
         add_webhooks(&to, inc,
                      kind == WF__POST_KIND__SITREP ? "incident.sitrep" : "incident.declared");
     }

@@ -34,8 +34,9 @@ void wf_outbound_event(struct wf_op *op, const Wf__Event *e)
     struct wf_db *db = &op->s->db;
     int64_t first = e->what_case == WF__EVENT__WHAT_PAGER ? WF_WEBHOOK : WF_STAKEHOLDER;
     bool sent = e->no_quorum ? !e->no_quorum->superseded : !op->s->alone;
+    int since = e->what_case == WF__EVENT__WHAT_STATUS_CHANGED ? WF_SCHEMA_9 : WF_SCHEMA_3;
 
-    if (!wf_has_schema(op, WF_SCHEMA_3) || !sent || !wf_event_type(e) ||
+    if (!wf_has_schema(op, since) || !sent || !wf_event_type(e) ||
         *(const int64_t *)wf_memo_value(op, read_last_kind) < first ||
         wf_incident_is_quiet(db, wf_incident_number(e->incident_id)))
         return;

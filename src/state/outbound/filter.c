@@ -23,6 +23,11 @@ static int64_t known_severity(struct wf_db *db, struct wf_subscription s, const 
                      (int64_t)wf_incident_number(inc->id));
 }
 
+bool wf_filter_has(struct wf_db *db, struct wf_subscription s, const Wf__Incident *inc)
+{
+    return known_severity(db, s, inc) >= 0;
+}
+
 // An incident keeps the name that a service had when it was added.
 static bool includes(struct wf_db *db, const struct wf_incident_filter *f, const char *service)
 {

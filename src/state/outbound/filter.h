@@ -30,4 +30,7 @@ bool wf_filter_follow(struct wf_op *op, struct wf_subscription s, const Wf__Even
 // Returns the event's incident, with the facts and the state that the event records; or NULL.
 const Wf__Incident *wf_incident_of_event(struct wf_db *db, struct wf_arena *a, const Wf__Event *e);
 
+// True if the subscription has been sent an event of the incident.
+bool wf_filter_has(struct wf_db *db, struct wf_subscription s, const Wf__Incident *inc);
+
 #endif

@@ -85,6 +85,11 @@ static bool is_internal_postmortem(const Wf__Event *e)
            e->postmortem->stakeholders_get == WF__POSTMORTEM_VERSION__INTERNAL;
 }
 
+static bool is_customer_update(const Wf__Event *e)
+{
+    return e->what_case == WF__EVENT__WHAT_STATUS || e->what_case == WF__EVENT__WHAT_STATUS_CHANGED;
+}
+
 static void changed(struct wf_op *op, const void *before, const void *after)
 {
     static const Wf__Stakeholder nobody = WF__STAKEHOLDER__INIT;
@@ -106,6 +111,8 @@ static void changed(struct wf_op *op, const void *before, const void *after)
         wf_update_links_end(op, s->name);
     if (s->no_internal_postmortems && !old->no_internal_postmortems)
         wf_outbound_discard_events(op, subscription(s), is_internal_postmortem);
+    if (old->customer_updates && !s->customer_updates)
+        wf_outbound_discard_events(op, subscription(s), is_customer_update);
     bool new_recipient = strcmp(old->chat_provider, s->chat_provider) != 0 ||
                          strcmp(old->chat_channel, s->chat_channel) != 0;
     if (new_recipient || s->disabled)
@@ -166,14 +173,34 @@ bool wf_stakeholder_wants(struct wf_db *db, const Wf__Stakeholder *s, const Wf__
     return !s->disabled && wf_filter_matches(db, &filter, inc);
 }
 
+bool wf_stakeholder_follows(struct wf_db *db, const Wf__Stakeholder *s, const Wf__Incident *inc)
+{
+    return wf_stakeholder_wants(db, s, inc) &&
+           (!inc->resolved_at || wf_filter_has(db, subscription(s), inc));
+}
+
+// A correction matters only for the update that the recipients would pass on now.
+static bool is_current_post(struct wf_db *db, const Wf__Event *e)
+{
+    return e->what_case == WF__EVENT__WHAT_STATUS ||
+           !wf_db_int(db, 0, "SELECT 1 FROM status_posts WHERE incident = ? AND number > ?", "ii",
+                      (int64_t)wf_incident_number(e->incident_id),
+                      (int64_t)e->status_changed->number);
+}
+
 void wf_stakeholder_offer(struct wf_op *op, const char *name, const Wf__Event *e,
                           const Wf__Incident *inc)
 {
     const Wf__Stakeholder *s =
         (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_stakeholder, name);
 
-    if (!s || e->what_case == WF__EVENT__WHAT_STATUS || !wf_stakeholder_wants(&op->s->db, s, inc))
+    if (!s || !wf_stakeholder_wants(&op->s->db, s, inc))
         return;
+    if (is_customer_update(e)) {
+        if (s->customer_updates && is_current_post(&op->s->db, e))
+            enqueue(op, s, e->seq);
+        return;
+    }
     if (is_internal_postmortem(e) && !wf_stakeholder_gets(&op->s->db, s, WF_SHARED_POSTMORTEMS))
         return;
     if (wf_filter_follow(op, subscription(s), e, inc) || e->what_case != WF__EVENT__WHAT_UPDATED ||

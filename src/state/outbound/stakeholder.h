@@ -17,5 +17,7 @@ int wf_query_recipients(struct wf_state_reader *r, const Wf__GetRecipientsReques
 
 // True if the stakeholder gets the incident's updates.
 bool wf_stakeholder_wants(struct wf_db *db, const Wf__Stakeholder *s, const Wf__Incident *inc);
+// The same, except for an incident that ended before the stakeholder heard of it.
+bool wf_stakeholder_follows(struct wf_db *db, const Wf__Stakeholder *s, const Wf__Incident *inc);
 
 #endif

@@ -308,7 +308,8 @@ void wf_webhook_offer(struct wf_op *op, const char *name, const Wf__Event *e,
 {
     const Wf__Webhook *w = (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_webhook, name);
 
-    if (!w || w->disabled || e->what_case == WF__EVENT__WHAT_POSTMORTEM)
+    if (!w || w->disabled || e->what_case == WF__EVENT__WHAT_POSTMORTEM ||
+        e->what_case == WF__EVENT__WHAT_STATUS_CHANGED)
         return;
     struct wf_incident_filter filter = {subscription(name), w->min_severity, w->services,
                                         w->n_services};

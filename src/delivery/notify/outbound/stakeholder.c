@@ -155,6 +155,34 @@ static void add_postmortem(struct update *u, const Wf__Incident *inc,
     }
 }
 
+// The text is meant to be forwarded, so it has neither the incident's own title nor the stakeholder's link.
+static void add_customer_update(struct update *u, const Wf__Incident *inc,
+                                const Wf__StatusPost *post, bool changed)
+{
+    const char *kind = wf_bulletin_word((Wf__BulletinKind)post->kind); // the numbers are the same
+    struct wf_email *e = &u->email;
+
+    u->headline = post->withdrawn_at ? "Stop telling customers"
+                  : changed          ? "Tell customers (corrected)"
+                                     : "Tell customers";
+    e->heading = wf_text_or(post->title, kind);
+    e->subject = wf_arena_printf(u->l->arena, "%s: %s (%s)", u->headline, e->heading, inc->id);
+    e->tone = post->kind == WF__STATUS_KIND__RESOLVED ? WF_TONE_GOOD : WF_TONE_WARNING;
+    e->badges[0] = post->withdrawn_at ? "Withdrawn" : "Customer update";
+    e->badges[1] = kind;
+    e->lead = post->withdrawn_at ? "This update was withdrawn. Do not pass it on." : "";
+    e->sections[0] = (struct wf_email_section){NULL, post->body, WF_EMAIL_MARKDOWN};
+    wf_email_fact(e, "Incident", inc->id);
+    if (post->withdrawn_at)
+        return;
+    wf_email_fact(e, "Affected",
+                  wf_bulletin_list(u->l->arena, post->component_groups, post->n_component_groups));
+    if (post->next_update_at)
+        wf_email_fact(e, "Next update by", time_of(u, post->next_update_at));
+    if (*post->url)
+        e->button = (struct wf_email_link){"Read it on the status page", post->url};
+}
+
 static void compose(struct update *u)
 {
     const struct wf_outbound_job *job = u->job;
@@ -177,6 +205,10 @@ static void compose(struct update *u)
     e->sender = job->actor;
     if (event->what_case == WF__EVENT__WHAT_POSTMORTEM && event->postmortem->postmortem)
         add_postmortem(u, inc, event->postmortem);
+    else if (event->what_case == WF__EVENT__WHAT_STATUS)
+        add_customer_update(u, inc, event->status, false);
+    else if (event->what_case == WF__EVENT__WHAT_STATUS_CHANGED)
+        add_customer_update(u, inc, event->status_changed, true);
     else
         add_incident(u, inc, event);
     if (job->about.no_quorum) {
@@ -185,9 +217,12 @@ static void compose(struct update *u)
             label ? wf_arena_copy(u->l->arena, e->lead, (size_t)(label - e->lead)) : e->lead;
         e->badges[2] = "No quorum";
         e->lead = wf_arena_printf(u->l->arena,
-                                  "%s%s “No quorum” means that Watchfire's servers could not reach "
+                                  "%s%s“No quorum” means that Watchfire's servers could not reach "
                                   "each other when this was written, so newer news may be missing.",
-                                  lead, g_str_has_suffix(lead, ".") ? "" : ".");
+                                  lead,
+                                  !*lead                        ? ""
+                                  : g_str_has_suffix(lead, ".") ? " "
+                                                                : ". ");
     }
     e->time_zone = u->to.has_time ? wf_zone_in_use(&u->to) : NULL;
 }
@@ -203,7 +238,7 @@ static const char *line(struct wf_arena *a, const char *text, const char *label,
 static const char *chat_sections(struct wf_arena *a, const struct wf_email *e)
 {
     const char *parts[WF_EMAIL_SECTIONS], *text = "";
-    size_t total = 0;
+    size_t total = 0, n = 0;
 
     for (size_t i = 0; i < WF_EMAIL_SECTIONS; i++) {
         const char *markdown = e->sections[i].text ? e->sections[i].text : "";
@@ -211,8 +246,9 @@ static const char *chat_sections(struct wf_arena *a, const struct wf_email *e)
         wf_markdown_plain(&plain, markdown);
         parts[i] = plain.failed ? markdown : wf_arena_text(a, wf_buf_text(&plain));
         total += strlen(parts[i]);
+        n += *parts[i] != '\0';
     }
-    size_t max = total > CHAT_SECTIONS_MAX ? CHAT_SECTIONS_MAX / WF_EMAIL_SECTIONS : total;
+    size_t max = total > CHAT_SECTIONS_MAX ? CHAT_SECTIONS_MAX / n : total;
     for (size_t i = 0; i < WF_EMAIL_SECTIONS; i++)
         text = line(a, text, e->sections[i].label,
                     wf_arena_printf(a, "%s%s", wf_arena_cut(a, parts[i], max),

@@ -571,6 +571,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " PRIMARY KEY(alert, service)) STRICT, WITHOUT ROWID",
         "CREATE INDEX outage_alerts_of ON outage_alerts(service, alert)",
         // state/paging/delivery/chat_matches.h. The mark is WF_MARK_CHAT_MATCH, and channel 1 is email.
+        "CREATE INDEX contacts_at_any_case ON contacts(address COLLATE NOCASE)",
         "INSERT INTO marks SELECT 4222, g.id, 'restricted', 1 FROM contacts c"
         " JOIN grants g ON g.id = 'con-' || c.id JOIN tokens t ON g.parent = 'tok-' || t.id"
         " JOIN users u ON u.name = t.owner WHERE c.channel = 1"

@@ -22,6 +22,7 @@
 #include "state/paging/alerts/person_state.h"
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/delivery/call_link.h"
+#include "state/paging/delivery/chat_matches.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/notices.h"
 #include "state/paging/delivery/outbox.h"
@@ -375,6 +376,8 @@ void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
     if (!wf_need_range(op, "answer", c->answer, WF__ANSWER__ACKNOWLEDGE, WF__ANSWER__RESOLVE) ||
         !wf_need_line(op, "id", c->id, 0, WF_ACCOUNT_MAX))
         return;
+    if (p->n_attempts > 0)
+        wf_chat_match_sender(op, p->attempts[p->n_attempts - 1]->provider, c->sender);
     const Wf__Contact *contact = wf_contact_at(op, p->channel, c->member);
     const Wf__Actor *by = contact && !contact->disabled ? actor_of(op, contact->user) : NULL;
     // Slack signs each press. Mattermost's proof is the token in the message.
@@ -388,6 +391,9 @@ void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
         bool changed = answer_one(op, (int64_t)p->alert, by, wf_contact_number(contact->id),
                                   c->answer, false, NULL);
         text = tell(op, (int64_t)p->alert, 1, c->answer, changed);
+    } else if (wf_has_schema(op, WF_SCHEMA_9)) {
+        text = wf_arena_printf(op->arena, "Nothing was done: %s",
+                               wf_chat_why_unknown(op, p->channel, c->member, c->sender));
     }
     WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init)->text = text;
 }

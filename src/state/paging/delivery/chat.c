@@ -8,6 +8,7 @@
 #include "state/core/due.h"
 #include "state/paging/delivery/chat_cards.h"
 #include "state/paging/delivery/chat_incidents.h"
+#include "state/paging/delivery/chat_matches.h"
 #include "state/paging/delivery/chat_queue.h"
 #include "state/paging/delivery/chat_refusals.h"
 #include "state/paging/delivery/chat_rooms.h"
@@ -58,12 +59,9 @@ const char *wf_chat_members(struct wf_db *db, struct wf_arena *a, const char *us
     const char *ids = "";
 
     for (char *rest = wf_arena_text(a, users), *user; (user = strsep(&rest, " "));) {
-        Wf__Contact *all[WF_CONTACTS_MAX];
-        size_t n = wf_contacts_of(db, a, user, all), i = 0;
-        while (i < n && (all[i]->channel != WF__CHANNEL__SLACK || !strchr("UW", *all[i]->address)))
-            i++;
-        if (i < n)
-            ids = wf_arena_printf(a, "%s%s%s", ids, *ids ? "," : "", all[i]->address);
+        const Wf__Contact *c = wf_slack_account_of(db, a, user);
+        if (c)
+            ids = wf_arena_printf(a, "%s%s%s", ids, *ids ? "," : "", c->address);
     }
     return ids;
 }

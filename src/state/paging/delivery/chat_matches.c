@@ -65,6 +65,35 @@ bool wf_chat_matches_lack_scope(struct wf_db *db, const char *provider)
     return wf_mark(db, WF_MARK_CHAT_MATCH, provider, MISSING_SCOPE) != 0;
 }
 
+const char *wf_chat_why_unknown(struct wf_op *op, Wf__Channel chat, const char *member,
+                                const Wf__ChatMember *sender)
+{
+    const Wf__Contact *c = wf_contact_at(op, chat, member);
+    const char *cause = "no user has your account as a verified contact method", *or_else = "";
+
+    if (c)
+        return c->disabled
+                   ? "your contact method for this chat is disabled: enable it in your profile"
+                   : "only responders can do this: ask an admin for that role";
+    if (sender && !sender->full)
+        cause = "guests and people of other organisations are not matched by email address";
+    else if (sender)
+        cause = "no Watchfire user has the confirmed email address of your Slack account, or more "
+                "than one has";
+    else if (chat == WF__CHANNEL__SLACK &&
+             wf_db_int(&op->s->db, 0,
+                       "SELECT 1 FROM marks JOIN providers USING(name) WHERE kind = ?"
+                       " AND part = '" MISSING_SCOPE "'",
+                       "i", (int64_t)WF_MARK_CHAT_MATCH))
+        or_else = ". Or ask an admin to reinstall the Slack app from the current manifest: it then "
+                  "recognises people by email address";
+    return wf_arena_printf(
+        op->arena,
+        "%s. If you have a Watchfire account, add %s under Profile > Add contact "
+        "method%s",
+        cause, wf_arena_cut(op->arena, member, WF_USER_NAME_MAX), or_else);
+}
+
 // --- who fits ---
 
 struct fit {
@@ -325,6 +354,15 @@ bool wf_state_chat_match_changes(struct wf_state_reader *r, struct wf_arena *a,
     bool changed = out->n_members > 0 ||
                    !out->missing_scope != !wf_chat_matches_lack_scope(r->db, out->provider);
     return wf_reader_end(r, begun, WF_OK, &err) == WF_OK && changed;
+}
+
+bool wf_state_may_match_through(struct wf_state_reader *r, const char *provider)
+{
+    struct wf_err err;
+    bool suspended = wf_orphaned(r->db, wf_grant_id(&r->arena, WF_GRANT_PROVIDER, provider)) ||
+                     wf_orphaned(r->db, wf_grant_id(&r->arena, WF_GRANT_SECRET, provider));
+
+    return wf_reader_finish(r, WF_OK, &err) == WF_OK && !suspended;
 }
 
 uint64_t wf_state_chat_match_inputs(struct wf_state_reader *r)

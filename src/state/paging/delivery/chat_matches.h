@@ -23,6 +23,10 @@ const Wf__Contact *wf_slack_account_of(struct wf_db *db, struct wf_arena *a, con
 // True if the provider's app may not read its members' email addresses.
 bool wf_chat_matches_lack_scope(struct wf_db *db, const char *provider);
 
+// Returns why a member of a chat cannot act as a user, and what to do about it. sender may be NULL.
+const char *wf_chat_why_unknown(struct wf_op *op, Wf__Channel chat, const char *member,
+                                const Wf__ChatMember *sender);
+
 // Matches the sender of a command or a button press, if it fits a user. sender may be NULL.
 void wf_chat_match_sender(struct wf_op *op, const char *provider, const Wf__ChatMember *sender);
 void wf_chat_matches_update(struct wf_op *op, const Wf__ChatMembersCommand *c);
@@ -42,6 +46,8 @@ void wf_state_trim_chat_member(struct wf_state_reader *r, struct wf_arena *a, Wf
 bool wf_state_chat_match_changes(struct wf_state_reader *r, struct wf_arena *a,
                                  Wf__ChatMember *const *members, size_t n,
                                  Wf__ChatMembersCommand *out);
+// False if the provider was set up with a credential that is revoked.
+bool wf_state_may_match_through(struct wf_state_reader *r, const char *provider);
 // Returns a number that changes when users' email addresses or Slack accounts do.
 uint64_t wf_state_chat_match_inputs(struct wf_state_reader *r);
 

@@ -277,7 +277,8 @@ const char *wf_spooled_alarm(struct wf_arena *a, const Wf__Command *c)
         s = c->mailbox->signal;
     if (c->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE)
         return wf_signal_line(a, c->call_people->why, WF_SUMMARY_MAX);
-    if (c->request_case == WF__COMMAND__REQUEST_CHAT && has_verb(c->chat, "page"))
+    if (c->request_case == WF__COMMAND__REQUEST_CHAT &&
+        (has_verb(c->chat, "page") || has_verb(c->chat, "report")))
         return wf_signal_line(a, c->chat->text, WF_SUMMARY_MAX);
     if (c->request_case == WF__COMMAND__REQUEST_CALL_COMMANDER ||
         (c->request_case == WF__COMMAND__REQUEST_ANSWER && c->answer->call_commander &&

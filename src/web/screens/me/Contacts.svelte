@@ -108,6 +108,20 @@
       {:else}
         {#if served.length}<li class="dim">No contact method yet.</li>{/if}
       {/each}
+      {#if $found.data.matchedSlackMember}
+        <li>
+          <span class="tile"><Icon name={channelIcon(Channel.SLACK)} /></span>
+          <div class="grow">
+            <p><b>Slack</b> {$found.data.matchedSlackMember}</p>
+            <small>Matched by email address. Commands and buttons work, but no pages go there.</small>
+            {#if own}
+              <div class="actions">
+                <button class="compact" onclick={() => sending.run(() => contacts.createContact({ contact: { channel: Channel.SLACK } }))}>Page me in Slack too</button>
+              </div>
+            {/if}
+          </div>
+        </li>
+      {/if}
       {#if own && $card.data && served.includes(Channel.WEB_PUSH)}<Device {list} pushKey={$card.data.webPushKey} bind:own={thisDevice} />{/if}
     </ul>
     {#if mayAdd || (editable && list.length)}

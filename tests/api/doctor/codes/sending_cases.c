@@ -76,6 +76,12 @@ static void no_compliance_profile(bool broken)
             broken ? "true" : "false");
 }
 
+static void slack_app_outdated(bool broken)
+{
+    command(cluster.node.status.members[0].member.name, "chat_members",
+            "{'provider':'slack','missingScope':%s}", broken ? "true" : "false");
+}
+
 static void chat_channel_failing(bool broken)
 {
     cluster.refuses_posts = broken;
@@ -215,6 +221,7 @@ const struct problem_case sending_cases[] = {
     CASE(PROVIDER_TEST_FAILED, OWN_ALERT, provider_test_failed, "provider sms",
          schedule_provider_tests, .only_alert = true),
     CASE(NO_COMPLIANCE_PROFILE, ADVICE, no_compliance_profile, "only verified numbers"),
+    CASE(SLACK_APP_OUTDATED, ADVICE, slack_app_outdated, "member ID", add_slack),
     CASE(BUTTONS_FAILING, LOW, buttons_failing, "invalid_auth", add_slack),
     CASE(CHAT_CHANNEL_FAILING, LOW, chat_channel_failing, "is_archived", add_slack),
     CASE(ALERT_UNDELIVERABLE, OWN_ALERT, alert_undeliverable, "ALT-1 of runtime",

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/chat/chat_customers.h"
+
+#include <string.h>
+
+#include "base/clock.h"
+#include "proto/post_label.h"
+#include "proto/time.h"
+#include "state/core/incident_ids.h"
+#include "state/incident/incident.h"
+#include "state/site/status.h"
+
+enum { BODY_BYTES = 2500, MINUTE_MS = 60000 };
+
+// The API worker shows such a time in the reader's time zone.
+static const char *time_text(struct wf_arena *a, const Google__Protobuf__Timestamp *at)
+{
+    char *text = wf_arena_alloc(a, WF_RFC3339_SIZE);
+
+    wf_rfc3339(wf_timestamp_ms(at) / MINUTE_MS * MINUTE_MS, text);
+    return text;
+}
+
+void wf_typed_say_customer_update(struct wf_typed *t, const Wf__Incident *inc)
+{
+    struct wf_arena *a = t->op->arena;
+    const Wf__StatusPost *post = wf_status_newest(&t->op->s->db, a, wf_incident_number(inc->id));
+
+    if (!post) {
+        wf_typed_say(t, "Customers have not been told anything about %s yet.", inc->id);
+        return;
+    }
+    if (inc->drill)
+        wf_typed_say(t, WF_DRILL_MARK "Nothing was published.");
+    wf_typed_say(t, "Customers were told this about %s on %s:", inc->id,
+                 time_text(a, post->posted_at));
+    t->reply->text =
+        wf_arena_printf(a, "%s\n%s%s", t->reply->text, wf_arena_cut(a, post->body, BODY_BYTES),
+                        strlen(post->body) > BODY_BYTES ? "…" : "");
+    if (post->next_update_at && !inc->resolved_at)
+        wf_typed_say(t, "They expect the next update by %s", time_text(a, post->next_update_at));
+    if (*post->url)
+        wf_typed_say(t, "Status page: %s", post->url);
+}
+
+void wf_verb_customers(struct wf_typed *t)
+{
+    const Wf__Incident *inc = wf_typed_incident(t);
+
+    if (inc)
+        wf_typed_say_customer_update(t, wf_incident_survivor(&t->op->s->db, t->op->arena, inc));
+}
