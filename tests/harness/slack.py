@@ -19,12 +19,12 @@ import uuid
 from aiohttp import WSMsgType, web
 
 from . import block_kit
+from .slack_limits import MethodLimits, RateLimited
 from .slack_members import Members
-from .vendor_limits import Limits
 
 BOT_TOKEN, APP_TOKEN, SIGNING_SECRET = "xoxb-mock-bot", "xapp-1-mock-app", "mock-signing-secret"
 BOT, TEAM, APP = "U0BOT", "T0MOCK", "A0MOCK"
-MOST_CONNECTIONS = 10
+MOST_CONNECTIONS, EDIT_MAX = 10, 4000
 SCOPES = {"chat.postMessage": "chat:write", "chat.update": "chat:write", "chat.postEphemeral": "chat:write",
           "conversations.join": "channels:join", "pins.add": "pins:write",
           "usergroups.users.update": "usergroups:write"}
@@ -104,7 +104,7 @@ class Slack(Members):
         self.people, self.withheld_scopes = {}, set()
         self.calls, self.problems, self.connections, self.cut_off = [], [], [], set()
         self.manifest = self.post_signed = None
-        self.limits = Limits()
+        self.limits, self.only_admins_edit_groups = MethodLimits(self.problems), False
         self._next_proxy, self._faults, self._tickets, self._nodes = next_proxy, {}, set(), {}
         self._replies, self._envelopes, self._numbers = {}, {}, itertools.count(1)
         self._loop = asyncio.new_event_loop()
@@ -160,7 +160,7 @@ class Slack(Members):
 
     def add_channel(self, name, private=False, members=(BOT,), prefix="C"):
         channel = types.SimpleNamespace(id="%s0%07d" % (prefix, next(self._numbers)), name=name, private=private,
-                                        topic="",
+                                        topic="", only_admins_post=False, threads=True,
                                         archived=False, members=set(members), messages=[], pins=[])
         self.channels[channel.id] = channel
         return channel
@@ -195,9 +195,9 @@ class Slack(Members):
 
     # --- the Web API ---
 
-    def fail(self, method, error, times=1):
+    def fail(self, method, error, times=1, retry_after=1):
         """The next calls of the method get that error code. times=0 ends the failures."""
-        self._faults[method] = [error] * times
+        self._faults[method] = [(error, retry_after)] * times
 
     async def _on_call(self, request):
         method = request.match_info["method"]
@@ -215,10 +215,11 @@ class Slack(Members):
         except KeyError as missing:
             self.problems.append("%s lacks %s" % (method, missing))
             return web.json_response(dict(ok=False, error="invalid_arguments"))
+        except RateLimited as limit:
+            return web.json_response(dict(ok=False, error="ratelimited"), status=429,
+                                     headers={"Retry-After": str(limit.seconds)})
         except ApiError as error:
-            limited = str(error) == "ratelimited"
-            return web.json_response(dict(ok=False, error=str(error)), status=429 if limited else 200,
-                                     headers={"Retry-After": "1"} if limited else {})
+            return web.json_response(dict(ok=False, error=str(error)))
 
     def _admit(self, method, handler, token):
         if not handler:
@@ -231,8 +232,12 @@ class Slack(Members):
         self._admit_members(method)
         if method in SCOPES:
             self._need_scope(SCOPES[method])
+        self.limits.admit(method)
         if self._faults.get(method):
-            raise ApiError(self._faults[method].pop())
+            error, retry_after = self._faults[method].pop()
+            if error == "ratelimited":
+                self.limits.refuse(method, retry_after)
+            raise ApiError(error)
 
     @staticmethod
     def refuse(error):
@@ -245,7 +250,8 @@ class Slack(Members):
 
     def _need_scope(self, scope):
         if not self._has_scope(scope):
-            self.problems.append("the manifest lacks the scope " + scope)
+            if scope not in self.withheld_scopes:
+                self.problems.append("the manifest lacks the scope " + scope)
             raise ApiError("missing_scope")
 
     def _check_blocks(self, value, error):
@@ -290,15 +296,27 @@ class Slack(Members):
         if not (a.get("text") or a.get("blocks") or a.get("attachments")):
             raise ApiError("no_text")
         channel = self._joined(a["channel"], by_name=True, posting=True)
-        if self.limits.wait("slack", channel.id):
-            raise ApiError("ratelimited")
+        if channel.only_admins_post:
+            raise ApiError("restricted_action")
+        if "thread_ts" in a and not channel.threads:
+            raise ApiError("restricted_action_non_threadable_channel")
+        self.limits.admit_post(channel.id)
         message = self._post(channel, BOT, a)
         return dict(channel=message.channel.id, ts=message.ts, message=message.as_json())
 
     def api_chat_update(self, a):
-        """Attachments stay unless they are replaced. New text without blocks removes the blocks."""
+        """Attachments stay unless they are replaced. New text without blocks removes the blocks. A direct message
+        needs the ID of its channel, and not the member's."""
         self._check_blocks(a, "invalid_blocks")
+        self.problems += ["chat.update has no argument " + name for name in ("mrkdwn", "thread_ts") if name in a]
+        if a["channel"] in self.channels and self.channels[a["channel"]].archived:
+            raise ApiError("is_inactive")
         message = self._message_at(a["channel"], a["ts"])
+        if message.user != BOT:
+            raise ApiError("cant_update_message")
+        if len(a.get("text", "")) > EDIT_MAX:
+            self.problems.append("chat.update has over %d characters" % EDIT_MAX)
+            raise ApiError("msg_too_long")
         message.fields = {**{k: v for k, v in message.fields.items() if k != "blocks" or "text" not in a}, **a}
         return dict(channel=message.channel.id, ts=message.ts, text=a.get("text", ""))
 
@@ -382,6 +400,14 @@ class Slack(Members):
         return {}
 
     def api_usergroups_users_update(self, a):
+        """A test creates the group in `groups`."""
+        people = [self.people.get(member) for member in a["users"].split(",")]
+        if self.only_admins_edit_groups:
+            raise ApiError("permission_denied")
+        if a["usergroup"] not in self.groups:
+            raise ApiError("no_such_subteam")
+        if not all(p and not (p["deleted"] or p["is_restricted"] or p["is_ultra_restricted"]) for p in people):
+            raise ApiError("invalid_users" if a["users"] else "no_users_provided")
         self.groups[a["usergroup"]] = a["users"].split(",")
         return dict(usergroup=dict(id=a["usergroup"], users=self.groups[a["usergroup"]]))
 

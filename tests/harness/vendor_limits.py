@@ -7,6 +7,9 @@ import time
 # (burst, requests per second). Slack and Telegram allow "short bursts" without a number, so 20 is an assumption.
 RATES = dict(
     slack=(20, 1),  # per channel: docs.slack.dev/apis/web-api/rate-limits
+    slack_tier_2=(10, 20 / 60),  # these three per method and workspace, from the same page; the bursts are assumptions
+    slack_tier_3=(20, 50 / 60),
+    slack_tier_4=(50, 100 / 60),
     telegram=(20, 1),  # per chat: core.telegram.org/bots/faq
     telegram_group=(20, 20 / 60),  # the same page
     teams=(4, 4),  # per webhook: Microsoft Learn, on rate limits for connectors
