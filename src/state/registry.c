@@ -43,6 +43,10 @@
 #include "state/paging/alerts/team_pages.h"
 #include "state/paging/delivery/call_link.h"
 #include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/chat_cards.h"
+#include "state/paging/delivery/chat_edits.h"
+#include "state/paging/delivery/chat_groups.h"
+#include "state/paging/delivery/team_posts.h"
 #include "state/paging/delivery/condition.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/cover_reminders.h"
@@ -124,6 +128,10 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_SYNTHETIC] = wf_synthetic_fall_due,
     [WF_DUE_TEST] = wf_contact_test_due,
     [WF_DUE_CHAT] = wf_chat_fall_due,
+    [WF_DUE_CHAT_EDIT] = wf_chat_edits_fall_due,
+    [WF_DUE_CHAT_TEXT] = wf_chat_text_fall_due,
+    [WF_DUE_CHAT_GROUP] = wf_chat_group_fall_due,
+    [WF_DUE_TEAM_POSTS] = wf_team_posts_fall_due,
     [WF_DUE_SUMMONS] = wf_summons_fall_due,
     [WF_DUE_REQUEST] = wf_request_fall_due,
     [WF_DUE_COVER_REMINDER] = wf_cover_reminders_fall_due,

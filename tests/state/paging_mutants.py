@@ -47,7 +47,7 @@ BUGS = (
     (25, "state/paging/delivery/outbox.c", "wf_waiting_pass_on(op, p);", ";"),
     (25, "state/paging/alerts/deserted.c", "return last != NULL;", "return 0;"),
     (26, "state/paging/delivery/waiting.c", 'WF__ACTOR_KIND__USER ? by->name : ""', '0 ? "" : ""'),
-    (27, "state/paging/delivery/chat.c", "aim(op, room, p);", ";"),
+    (27, "state/paging/delivery/chat.c", "wf_chat_card_aim(op, room, p);", ";"),
     (28, "domain/pager/time/zone.c", "local - z->parts[i].offset", "local - z->parts[0].offset"),
     (29, "domain/pager/time/rota.c", "turn + layer->moved", "turn"),
     (30, "state/oncall/overrides.c", "if (collides(op, o, list[i]))", "if (0)"),

@@ -12,6 +12,7 @@
 #include "state/core/machine.h"
 #include "state/outbound/jobs.h"
 #include "state/paging.h"
+#include "state/wording/page_edit.h"
 
 enum { MESSAGES = 8192, NAMED = 16 };
 
@@ -82,6 +83,7 @@ static void find_new(void *found, uint64_t page, uint32_t attempt, bool awaited)
 }
 
 // "#ops card ALT-1", "#ops edit ALT-1", "#ops thread: TEXT", "S1 group: U1,U2", or "#ops TEXT".
+// The edit of a page is "sam edit: STATUS".
 static void describe_post(struct message *m, const Wf__Delivery *d)
 {
     const Wf__ChatPost *post = d->page->post;
@@ -89,17 +91,23 @@ static void describe_post(struct message *m, const Wf__Delivery *d)
                       : *post->message ? "thread: "
                       : post->group    ? "group: "
                                        : "";
-    const char *const actions[] = {
-        "",     "create ", "invite ", "brief ",
-        "pin ", "",        "link ",   *post->message ? "edit: " : "post: "};
-    const char *what = post->card                             ? d->alert->id
-                       : *d->members || post->group           ? d->members
-                       : post->action == WF__CHAT_ACTION__PIN ? post->message
-                       : *d->incident_channel                 ? d->incident_channel
-                                                              : d->page->text;
+    const char *posts = *post->message ? "edit: " : "post: ";
+    const char *const actions[] = {"",      "create ", "invite ", "brief ", "pin ", "",
+                                   "link ", posts,     posts,     posts,    posts};
+    const Wf__Delivery *edited = wf_state_edited_page(rig.w.r, d);
+    const char *what = post->card                                   ? d->alert->id
+                       : edited->edit                               ? edited->edit->status
+                       : post->action == WF__CHAT_ACTION__TEAM_POST ? d->page->text
+                       : *d->members || post->group                 ? d->members
+                       : post->action == WF__CHAT_ACTION__PIN       ? post->message
+                       : *d->incident_channel                       ? d->incident_channel
+                                                                    : d->page->text;
 
     snprintf(m->line, sizeof m->line, "%d %s %s%s", (int)((rig.w.now - rig.began) / 1000),
-             post->address, post->action ? actions[post->action] : how, what);
+             edited->edit ? edited->page->user : d->address,
+             post->action ? actions[post->action] : how, what);
+    m->routine = post->routine;
+    n_news += post->routine;
 }
 
 // "a@example.org: TEXT", or "a@example.org: confirm".
@@ -159,6 +167,7 @@ static bool send_one(const char *node)
                         d->page->n_held_services > 0 || (d->page->post && d->page->post->cause);
     if (d->page->outbound) // this reads again, which frees d
         describe_outbound(m, d->page->outbound->id, provider);
+    rig.sending = m;
     const char *outcome = rig.outcome ? rig.outcome(node, provider) : "SENT";
     if (!outcome)
         return true;
@@ -282,7 +291,8 @@ Wf__Alert *alert(int number)
 
 const struct message *next_message(void)
 {
-    while (taken < sent && messages[taken].about_symptoms && !rig.shows_symptom_news)
+    while (taken < sent && ((messages[taken].about_symptoms && !rig.shows_symptom_news) ||
+                            (messages[taken].routine && !rig.shows_routine)))
         taken++;
     return taken < sent ? &messages[taken++] : NULL;
 }

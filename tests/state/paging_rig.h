@@ -18,6 +18,7 @@ struct message {
     char key[40];
     unsigned page, attempt, code;
     bool about_symptoms; // a quiet notice or a post that says which alerts wait for a cause
+    bool routine;        // it repeats the last update of a user group
 };
 
 struct rig {
@@ -30,6 +31,8 @@ struct rig {
     // The nodes also send to stakeholders, webhooks and primary pagers: "2 ADDRESS incident.sitrep".
     bool sends_outbound;
     bool shows_symptom_news;                   // otherwise next_message() skips those messages
+    bool shows_routine;                        // likewise
+    const struct message *sending;             // the message whose outcome is asked for
     const char *outcome_fields;                // more JSON for each failed outcome, or NULL
     const char *request_id;                    // of the next command, which is then remembered
     wf_unix_ms said;                           // of the next command

@@ -10,6 +10,7 @@
 #include "proto/time.h"
 #include "state/auth/tokens.h"
 #include "state/members/acme.h"
+#include "state/paging/delivery/chat_groups.h"
 #include "state/paging/delivery/chat_refusals.h"
 #include "state/paging/ingest/deleted_keys.h"
 #include "state/probes/probe.h"
@@ -105,6 +106,42 @@ static void report_channel(struct wf_diagnosis *d, const struct wf_streak *s)
     f->cause = WF_DOCTOR_TEXT(d, "chat-channel/%s", s->name);
 }
 
+static const char *group_advice(const char *failure)
+{
+    static const struct {
+        const char *cause, *advice;
+    } known[] = {
+        {"permission_denied",
+         "let everyone create and edit user groups, in the permissions of the Slack workspace"},
+        {"missing_scope", "give the Slack app the scope usergroups:write, and reinstall it"},
+        {"plan_upgrade_required",
+         "user groups need a paid Slack plan: upgrade it, or remove the schedule's group"},
+        {"no_such_subteam", "correct the group's ID in the schedule"},
+        {"_users", "check the member IDs of the people on call: guests and deactivated accounts "
+                   "cannot be in a group"},
+        {"nobody on call",
+         "ask the people on call to add their Slack member ID as a contact method"},
+        {"bot token", "store a bot token as the secret of the Slack provider"},
+    };
+
+    for (size_t i = 0; failure && i < sizeof known / sizeof *known; i++)
+        if (strstr(failure, known[i].cause))
+            return known[i].advice;
+    return NULL;
+}
+
+static void report_group(struct wf_diagnosis *d, const struct wf_streak *s)
+{
+    const char *failure = wf_state_chat_failure(d->reader, &d->arena, s->page);
+    const char *schedules = wf_state_chat_group_schedules(d->reader, &d->arena, s->name);
+    Wf__DoctorFinding *f = wf_doctor_add(
+        d, WF_PROBLEM_CHAT_GROUP_FAILING, "",
+        WF_DOCTOR_TEXT(d, "the Slack user group %s does not follow who is on call in %s%s%s",
+                       s->name, schedules, failure ? ": " : "", failure ? failure : ""),
+        group_advice(failure));
+    f->cause = WF_DOCTOR_TEXT(d, "chat-group/%s", s->name);
+}
+
 // If the member has reported crashes, and they have an alert, that alert covers its absences too.
 static void report_absences(struct wf_diagnosis *d, const struct wf_streak *s)
 {
@@ -132,6 +169,7 @@ static const struct streak_report {
     [WF_STREAK_HOSTNAME] = {.report = report_hostname},
     [WF_STREAK_ABSENCE] = {.report = report_absences},
     [WF_STREAK_CHAT] = {.report = report_channel},
+    [WF_STREAK_CHAT_GROUP] = {.report = report_group},
     [WF_STREAK_HEARTBEAT] = {WF_PROBLEM_HEARTBEAT_REFUSED, .resource = "heartbeat "},
     [WF_STREAK_HOTLINE] = {WF_PROBLEM_HOTLINE_REFUSED, .resource = "hotline ",
                            .cause = "hotline-signature"},

@@ -32,7 +32,7 @@ json_t *wf_alert_buttons(const struct wf_letter *l, bool heard)
         return actions;
     const char *all = wf_facts_scope(l->arena, &l->words.facts);
     const char *verb = wf_alert_is_request(a) ? "Accept" : "Acknowledge";
-    if (!card || call || a->state != WF__ALERT_STATE__ACKNOWLEDGED)
+    if (card ? call || a->state != WF__ALERT_STATE__ACKNOWLEDGED : !d->edit || !d->edit->answered)
         json_array_append_new(
             actions, button(l, "ack",
                             card ? wf_arena_printf(l->arena, "%s%s", verb, all) : l->words.button));

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "delivery/notify/provider_internal.h"
+#include "domain/pager/delivery/channel.h"
 
 static const char *without_markup(const struct wf_letter *l, const char *url)
 {
@@ -65,15 +66,19 @@ const char *wf_chat_lines(const struct wf_letter *l, unsigned without,
 {
     struct wf_named_links links = wf_chat_links(l);
     bool inline_links = syntax != WF_LINKS_PLAIN && syntax != WF_LINKS_BUTTONS;
-    const char *last = inline_links ? line_of_links(l, &links, syntax) : "";
+    const char *line = inline_links ? line_of_links(l, &links, syntax) : "";
 
-    if (syntax == WF_LINKS_PLAIN || strlen(last) > max / 2) {
+    if (syntax == WF_LINKS_PLAIN || strlen(line) > max / 2) {
         links.kinds = wf_wording_long_links(&l->words);
-        last = "";
+        line = "";
     }
     const char *text = escape(l, wf_wording_without(l->arena, &l->words, without | links.kinds));
-    text = wf_arena_cut(l->arena, text, max - (*last ? strlen(last) + 1 : 0));
-    return wf_arena_printf(l->arena, "%s%s%s", text, *text && *last ? "\n" : "", last);
+    text = wf_arena_cut(l->arena, text, max - (*line ? strlen(line) + 1 : 0));
+    // Slack folds an attachment from its sixth line, and Mattermost a tall one.
+    bool links_first =
+        wf_page_is_card(l->delivery) && wf_channel_of(l->delivery->page->channel)->chat;
+    return wf_arena_printf(l->arena, "%s%s%s", links_first ? line : text,
+                           *text && *line ? "\n" : "", links_first ? text : line);
 }
 
 // --- Slack --------------------------------------------------------------------------------------

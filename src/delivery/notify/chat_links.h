@@ -28,7 +28,8 @@ enum wf_link_syntax {
     WF_LINKS_MARKDOWN, // [name](URL)
 };
 // Returns the escaped lines below the title, without the facts of those kinds, and then a line of
-// named links. At most max bytes; the links are dropped if they take over half of that.
+// named links, which comes first on a card in Slack or Mattermost. At most max bytes;
+// the links are dropped if they take over half of that.
 const char *wf_chat_lines(const struct wf_letter *l, unsigned without,
                           const char *(*escape)(const struct wf_letter *, const char *),
                           enum wf_link_syntax syntax, size_t max);

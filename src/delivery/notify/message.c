@@ -202,7 +202,9 @@ static const char *lines_of(struct wf_arena *a, const struct wf_facts *facts, un
         const struct wf_fact *f = &facts->at[i];
         if (f->kind & without)
             continue;
-        if (f->kind & (WF_FACT_LISTED | WF_FACT_UNLISTED | WF_FACT_SITUATION))
+        if (f->kind == WF_FACT_STATUS && i > 0 && f[-1].kind == WF_FACT_STATUS)
+            text = wf_arena_printf(a, "%s · %s: %s", text, f->name, f->text);
+        else if (f->kind & (WF_FACT_LISTED | WF_FACT_UNLISTED | WF_FACT_SITUATION))
             text = wf_arena_printf(a, "%s%s%s%s%s", text, *text ? "\n" : "",
                                    f->kind == WF_FACT_LISTED ? "- " : "", f->text,
                                    *f->name ? wf_arena_printf(a, " (%s)", f->name) : "");
@@ -322,7 +324,8 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
     bool about_symptoms = post && post->cause != 0;
     if (about_symptoms)
         add(a, &w.text, PAGE_THE_TEAM, release_command(a, d));
-    if (post && (wf_page_is_card(d) || about_symptoms)) { // an edit is no repeat
+    if (post && (wf_page_is_card(d) ||
+                 (post->action && wf_post_is_editable(post)))) { // an edit is no repeat
         w.repeat = is_repeat(d->page) && !*post->message;
         w.title =
             wf_one_line(a, wf_arena_printf(a, "%s%s", w.repeat ? "(may be a repeat) " : "", title));

@@ -406,6 +406,7 @@ static void add_status(struct page *p)
     enum { NAMES_SHOWN = 20 };
     const Wf__Alert *m = p->alert;
     const char *people = "";
+    bool low = m->urgency == WF__URGENCY__LOW;
 
     if (wf_alert_is_incident_duty(m))
         add(p, WF_FACT_STATUS, "Status",
@@ -422,7 +423,8 @@ static void add_status(struct page *p)
         add(p, WF_FACT_STATUS, wf_alert_is_request(m) ? "Accepted by" : "Acknowledged by",
             m->acknowledged_by);
     else
-        add(p, WF_FACT_STATUS, "Status", "not acknowledged");
+        add(p, WF_FACT_STATUS, "Status",
+            low ? "low urgency, not acknowledged" : "not acknowledged");
     if (m->ack_hold && m->ack_hold->kind == WF__HOLD_KIND__DEPENDENCY)
         add(p, WF_FACT_STATUS, "Waiting for", m->ack_hold->cause);
     for (size_t i = 0; i < m->n_people && i <= NAMES_SHOWN; i++)
@@ -430,7 +432,7 @@ static void add_status(struct page *p)
             people = wf_arena_printf(p->a, "%s%s%s%s", people, *people ? ", " : "",
                                      i < NAMES_SHOWN ? m->people[i]->user : "...",
                                      m->people[i]->unreachable ? " (cannot be paged)" : "");
-    add(p, WF_FACT_STATUS, "Paged", wf_text_or(people, "nobody"));
+    add(p, WF_FACT_STATUS, low ? "Notified" : "Paged", wf_text_or(people, "nobody"));
 }
 
 // Whoever is on call for the first step knows why they are paged.

@@ -13,6 +13,7 @@
 #include "proto/time.h"
 #include "state/auth/users.h"
 #include "state/chat/chat_outage.h"
+#include "state/chat/chat_posts.h"
 #include "state/core/queries/audience.h"
 #include "state/core/events/events.h"
 #include "state/core/queries/reader.h"
@@ -229,20 +230,31 @@ static struct draft begin(struct wf_db *db, struct wf_arena *a, uint64_t inciden
                           WF_NEW(a, Wf__ChatCard, wf__chat_card__init)};
 }
 
-static void write_brief(struct draft *d, Wf__Channel chat, const Wf__Sitrep *s,
-                        const Wf__StatusPost *post)
+const char *wf_chat_incident_state(const Wf__Incident *inc)
 {
     static const char *const states[] = {"", "Investigating", "Confirmed", "Major incident",
                                          "Resolved"};
+
+    return states[inc->state];
+}
+
+Wf__ChatTone wf_chat_incident_tone(const Wf__Incident *inc)
+{
+    return inc->resolved_at                                  ? WF__CHAT_TONE__HEALTHY
+           : inc->state == WF__INCIDENT_STATE__INVESTIGATING ? WF__CHAT_TONE__AT_RISK
+                                                             : WF__CHAT_TONE__URGENT;
+}
+
+static void write_brief(struct draft *d, Wf__Channel chat, const Wf__Sitrep *s,
+                        const Wf__StatusPost *post)
+{
     const Wf__Incident *inc = d->inc;
 
     d->card->path = wf_arena_printf(d->a, "/i/%s", inc->id);
-    d->card->tone = inc->resolved_at                                  ? WF__CHAT_TONE__HEALTHY
-                    : inc->state == WF__INCIDENT_STATE__INVESTIGATING ? WF__CHAT_TONE__AT_RISK
-                                                                      : WF__CHAT_TONE__URGENT;
+    d->card->tone = wf_chat_incident_tone(inc);
     add(d, "State",
         *inc->duplicate_of ? wf_arena_printf(d->a, "Merged into %s", inc->duplicate_of)
-                           : states[inc->state],
+                           : wf_chat_incident_state(inc),
         inc->resolved_at);
     add(d, "Severity", wf_enum_name(&wf__severity__descriptor, (int)inc->severity), NULL);
     add_roles(d);
@@ -341,12 +353,15 @@ static const char *complete_action(struct draft *d, Wf__Delivery *delivery)
 }
 
 // An announcement stores only its event, but its message links to the incident.
-static void find_incident(struct wf_db *db, struct wf_arena *a, Wf__ChatPost *post)
+static void complete_announcement(struct wf_db *db, struct wf_arena *a, Wf__Page *p)
 {
+    Wf__ChatPost *post = p->post;
     const Wf__Event *e = post->event != 0 ? wf_event_read(db, a, post->event) : NULL;
 
     if (e)
         post->incident = wf_incident_number(e->incident_id);
+    if (e && e->what_case == WF__EVENT__WHAT_ROLE)
+        p->text = wf_chat_role_change(db, a, e, p->text);
 }
 
 void wf_chat_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *delivery)
@@ -355,9 +370,12 @@ void wf_chat_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *delive
     const Wf__Alert *m = delivery->alert;
     bool acts = post && post->action;
 
+    if (wf_chat_complete_post(db, a, delivery))
+        return;
     wf_chat_complete_outage(db, a, delivery);
+    wf_chat_offer_sitrep(db, a, delivery);
     if (post && !acts)
-        find_incident(db, a, delivery->page->post);
+        complete_announcement(db, a, delivery->page);
     if (!wf_is_chat(delivery->page->channel) || (!acts && !m))
         return;
     if (!acts && m->for_commander && *m->requested_by && m->worded_from && !m->resolved_at &&

@@ -10,6 +10,10 @@
 const char *wf_chat_role_title(struct wf_arena *a, Wf__IncidentRole role, const char *group);
 const char *wf_chat_role_word(struct wf_arena *a, Wf__IncidentRole role, const char *group);
 
+// "Major incident"; and the colour for that state.
+const char *wf_chat_incident_state(const Wf__Incident *inc);
+Wf__ChatTone wf_chat_incident_tone(const Wf__Incident *inc);
+
 // Appends a button with that command, which is cut to what Slack allows.
 Wf__ChatButton *wf_chat_button(struct wf_arena *a, Wf__ChatCard *card, const char *label,
                                const char *command, ...) __attribute__((format(printf, 4, 5)));

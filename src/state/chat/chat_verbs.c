@@ -9,6 +9,7 @@
 #include "state/chat/chat_incident.h"
 #include "state/chat/chat_outage.h"
 #include "state/chat/chat_overview.h"
+#include "state/chat/chat_posts.h"
 #include "state/chat/chat_report.h"
 #include "state/chat/chat_sitrep.h"
 
@@ -65,6 +66,7 @@ static const struct wf_verb verbs[] = {
     {"loop", wf_verb_loop, INCIDENTS("[INC-42]", "show what the commander is asked"), .access = WF_VERB_READS},
     {"answer", wf_verb_answer, INCIDENTS("[INC-42] TEXT", "answer that question")},
     {"later", wf_verb_later, INCIDENTS("[INC-42]", "postpone that question")},
+    {"prompt", wf_verb_prompt, .since = WF_SCHEMA_9},
     {"resolve", wf_verb_resolve, INCIDENTS("[INC-42 or ALT-42] [REASON]", "resolve the incident, or an alert"),
      .since = WF_SCHEMA_4, .synonyms = "close"},
     {"reopen", wf_verb_reopen, INCIDENTS("[INC-42] [REASON]", "reopen a resolved incident"), .since = WF_SCHEMA_4},

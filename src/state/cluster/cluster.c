@@ -26,6 +26,7 @@
 #include "state/outbound/opt_in.h"
 #include "state/outbound/rounds.h"
 #include "state/paging/alerts/incident_merge.h"
+#include "state/paging/delivery/chat_groups.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/ingest/episodes.h"
@@ -80,8 +81,10 @@ static bool raise_schema(struct wf_op *op, uint32_t schema)
         wf_outbound_migrated(op);
     if (!had_entry_reminders && wf_has_schema(op, WF_SCHEMA_8))
         wf_open_entries_migrated(op);
-    if (!had_causes && wf_has_schema(op, WF_SCHEMA_9))
+    if (!had_causes && wf_has_schema(op, WF_SCHEMA_9)) {
         wf_causes_migrated(op);
+        wf_chat_groups_migrated(op);
+    }
     return true;
 }
 

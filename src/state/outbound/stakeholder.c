@@ -264,7 +264,7 @@ static void add_channel(struct wf_arena *a, Wf__GetRecipientsResponse *out, cons
         a, out->announcement_channels, out->n_announcement_channels++, wf_arena_text(a, channel));
 }
 
-// As in state/paging/delivery/chat.c: of each chat, the first provider that names a channel counts.
+// As in state/paging/delivery/chat_rooms.c: of each chat, the first provider that names a channel counts.
 static void add_channels(struct wf_state_reader *r, uint64_t incident,
                          Wf__GetRecipientsResponse *out)
 {

@@ -16,6 +16,7 @@
 #include "state/customers/summary.h"
 #include "state/incident/incident.h"
 #include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/chat_prompts.h"
 #include "state/practice/rotation.h"
 
 enum {
@@ -324,20 +325,17 @@ void wf_loop_look(struct wf_op *op, const Wf__Incident *inc)
         wf_due_set(op, WF_DUE_PROMPT, inc->id, op->time);
 }
 
-void wf_loop_fall_due(struct wf_op *op, const char *id)
+// The incident's channels were told each prompt once. p may be NULL.
+static void tell_channels_before_schema_9(struct wf_op *op, const Wf__Incident *inc,
+                                          const Wf__Prompt *p)
 {
     struct wf_db *db = &op->s->db;
-    uint64_t number = wf_incident_number(id);
-    const Wf__Incident *inc = wf_incident_read(db, op->arena, number, false);
-
-    if (!inc)
-        return;
-    struct wf_prompts found = wf_loop_prompts(&op->s->db, op->arena, inc, op->time);
-    const Wf__Prompt *p = found.now;
+    const char *id = inc->id;
     // Tells this prompt from the others.
     int64_t which = p ? wf_timestamp_ms(p->asked_at) * 16 + p->kind : 0;
+
     if (p && which != wf_mark(db, WF_MARK_PROMPT, id, ""))
-        wf_chat_say_in(op, number,
+        wf_chat_say_in(op, wf_incident_number(id),
                        wf_arena_printf(op->arena,
                                        "%sTo %s: %s%s%s (/watchfire answer %s TEXT, or /watchfire "
                                        "later %s)",
@@ -345,6 +343,20 @@ void wf_loop_fall_due(struct wf_op *op, const char *id)
                                        wf_display_name(op, inc->commander), p->text,
                                        *p->detail ? "\n" : "", p->detail, id, id));
     wf_mark_set(db, WF_MARK_PROMPT, id, "", which);
+}
+
+void wf_loop_fall_due(struct wf_op *op, const char *id)
+{
+    const Wf__Incident *inc =
+        wf_incident_read(&op->s->db, op->arena, wf_incident_number(id), false);
+
+    if (!inc)
+        return;
+    struct wf_prompts found = wf_loop_prompts(&op->s->db, op->arena, inc, op->time);
+    if (wf_has_schema(op, WF_SCHEMA_9))
+        wf_chat_prompt_follow(op, inc, found.now);
+    else
+        tell_channels_before_schema_9(op, inc, found.now);
     if (found.next)
         wf_due_set(op, WF_DUE_PROMPT, id, wf_timestamp_ms(found.next->asked_at));
 }

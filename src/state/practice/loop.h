@@ -8,7 +8,7 @@
 //   answer. The next question may be answered before its time.
 // - What is put off comes again after the interval. So does a sitrep that is not posted. A hand-over
 //   that was answered is asked for again after an hour, and key customers after three intervals.
-// - An incident's chat channel is told each prompt once.
+// - Where incidents have chat channels, the commander gets each prompt in a direct message.
 #ifndef WF_STATE_LOOP_H
 #define WF_STATE_LOOP_H
 
@@ -24,7 +24,7 @@ struct wf_prompts wf_loop_prompts(struct wf_db *db, struct wf_arena *a, const Wf
 void wf_loop_answer(struct wf_op *op, const Wf__AnswerPromptRequest *r);
 void wf_loop_set(struct wf_op *op, const Wf__SetLoopRequest *r);
 
-// The incident has changed, and its chat channel may have to be told a prompt.
+// The incident has changed, and its commander may have to get a prompt in chat.
 void wf_loop_look(struct wf_op *op, const Wf__Incident *inc);
 void wf_loop_fall_due(struct wf_op *op, const char *incident);
 

@@ -8,6 +8,7 @@
 #include "state/core/private_texts.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/chat_pages.h"
 #include "state/paging/delivery/symptom_posts.h"
 #include "state/redaction/batch.h"
 #include "state/site/post_edit.h"
@@ -158,7 +159,11 @@ static const struct wf_text_columns other_columns[] = {
     {"calendars", .columns = "secret_hash owner schedule"},
     {"chat_cards", .columns = "room shows provider message"},
     {"chat_incidents", .columns = "channel provider brief"},
+    {"chat_edits", .columns = "text address provider message"},
+    {"chat_pages", .columns = "user shows provider message"},
+    {"chat_prompts", .columns = "question provider message"},
     {"chat_queue", .columns = "room"},
+    {"team_posts", .columns = "room shows provider message"},
     {"clocks", .columns = "name version"},
     {"cluster_cas", .columns = "certificate fingerprint sealed_key cross_certificate"},
     {"member_certificates", .columns = "node serial"},
@@ -388,7 +393,8 @@ static void refresh_chat(struct wf_op *op, int64_t number)
     struct wf_alert alert;
 
     wf_db_run(&op->s->db, "UPDATE chat_cards SET shows = '' WHERE alert = ?", "i", number);
-    if (sqlite3_changes(op->s->db.conn) > 0 && wf_alert_load(op, number, &alert))
+    bool has_cards = sqlite3_changes(op->s->db.conn) > 0;
+    if ((wf_chat_pages_outdate(op, number) || has_cards) && wf_alert_load(op, number, &alert))
         wf_chat_follow(op, &alert);
     if (wf_has_schema(op, WF_SCHEMA_9))
         wf_symptom_posts_refresh(op, number);

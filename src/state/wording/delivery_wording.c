@@ -13,6 +13,7 @@
 #include "state/wording/extent.h"
 #include "state/wording/filtered.h"
 #include "state/wording/handoff_wording.h"
+#include "state/wording/page_edit.h"
 #include "state/wording/situation.h"
 #include "state/incident/incident.h"
 #include "domain/wording/notices.h"
@@ -146,6 +147,8 @@ const Wf__Delivery *wf_state_word_delivery(struct wf_state_reader *r, const Wf__
 {
     struct wf_state_audience audience;
     struct wf_arena *a = &r->arena;
+
+    d = wf_state_edited_page(r, d);
     Wf__Delivery *out = wf_state_with_extent(r, d);
     const struct context c = {.db = r->db,
                               .a = a,
@@ -169,7 +172,8 @@ const Wf__Delivery *wf_state_word_delivery(struct wf_state_reader *r, const Wf__
             add_alert_facts(&c, d->alert, d->stored_text);
         if (d->page->post && d->page->post->card)
             name_people(&c, d->alert);
-        wf_word_situation(r->db, a, now, out);
+        if (!d->edit || !d->edit->answered)
+            wf_word_situation(r->db, a, now, out);
     } else {
         c.page->text = d->stored_text;
         c.page->text = wf_describe_notice(c.to, c.page, c.n);

@@ -223,7 +223,7 @@ static void a_created_channel_has_its_responders_and_a_pinned_brief(void **state
     got("0 INC-1 create sev-1-the-api-in-is-down");
     got("2 INC-1 create sev-1-the-api-in-is-down-2");
     assert_non_null(strstr(next_message()->line, "2 C9 New: Ricardo declared INC-1"));
-    got("3 C9 @all: IC -> Ricardo (INC-1)");
+    got("3 C9 @all: Ricardo is now the incident commander in INC-1");
     got("4 C9 invite Ur,Us");
     got("5 C9 brief INC-1: The API, in Zürich, is DOWN!");
     got("6 C9 card ALT-1");
@@ -255,7 +255,7 @@ static void a_prepared_channel_serves_if_slack_refuses(void **state)
                      2);
     got("0 INC-1 create inc-1-down");
     assert_non_null(strstr(next_message()->line, "0 #a New: "));
-    got("1 #a @all: IC -> Ricardo (INC-1)");
+    got("1 #a @all: Ricardo is now the incident commander in INC-1");
     got("2 #a Slack did not create a channel for INC-1: restricted_action. Its channel is #a");
     got("3 #a card ALT-1");
     assert_string_equal(reply_to("ricardo", "resolve", ",'channel_name':'a'"),

@@ -67,13 +67,36 @@ static void a_prepared_channel_falls_back_past_another_lost_channel(void **state
     posted("#c Ricardo added task 2");
 }
 
-static void the_only_channel_stays_and_is_reported(void **state)
+static void the_general_channel_gets_what_the_only_channel_refuses(void **state)
 {
     (void)state;
     lose_channel("'chat_channel':'#all','incident_channels':['#a']", 1);
     posted("#a Ricardo added task 1");
-    posted("#all The channel of INC-1 refuses posts (is_archived). Restore");
-    posted("#a Ricardo added task 2");
+    posted("#all The channel of INC-1 refuses posts (is_archived). Its posts appear here");
+    posted("#a Ricardo added task 2"); // the channel is restored
+    posted("#all Ricardo added task 1");
+}
+
+static void the_general_channel_serves_if_slack_creates_no_channel(void **state)
+{
+    (void)state;
+    rig.outcome = outcome;
+    ok("ada", "create_provider",
+       "'provider':{'name':'slack','channel':'CHANNEL_SLACK','chat_channel':'#all','create_"
+       "incident_channels':true}");
+    refusals = 2; // the announcement, and the channel
+    ok("ricardo", "declare_incident", "'title':'Down','severity':3");
+    ok("ricardo", "add_task", "'incident_id':'INC-1','title':'A'");
+    until(10);
+    ok("ricardo", "add_task", "'incident_id':'INC-1','title':'B'");
+    until(20);
+    assert_int_equal(recorded("has failed (is_archived)") + recorded("no provider is left"), 4);
+    posted("#all New: ");
+    posted("INC-1 create");
+    posted("#all Ricardo is now the incident commander in INC-1");
+    posted("#all Slack did not create a channel for INC-1");
+    posted("#all Ricardo added task 1");
+    posted("#all Ricardo added task 2");
 }
 
 int main(void)
@@ -81,7 +104,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_created_channel_falls_back_in_order),
         PAGING_TEST(a_prepared_channel_falls_back_past_another_lost_channel),
-        PAGING_TEST(the_only_channel_stays_and_is_reported),
+        PAGING_TEST(the_general_channel_gets_what_the_only_channel_refuses),
+        PAGING_TEST(the_general_channel_serves_if_slack_creates_no_channel),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

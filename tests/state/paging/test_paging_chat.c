@@ -74,9 +74,11 @@ static void b27_one_message_for_an_alert_and_pages_in_its_thread(void **state)
     assert_string_equal(alert(1)->acknowledged_by, "tia");
     until(500);
     got("400 #web edit ALT-1");
+    got("400 tia edit: Acknowledged by tia");
     act("sam", "resolve", 1);
     until(9000);
     got("500 #web edit ALT-1");
+    got("500 tia edit: Resolved by sam");
 }
 
 static void declared(int number, const char *channel)
@@ -88,7 +90,8 @@ static void declared(int number, const char *channel)
     until(now + 10);
     snprintf(line, sizeof line, "%d %s New: Ricardo declared INC-%d: Down", now, channel, number);
     assert_memory_equal(next_message()->line, line, strlen(line));
-    snprintf(line, sizeof line, "%d %s @all: IC -> Ricardo (INC-%d)", now + 1, channel, number);
+    snprintf(line, sizeof line, "%d %s @all: Ricardo is now the incident commander in INC-%d",
+             now + 1, channel, number);
     got(line);
 }
 

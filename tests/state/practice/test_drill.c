@@ -224,10 +224,10 @@ static void a_real_incident_takes_a_drills_channel(void **state)
     assert_int_equal(declare(&rig.w, "chris", "Real"), WF_OK);
     until(100);
     assert_non_null(strstr(next_message()->line, "0 #a [DRILL] New: "));
-    got("1 #a [DRILL] @all: IC -> Ricardo (INC-1)");
+    got("1 #a [DRILL] Ricardo is now the incident commander in INC-1");
     got("5 #a [DRILL] Fact: first");
     assert_non_null(strstr(next_message()->line, "10 #a New: "));
-    got("11 #a @all: IC -> Chris Stolt (INC-2)");
+    got("11 #a @all: Chris Stolt is now the incident commander in INC-2");
 }
 
 static void a_thiefs_drill_plays_no_more_cues(void **state)

@@ -141,9 +141,11 @@ static void said(const char *begin)
     assert_memory_equal(m->line, begin, strlen(begin));
 }
 
-static void the_incidents_channel_is_told_each_prompt_once(void **state)
+static void before_schema_9_the_channel_is_told_each_prompt_once(void **state)
 {
-    (void)state;
+    world_schema = 8;
+    rig_open(state);
+    world_schema = WF_SCHEMA_VERSION;
     ok("ada", "create_provider",
        "'provider':{'name':'slack','channel':'CHANNEL_SLACK','incident_channels':['#a']}");
     begin();
@@ -153,11 +155,12 @@ static void the_incidents_channel_is_told_each_prompt_once(void **state)
     ok("ricardo", "answer_prompt", ONE ",'answer':'no'");
     until(3400);
     said("0 #a New: ");
-    said("1 #a @all: IC");
+    said("1 #a @all: Ricardo is now");
     said("300 #a To Ricardo: Does anybody need support? (/watchfire answer INC-1 TEXT");
     said("400 #a Ricardo corrected INC-1: title: Still down");
     said("1300 #a To Ricardo: Does anybody need a break");
     said("3360 #a To Ricardo: Sitrep 1 is due in 4 min");
+    rig_close(state);
 }
 
 static void only_an_incident_with_groups_is_asked_about_them(void **state)
@@ -179,7 +182,7 @@ int main(void)
         PAGING_TEST(a_long_command_is_asked_to_hand_over),
         PAGING_TEST(the_interval_is_set),
         PAGING_TEST(only_an_incident_with_groups_is_asked_about_them),
-        PAGING_TEST(the_incidents_channel_is_told_each_prompt_once),
+        cmocka_unit_test(before_schema_9_the_channel_is_told_each_prompt_once),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -103,7 +103,7 @@ def behaviour_27():
     wf("provider update slack --incident-chat '#inc-a,#inc-b'")
     incident = c.call("IncidentService/DeclareIncident", title="Down", severity=1)["incident"]["id"]
     lines = [c.take("#inc-a"), c.take("#inc-a")]
-    check("Down" in lines[0].text and lines[1].text.startswith("<!channel>: IC"), "the lines")
+    check("Down" in lines[0].text and lines[1].text.startswith("<!channel>: root is now the incident commander"), "the lines")
     check(all(attachment(m)["title_link"] == PUBLIC + "/i/" + incident for m in lines), str(lines))
     wf("provider update slack --incident-chat none")
 

@@ -20,7 +20,10 @@ static Wf__ChatAction action_of(const struct wf_letter *l)
     return post ? post->action : WF__CHAT_ACTION__UNSPECIFIED;
 }
 
-enum { TEXT_MAX = 12000 }; // Mattermost accepts 16,383 characters
+enum {
+    TEXT_MAX = 12000,      // Mattermost accepts 16,383 characters
+    SLACK_EDIT_MAX = 4000, // chat.update refuses a longer text
+};
 
 // Slack's markup is off in a message's own text, unless that has a link or a mention.
 static const char *escape(const struct wf_letter *l, const char *s)
@@ -33,23 +36,83 @@ static enum wf_link_syntax link_syntax(const struct wf_letter *l)
     return is_slack(l) ? WF_LINKS_SLACK : WF_LINKS_MARKDOWN;
 }
 
+static const char *action_text(const struct wf_letter *l)
+{
+    const Wf__Delivery *d = l->delivery;
+    const Wf__ChatPost *post = d->page->post;
+    const char *title = escape(l, l->words.title);
+    unsigned long long incident = post->incident;
+
+    switch (post->action) {
+    case WF__CHAT_ACTION__LINK_CHANNEL:
+        return wf_arena_printf(l->arena, "<#%s> %s", d->incident_channel, d->page->text);
+    case WF__CHAT_ACTION__TEAM_POST:
+        return *d->incident_channel
+                   ? wf_arena_printf(l->arena, "%s · <#%s>", title, d->incident_channel)
+                   : title;
+    case WF__CHAT_ACTION__SYMPTOMS:
+        return *l->words.text && !wf_card_has_actions(l)
+                   ? wf_arena_printf(l->arena, "%s\n%s", title, escape(l, l->words.text))
+                   : title;
+    case WF__CHAT_ACTION__PROMPT:
+        return wf_card_has_actions(l) || *post->message
+                   ? title
+                   : wf_arena_printf(
+                         l->arena,
+                         "%s\n/watchfire answer INC-%llu TEXT, or /watchfire later INC-%llu", title,
+                         incident, incident);
+    case WF__CHAT_ACTION__BRIEF: // it is edited, so it is no repeat
+        return escape(l, d->page->text);
+    default:
+        return title;
+    }
+}
+
 // A card has the rest in its attachment.
 static const char *text_of(const struct wf_letter *l, bool has_buttons)
 {
     const Wf__Delivery *d = l->delivery;
-    if (action_of(l) == WF__CHAT_ACTION__LINK_CHANNEL)
-        return wf_arena_printf(l->arena, "<#%s> %s", d->incident_channel, d->page->text);
-    if (action_of(l) == WF__CHAT_ACTION__SYMPTOMS && *l->words.text && !wf_card_has_actions(l))
-        return escape(l, wf_arena_printf(l->arena, "%s\n%s", l->words.title, l->words.text));
-    if (action_of(l)) // a brief is edited, so it is no repeat
-        return escape(l, action_of(l) == WF__CHAT_ACTION__BRIEF ? d->page->text : l->words.title);
+    if (action_of(l))
+        return action_text(l);
     const char *all = !wf_chat_is_announcement(l) ? "" : is_slack(l) ? "<!channel>: " : "@all: ";
-    const char *lines = d->page->post
-                            ? ""
-                            : wf_chat_lines(l, has_buttons && !*l->words.link ? WF_FACT_ANSWER : 0,
-                                            escape, link_syntax(l), TEXT_MAX);
-    return wf_arena_printf(l->arena, "%s%s%s%s", all, escape(l, wf_chat_title(l)),
-                           *lines ? "\n" : "", lines);
+    const char *title = escape(l, wf_chat_title(l));
+    bool without_answer = (has_buttons && !*l->words.link) || (d->edit && d->edit->answered);
+    size_t taken = strlen(title) + 1;
+    size_t room = !d->edit || !is_slack(l) ? TEXT_MAX
+                  : taken < SLACK_EDIT_MAX ? SLACK_EDIT_MAX - taken
+                                           : 0;
+    const char *lines = d->page->post ? ""
+                                      : wf_chat_lines(l, without_answer ? WF_FACT_ANSWER : 0,
+                                                      escape, link_syntax(l), room);
+    return wf_arena_printf(l->arena, "%s%s%s%s", all, title, *lines ? "\n" : "", lines);
+}
+
+// Only what is urgent is red or amber.
+static Wf__ChatTone tone_of(const Wf__Delivery *d)
+{
+    Wf__ChatTone tone = d->edit                                         ? d->edit->tone
+                        : d->alert->state == WF__ALERT_STATE__RESOLVED  ? WF__CHAT_TONE__HEALTHY
+                        : d->alert->state != WF__ALERT_STATE__TRIGGERED ? WF__CHAT_TONE__AT_RISK
+                                                                        : WF__CHAT_TONE__URGENT;
+
+    return d->alert->urgency == WF__URGENCY__LOW && tone != WF__CHAT_TONE__HEALTHY
+               ? WF__CHAT_TONE__UNSPECIFIED
+               : tone;
+}
+
+// Returns what stands between the text of a person's page and its buttons, or NULL.
+static json_t *page_status(const struct wf_letter *l)
+{
+    const Wf__Delivery *d = l->delivery;
+    const char *status = d->edit           ? wf_card_escape(l, d->edit->status)
+                         : l->words.urgent ? NULL
+                                           : "Low urgency";
+    bool has_link = d->edit && d->edit->answered && *l->words.link; // it has left the text
+
+    return status ? json_pack("{ss ss ss* ss*}", "fallback", status, "text", status, "title",
+                              has_link ? "Open in Watchfire" : NULL, "title_link",
+                              has_link ? l->words.link : NULL)
+                  : NULL;
 }
 
 // Returns the coloured part of a message, or NULL.
@@ -65,14 +128,8 @@ static json_t *content_of(const struct wf_letter *l, bool heard)
     json_t *content = card
                           ? json_pack("{ss ss}", "fallback", a->id, "text",
                                       wf_chat_lines(l, 0, wf_card_escape, link_syntax(l), TEXT_MAX))
-                          : NULL;
-    json_t *actions = wf_alert_buttons(l, heard);
-    json_t *all =
-        wf_chat_attachments(l,
-                            a->state == WF__ALERT_STATE__RESOLVED    ? WF__CHAT_TONE__HEALTHY
-                            : a->state != WF__ALERT_STATE__TRIGGERED ? WF__CHAT_TONE__AT_RISK
-                                                                     : WF__CHAT_TONE__URGENT,
-                            content, actions);
+                          : page_status(l);
+    json_t *all = wf_chat_attachments(l, tone_of(d), content, wf_alert_buttons(l, heard));
     if (json_array_size(all) > 0)
         return all;
     json_decref(all);
@@ -101,7 +158,23 @@ static json_t *attachments(const struct wf_letter *l, bool heard)
 static char *earlier(const struct wf_letter *l)
 {
     const Wf__ChatPost *post = l->delivery->page->post;
-    return post && *post->message ? wf_arena_text(l->arena, post->message) : NULL;
+    const char *id = l->delivery->edit ? l->delivery->edit->message : post ? post->message : "";
+    return *id ? wf_arena_text(l->arena, id) : NULL;
+}
+
+static bool is_edit(const struct wf_letter *l)
+{
+    return l->delivery->edit || wf_post_is_edit(l->delivery->page->post);
+}
+
+// False if nothing can be sent, which f then says. state/wording/page_edit.h has replaced any other EDIT_PAGE.
+static bool can_send(const struct wf_letter *l, const char *secret, struct wf_fate *f)
+{
+    if (action_of(l) == WF__CHAT_ACTION__EDIT_PAGE)
+        wf_fate_set(f, WF__OUTCOME__REFUSED, "the page is no longer stored");
+    else if (l->delivery->edit && wf_is_web_url(secret))
+        wf_fate_set(f, WF__OUTCOME__REFUSED, "editing a message needs a bot token");
+    return !f->outcome;
 }
 
 // Returns the arguments of a call that posts no message, and sets its method. NULL for a message.
@@ -128,6 +201,27 @@ static json_t *slack_chore(const struct wf_letter *l, const char *channel, const
     }
 }
 
+// chat.update cannot turn markup off, and keeps the old attachments unless it gets a list.
+static json_t *slack_message(const struct wf_letter *l, const char *channel, const char *ts,
+                             bool edits)
+{
+    json_t *below = attachments(l, strchr(l->secret, ' ') != NULL);
+    bool has_buttons =
+        json_object_get(json_array_get(below, json_array_size(below) - 1), "blocks") != NULL;
+    const char *text = text_of(l, has_buttons);
+    bool markup = strchr(text, '<') != NULL;
+
+    if (markup || edits)
+        text = wf_slack_unformatted(l, text);
+    if (edits)
+        return json_pack("{ss ss ss ss so}", "channel", channel, "ts", ts, "text",
+                         wf_arena_cut(l->arena, text, SLACK_EDIT_MAX), "parse", "none",
+                         "attachments", below ? below : json_array());
+    return json_pack("{ss ss ss sb sb sb ss* so*}", "channel", channel, "text", text, "parse",
+                     "none", "mrkdwn", markup, "unfurl_links", false, "unfurl_media", false,
+                     "thread_ts", ts, "attachments", below);
+}
+
 // A secret's further words make buttons work. A message's id is "CHANNEL TS".
 static void slack_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
 {
@@ -136,8 +230,8 @@ static void slack_send(const struct wf_letter *l, struct wf_dispatch *e, struct 
     bool hook = wf_is_web_url(secret), group = d->page->post && d->page->post->group;
     char *ts = hook ? NULL : earlier(l);
     const char *channel = ts ? strsep(&ts, " ") : d->address, *method = NULL;
-    bool edits = ts && wf_post_is_editable(d->page->post);
-    if (!wf_provider_has(secret, "secret", f))
+    bool edits = ts && is_edit(l);
+    if (!wf_provider_has(secret, "secret", f) || !can_send(l, secret, f))
         return;
     json_t *arguments = slack_chore(l, channel, ts, &method);
     if ((method && hook) || (group && !*d->members)) {
@@ -150,13 +244,7 @@ static void slack_send(const struct wf_letter *l, struct wf_dispatch *e, struct 
     }
     if (!method) {
         method = edits ? "/api/chat.update" : "/api/chat.postMessage";
-        json_t *below = attachments(l, strchr(l->secret, ' ') != NULL);
-        const char *text = text_of(l, below != NULL); // a person's page has only buttons below
-        bool markup = strchr(text, '<') != NULL;
-        arguments = json_pack("{ss ss ss sb sb sb ss* so*}", "channel", channel, "text",
-                              markup ? wf_slack_unformatted(l, text) : text, "parse", "none",
-                              "mrkdwn", markup, "unfurl_links", false, "unfurl_media", false,
-                              edits ? "ts" : "thread_ts", ts, "attachments", below);
+        arguments = slack_message(l, channel, ts, edits);
     }
     e->url = hook ? secret : wf_letter_url(l, slack_url, method);
     if (!hook)
@@ -169,8 +257,8 @@ static void mattermost_send(const struct wf_letter *l, struct wf_dispatch *e, st
 {
     const char *id = earlier(l), *path = "/api/v4/posts", *to = l->delivery->address;
     const char *secret = wf_arena_copy(l->arena, l->secret, strcspn(l->secret, " "));
-    bool hook = wf_is_web_url(secret), edits = id && wf_post_is_editable(l->delivery->page->post);
-    if (!wf_provider_has(secret, "secret", f) ||
+    bool hook = wf_is_web_url(secret), edits = is_edit(l);
+    if (!wf_provider_has(secret, "secret", f) || !can_send(l, secret, f) ||
         (!hook && !wf_provider_has(l->provider->url, "url", f)))
         return;
     if (hook) {
@@ -218,7 +306,14 @@ static bool is_channel_error(const struct wf_dispatch_end *end, struct wf_fate *
         "channel_is_archived",
         "channel_not_found",
         "not_in_channel",
+        "restricted_action",
         "restricted_action_read_only_channel",
+        "restricted_action_thread_only_channel",
+        "restricted_action_non_threadable_channel",
+        "restricted_action_thread_locked",
+        "cannot_reply_to_message",
+        "action_prohibited", // this and the next are from Slack's hooks
+        "posting_to_general_channel_denied",
         "api.post.create_post.can_not_post_to_deleted.error", // Mattermost's
         "api.context.permissions.app_error",
         "web.incoming_webhook.channel.app_error",
@@ -244,8 +339,14 @@ static void sent(const struct wf_dispatch_end *end, struct wf_fate *f)
     static const char *const limited[] = {"ratelimited", "rate_limited", "message_limit_exceeded",
                                           "name_taken", NULL};
     static const char *const needless[] = {"already_in_channel", "already_pinned", NULL};
-    static const char *const personal[] = {"user_not_found", "cant_invite", "no_user",
-                                           "user_is_restricted", NULL};
+    static const char *const personal[] = {"user_not_found",
+                                           "cant_invite",
+                                           "no_user",
+                                           "user_is_restricted",
+                                           "org_user_not_in_team",
+                                           "invitee_cant_see_channel",
+                                           "ura_max_channels",
+                                           NULL};
     static const char *const passing[] = {"internal_error",      "fatal_error",
                                           "service_unavailable", "request_timeout",
                                           "team_added_to_org",   NULL};

@@ -580,6 +580,25 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "ALTER TABLE tasks ADD moved_to INTEGER NOT NULL DEFAULT 0",
         "ALTER TABLE tasks ADD moved_as INTEGER NOT NULL DEFAULT 0",
         "CREATE INDEX tasks_assigned ON tasks(owner, incident, number) WHERE closed = 0",
+        // state/paging/delivery/chat_edits.h
+        "CREATE TABLE chat_edits(id INTEGER PRIMARY KEY, chat INTEGER NOT NULL,"
+        " minor INTEGER NOT NULL, action INTEGER NOT NULL, subject INTEGER NOT NULL,"
+        " text TEXT NOT NULL, address TEXT NOT NULL, provider TEXT NOT NULL,"
+        " message TEXT NOT NULL) STRICT",
+        "CREATE UNIQUE INDEX chat_edits_of ON chat_edits(subject, action, address, message, text)",
+        "CREATE INDEX chat_edits_order ON chat_edits(chat, minor)",
+        // state/paging/delivery/chat_pages.h
+        "CREATE TABLE chat_pages(alert INTEGER NOT NULL, user TEXT NOT NULL, page INTEGER NOT NULL,"
+        " shows TEXT NOT NULL, provider TEXT NOT NULL, message TEXT NOT NULL,"
+        " PRIMARY KEY(alert, user, page)) STRICT, WITHOUT ROWID",
+        // state/paging/delivery/chat_prompts.h
+        "CREATE TABLE chat_prompts(incident INTEGER PRIMARY KEY, chat INTEGER NOT NULL,"
+        " kind INTEGER NOT NULL, asked_at INTEGER NOT NULL, epoch INTEGER NOT NULL,"
+        " question TEXT NOT NULL, provider TEXT NOT NULL, message TEXT NOT NULL) STRICT",
+        // state/paging/delivery/team_posts.h
+        "CREATE TABLE team_posts(incident INTEGER NOT NULL, room TEXT NOT NULL,"
+        " shows TEXT NOT NULL, provider TEXT NOT NULL, message TEXT NOT NULL,"
+        " PRIMARY KEY(incident, room)) STRICT, WITHOUT ROWID",
         // state/paging/rules/former_steps.h
         "CREATE TABLE former_steps(policy TEXT, print INTEGER, step INTEGER, seq INTEGER NOT NULL,"
         " doc BLOB NOT NULL, PRIMARY KEY(policy, print, step)) STRICT, WITHOUT ROWID",

@@ -4,17 +4,22 @@
 #include <string.h>
 
 #include "domain/pager/delivery/channel.h"
+#include "domain/pager/delivery/chat_post.h"
 #include "state/core/db/rows.h"
 #include "state/core/due.h"
 #include "state/paging/delivery/chat_cards.h"
+#include "state/paging/delivery/chat_edits.h"
+#include "state/paging/delivery/chat_groups.h"
 #include "state/paging/delivery/chat_incidents.h"
 #include "state/paging/delivery/chat_matches.h"
+#include "state/paging/delivery/chat_prompts.h"
 #include "state/paging/delivery/chat_queue.h"
 #include "state/paging/delivery/chat_refusals.h"
 #include "state/paging/delivery/chat_rooms.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/symptom_posts.h"
+#include "state/paging/delivery/team_posts.h"
 #include "state/paging/spool/updates.h"
 
 void wf_chat_say(struct wf_op *op, const char *channel, const char *text)
@@ -43,17 +48,6 @@ void wf_chat_say_in(struct wf_op *op, uint64_t incident, const char *text)
         wf_chat_offer(op, r.name[i], WF_CHAT_LINE, 0, text);
 }
 
-void wf_chat_group(struct wf_op *op, const char *group, const char *users)
-{
-    const char *room = wf_room_named(op, wf_room_in(op, WF__CHANNEL__SLACK, group));
-
-    if (!room)
-        return;
-    wf_db_run(&op->s->db, "DELETE FROM chat_queue WHERE room = ? AND kind = ?", "si", room,
-              (int64_t)WF_CHAT_GROUP);
-    wf_chat_put(op, room, WF_CHAT_GROUP, 0, users);
-}
-
 const char *wf_chat_members(struct wf_db *db, struct wf_arena *a, const char *users)
 {
     const char *ids = "";
@@ -75,30 +69,40 @@ bool wf_chat_gives_up(const Wf__Page *p, int64_t pause_ms)
            (p->n_attempts >= WF_ATTEMPTS_MINOR || pause_ms > WF_ATTEMPT_MS);
 }
 
+// Completes a page that was taken from the room's queue. False if it is no longer wanted.
+static bool aim(struct wf_op *op, const char *room, Wf__Page *p)
+{
+    if (p->post->action == WF__CHAT_ACTION__PROMPT)
+        return wf_chat_prompt_aim(op, p);
+    if (p->post->action == WF__CHAT_ACTION__TEAM_POST)
+        wf_team_post_aim(op, room, p);
+    else if (p->post->action)
+        wf_chat_action_aim(op, room, p);
+    if (p->alert != 0)
+        wf_chat_card_aim(op, room, p);
+    return true;
+}
+
 void wf_chat_fall_due(struct wf_op *op, const char *room)
 {
     Wf__Channel c = wf_room_chat(op, room);
-    Wf__Contact nobody = WF__CONTACT__INIT;
 
     if (!c)
         return;
-    nobody.channel = c;
-    Wf__Page *p = wf_outbox_new(op, &nobody, WF__PAGE_KIND__CHAT);
-    p->post = WF_NEW(op->arena, Wf__ChatPost, wf__chat_post__init);
+    Wf__Page *p = wf_chat_page_new(op, c);
     p->post->address = room + strlen(wf_room_prefix(c));
     bool creates = wf_chat_creates_channel(op, p);
     if (creates ? op->s->alone != NULL : !wf_chat_take(op, room, p))
         return;
-    if (!wf_update_prepare_event(op, p, p->post->event, room)) {
+    if (!wf_update_prepare_event(op, p, p->post->event, room) || !aim(op, room, p)) {
         wf_chat_wake(op, room);
-        return;
+    } else if (wf_post_is_edit(p->post) && wf_chat_has_edit_queue(op, c)) {
+        wf_chat_edit_queue_page(op, p);
+        wf_chat_wake(op, room);
+    } else {
+        wf_mark_set(&op->s->db, WF_MARK_POSTING, room, "", (int64_t)p->number);
+        wf_outbox_send(op, p, p->post->routine ? room : "", 0);
     }
-    if (p->post->action)
-        wf_chat_action_aim(op, room, p);
-    if (p->alert != 0)
-        wf_chat_card_aim(op, room, p);
-    wf_mark_set(&op->s->db, WF_MARK_POSTING, room, "", (int64_t)p->number);
-    wf_outbox_send(op, p, "", 0);
 }
 
 void wf_chat_over(struct wf_op *op, const Wf__Page *p, const char *provider, const char *message)
@@ -107,6 +111,8 @@ void wf_chat_over(struct wf_op *op, const Wf__Page *p, const char *provider, con
     const char *room = wf_room_in(op, p->channel, p->post->address);
     int pause_ms = wf_channel_of(p->channel)->chat_pause_ms;
 
+    if (wf_chat_edit_over(op, p, *provider != '\0'))
+        return;
     if (wf_mark(db, WF_MARK_POSTING, room, "") != (int64_t)p->number)
         return; // a late report
     if (*provider)
@@ -122,7 +128,13 @@ void wf_chat_over(struct wf_op *op, const Wf__Page *p, const char *provider, con
                   "ssis", *message ? provider : "", message, (int64_t)p->alert, room);
     wf_mark_set(db, WF_MARK_POSTING, room, "", 0);
     wf_due_set(op, WF_DUE_CHAT, room, op->time + (pause_ms ? pause_ms : WF_CHAT_PAUSE_MS));
-    if (p->post->action == WF__CHAT_ACTION__SYMPTOMS)
+    if (p->post->group)
+        wf_chat_group_over(op, p, room, *provider != '\0');
+    else if (p->post->action == WF__CHAT_ACTION__PROMPT)
+        wf_chat_prompt_over(op, p, provider, message);
+    else if (p->post->action == WF__CHAT_ACTION__TEAM_POST)
+        wf_team_post_over(op, room, p, provider, message);
+    else if (p->post->action == WF__CHAT_ACTION__SYMPTOMS)
         wf_symptom_post_over(op, room, p, provider, message);
     else if (p->post->action)
         wf_chat_action_over(op, p, room, message);

@@ -2,14 +2,18 @@
 // Messages to chat channels (docs/guides/chat.md, decision 0068). The rules:
 //
 // - An alert that pages somebody has one card in each channel that it concerns. The card is edited
-//   when the alert changes, and later pages answer in its thread.
+//   when the alert changes, and later pages answer in its thread. From schema 9 it also follows the
+//   alert's text, at most every 20 seconds.
 // - Each channel has a queue, and one page on its way (state/paging/delivery/outbox.h). What does not fit into the
 //   queue is counted, and the channel is told the number.
 // - From schema 4 on, an incident's own channel in Slack or Mattermost also shows its sitreps, status
 //   updates and tasks. A channel that Slack creates for it has a pinned brief, and its responders are
 //   invited. Messages wait until it exists, and go to a prepared channel if Slack refuses.
 // - From schema 5, an open incident also moves to a prepared channel if its channel refuses a post.
-// - Only wf_chat_fall_due() appends events, so no page to a person waits for a chat.
+// - Only timers append events, so no page to a person waits for a chat.
+//
+// Beside this file, chat_edits.h has the queue of edits, chat_pages.h the edits of direct messages, chat_prompts.h the
+// commander's questions, chat_groups.h user groups, and team_posts.h what teams hear of incidents.
 #ifndef WF_STATE_CHAT_H
 #define WF_STATE_CHAT_H
 
@@ -29,7 +33,7 @@ void wf_chat_follow(struct wf_op *op, const struct wf_alert *a);
 void wf_chat_announce(struct wf_op *op, uint64_t incident, const Wf__Event *e);
 // After a redaction: edits the pinned briefs of that incident (0: none), and of the newest open ones.
 void wf_chat_refresh_briefs(struct wf_op *op, uint64_t incident);
-// Edits the pinned brief of that incident, if it has one.
+// Edits the pinned brief of that incident, and its posts in teams' channels, if it has any.
 void wf_chat_refresh_brief(struct wf_op *op, uint64_t incident);
 // Queues the team's post about that cause, or its edit. False if the room's queue is full.
 bool wf_chat_queue_symptoms(struct wf_op *op, const char *room, int64_t cause, const char *team);
@@ -46,8 +50,6 @@ uint64_t wf_chat_incident(struct wf_op *op, Wf__Channel chat, const char *id, co
 // True if the incident has the first prepared channel, and a real incident that has none shares it. Requires
 // schema 4.
 bool wf_chat_is_shared(struct wf_op *op, Wf__Channel chat, uint64_t incident);
-// Makes these users, with spaces between them, the members of a user group in Slack.
-void wf_chat_group(struct wf_op *op, const char *group, const char *users);
 
 // For a new private copy: keeps only the events of incidents in the queue, and adds those under way.
 void wf_chat_take_over(struct wf_db *db, struct wf_arena *a);

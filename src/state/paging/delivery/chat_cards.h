@@ -8,5 +8,7 @@
 // Points the page to its alert's card, if the provider that made it is still there. The card of a
 // resolved alert is forgotten with its last page.
 void wf_chat_card_aim(struct wf_op *op, const char *room, Wf__Page *p);
+// The timer WF_DUE_CHAT_TEXT, which gives an alert's cards its new text.
+void wf_chat_text_fall_due(struct wf_op *op, const char *id);
 
 #endif

@@ -11,6 +11,7 @@
 #include "state/paging/delivery/chat_rooms.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/symptom_posts.h"
+#include "state/paging/delivery/team_posts.h"
 
 enum { DUPLICATES_TOLD = 100 };
 
@@ -29,6 +30,7 @@ void wf_chat_refresh_brief(struct wf_op *op, uint64_t incident)
 
     if (room)
         wf_chat_put_action(op, room, WF__CHAT_ACTION__BRIEF, incident, 0, "");
+    wf_team_posts_look(op, incident);
 }
 
 void wf_chat_refresh_briefs(struct wf_op *op, uint64_t incident)
@@ -93,6 +95,18 @@ static bool introduces_incident(const Wf__Event *e)
     return e->what_case == WF__EVENT__WHAT_DECLARED || e->what_case == WF__EVENT__WHAT_ANNOUNCED;
 }
 
+// Returns the room for an incident's sitreps, status updates and tasks, or NULL. From schema 9, the general channel
+// gets those of a real incident for which Slack has not created a channel.
+static const char *room_for_events(struct wf_op *op, Wf__Channel chat, uint64_t incident)
+{
+    const char *own = wf_room_own(op, chat, incident);
+
+    if (own || !wf_has_schema(op, WF_SCHEMA_9) || wf_room_need(&op->s->db, (int64_t)incident) < 2)
+        return own;
+    const struct wf_room_hosts h = wf_room_hosts(op, chat);
+    return h.creator && h.general ? wf_room_in(op, chat, h.general->chat_channel) : NULL;
+}
+
 static void follow_incident(struct wf_op *op, uint64_t incident, const Wf__Event *e)
 {
     static const Wf__Channel chats[] = {WF__CHANNEL__SLACK, WF__CHANNEL__MATTERMOST};
@@ -115,7 +129,7 @@ static void follow_incident(struct wf_op *op, uint64_t incident, const Wf__Event
     if (e->what_case == WF__EVENT__WHAT_TASK && !e->task->closed)
         wf_chat_invite(op, incident, &e->task->owner, 1);
     for (size_t i = 0; i < sizeof chats / sizeof *chats && is_shown(op, e); i++) {
-        const char *room = wf_room_own(op, chats[i], incident);
+        const char *room = room_for_events(op, chats[i], incident);
         if (room)
             wf_chat_put_action(op, room, WF__CHAT_ACTION__EVENT, incident, e->seq, "");
     }
@@ -140,6 +154,10 @@ static void fall_back(struct wf_op *op, const Wf__Page *p, const char *waiting)
         wf_room_need(db, (int64_t)incident) == 1 ? WF_DRILL_MARK : "", p->post->address,
         *detail ? ": " : "", detail, room ? ". Its channel is " : "",
         room ? room + strlen(wf_room_prefix(WF__CHANNEL__SLACK)) : "");
+    const char *for_events = room ? NULL : room_for_events(op, WF__CHANNEL__SLACK, incident);
+    if (for_events) // it has had the cards and the announcements
+        wf_db_run(db, "UPDATE chat_queue SET room = ? WHERE room = ? AND kind = ?", "ssi",
+                  for_events, waiting, (int64_t)WF_CHAT_ACTION + WF__CHAT_ACTION__EVENT);
     wf_chat_move(op, waiting, room);
     if (general || room)
         wf_chat_offer(op,
@@ -161,6 +179,7 @@ void wf_chat_action_over(struct wf_op *op, const Wf__Page *p, const char *room, 
         own.id = message;
         wf_incident_channel_store(&op->s->db, incident, &own);
         wf_chat_move(op, room, wf_room_in(op, WF__CHANNEL__SLACK, message));
+        wf_team_posts_look(op, incident);
         if (general)
             wf_chat_put_action(op, wf_room_in(op, WF__CHANNEL__SLACK, general->chat_channel),
                                WF__CHAT_ACTION__LINK_CHANNEL, incident, 0, "");
@@ -204,6 +223,19 @@ static void tell_duplicates(struct wf_op *op, const Wf__Event *e)
     }
 }
 
+// From schema 9, a change of role mentions everybody only in the incident's own channel.
+static const char *announcement_for(struct wf_op *op, const char *room, const Wf__Event *e,
+                                    const char *text)
+{
+    static const char everybody[] = "@all: ";
+
+    if (e->what_case != WF__EVENT__WHAT_ROLE || !wf_has_schema(op, WF_SCHEMA_9) ||
+        strncmp(text, everybody, strlen(everybody)) != 0)
+        return text;
+    const struct wf_rooms own = wf_rooms_of(op, wf_incident_number(e->incident_id), false);
+    return wf_rooms_have(&own, room) ? text : text + strlen(everybody);
+}
+
 void wf_chat_announce(struct wf_op *op, uint64_t incident, const Wf__Event *e)
 {
     bool declared = introduces_incident(e);
@@ -223,7 +255,9 @@ void wf_chat_announce(struct wf_op *op, uint64_t incident, const Wf__Event *e)
                                    e->text, r.own ? ". Its channel is " : "", r.own ? r.own : "")
                  : wf_arena_printf(op->arena, "%s (%s)", e->announcement, e->incident_id);
     for (size_t i = 0; i < r.n; i++)
-        if (wf_chat_offer(op, r.name[i], WF_CHAT_LINE, 0, text) && wf_has_schema(op, WF_SCHEMA_6))
+        if (wf_chat_offer(op, r.name[i], WF_CHAT_LINE, 0,
+                          announcement_for(op, r.name[i], e, text)) &&
+            wf_has_schema(op, WF_SCHEMA_6))
             wf_db_run(&op->s->db,
                       "UPDATE chat_queue SET n = ? WHERE id = (SELECT max(id) FROM chat_queue)",
                       "i", (int64_t)e->seq);

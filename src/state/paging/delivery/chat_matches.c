@@ -13,6 +13,7 @@
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/resources/things.h"
+#include "state/paging/delivery/chat_groups.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/provider.h"
@@ -168,6 +169,7 @@ static void record(struct wf_op *op, int action, Wf__Contact *c)
                                    action == WF__CONFIG_ACTION__CREATED ? "matched by email address"
                                                                         : "no longer matched"));
     c->address = address;
+    wf_chat_groups_look(op);
 }
 
 static void erase(struct wf_op *op, const Wf__Contact *c)

@@ -5,6 +5,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/due.h"
 #include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/outbox.h"
 
 static int64_t count(struct wf_op *op, const char *room, enum wf_chat_row kind)
 {
@@ -138,15 +139,27 @@ const char *wf_chat_take_invited(struct wf_op *op, const char *room, const char 
     return users;
 }
 
+Wf__Page *wf_chat_page_new(struct wf_op *op, Wf__Channel chat)
+{
+    Wf__Contact nobody = WF__CONTACT__INIT;
+
+    nobody.channel = chat;
+    Wf__Page *p = wf_outbox_new(op, &nobody, WF__PAGE_KIND__CHAT);
+    p->post = WF_NEW(op->arena, Wf__ChatPost, wf__chat_post__init);
+    return p;
+}
+
 bool wf_chat_take(struct wf_op *op, const char *room, Wf__Page *p)
 {
     struct wf_db *db = &op->s->db;
+    int64_t goes_last = wf_has_schema(op, WF_SCHEMA_9) ? WF_CHAT_EDIT : 0;
     sqlite3_stmt *q =
         wf_db_query(db,
                     "SELECT id, kind, alert, n, text FROM chat_queue WHERE id = coalesce("
                     "(SELECT min(id) FROM chat_queue WHERE room = ?1 AND kind = ?2 AND alert = 0),"
+                    " (SELECT id FROM chat_queue WHERE room = ?1 AND kind <> ?3 ORDER BY id),"
                     " (SELECT min(id) FROM chat_queue WHERE room = ?1))",
-                    "si", room, (int64_t)WF_CHAT_LINE);
+                    "sii", room, (int64_t)WF_CHAT_LINE, goes_last);
 
     if (!wf_db_next(db, q))
         return false;
@@ -160,6 +173,7 @@ bool wf_chat_take(struct wf_op *op, const char *room, Wf__Page *p)
                                     sqlite3_column_int64(q, 3));
     p->post->card = kind == WF_CHAT_CARD || kind == WF_CHAT_EDIT;
     p->post->group = kind == WF_CHAT_GROUP;
+    p->post->routine = kind == WF_CHAT_GROUP && sqlite3_column_int64(q, 3) == 0;
     if (kind == WF_CHAT_LINE && sqlite3_column_int64(q, 3) > 1)
         p->post->event = (uint64_t)sqlite3_column_int64(q, 3);
     if (kind > WF_CHAT_ACTION) {

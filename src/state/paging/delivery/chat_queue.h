@@ -9,6 +9,7 @@
 //
 // - A row of the kind WF_CHAT_ACTION + Wf__ChatAction has the incident in place of an alert, and an event as its n.
 // - From schema 6, a line that announces an event has that event as its n, which is otherwise 1.
+// - A row that only repeats the last update of a user group has 0 as its n.
 // - A row for SYMPTOMS has the cause as its alert, and the team as its text.
 enum wf_chat_row {
     WF_CHAT_LINE = 1,
@@ -39,7 +40,10 @@ void wf_chat_put_back(struct wf_op *op, const char *room, const Wf__Page *p);
 // Moves what has waited for a channel to that room. NULL drops it.
 void wf_chat_move(struct wf_op *op, const char *from, const char *to);
 
-// Takes the room's next row off the queue, into the page. Lines go first. False if there is none.
+// Makes a page with an empty post, as wf_outbox_new() does.
+Wf__Page *wf_chat_page_new(struct wf_op *op, Wf__Channel chat);
+// Takes the room's next row off the queue, into the page. Lines go first, and from schema 9 edits go last. False if
+// there is none.
 bool wf_chat_take(struct wf_op *op, const char *room, Wf__Page *p);
 // Takes the other invitations that wait in the room, and returns their users after the first.
 const char *wf_chat_take_invited(struct wf_op *op, const char *room, const char *users);

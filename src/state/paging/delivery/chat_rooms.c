@@ -77,12 +77,17 @@ const char *wf_room_named(struct wf_op *op, const char *channel)
     return NULL;
 }
 
+bool wf_rooms_have(const struct wf_rooms *r, const char *room)
+{
+    for (size_t i = 0; i < r->n; i++)
+        if (strcmp(r->name[i], room) == 0)
+            return true;
+    return false;
+}
+
 void wf_rooms_add(struct wf_rooms *r, const char *room)
 {
-    for (size_t i = 0; room && i < r->n; i++)
-        if (strcmp(r->name[i], room) == 0)
-            return;
-    if (room)
+    if (room && !wf_rooms_have(r, room))
         r->name[r->n++] = room;
 }
 

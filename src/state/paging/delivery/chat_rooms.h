@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Chooses the chat channels of teams and incidents, for state/paging/delivery/chat.c.
+// Chooses the chat channels of teams and incidents, for the files behind state/paging/delivery/chat.h.
 #ifndef WF_STATE_CHAT_ROOMS_H
 #define WF_STATE_CHAT_ROOMS_H
 
@@ -29,6 +29,7 @@ Wf__Channel wf_room_chat(struct wf_op *op, const char *room);
 const char *wf_room_in(struct wf_op *op, Wf__Channel c, const char *channel);
 // Returns the room of a team's or a schedule's channel; NULL: it has none, or no provider.
 const char *wf_room_named(struct wf_op *op, const char *channel);
+bool wf_rooms_have(const struct wf_rooms *r, const char *room);
 void wf_rooms_add(struct wf_rooms *r, const char *room);
 // 0: it is over; 1: a drill; 2: a real incident.
 int64_t wf_room_need(struct wf_db *db, int64_t incident);

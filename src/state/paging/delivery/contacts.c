@@ -24,6 +24,7 @@
 #include "state/incident/incident.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/chat_groups.h"
 #include "state/paging/delivery/chat_matches.h"
 #include "state/paging/delivery/devices.h"
 #include "state/paging/delivery/low_urgency.h"
@@ -151,6 +152,8 @@ static void put(struct wf_op *op, int action, Wf__Contact *c, const char *what)
     c->address = address;
     struct wf_bytes doc = wf_row_pack(op->arena, &c->base);
     wf_waking_note(op, c);
+    if (c->channel == WF__CHANNEL__SLACK)
+        wf_chat_groups_look(op);
     wf_db_run(&op->s->db, "UPDATE contacts SET doc = ? WHERE id = ?", "bi", doc.data, doc.len,
               wf_contact_number(c->id));
 }
@@ -186,6 +189,8 @@ static void erase(struct wf_op *op, const Wf__Contact *c)
     wf_outbox_look_at_contact(op, number);
     if (c->verified)
         wf_alerts_look_for(op, c->user);
+    if (c->channel == WF__CHANNEL__SLACK)
+        wf_chat_groups_look(op);
     wf_grant_forget(op, WF_GRANT_CONTACT, c->id);
     wf_marks_drop(&op->s->db, WF_MARK_CHAT_MATCH, c->id);
 }

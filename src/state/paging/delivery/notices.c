@@ -13,6 +13,7 @@
 #include "state/oncall/shifts.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/chat_groups.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/handoff_notes.h"
 #include "state/paging/delivery/outbox.h"
@@ -67,6 +68,7 @@ void wf_notices_changed(struct wf_op *op, const Wf__Schedule *old, const Wf__Sch
     if (old &&
         (!s || !announces(old) != !announces(s) || strcmp(old->chat_group, s->chat_group) != 0))
         forget(op, old->name);
+    wf_chat_groups_schedule_changed(op, old, s);
     if (s)
         wf_notices_look(op, s);
     else if (old)
@@ -236,8 +238,8 @@ static void announce(struct wf_op *op, const Wf__Schedule *s, const Wf__Shift *n
     r->n_users = now->n_users;
     wf_ledger_put(op, &wf_the_pager, 0, r, text);
     wf_chat_say(op, s->chat_channel, text);
-    if (now->n_users > 0) // Slack has no empty groups
-        wf_chat_group(op, s->chat_group, names(op, now, " "));
+    if (now->n_users > 0 && !wf_has_schema(op, WF_SCHEMA_9)) // Slack has no empty groups
+        wf_chat_group_before_schema_9(op, s->chat_group, names(op, now, " "));
     if (s->notices) {
         const struct wf_notice *change = WF_NOTICE(
             SHIFT_CHANGE, text, .id = s->name, .to_users = now->users, .n_to_users = now->n_users,
@@ -274,6 +276,7 @@ void wf_notices_fall_due(struct wf_op *op, const char *name)
     wf_due_set(op, WF_DUE_ON_CALL, name, wf_timestamp_ms(now->ends_at));
     if (announces(s) && come.n_users + go.n_users > 0)
         announce(op, s, now, &come, &go);
+    wf_chat_groups_look_at(op, s);
     wf_handoff_notes_settle(op, name, s->notices ? &come : NULL);
     // Tests must not end in silence when nobody will ever come. Shifts are looked at each day.
     for (const char *p = ""; (come.n_users > 0 || n < 2) && (p = tested(op, s, p)); op->work++)

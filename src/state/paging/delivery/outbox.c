@@ -20,6 +20,8 @@
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/delivery/call_link.h"
 #include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/chat_pages.h"
+#include "state/paging/delivery/chat_refusals.h"
 #include "state/paging/delivery/condition.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/held_before_schema_8.h"
@@ -111,7 +113,7 @@ static void wait_for(struct wf_op *op, const Wf__Page *p, enum wf_awaits what, w
 static void note(struct wf_op *op, const Wf__Page *p, size_t attempt, int action, wf_unix_ms meant,
                  const char *words)
 {
-    if (wf_is_bulk(p))
+    if (wf_is_bulk(p) || (p->post && p->post->routine))
         return;
     Wf__PagerRecord *r = wf_ledger_record(op, action, meant);
     const char *user = p->post ? p->post->address : p->user;
@@ -278,12 +280,14 @@ static void finish(struct wf_op *op, const Wf__Page *p, const Wf__Attempt *t, co
         op->s->hooks->news_over(op, p, t != NULL);
     else if (p->outbound)
         op->s->hooks->outbound_over(op, p, t);
-    else if (t)
+    else if (t && !(p->post && p->post->routine))
         wf_condition_note(op, t->provider, NULL);
     if (p->post)
         wf_chat_over(op, p, t ? t->provider : "", message);
     else if (p->kind == WF__PAGE_KIND__SYNTHETIC && p->n_attempts > 0)
         wf_synthetic_over(op, p->provider, t ? NULL : result_of(op->arena, last_attempt(p)));
+    else if (t)
+        wf_chat_page_arrived(op, p, t->provider, message);
 }
 
 // Returns until when a receipt may still come for an attempt that was reported too late to be awaited.
@@ -653,7 +657,8 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
         t->receipt = c->receipt;
         t->ends_ms = op->time + c->receipt_seconds * 1000;
     }
-    bool blameless = apply_details(op, p, t, c) || gone;
+    bool blameless =
+        apply_details(op, p, t, c) || gone || wf_chat_spares_provider(op, p, c->outcome);
     note_outcome(op, p, c->attempt);
     wf_mark_set(&op->s->db, WF_MARK_SILENT, op->actor->name, "", 0);
     if (done) {

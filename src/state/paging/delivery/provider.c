@@ -17,6 +17,7 @@
 #include "state/core/streaks.h"
 #include "state/core/resources/things.h"
 #include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/chat_groups.h"
 #include "state/paging/delivery/condition.h"
 #include "state/paging/delivery/incident_channel.h"
 #include "state/paging/delivery/provider_nodes.h"
@@ -282,6 +283,7 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     op->s->chat = op->s->chat || wf_channel_of(p->channel)->chat_prefix;
     if (wf_channel_of(p->channel)->chat_prefix) // it may name other channels now
         wf_streak_forget(op, WF_STREAK_CHAT, NULL);
+    wf_chat_groups_provider_changed(op, p->channel);
     wf_condition_changed(op, before, after);
     if (before && (!after || is_moved(before, p)))
         wf_waiting_again(op, before);
@@ -315,6 +317,9 @@ void wf_provider_secret_set(struct wf_op *op, const Wf__SetProviderSecretCommand
               c->sealed.data, c->sealed.len, c->name);
     wf_marks_drop(&op->s->db, WF_MARK_FAILED, c->name);
     wf_soundings_drop(op, c->name);
+    wf_chat_groups_provider_changed(
+        op, (Wf__Channel)wf_db_int(&op->s->db, 0, "SELECT channel FROM providers WHERE name = ?",
+                                   "s", c->name));
     wf_access_event(op, WF__ACCESS_OBJECT__PROVIDER_SECRET, c->name,
                     set ? WF__ACCESS_ACTION__CREATED : WF__ACCESS_ACTION__REVOKED,
                     WF__ROLE__UNSPECIFIED,

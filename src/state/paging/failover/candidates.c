@@ -37,11 +37,12 @@ static size_t select_webhook(struct wf_db *db, struct wf_arena *a, const Wf__Pag
 // both, each does its part.
 static size_t select_suitable(const Wf__Page *p, struct wf_way_provider *out, size_t all)
 {
+    bool personal = !p->post || p->post->action == WF__CHAT_ACTION__PROMPT;
     size_t n = 0;
 
     for (size_t i = 0; i < all; i++)
         if (*p->provider ? strcmp(p->provider, out[i].m->name) == 0
-                         : p->channel == WF__CHANNEL__MATTERMOST && !p->post == !*out[i].m->url)
+                         : p->channel == WF__CHANNEL__MATTERMOST && personal == !*out[i].m->url)
             out[n++] = out[i];
     return n > 0 || *p->provider ? n : all;
 }

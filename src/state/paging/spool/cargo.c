@@ -153,6 +153,9 @@ static const struct {
     {"alert_notes", "0"},
     {"audit", "0"},
     {"bulletins", "0"},
+    {"chat_edits", "0"},
+    {"chat_pages", "0"},
+    {"chat_prompts", "0"},
     {"chat_queue", "0"},
     {"cluster_cas", "0"},
     {"member_certificates", "0"},
@@ -194,6 +197,7 @@ static const struct {
     {"symptom_posts", "0"},
     {"symptom_readers", "0"},
     {"tasks", "0"},
+    {"team_posts", "0"},
     {"vendor_tickets", "0"},
     // Copied whole.
     {"alerting_services", "1"},

@@ -213,6 +213,8 @@ static bool send_notification(const char *node)
     else if (g_strcmp0(d->provider->name, cluster.refusing_provider) == 0 ||
              (cluster.accepts && !cluster.accepts(d)))
         outcome = "'OUTCOME_REFUSED','detail':'HTTP 401'";
+    else if (d->page->post && d->page->post->group && cluster.refuses_groups)
+        outcome = "'OUTCOME_REFUSED','detail':'permission_denied'";
     else if (d->page->post && cluster.refuses_posts)
         outcome = "'OUTCOME_REFUSED','detail':'is_archived','recipientSpecific':true";
     command(node, "outcome", "{'page':%" PRIu64 ",'attempt':%zu,'outcome':%s}", page,

@@ -33,6 +33,7 @@ struct cluster {
     const char *refusing_provider;          // refuses all messages; or NULL
     bool (*accepts)(const Wf__Delivery *d); // if set, decides about each message to a person
     bool refuses_posts;                     // chat channels do
+    bool refuses_groups;                    // Slack refuses to update user groups
     const char *ada_sms, *ada_voice, *admin_sms, *admin_email; // IDs of contact methods
     char token[64], token_id[32];                              // an admin's token
     uint64_t skipped_ms;                                       // to be added to the loop's clock

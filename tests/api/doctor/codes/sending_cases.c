@@ -89,6 +89,20 @@ static void chat_channel_failing(bool broken)
     pass_time(MINUTE_MS);
 }
 
+static void add_group(void)
+{
+    add_slack();
+    call("ScheduleService/CreateSchedule",
+         "{'schedule':{'name':'rota','timeZone':'UTC','chatGroup':'S1','layers':[{'users':['ada'],"
+         "'unit':'TURN_UNIT_WEEK','length':1,'firstHandover':'2012-01-02T09:00'}]}}");
+}
+
+static void chat_group_failing(bool broken)
+{
+    cluster.refuses_groups = broken;
+    pass_time(10 * MINUTE_MS);
+}
+
 static void alert_undeliverable(bool broken)
 {
     disable_contact(cluster.ada_sms, broken);
@@ -224,6 +238,8 @@ const struct problem_case sending_cases[] = {
     CASE(SLACK_APP_OUTDATED, ADVICE, slack_app_outdated, "member ID", add_slack),
     CASE(BUTTONS_FAILING, LOW, buttons_failing, "invalid_auth", add_slack),
     CASE(CHAT_CHANNEL_FAILING, LOW, chat_channel_failing, "is_archived", add_slack),
+    CASE(CHAT_GROUP_FAILING, LOW, chat_group_failing, "S1 does not follow who is on call in rota",
+         add_group),
     CASE(ALERT_UNDELIVERABLE, OWN_ALERT, alert_undeliverable, "ALT-1 of runtime",
          .ends_by_itself = true), // the alert escalates to the service's owner
     CASE(UPDATE_UNDELIVERED, OWN_ALERT, update_undelivered, "HTTP 404", add_webhook),

@@ -76,6 +76,19 @@ CASE(the_owner_is_told_every_three_minutes_and_the_others_once)
     got(WAITING("185", "3 alerts in web and shop"));
 }
 
+CASE(a_post_that_names_the_incident_is_the_only_one_about_it)
+{
+    with_channel();
+    answered_cause();
+    raise_in("web");
+    until(30);
+    drain("");
+    ok("sam", "declare_incident",
+       "'title':'Down','severity':1,'alert_id':'ALT-1','services':['db','web']");
+    until(100);
+    assert_int_equal(drain("#t "), 1); // its edit
+}
+
 CASE(the_people_whom_an_unanswered_cause_pages_are_told)
 {
     with_dependencies();
@@ -298,6 +311,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(the_owner_is_told_every_three_minutes_and_the_others_once),
+        PAGING_TEST(a_post_that_names_the_incident_is_the_only_one_about_it),
         PAGING_TEST(the_people_whom_an_unanswered_cause_pages_are_told),
         PAGING_TEST(nobody_gets_an_sms_for_an_alert_that_has_not_paged_them),
         PAGING_TEST(those_who_were_paged_are_stood_down),
