@@ -277,6 +277,7 @@ const struct wf_hooks wf_state_hooks = {
     .drill_sitrep_s = wf_drill_sitrep_s,
     .loop_look = wf_loop_look,
     .postmortem_begin = wf_postmortem_begin,
+    .postmortem_add_note = wf_postmortem_add_note,
     .rotation_go_on = wf_rotation_go_on,
     .rotation_turned = wf_rotation_turned,
     .apply_part = wf_apply_part,

@@ -60,6 +60,8 @@ static bool write_document(struct wf_api *api, struct wf_arena *a,
 
     get.incident_id = q->incident_id;
     get.with_alerts = true;
+    if (q->published)
+        get.published = q->version ? q->version : WF__POSTMORTEM_VERSION__INTERNAL;
     get.read = q->format == WF__DOCUMENT_FORMAT__HTML ? q->read : NULL; // for its time zone
     const Wf__GetPostmortemResponse *got =
         ask(api, a, &get.base, &wf__get_postmortem_response__descriptor, info, err);
@@ -84,7 +86,7 @@ void wf_export_postmortem(struct wf_api *api, struct wf_call *call, const struct
     Wf__ReadInfo now = *info;
     struct wf_arena arena;
     struct wf_err err;
-    WF_SCOPED_BUF(document, WF_MESSAGE_MAX);
+    WF_SCOPED_BUF(document, WF_RESPONSE_MAX);
     bool written = false;
     (void)who;
 

@@ -10,6 +10,7 @@
 #include "base/limits/state.h"
 #include "proto/time.h"
 #include "state/core/events/events.h"
+#include "state/core/hooks.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/update.h"
@@ -17,13 +18,15 @@
 #include "state/incident/spooled_post.h"
 
 static uint64_t append_note(struct wf_op *op, uint64_t incident, const char *text,
-                            Google__Protobuf__Timestamp *written_at)
+                            Google__Protobuf__Timestamp *written_at,
+                            Google__Protobuf__Timestamp *happened_at)
 {
     Wf__NoteAdded *note = WF_NEW(op->arena, Wf__NoteAdded, wf__note_added__init);
     Wf__Event *e = WF_NEW(op->arena, Wf__Event, wf__event__init);
 
     note->text = text;
     note->written_at = written_at;
+    note->happened_at = happened_at;
     e->what_case = WF__EVENT__WHAT_NOTE;
     e->note = note;
     return wf_event_append(op, incident, e);
@@ -31,7 +34,7 @@ static uint64_t append_note(struct wf_op *op, uint64_t incident, const char *tex
 
 uint64_t wf_note_append(struct wf_op *op, uint64_t incident, const char *text)
 {
-    return append_note(op, incident, text, NULL);
+    return append_note(op, incident, text, NULL, NULL);
 }
 
 // Returns the time of a note that its client has queued, or NULL. A wrong clock loses no note.
@@ -48,17 +51,39 @@ static Google__Protobuf__Timestamp *time_written(struct wf_op *op, uint64_t inci
     return at < op->time - USUAL_DELAY_MS ? wf_arena_time(op->arena, at) : NULL;
 }
 
+// A client's clock may be somewhat ahead.
+static bool need_past(struct wf_op *op, const Google__Protobuf__Timestamp *happened_at)
+{
+    enum { CLOCK_AHEAD_MS = 5 * 60 * 1000 };
+
+    if (!happened_at)
+        return true;
+    wf_unix_ms at = wf_timestamp_ms(happened_at);
+    return (at > 0 && at <= op->time + CLOCK_AHEAD_MS) ||
+           wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "happened_at", 0,
+                           "the time of the note is %s: check its date and time zone",
+                           at > 0 ? "in the future" : "before 1970");
+}
+
 void wf_note_add(struct wf_op *op, const Wf__AddNoteRequest *r)
 {
     uint64_t incident = wf_need_incident(op, r->incident_id);
 
-    if (incident == 0 || !wf_need_text(op, "text", r->text, 1, WF_BODY_MAX))
+    if (incident == 0 || !wf_need_text(op, "text", r->text, 1, WF_BODY_MAX) ||
+        !need_past(op, r->happened_at))
         return;
     Wf__AddNoteResponse *answer = WF_ANSWER(op, Wf__AddNoteResponse, wf__add_note_response__init);
     if (op->spooled)
         wf_post_begin(op, wf_incident_read(&op->s->db, op->arena, incident, false));
-    uint64_t seq = append_note(op, incident, r->text, time_written(op, incident, r->written_at));
+    uint64_t seq = append_note(
+        op, incident, r->text, time_written(op, incident, r->written_at),
+        r->happened_at ? wf_arena_time(op->arena, MIN(wf_timestamp_ms(r->happened_at), wf_when(op)))
+                       : NULL);
     wf_post_record(op, incident, seq);
+    const Wf__Incident *inc =
+        r->happened_at ? wf_incident_read(&op->s->db, op->arena, incident, false) : NULL;
+    if (inc)
+        op->s->hooks->postmortem_add_note(op, inc, seq);
     answer->seq = op->s->alone ? 0 : seq;
     answer->no_quorum = op->no_quorum;
     answer->recorded_at = wf_arena_time(op->arena, op->time);

@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "base/limits/state.h"
+#include "domain/pager/postmortem.h"
+#include "proto/fields.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/due.h"
@@ -20,6 +22,9 @@
 #include "state/paging/delivery/notices.h"
 #include "state/practice/actions.h"
 #include "state/practice/alert_timeline.h"
+#include "state/practice/postmortem_history.h"
+#include "state/practice/postmortem_published.h"
+#include "state/practice/postmortem_timeline.h"
 #include "state/site/site.h"
 #include "state/site/stories.h"
 
@@ -51,15 +56,23 @@ static void store(struct wf_op *op, const Wf__Postmortem *p)
               (int64_t)wf_incident_number(p->incident_id), (int64_t)p->state, doc.data, doc.len);
 }
 
-// The timeline begins with the incident's first event and its end.
-// A private incident gets its post-mortem only when it is opened, which may be long after its resolution.
-static uint64_t resolution_seq(struct wf_op *op, const Wf__Incident *inc)
+// In older logs, the timeline begins with the incident's first event and its resolution. A private
+// incident gets its post-mortem only when it is opened, which may be long after its resolution.
+static void draft_timeline_before_schema_9(struct wf_op *op, Wf__Postmortem *p)
 {
-    if (!wf_has_schema(op, WF_SCHEMA_7))
-        return op->s->meta.last_seq;
-    return (uint64_t)wf_db_int(
-        &op->s->db, 0, "SELECT seq FROM events WHERE incident = ? AND kind = ? ORDER BY seq DESC",
-        "ii", (int64_t)wf_incident_number(inc->id), (int64_t)WF__EVENT__WHAT_STATE_CHANGED);
+    struct wf_db *db = &op->s->db;
+    int64_t incident = (int64_t)wf_incident_number(p->incident_id);
+
+    p->n_timeline_seqs = 2;
+    p->timeline_seqs = wf_arena_calloc(op->arena, 2, sizeof *p->timeline_seqs);
+    p->timeline_seqs[0] =
+        (uint64_t)wf_db_int(db, 0, "SELECT min(seq) FROM events WHERE incident = ?", "i", incident);
+    p->timeline_seqs[1] =
+        !wf_has_schema(op, WF_SCHEMA_7)
+            ? op->s->meta.last_seq
+            : (uint64_t)wf_db_int(
+                  db, 0, "SELECT seq FROM events WHERE incident = ? AND kind = ? ORDER BY seq DESC",
+                  "ii", incident, (int64_t)WF__EVENT__WHAT_STATE_CHANGED);
 }
 
 static Wf__Postmortem *first_draft(struct wf_op *op, const Wf__Incident *inc)
@@ -71,19 +84,35 @@ static Wf__Postmortem *first_draft(struct wf_op *op, const Wf__Incident *inc)
     p->declared_at = inc->declared_at;
     p->drill = inc->drill;
     p->separate_versions = wf_has_schema(op, WF_SCHEMA_9);
-    p->timeline_seqs = wf_arena_calloc(op->arena, 2, sizeof *p->timeline_seqs);
-    p->timeline_seqs[p->n_timeline_seqs++] =
-        (uint64_t)wf_db_int(&op->s->db, 0, "SELECT min(seq) FROM events WHERE incident = ?", "i",
-                            (int64_t)wf_incident_number(inc->id));
-    p->timeline_seqs[p->n_timeline_seqs++] = resolution_seq(op, inc);
     return p;
+}
+
+void wf_postmortem_add_note(struct wf_op *op, const Wf__Incident *inc, uint64_t seq)
+{
+    Wf__Postmortem *p = inc->resolved_at ? wf_postmortem_read(&op->s->db, op->arena, inc) : NULL;
+
+    if (!p) {
+        wf_postmortem_remember_note(op, inc->id, seq);
+    } else if (wf_postmortem_pick(op->arena, p, seq)) {
+        p->edited = p->published_at != NULL;
+        p->revision++;
+        store(op, p);
+    }
 }
 
 void wf_postmortem_begin(struct wf_op *op, const Wf__Incident *inc)
 {
     Wf__Postmortem *p = wf_postmortem_read(&op->s->db, op->arena, inc);
+    bool first = p == NULL;
 
-    p = p ? p : first_draft(op, inc);
+    if (first)
+        p = first_draft(op, inc);
+    if (wf_has_schema(op, WF_SCHEMA_9)) {
+        wf_postmortem_draft_timeline(op, p, first);
+        p->edited = p->published_at != NULL;
+    } else if (first) {
+        draft_timeline_before_schema_9(op, p);
+    }
     p->waived_because = inc->drill ? "it was a drill"
                         : inc->duplicate_of[0] != '\0'
                             ? wf_arena_printf(op->arena, "it goes on as %s", inc->duplicate_of)
@@ -272,6 +301,15 @@ static Wf__Event *update_event(struct wf_op *op, const Wf__Postmortem *p, uint32
                         op->display, *what ? what : "separate internal and public versions");
 }
 
+static size_t text_bytes(const Wf__Postmortem *p)
+{
+    size_t bytes = 0;
+
+    for (size_t i = 0; i < WF_POSTMORTEM_PARTS; i++)
+        bytes += strlen(wf_field_text(&p->base, wf_postmortem_parts[i].field));
+    return bytes;
+}
+
 // Copies the request's fields to the post-mortem, and checks them. Returns those that changed.
 static uint32_t take_fields(struct wf_op *op, Wf__Postmortem *p,
                             const Wf__UpdatePostmortemRequest *r)
@@ -282,6 +320,7 @@ static uint32_t take_fields(struct wf_op *op, Wf__Postmortem *p,
                                          "public_title",  "public_what_happened",
                                          "public_remedy", NULL};
     const Wf__Postmortem *given = r->postmortem, stored = *p;
+    size_t max = wf_has_schema(op, WF_SCHEMA_9) ? WF_POSTMORTEM_PART_MAX : WF_BODY_MAX;
     uint32_t changed = 0;
 
     if (given->separate_versions || *given->public_title || *given->public_what_happened ||
@@ -294,9 +333,9 @@ static uint32_t take_fields(struct wf_op *op, Wf__Postmortem *p,
     op->within = "postmortem.";
     if ((changed & OWNER) && wf_need_line(op, "owner", p->owner, 1, WF_USER_NAME_MAX))
         wf_need_recipient(op, "owner", p->owner, WF__INCIDENT_ROLE__SCRIBE);
-    wf_need_text(op, "apology", p->apology, 0, WF_BODY_MAX);
-    wf_need_text(op, "what_happened", p->what_happened, 0, WF_BODY_MAX);
-    wf_need_text(op, "remedy", p->remedy, 0, WF_BODY_MAX);
+    wf_need_text(op, "apology", p->apology, 0, max);
+    wf_need_text(op, "what_happened", p->what_happened, 0, max);
+    wf_need_text(op, "remedy", p->remedy, 0, max);
     if (changed & TIMELINE)
         check_timeline(op, p);
     if ((changed & SEPARATE) && !p->separate_versions)
@@ -305,10 +344,28 @@ static uint32_t take_fields(struct wf_op *op, Wf__Postmortem *p,
     if (changed & PUBLIC_TITLE)
         wf_need_line(op, "public_title", p->public_title, 0, WF_TITLE_MAX);
     if (changed & PUBLIC_WHAT_HAPPENED)
-        wf_need_text(op, "public_what_happened", p->public_what_happened, 0, WF_BODY_MAX);
+        wf_need_text(op, "public_what_happened", p->public_what_happened, 0, max);
     if (changed & PUBLIC_REMEDY)
-        wf_need_text(op, "public_remedy", p->public_remedy, 0, WF_BODY_MAX);
+        wf_need_text(op, "public_remedy", p->public_remedy, 0, max);
+    if (wf_fits(op) && text_bytes(p) > WF_POSTMORTEM_TEXT_MAX)
+        wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
+                  "all parts of the post-mortem have %zu bytes together, at most %d: shorten one",
+                  text_bytes(p), WF_POSTMORTEM_TEXT_MAX);
     return changed;
+}
+
+// A version whose published content was restored no longer counts as edited.
+static void set_edited(struct wf_op *op, Wf__Postmortem *p, uint32_t changed)
+{
+    struct wf_db *db = &op->s->db;
+    bool compares = wf_has_schema(op, WF_SCHEMA_9);
+
+    if (p->published_at && (changed & internal_parts(p)))
+        p->edited = !compares || !wf_postmortem_is_as_published(db, op->arena, p,
+                                                                WF__POSTMORTEM_VERSION__INTERNAL);
+    if (p->public_published_at && (changed & PUBLIC_PARTS))
+        p->public_edited = !compares || !wf_postmortem_is_as_published(
+                                            db, op->arena, p, WF__POSTMORTEM_VERSION__PUBLIC);
 }
 
 void wf_postmortem_update(struct wf_op *op, const Wf__UpdatePostmortemRequest *r)
@@ -318,15 +375,17 @@ void wf_postmortem_update(struct wf_op *op, const Wf__UpdatePostmortemRequest *r
     if (!wf_need_message(op, "postmortem", r->postmortem) ||
         !(p = wf_postmortem_load(op, "postmortem.incident_id", r->postmortem->incident_id)))
         return;
-    const char *owner = p->owner;
+    const Wf__Postmortem before = *p;
     uint32_t changed = take_fields(op, p, r);
     if (!wf_fits(op) || !wf_need_revision(op, r->postmortem->revision, p->revision) ||
-        ((changed & OWNER) && !may_decide(op, owner)) ||
+        ((changed & OWNER) && !may_decide(op, before.owner)) ||
         !wf_need_change(op, changed != 0, "the post-mortem"))
         return;
-    p->edited = p->edited || (p->published_at && (changed & internal_parts(p)));
-    p->public_edited = p->public_edited || (p->public_published_at && (changed & PUBLIC_PARTS));
-    tell(op, p, changed, change_of(WF__POSTMORTEM_CHANGE__UPDATED), update_event(op, p, changed));
+    set_edited(op, p, changed);
+    Wf__Event *e = update_event(op, p, changed);
+    tell(op, p, changed, change_of(WF__POSTMORTEM_CHANGE__UPDATED), e);
+    if (wf_has_schema(op, WF_SCHEMA_9))
+        wf_postmortem_saved(op, &before, p, e->seq, r->postmortem->revision != 0);
     if ((changed & OWNER) && p->state == WF__POSTMORTEM_STATE__DRAFT)
         wf_notices_assigned(
             op, p->owner,
@@ -611,6 +670,11 @@ int wf_query_postmortem(struct wf_state_reader *r, const Wf__GetPostmortemReques
                               inc->id);
     if (!p)
         return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_NO_POSTMORTEM, NONE_YET, q->incident_id);
+    if (q->published && !wf_postmortem_as_published(r->db, a, p, q->published))
+        return wf_fail_reason(
+            err, WF_NOT_FOUND, WF_WHY_NO_POSTMORTEM,
+            "the %s version of the post-mortem of %s is not published",
+            q->published == WF__POSTMORTEM_VERSION__PUBLIC ? "public" : "internal", inc->id);
     p->timeline = wf_reader_rows(r, p->n_timeline_seqs + 1);
     p->n_timeline = 0;
     for (size_t i = 0; i < p->n_timeline_seqs; i++) {

@@ -23,6 +23,10 @@ Wf__Postmortem *wf_postmortem_read(struct wf_db *db, struct wf_arena *a, const W
 // The incident has just been resolved, by the newest event.
 void wf_postmortem_begin(struct wf_op *op, const Wf__Incident *inc);
 
+// Adds a note with happened_at to the timeline: at once if the incident is resolved, and otherwise
+// when it is.
+void wf_postmortem_add_note(struct wf_op *op, const Wf__Incident *inc, uint64_t seq);
+
 // Returns the post-mortem of the incident with that id, without timeline and actions, or NULL after
 // refusing. op->incident is its incident then.
 Wf__Postmortem *wf_postmortem_load(struct wf_op *op, const char *field, const char *id);

@@ -211,6 +211,8 @@ Wf__TimelineLine *wf_event_timeline_line(struct wf_arena *a, const Wf__Event *e)
     l->at = e->no_quorum ? e->no_quorum->accepted_at : e->at;
     if (e->what_case == WF__EVENT__WHAT_NOTE && e->note->written_at)
         l->at = e->note->written_at;
+    if (e->what_case == WF__EVENT__WHAT_NOTE && e->note->happened_at)
+        l->at = e->note->happened_at;
     l->actor = e->actor ? e->actor->name : l->actor;
     l->text = wf_event_line(e);
     l->corrected_by = e->corrected_by;
