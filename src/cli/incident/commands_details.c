@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The commands that read an incident's notes, links, vendor tickets, impact and roles.
 #include <glib.h>
+#include <stdlib.h>
 
 #include "cli/core/cli.h"
 #include "cli/core/commands/command_params.h"
@@ -39,13 +40,38 @@ static int by_time(const void *a, const void *b)
     return gap != 0 ? (gap > 0) - (gap < 0) : (x->seq > y->seq) - (x->seq < y->seq);
 }
 
-// People see a queued note at the time when it was written.
+static int by_seq(const void *seq, const void *event)
+{
+    uint64_t a = *(const uint64_t *)seq, b = (*(Wf__Event *const *)event)->seq;
+    return (a > b) - (a < b);
+}
+
+// Swaps each note's text with that of its newest correction. The events are in order.
+static void correct_notes(Wf__ListEventsResponse *all)
+{
+    for (size_t i = 0; i < all->n_events; i++) {
+        Wf__Event *e = all->events[i], *fix = e, **next;
+        while (e->what_case == WF__EVENT__WHAT_NOTE && fix->corrected_by > fix->seq &&
+               (next = bsearch(&fix->corrected_by, (void *)all->events, all->n_events,
+                               sizeof(void *), by_seq)))
+            fix = *next;
+        if (fix == e || fix->what_case != WF__EVENT__WHAT_CORRECTION)
+            continue;
+        const char *wrong = e->note->text;
+        e->note->text = fix->correction->text;
+        fix->correction->text = wrong;
+    }
+}
+
+// People see a note at the time that its author gave, and a queued note at the time when it was written.
 static void date_notes(Wf__ListEventsResponse *notes)
 {
     for (size_t i = 0; i < notes->n_events; i++) {
         Wf__Event *e = notes->events[i];
-        if (e->what_case == WF__EVENT__WHAT_NOTE && e->note->written_at && e->at)
-            wf_timestamp_init(e->at, wf_timestamp_ms(e->note->written_at));
+        const Google__Protobuf__Timestamp *at =
+            e->note->happened_at ? e->note->happened_at : e->note->written_at;
+        if (at && e->at)
+            wf_timestamp_init(e->at, wf_timestamp_ms(at));
     }
     if (notes->n_events > 1)
         qsort((void *)notes->events, notes->n_events, sizeof(void *), by_time);
@@ -66,8 +92,12 @@ static int run_filtered(struct wf_cli *cli, filter_fn matches, unsigned states)
         ((Wf__ListIncidentsRequest *)request)->open = true;
     code = wf_cli_call_pages(cli, path, request, c->view, &response);
     if (code == WF_CLI_EXIT_OK) {
+        bool shows_notes =
+            response->descriptor == &wf__list_events_response__descriptor && wf_cli_for_people(cli);
+        if (shows_notes)
+            correct_notes((Wf__ListEventsResponse *)response);
         filter(response, c->view, matches, states, limit);
-        if (response->descriptor == &wf__list_events_response__descriptor && wf_cli_for_people(cli))
+        if (shows_notes)
             date_notes((Wf__ListEventsResponse *)response);
         code = wf_cli_show(cli, response);
     }

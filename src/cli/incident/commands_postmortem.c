@@ -9,13 +9,19 @@
 #define OF_ARG                                                                                     \
     KEY_ARG("INCIDENT", "postmortem.incident_id", INCIDENT, "the incident, \"INC-42\" or 42")
 #define SHOW "watchfire postmortem show {postmortem.incident_id}"
+#define REVISION_FLAG(path)                                                                        \
+    {                                                                                              \
+        .name = "revision", .field = path, .kind = WF_PARAM_NUMBER, .flag = true, .key = true,     \
+        .help = "fail if the post-mortem has changed since this revision (not checked)"            \
+    }
+#define VERSION_ARG ARG("NUMBER", "seq", NUMBER, "the version, from watchfire postmortem history")
 #define PART(name, field, what, ...)                                                               \
     {                                                                                              \
         .noun = "postmortem", .verb = name, .summary = what, CALL("UpdatePostmortem"),             \
         .params = PARAMS(OF_ARG,                                                                   \
                          OPT_ARG("TEXT", "postmortem." field, TEXT,                                \
                                  "the section, in Markdown (opens $EDITOR)"),                      \
-                         __VA_ARGS__),                                                             \
+                         __VA_ARGS__, REVISION_FLAG("postmortem.revision")),                       \
         .view = "postmortem", .id = "postmortem.revision", .run = wf_cli_run_postmortem_write,     \
         .done = "Updated the post-mortem of {postmortem.incident_id}", .next = SHOW                \
     }
@@ -38,7 +44,10 @@ static const struct wf_cli_command commands[] = {
      SHOW_VERB("postmortem", "state"),
      .summary = "Show a post-mortem and its missing sections",
      CALL("GetPostmortem"),
-     .params = PARAMS(INCIDENT_ARG, STALE_FLAG),
+     .params =
+         PARAMS(INCIDENT_ARG,
+                FLAG("published", 0, NULL, BOOL, "the internal version as it was last published"),
+                STALE_FLAG),
      .send = wf_cli_send_postmortem},
     PART("happened", "what_happened", "Write what happened, for colleagues", FILE_FLAG,
          INTERNAL_FLAG),
@@ -69,6 +78,33 @@ static const struct wf_cli_command commands[] = {
      .done = "The timeline has the events {postmortem.timeline_seqs}",
      .next = SHOW},
     {.noun = "postmortem",
+     .verb = "history",
+     .alias = "versions",
+     .summary = "List the saved and published versions of the text, newest first",
+     CALL("ListPostmortemHistory"),
+     .params = PARAMS(INCIDENT_ARG, PAGE_FLAGS),
+     VIEW("entries", "seq"),
+     .show = wf_cli_show_postmortem_history,
+     .next = "watchfire postmortem version {INCIDENT} NUMBER"},
+    {.noun = "postmortem",
+     .verb = "version",
+     .summary = "Show an earlier version of the text",
+     CALL("GetPostmortemHistoryEntry"),
+     .params = PARAMS(INCIDENT_ARG, VERSION_ARG, STALE_FLAG),
+     VIEW("entry", "seq"),
+     .show = wf_cli_show_postmortem_version},
+    {.noun = "postmortem",
+     .verb = "restore",
+     .summary = "Save an earlier version of the text again",
+     CALL("GetPostmortemHistoryEntry"),
+     .params =
+         PARAMS(INCIDENT_ARG, VERSION_ARG,
+                FLAG("part", 0, NULL, STRING, "only this part, such as happened or public-remedy")),
+     .id = "postmortem.revision",
+     .send = wf_cli_send_postmortem_restore,
+     .done = "Restored version {NUMBER} in the post-mortem of {INCIDENT}",
+     .next = "watchfire postmortem show {INCIDENT}"},
+    {.noun = "postmortem",
      .verb = "assign",
      .alias = "owner",
      .summary = "Change the owner",
@@ -84,6 +120,7 @@ static const struct wf_cli_command commands[] = {
          INCIDENT_ARG, FLAG("only", 0, "version", ENUM, "the version to publish (internal)"),
          FLAG("status-site", 0, "on_status_site", BOOL, "publish both versions"),
          FLAG("notify", 0, "notify", ENUM, "send stakeholders the text (only the first time)"),
+         REVISION_FLAG("revision"),
          FLAG("dry-run", 0, "dry_run", BOOL, "only show who would be sent the text")),
      .show = wf_cli_show_postmortem_publish,
      VIEW("postmortem", "published_seq"),
@@ -113,6 +150,8 @@ static const struct wf_cli_command commands[] = {
      CALL("ExportPostmortem"),
      .params = PARAMS(INCIDENT_ARG, OPT_ARG("FORMAT", "format", ENUM, "output format (markdown)"),
                       FLAG("only", 0, "version", ENUM, "the version to print (internal)"),
+                      FLAG("published", 0, "published", BOOL,
+                           "the text as it was last published, without later changes"),
                       FLAG("timezone", 0, "read.time_zone", STRING, "of the times in HTML (UTC)"),
                       STALE_FLAG),
      .show = wf_cli_show_postmortem_export},
@@ -172,6 +211,9 @@ const struct wf_cli_part wf_cli_postmortem = {
                 COLUMNS(TEXT("INCIDENT", "incident_id"), TEXT("STATE", "state"),
                         TEXT("OWNER", "owner"), AGO("RESOLVED", "resolved_at"),
                         TEXT("ON SITE", "on_status_site"), TEXT("TITLE", "title"))},
+               {&wf__postmortem_history_entry__descriptor,
+                COLUMNS(NUMBER("#", "seq"), UTC("TIME", "at"), TEXT("BY", "author"),
+                        TEXT("CHANGE", "change"), TEXT("PARTS (CHARACTERS)", "parts.field"))},
                {&wf__action__descriptor,
                 COLUMNS(TEXT("INCIDENT", "incident_id"), NUMBER("#", "number"),
                         TEXT("STATE", "state"), TEXT("OVERDUE", "overdue"), TEXT("OWNER", "owner"),

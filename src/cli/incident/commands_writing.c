@@ -154,8 +154,11 @@ static const struct wf_cli_command commands[] = {
      .verb = "add",
      .summary = "Add a note to an incident",
      INCIDENT_CALL("AddNote"),
-     .params = PARAMS(INCIDENT_ARG, ARG("TEXT", "text", TEXT, "the note"), FILE_FLAG,
-                      WITHOUT_QUORUM_FLAG),
+     .params =
+         PARAMS(INCIDENT_ARG, ARG("TEXT", "text", TEXT, "the note"), FILE_FLAG,
+                FLAG("at", 0, "happened_at", PAST,
+                     "when it happened: 14:05, \"yesterday 23:50\", 20m for 20 minutes ago (now)"),
+                WITHOUT_QUORUM_FLAG),
      .id = "seq",
      .done = "Noted on {INCIDENT} as event {seq}"},
     {.noun = "link",

@@ -15,7 +15,9 @@
 
 static char heard[1000]; // what the node was asked to do
 static unsigned answers;
-static bool stale; // the post-mortem changes while it is edited
+static uint64_t revision;
+static const char *remedy;
+static const char *meanwhile; // someone else saves this remedy just before the next update
 
 #define HEAR(...) snprintf(heard + strlen(heard), sizeof heard - strlen(heard), __VA_ARGS__)
 
@@ -45,8 +47,8 @@ static void get_postmortem(struct wf_call *call)
 {
     Wf__GetPostmortemResponse a = WF__GET_POSTMORTEM_RESPONSE__INIT;
     Wf__Postmortem p = WF__POSTMORTEM__INIT;
-    p.revision = 7;
-    p.remedy = "Two regions.";
+    p.revision = revision;
+    p.remedy = remedy;
     p.timeline_seqs = (uint64_t[]){10, 20};
     p.n_timeline_seqs = 2;
     a.postmortem = &p;
@@ -62,7 +64,12 @@ static void update_postmortem(struct wf_call *call, const Wf__UpdatePostmortemRe
         HEAR(" %d", (int)r->postmortem->timeline_seqs[i]);
     a.postmortem = r->postmortem;
     wf_fail_reason(&err, WF_ABORTED, WF_WHY_STALE_REVISION, "somebody has changed it");
-    if (stale)
+    if (meanwhile) {
+        remedy = meanwhile;
+        meanwhile = NULL;
+        revision++;
+    }
+    if (r->postmortem->revision != revision)
         wf_call_fail(call, &err, NULL);
     else
         wf_call_reply(call, &a.base);
@@ -114,40 +121,65 @@ static void the_loop_asks_one_at_a_time_until_the_command_is_handed_over(void **
     assert_non_null(strstr(screen, "bob commands INC-4 now."));
 }
 
-static int edit_remedy(const char *editor)
+static int edit_remedy(const char *editor, const char *others)
 {
     static const char *const nothing[][2] = {{NULL, NULL}};
+    revision = 7;
+    remedy = "Two regions.\n\nDrills.";
+    meanwhile = others;
     setenv("VISUAL", editor, 1);
     return run_at_terminal((const char *const[]){"postmortem", "remedy", "4", NULL}, nothing);
 }
 
-static void a_part_is_edited_and_kept_if_it_is_refused(void **state)
+static const char *kept_text(void)
 {
-    char path[300], kept[100] = "";
-    (void)state;
-    assert_int_equal(RUN(NULL, "postmortem", "remedy", "4"), WF_CLI_EXIT_USAGE);
-    assert_int_equal(edit_remedy("true"), WF_CLI_EXIT_OK);
-    was_heard("");
-    assert_int_equal(edit_remedy("sed -i s/Two/Three/"), WF_CLI_EXIT_OK);
-    was_heard("remedy@7:Three regions.");
-    stale = true;
-    assert_int_equal(edit_remedy("sed -i s/Two/Four/"), WF_CLI_EXIT_CONFLICT);
-    stale = false;
-    was_heard("remedy@7:Four regions.");
+    static char kept[200];
+    char path[300];
     assert_non_null(strstr(screen, "is kept in "));
     assert_int_equal(sscanf(strstr(screen, "is kept in "), "is kept in %299[^\r]", path), 1);
     FILE *f = fopen(path, "r");
-    assert_true(f && fgets(kept, sizeof kept, f));
+    assert_non_null(f);
+    kept[fread(kept, 1, sizeof kept - 1, f)] = '\0';
     fclose(f);
     unlink(path);
-    assert_string_equal(kept, "Four regions.");
+    return kept;
+}
+
+static void a_part_is_edited_and_merged_with_other_changes(void **state)
+{
+    (void)state;
+    assert_int_equal(RUN(NULL, "postmortem", "remedy", "4"), WF_CLI_EXIT_USAGE);
+    assert_int_equal(edit_remedy("true", NULL), WF_CLI_EXIT_OK);
+    was_heard("");
+    assert_int_equal(edit_remedy("sed -i s/Two/Three/", NULL), WF_CLI_EXIT_OK);
+    was_heard("remedy@7:Three regions.\n\nDrills.");
+    assert_int_equal(edit_remedy("sed -i s/Two/Three/", "Two regions.\n\nMore drills."),
+                     WF_CLI_EXIT_OK);
+    was_heard("remedy@7:Three regions.\n\nDrills.remedy@8:Three regions.\n\nMore drills.");
+}
+
+static void a_conflict_opens_the_editor_again_and_no_text_is_lost(void **state)
+{
+    (void)state;
+    assert_int_equal(edit_remedy("sed -i -e s/Two/Four/ -e '/^[<=>]/d'", "Five regions."),
+                     WF_CLI_EXIT_OK);
+    was_heard("remedy@7:Four regions.\n\nDrills.remedy@8:Four regions.\n\nDrills.\nFive regions.");
+    assert_int_equal(edit_remedy("sed -i s/Two/Four/", "Five regions.\n\nDrills."),
+                     WF_CLI_EXIT_CONFLICT);
+    was_heard("remedy@7:Four regions.\n\nDrills.");
+    assert_non_null(strstr(screen, "--revision 8"));
+    assert_non_null(strstr(kept_text(), "Four regions.\n=======\nFive regions."));
+    assert_int_equal(edit_remedy("sed -i 's/Two/Six/;$q1'", NULL), WF_CLI_EXIT_USAGE);
+    assert_non_null(strstr(kept_text(), "Six regions."));
 }
 
 static void picking_adds_to_the_timeline_or_takes_out(void **state)
 {
     (void)state;
+    revision = 6;
+    remedy = meanwhile = "";
     assert_int_equal(RUN(NULL, "postmortem", "pick", "4", "15,20"), WF_CLI_EXIT_OK);
-    was_heard("timeline_seqs@7: 10 20 15");
+    was_heard("timeline_seqs@6: 10 20 15timeline_seqs@7: 10 20 15");
     assert_int_equal(RUN(NULL, "postmortem", "pick", "4", "10", "--drop"), WF_CLI_EXIT_OK);
     was_heard("timeline_seqs@7: 20");
 }
@@ -182,7 +214,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_loop_asks_one_at_a_time_until_the_command_is_handed_over),
-        cmocka_unit_test(a_part_is_edited_and_kept_if_it_is_refused),
+        cmocka_unit_test(a_part_is_edited_and_merged_with_other_changes),
+        cmocka_unit_test(a_conflict_opens_the_editor_again_and_no_text_is_lost),
         cmocka_unit_test(picking_adds_to_the_timeline_or_takes_out),
         cmocka_unit_test(the_scenario_that_is_printed_is_the_one_that_is_played),
         cmocka_unit_test(a_wrong_scenario_is_told_by_its_lines),

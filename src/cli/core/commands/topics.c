@@ -141,6 +141,7 @@ const struct wf_cli_group wf_cli_groups[] = {
     ),
     GROUP("Review",
         {"postmortem", "show 42\n"
+                       "history 42\n"
                        "export 42", "post-mortem"},
         {"action", "add 42 'Add a disk alert' --owner ada --by 14d", NULL},
         {"report", "review --team platform\npager --weeks 4\n"
