@@ -55,6 +55,7 @@ await withServer(async (server) => {
   await field('What we are changing').fill('- Restore the timeout\n- Practise the switch every month');
   await page.getByRole('checkbox', { name: /Rolled back deploy 4812/ }).check();
   await look(page, 'postmortem-picks');
+  await page.getByRole('checkbox', { name: /itrep/ }).uncheck();
   await click('Select sitreps and handoffs');
   await sees(page, '6 selected');
   await click('Add action item');

@@ -22,11 +22,11 @@ const routine = [
 ];
 const worthALine = ({ what }: Event) => what.case !== 'pager' || !routine.includes(what.value.action);
 
-// A queued note, and what a server did without a quorum, reach the log later than they happened.
+// A note with its own time, a queued note, and what a server did without a quorum, reach the log later than they happened.
 export function happenedAt(row: Event | TimelineLine) {
   const { what, noQuorum } = row as Partial<Event>;
   return moment(
-    (what?.case === 'note' && what.value.writtenAt) ||
+    (what?.case === 'note' && (what.value.happenedAt ?? what.value.writtenAt)) ||
       (what?.case === 'pager' && what.value.spooledAt) ||
       noQuorum?.acceptedAt ||
       row.at,
@@ -92,6 +92,7 @@ export class Timeline extends Store<{ events: Event[]; cut: boolean; loaded: boo
       beforeSeq: this.#oldest,
       newestFirst: true,
       pageSize: PAGE,
+      withoutPostmortemText: true,
     });
     this.#oldest = events.at(-1)?.seq ?? this.#oldest;
     this.#whole ??= read?.seq;
@@ -105,6 +106,7 @@ export class Timeline extends Store<{ events: Event[]; cut: boolean; loaded: boo
         incidentId: this.incidentId,
         afterSeq: this.#whole,
         pageSize: PAGE,
+        withoutPostmortemText: true,
       });
       this.#whole = events.at(-1)?.seq ?? this.#whole;
       this.#add(events);
@@ -119,6 +121,7 @@ export class Timeline extends Store<{ events: Event[]; cut: boolean; loaded: boo
         incidentId: this.incidentId,
         afterSeq: first.seq - 1n,
         pageSize: PAGE,
+        withoutPostmortemText: true,
       });
       const fresh = new Map(events.filter(({ seq }) => stale.delete(seq)).map((event) => [event.seq, event]));
       stale.delete(first.seq);

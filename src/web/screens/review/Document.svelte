@@ -14,7 +14,7 @@
   interface Props {
     postmortem: Postmortem;
     incident: Incident;
-    texts: Texts;
+    texts: Pick<Texts, 'text'>;
     isPublic: boolean;
     defaultTitle: string;
     children: Snippet; // ends the internal version

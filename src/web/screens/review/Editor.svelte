@@ -1,7 +1,7 @@
 <!-- The fields of one version. A part is saved when its field is left. -->
 <script lang="ts">
-  import Markdown from '../../parts/Markdown.svelte';
   import Problem from '../../parts/Problem.svelte';
+  import Conflicts from './Conflicts.svelte';
   import { partsOf, publicRemedy, publicTitle, publicWhatHappened, remedy, whatHappened } from './parts';
   import type { Texts } from './texts.svelte';
 
@@ -12,6 +12,15 @@
       [remedy, publicRemedy],
     ].filter(([from, to]) => isPublic && texts.text(from) && !texts.text(to)),
   );
+
+  // Sets the field's text. The cursor stays at its word when a colleague's change arrives.
+  const showing = (text: string) => (field: HTMLTextAreaElement) => {
+    const { value, selectionStart, selectionEnd } = field;
+    if (value === text) return;
+    const moved = (at: number) => (text.startsWith(value.slice(0, at)) ? at : at + text.length - value.length);
+    field.value = text;
+    if (document.activeElement === field) field.setSelectionRange(moved(selectionStart), moved(selectionEnd));
+  };
 
   function copy() {
     const pairs = copies;
@@ -26,7 +35,8 @@
       <div class="field">
         <span class="row">
           <label for={part.field}>{part.label}</label>
-          {#if texts.unsaved(part)}<span class="end dim">Not saved yet</span>{/if}
+          {#if texts.conflicts(part).length}<span class="end badge fire">Not saved: see the conflict below</span>
+          {:else if texts.unsaved(part)}<span class="end dim">Not saved yet</span>{/if}
         </span>
         {#if part === publicTitle}
           <input
@@ -44,22 +54,18 @@
             dir="auto"
             placeholder={part.hint}
             onblur={() => texts.save(part)}
-            bind:value={() => texts.text(part), (text) => texts.type(part, text)}></textarea>
+            oninput={({ currentTarget }) => texts.type(part, currentTarget.value)}
+            {@attach showing(texts.text(part))}></textarea>
         {/if}
         <Problem text={texts.error(part)} />
-        {#if texts.conflicts(part)}
-          <p class="problem" role="alert">Someone else changed this part while you were editing:</p>
-          <Markdown text={texts.stored(part)} heading={2} />
-          <div class="actions">
-            <button onclick={() => texts.overwrite(part)}>Keep mine</button>
-            <button onclick={() => texts.discard(part)}>Keep theirs</button>
-          </div>
-        {/if}
+        {#if texts.conflicts(part).length}<Conflicts {texts} {part} />{/if}
       </div>
     {/each}
   </div>
   <footer>
-    <span class="grow">Markdown is supported. Each part is saved when you leave its field.</span>
+    <span class="grow">
+      Markdown is supported. Each part is saved when you leave its field, and merged with your colleagues’ changes.
+    </span>
     {#if copies.length}<button class="compact" onclick={copy}>Copy the internal text</button>{/if}
   </footer>
 </section>

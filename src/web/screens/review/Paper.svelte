@@ -19,7 +19,7 @@
   import Actions from './Actions.svelte';
   import Document from './Document.svelte';
   import Editor from './Editor.svelte';
-  import { partsOf, publicTitle } from './parts';
+  import { partsOf, publicTitle, storedText } from './parts';
   import { internalStatus, publicStatus } from './status';
   import { textsOf } from './texts.svelte';
 
@@ -56,30 +56,43 @@
   const addAction = ask((all) => all.addAction(postmortem));
   const editAction = (action: Action) => ask((all) => all.editAction(action))();
 
+  // The dialog gets the text that was on the screen, and publishes no other text unseen.
   const publish = () => sending.run(async () => {
+    const seen = Object.fromEntries(parts.map((part) => [part.field, texts.text(part)]));
     await texts.save(...parts);
     if (unsaved) editing = true; // the field says why
-    else publishing = (await service.getPostmortem({ incidentId })).postmortem;
+    else publishing = { ...texts.latest(), ...seen };
+  });
+
+  const version = $derived(isPublic ? PostmortemVersion.PUBLIC : PostmortemVersion.INTERNAL);
+  // After a reopening, the post-mortem is due again, and still has its published text.
+  const hasOtherPublishedText = $derived(changed || (!isPublic && !published && !!postmortem.publishedAt));
+  const publishedSecond = $derived(publishedAt?.seconds);
+  let showsHistory = $state(false);
+  let asPublished = $derived.by<Postmortem | undefined>(() => void [isPublic, publishedSecond]);
+  const readPublished = () => sending.run(async () => {
+    asPublished = (await service.getPostmortem({ incidentId, withAlerts: true, published: version })).postmortem;
   });
 
   const save = (format: DocumentFormat, ending: string, type: string) => () => sending.run(async () => {
-    if (me.responds) await texts.save(...parts);
-    const version = isPublic ? PostmortemVersion.PUBLIC : PostmortemVersion.INTERNAL;
-    download(`${incidentId}${isPublic ? '-public' : ''}.${ending}`, type, (await service.exportPostmortem({ incidentId, format, version })).document);
+    if (me.responds && !asPublished) await texts.save(...parts);
+    download(`${incidentId}${isPublic ? '-public' : ''}.${ending}`, type, (await service.exportPostmortem({ incidentId, format, version, published: !!asPublished })).document);
   });
 
   // Shared text is no public version until it is on the status page.
-  const exportable = $derived(!isPublic || (written && (!shared || published)));
+  const exportable = $derived(!isPublic || !!asPublished || (written && (!shared || published)));
   const only = $derived(`--only ${isPublic ? 'public' : 'internal'}`);
+  const exported = $derived(asPublished ? `${only} --published` : only);
   const more = $derived([
-    exportable && { label: 'Export as Markdown', cli: `postmortem export ${n} ${only}`, run: save(DocumentFormat.MARKDOWN, 'md', 'text/markdown') },
-    exportable && { label: 'Export as HTML', cli: `postmortem export ${n} html ${only}`, run: save(DocumentFormat.HTML, 'html', 'text/html') },
+    { label: 'History', cli: `postmortem history ${n}`, run: () => (showsHistory = true) },
+    exportable && { label: 'Export as Markdown', cli: `postmortem export ${n} ${exported}`, run: save(DocumentFormat.MARKDOWN, 'md', 'text/markdown') },
+    exportable && { label: 'Export as HTML', cli: `postmortem export ${n} html ${exported}`, run: save(DocumentFormat.HTML, 'html', 'text/html') },
     decides && !isPublic && { label: 'Change owner', cli: `postmortem assign ${n} NAME`, run: ask((all) => all.changeOwner(postmortem)) },
     decides && due && { label: 'Skip post-mortem', cli: `postmortem waive ${n} REASON`, run: ask((all) => all.skip(postmortem)) },
     decides && isPublic && published && { label: 'Remove from the status page', cli: `postmortem withdraw ${n}`, run: ask((all) => all.withdraw(postmortem)) },
   ].filter((action) => !!action));
   offer(() => [
-    publishable && { label: 'Publish', cli: `postmortem publish ${n} ${only}`, run: publish },
+    publishable && !asPublished && { label: 'Publish', cli: `postmortem publish ${n} ${only}`, run: publish },
     me.responds && { label: 'Add action item', key: 't', cli: `action add ${n} TITLE --owner NAME --by TIME`, run: addAction },
     ...more,
   ]);
@@ -89,11 +102,12 @@
   <a class="tab" href="{roomOf(n)}/review{search}" aria-current={current ? 'page' : undefined}>{name} <span class={['badge', tone]}>{text}</span></a>
 {/snippet}
 {#snippet actions()}<Actions {postmortem} add={addAction} edit={editAction} />{/snippet}
+{#snippet buttons()}<div class="actions">{#each more as { label, run } (label)}<button class="compact" onclick={run}>{label}</button>{/each}</div>{/snippet}
 {#snippet failed()}<Problem text="A part of this page could not be loaded. Check your connection and reload." />{/snippet}
 
 <PageHead title="Post-mortem: {incident.title}" parent={[incidentId, roomOf(n)]} text="Owner: {nameOf(postmortem.owner)}">
-  {#if me.responds && (editing || written || !isPublic)}<button onclick={() => (editing = !editing)}>{editing ? 'Preview' : 'Edit'}</button>{/if}
-  {#if publishable}<button class="go" onclick={publish}>{published ? 'Publish changes' : 'Publish'}</button>{/if}
+  {#if me.responds && !asPublished && (editing || written || !isPublic)}<button onclick={() => (editing = !editing)}>{editing ? 'Preview' : 'Edit'}</button>{/if}
+  {#if publishable && !asPublished}<button class="go" onclick={publish}>{published ? 'Publish changes' : 'Publish'}</button>{/if}
 </PageHead>
 {#if !postmortem.drill}
   <nav class="tabs" aria-label="Versions">
@@ -103,7 +117,15 @@
 {/if}
 <Problem text={sending.error} />
 
-{#if isPublic && !written && !editing && !published}
+{#if asPublished}
+  {const shown = $derived(asPublished)}
+  <div class="notice ok">
+    <p role="status"><b>This is the text as published</b> on {localDate(moment(publishedAt))}, without later changes.</p>
+    <button class="compact" onclick={() => (asPublished = undefined)}>Show the draft</button>
+  </div>
+  <Document postmortem={shown} {incident} texts={{ text: (part) => storedText(shown, part) }} {isPublic} {defaultTitle}>{@render actions()}</Document>
+  {@render buttons()}
+{:else if isPublic && !written && !editing && !published}
   <div class="card">
     <Empty title="No public version" text="Customers never see the internal version. To explain the incident on your status page, write a version for them.">
       {#if me.responds}<button class="go" onclick={() => (editing = true)}>Write public version</button>{/if}
@@ -127,6 +149,7 @@
       {:else if isOpen(incident)}The incident is open again. Resolve it before you publish.
       {:else if !decides && me.responds && (due || changed || (isPublic && !published))}The owner, the commander or an admin can publish it.{/if}
     </p>
+    {#if hasOtherPublishedText}<button class="compact" onclick={readPublished}>Show the published text</button>{/if}
   </div>
   {#if editing}
     <Editor {texts} {isPublic} {defaultTitle} />
@@ -135,17 +158,20 @@
       {#await import('./Picks.svelte') then { default: Picks }}<Picks {postmortem} />{:catch}{@render failed()}{/await}
     {/if}
   {:else}
-    {#if parts.some((part) => texts.error(part) || texts.conflicts(part))}<Problem text="Some of this text is not saved. Choose Edit to see why." />{/if}
+    {#if parts.some((part) => texts.error(part) || texts.conflicts(part).length)}<Problem text="Some of this text is not saved. Choose Edit to see why." />{/if}
     <Document {postmortem} {incident} {texts} {isPublic} {defaultTitle}>{@render actions()}</Document>
   {/if}
   {#if !isPublic && !postmortem.drill}
     {#await import('./Dependencies.svelte') then { default: Dependencies }}<Dependencies {incidentId} />{:catch}{@render failed()}{/await}
   {/if}
-  <div class="actions">{#each more as { label, run } (label)}<button class="compact" onclick={run}>{label}</button>{/each}</div>
+  {@render buttons()}
 {/if}
 
 {#if asked}
   {#await import('../../parts/Questions.svelte') then { default: Questions }}<Questions ask={asked} onclose={() => (asked = undefined)} />{:catch}{@render failed()}{/await}
+{/if}
+{#if showsHistory}
+  {#await import('./History.svelte') then { default: History }}<History {texts} {parts} onclose={() => (showsHistory = false)} />{:catch}{@render failed()}{/await}
 {/if}
 {#if publishing}
   {#await import('./Publish.svelte') then { default: Publish }}

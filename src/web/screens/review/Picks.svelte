@@ -10,6 +10,7 @@
   import { lineOf } from '../../parts/line';
   import Markdown from '../../parts/Markdown.svelte';
   import Problem from '../../parts/Problem.svelte';
+  import TimedNote from '../room/TimedNote.svelte';
 
   let { postmortem }: { postmortem: Postmortem } = $props();
   const incidentId = untrack(() => postmortem.incidentId),
@@ -36,7 +37,8 @@
             what.value.role?.role === IncidentRole.COMMANDER)),
     ),
   );
-  let error = $state('');
+  let error = $state(''),
+    noting = $state(false);
   let work = Promise.resolve();
 
   $effect(() => untrack(() => timeline.earlier(800)));
@@ -55,6 +57,7 @@
       });
     } catch (refusal) {
       if (reasonOf(refusal) === 'STALE_REVISION') return send(seq, wanted);
+      if (reasonOf(refusal) === 'NOTHING_TO_CHANGE') return; // somebody else has made the same change
       wishes.delete(seq);
       error = explain(refusal);
     }
@@ -73,13 +76,14 @@
     <small class="end">{postmortem.timeline.length} selected · {zoneName(moment(postmortem.declaredAt))}</small>
   </header>
   <Problem text={error} />
-  {#if milestones.length}
-    <p class="body">
+  <div class="body actions">
+    <button class="compact" onclick={() => (noting = true)}>Add a missing event</button>
+    {#if milestones.length}
       <button class="compact" onclick={() => milestones.forEach(({ seq }) => pick(seq, true))}>
         Select sitreps and handoffs
       </button>
-    </p>
-  {/if}
+    {/if}
+  </div>
   {#if $timeline.cut}<p class="body">
       <button class="compact" onclick={() => timeline.earlier(1000)}>Show earlier events</button>
     </p>{/if}
@@ -116,6 +120,7 @@
     {/each}
   </ul>
 </section>
+{#if noting}<TimedNote {incidentId} around={moment(postmortem.declaredAt)} onclose={() => (noting = false)} />{/if}
 
 <style>
   li {

@@ -14,7 +14,7 @@
   import Section from './Section.svelte';
 
   interface Props {
-    postmortem: Postmortem; // as it was when the dialog was opened
+    postmortem: Postmortem; // with the text that the user has seen
     isPublic: boolean;
     defaultTitle: string;
     onclose: () => void;
@@ -22,6 +22,7 @@
   const { postmortem, isPublic, defaultTitle, onclose }: Props = $props();
   const service = client(PostmortemService);
   let shown = $state.raw(untrack(() => postmortem));
+  let changed = $state(false);
   let notify = $state(
     untrack(() =>
       isPublic ? !shown.publicPublishedAt && !shown.onStatusSite : shown.state !== PostmortemState.PUBLISHED,
@@ -38,6 +39,7 @@
     const now = (await service.getPostmortem({ incidentId })).postmortem!;
     if (partsOf(isPublic).some((part) => storedText(now, part) !== storedText(shown, part))) {
       shown = now;
+      changed = true;
       throw new ConnectError('Someone else has just changed the text. Read it again before you publish.', Code.Aborted);
     }
     await service.publishPostmortem({
@@ -84,6 +86,10 @@
       {#each [apology, publicWhatHappened, publicRemedy] as part (part.field)}
         <Section {part} text={storedText(shown, part)} />
       {/each}
+    </div>
+  {:else if changed}
+    <div class="boxed body stack">
+      {#each partsOf(false) as part (part.field)}<Section {part} text={storedText(shown, part)} />{/each}
     </div>
   {/if}
 </Dialog>

@@ -42,8 +42,8 @@ export const partsOf = (isPublic: boolean) =>
 // Until its versions are separate, a post-mortem on the status page has the same text in both.
 export function storedText(postmortem: Postmortem, { field }: Part) {
   if (postmortem.onStatusSite && !postmortem.separateVersions) {
-    if (field === 'publicWhatHappened') return postmortem.whatHappened;
-    if (field === 'publicRemedy') return postmortem.remedy;
+    if (field === 'publicWhatHappened') field = 'whatHappened';
+    if (field === 'publicRemedy') field = 'remedy';
   }
-  return postmortem[field];
+  return postmortem[field].replaceAll('\r\n', '\n'); // as a text area has it
 }

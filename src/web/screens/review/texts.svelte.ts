@@ -1,68 +1,141 @@
 // SPDX-License-Identifier: Apache-2.0
 // A post-mortem's parts as the reader sees them. This browser keeps what was typed until the cluster has it.
+// A save names the revision on which it is based. If the cluster refuses that, the newer text is merged in first.
+import { untrack } from 'svelte';
 import { PostmortemService, type Postmortem } from '$proto/postmortem_pb';
-import { client, explain, reasonOf } from '../../api/client';
+import { client, explain, passing, reasonOf, visible } from '../../api/client';
+import { listen } from '../../api/live';
 import { draft } from '../../parts/draft.svelte';
-import { partsOf, storedText, type Part } from './parts';
+import { me } from '../../shell/who.svelte';
+import { merge, type Choice, type Conflict } from './merge';
+import { partsOf, publicTitle, storedText, type Part } from './parts';
 
 type ByField<T> = Partial<Record<Part['field'], T>>;
 export type Texts = ReturnType<typeof textsOf>;
 
+interface Typed {
+  text: string;
+  over: string; // the stored text on which it is based
+  // A save without an answer. Repeating exactly this request tells whether the cluster has it.
+  sent?: { text: string; revision: string; requestId: string };
+}
+
+const TRIES = 10;
+const allParts = [...partsOf(false), ...partsOf(true)];
+
 // Call it while a component is created.
 export function textsOf(read: () => Postmortem) {
   const { incidentId } = read();
-  // What was typed, and the text that it was typed over.
-  const { fields: typed } = draft(`review ${incidentId}`, {} as ByField<{ text: string; over: string }>);
+  const service = client(PostmortemService);
+  const { fields: typed } = draft(`review ${incidentId}`, {} as ByField<Typed>);
   const errors = $state<ByField<string>>({});
+  const conflicts = $state<ByField<Conflict[]>>({});
   let answered = $state.raw<Postmortem>(); // a save is answered before the post-mortem is read again
   let queue = Promise.resolve();
 
-  const stored = (part: Part) => storedText(answered && answered.revision > read().revision ? answered : read(), part);
+  const latest = () => (answered && answered.revision > read().revision ? answered : read());
+  const stored = (part: Part) => storedText(latest(), part);
   const discard = ({ field }: Part) => {
     delete typed[field];
     delete errors[field];
-  };
-  const conflicts = (part: Part) => {
-    const mine = typed[part.field];
-    return !!mine && ![mine.over, mine.text].includes(stored(part));
+    delete conflicts[field];
   };
 
-  $effect(() => {
-    for (const part of [...partsOf(false), ...partsOf(true)])
-      if (typed[part.field]?.text === stored(part)) discard(part);
-  });
+  // A title has one line, so two titles always conflict.
+  function merged(part: Part, { over, text }: Typed, choice?: Choice) {
+    const theirs = stored(part);
+    if (part !== publicTitle || over === theirs || over === text || text === theirs)
+      return merge(over, text, theirs, choice);
+    return { text: choice === 'theirs' ? theirs : text, conflicts: [{ mine: text, theirs }] };
+  }
+
+  // Shows a conflict as soon as the other text arrives.
+  for (const part of allParts) {
+    const theirs = $derived(stored(part));
+    $effect(() => {
+      void theirs;
+      untrack(() => {
+        const mine = typed[part.field];
+        if (mine && !mine.sent) conflicts[part.field] = merged(part, mine).conflicts;
+      });
+    });
+  }
+
+  // Bases the typed text on the latest revision. Returns undefined if there is nothing to send, or a conflict.
+  function prepare(part: Part, mine: Typed): Typed['sent'] {
+    const result = merged(part, mine);
+    conflicts[part.field] = result.conflicts;
+    if (result.conflicts.length) return undefined;
+    mine.text = result.text;
+    mine.over = stored(part);
+    if (mine.text === mine.over) return void discard(part);
+    return { text: mine.text, revision: `${latest().revision}`, requestId: crypto.randomUUID() };
+  }
 
   // Until an upgrade from 0.7.0 is finished, only separateVersions keeps this text off the status page.
-  async function send({ field, path }: Part) {
-    const mine = typed[field];
-    if (!mine) return;
-    const { text } = mine;
-    try {
-      ({ postmortem: answered } = await client(PostmortemService).updatePostmortem({
-        postmortem: { incidentId, [field]: text, separateVersions: true },
-        updateMask: { paths: [path, 'separate_versions'] },
-      }));
-      mine.over = text;
-      delete errors[field];
-    } catch (error) {
-      if (reasonOf(error) !== 'NOTHING_TO_CHANGE') errors[field] = explain(error);
+  async function update({ field, path }: Part, { text, revision, requestId }: NonNullable<Typed['sent']>) {
+    const response = await service.updatePostmortem({
+      requestId,
+      postmortem: { incidentId, revision: BigInt(revision), [field]: text, separateVersions: true },
+      updateMask: { paths: [path, 'separate_versions'] },
+    });
+    answered = response.postmortem;
+  }
+
+  async function send(part: Part) {
+    const { field } = part;
+    for (let tries = 1, mine; (mine = typed[field]); tries++) {
+      const repeated = !!mine.sent;
+      const sent = (mine.sent ??= prepare(part, mine));
+      if (!sent) return void delete errors[field];
+      try {
+        await update(part, sent);
+        mine.over = visible(sent.text);
+        mine.sent = undefined;
+        delete errors[field];
+        if (mine.text === sent.text) discard(part);
+        if (!repeated) return;
+      } catch (error) {
+        if (passing(error))
+          return void (errors[field] = 'This browser keeps your text, and saves it when the cluster answers.');
+        mine.sent = undefined;
+        const stale = reasonOf(error) === 'STALE_REVISION' && tries < TRIES;
+        if (!stale && (!repeated || mine.text === sent.text)) return void (errors[field] = explain(error));
+        answered = (await service.getPostmortem({ incidentId }).catch(() => undefined))?.postmortem ?? answered;
+      }
     }
   }
-  const overwrite = (part: Part) => (queue = queue.then(() => send(part)));
+
+  function save(...parts: Part[]): Promise<void> {
+    for (const part of parts) queue = queue.then(() => send(part));
+    return queue;
+  }
+
+  // Saves what a reload or a lost connection has left.
+  $effect(() => {
+    untrack(() => me.responds && void save(...allParts));
+    return listen(
+      (event) => void (!event && save(...allParts.filter(({ field }) => typed[field]?.sent || errors[field]))),
+    );
+  });
 
   return {
+    latest,
     stored,
-    conflicts,
-    discard,
-    overwrite,
+    save,
+    conflicts: ({ field }: Part) => conflicts[field] ?? [],
     text: (part: Part) => typed[part.field]?.text ?? stored(part),
     unsaved: (part: Part) => !!typed[part.field] && typed[part.field]?.text !== stored(part),
     error: ({ field }: Part) => errors[field],
-    type: (part: Part, text: string) => (typed[part.field] = { text, over: typed[part.field]?.over ?? stored(part) }),
-    // Leaves out a part that somebody else has changed.
-    async save(...parts: Part[]) {
-      for (const part of parts) if (!conflicts(part)) void overwrite(part);
-      await queue;
+    type(part: Part, text: string) {
+      const mine = typed[part.field];
+      if (mine) mine.text = text;
+      else typed[part.field] = { text, over: stored(part) };
+    },
+    resolve(part: Part, choice: Choice): Promise<void> {
+      const mine = typed[part.field];
+      if (mine) Object.assign(mine, { text: merged(part, mine, choice).text, over: stored(part) });
+      return save(part);
     },
   };
 }

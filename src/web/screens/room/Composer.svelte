@@ -3,10 +3,12 @@
   import { untrack, type Snippet } from 'svelte';
   import { sendNote } from '../../api/outbox';
   import { draft } from '../../parts/draft.svelte';
+  import Icon from '../../parts/Icon.svelte';
 
   // The children are further buttons.
   const { id, children }: { id: string; children: Snippet } = $props();
   const note = draft(`note ${untrack(() => id)}`, { text: '' });
+  let timed = $state(false);
 
   function add(event: Event) {
     event.preventDefault();
@@ -33,9 +35,23 @@
     aria-label="Note"
     bind:value={note.fields.text}
     {onkeydown}></textarea>
+  <button
+    type="button"
+    class="compact plain"
+    aria-label="Note for an earlier time"
+    title="Note for an earlier time"
+    onclick={() => (timed = true)}
+  >
+    <Icon name="clock" />
+  </button>
   {@render children()}
   <button class="compact">Add note <kbd>Enter</kbd></button>
 </form>
+{#if timed}
+  {#await import('./TimedNote.svelte') then { default: TimedNote }}
+    <TimedNote incidentId={id} typed={note.fields.text} onadded={note.drop} onclose={() => (timed = false)} />
+  {/await}
+{/if}
 
 <style>
   form {

@@ -6,7 +6,7 @@
   import type { Event } from '$proto/log_pb';
   import { StatusKind } from '$proto/status_pb';
   import { numberOf } from '../../api/incident';
-  import { timeOfDay } from '../../api/time';
+  import { moment, timeOfDay, wallClock } from '../../api/time';
   import { happenedAt } from '../../api/timeline';
   import Avatar from '../../parts/Avatar.svelte';
   import Icon from '../../parts/Icon.svelte';
@@ -117,6 +117,9 @@
       </a>
     {/if}
     {#if isEvent(row)}<PostMark mark={row.noQuorum} />{/if}
+    {#if isEvent(row) && row.what.case === 'note' && row.what.value.happenedAt}
+      <span class="badge dim">Added {wallClock(moment(row.at))}</span>
+    {/if}
     {#if corrected}<span class="badge dim">Corrected later</span>{/if}
     {#if view.sitrep}
       <button class="link dim" aria-expanded={open} onclick={() => (open = !open)}>{open ? 'Hide' : 'Show'}</button>
