@@ -4,13 +4,19 @@
 # The longest value of each field, by the type of its object.
 LONGEST = dict(
     modal=dict(title=24, submit=24, close=24, private_metadata=3000, callback_id=255, blocks=100),
+    home=dict(private_metadata=3000, callback_id=255, blocks=100),
     section=dict(text=3000, fields=10), header=dict(text=150), actions=dict(elements=25), context=dict(elements=10),
     input=dict(label=2000, hint=2000), button=dict(text=75, value=2000, action_id=255, url=3000),
     static_select=dict(options=100, placeholder=150), multi_static_select=dict(options=100, placeholder=150),
     radio_buttons=dict(options=10), checkboxes=dict(options=10), plain_text_input=dict(placeholder=150))
 REQUIRED = dict(
-    modal=["title", "blocks"], header=["text"], actions=["elements"], context=["elements"], input=["label", "element"],
+    home=["blocks"], modal=["title", "blocks"],
+    header=["text"], actions=["elements"], context=["elements"], input=["label", "element"],
     button=["text"], static_select=["options"], multi_static_select=["options"], plain_text=["text"], mrkdwn=["text"])
+VIEWS = "modal", "home"
+INPUTS = ("plain_text_input", "static_select", "multi_static_select", "radio_buttons", "checkboxes", "users_select",
+          "multi_users_select", "datetimepicker")
+CONFIRMATION = dict(title=100, text=300, confirm=30, deny=30)
 PLAIN_ONLY = "title", "submit", "close", "label", "hint", "placeholder"
 
 
@@ -25,6 +31,19 @@ def objects(value):
 def text_of(value):
     return "\n".join("%(title)s: %(value)s" % o if "short" in o else o["text"]
                      for o in objects(value) if "short" in o or isinstance(o.get("text"), str))
+
+
+def buttons(value):
+    """Returns the buttons by their labels."""
+    return {o["text"] if isinstance(o["text"], str) else o["text"]["text"]: o
+            for o in objects(value) if o.get("type") == "button"}
+
+
+def option(element, name):
+    """Returns the option with that text or value."""
+    found = [o for o in element["options"] if name in (o["value"], o["text"]["text"])]
+    assert found, "no option %r in %s" % (name, element["options"])
+    return found[0]
 
 
 def _length(value):
@@ -46,7 +65,7 @@ def violations(value):
         yield from ("%s.%s is not plain_text" % (kind, key)
                     for key in PLAIN_ONLY + ("text",) * (kind in ("button", "header"))
                     if key in o and not (isinstance(o[key], dict) and o[key].get("type") == "plain_text"))
-        if kind != "modal" and len(blocks) > 50:
+        if kind not in VIEWS and len(blocks) > 50:
             yield "a message has more than 50 blocks"
         if _has_duplicates(blocks, "block_id") or _has_duplicates(o.get("elements", []), "action_id"):
             yield "two blocks, or two elements of a block, have the same ID"
@@ -56,22 +75,51 @@ def violations(value):
             yield "a modal with inputs lacks submit"
         if any(_length(option["text"]) > 75 or not 0 < len(option["value"]) <= 150 for option in options):
             yield "an option's text or value is too long, or empty"
-        if "initial_option" in o and o["initial_option"] not in options:
-            yield "initial_option is not among the options"
+        yield from _element_violations(o, kind, options)
+
+
+def _element_violations(o, kind, options):
+    chosen = o.get("initial_options", [o["initial_option"]] if "initial_option" in o else [])
+    if any(one not in options for one in chosen) or o.get("initial_options") == []:
+        yield "an initial option is not among the options"
+    if _has_duplicates(options, "value"):
+        yield "two options have the same value"
+    if len(o.get("block_id", "")) > 255 or len(o.get("action_id", "")) > 255:
+        yield "an ID is too long"
+    if kind == "input" and o["element"]["type"] not in INPUTS:
+        yield "an input block cannot have a " + o["element"]["type"]
+    if kind == "button" and o.get("value") == "":
+        yield "a button's value is empty"
+    if kind == "plain_text_input" and len(o.get("initial_value", "")) > 3000:
+        yield "an initial value is too long"
+    if "initial_date_time" in o and not (isinstance(o["initial_date_time"], int)
+                                         and len(str(o["initial_date_time"])) == 10):
+        yield "initial_date_time is no number of ten digits"
+    if kind in ("plain_text", "mrkdwn") and len(o.get("text", "")) > 3000:
+        yield "a text is too long"
+    if kind and "confirm" in o and any(not 0 < _length(o["confirm"].get(key, "")) <= most
+                                       for key, most in CONFIRMATION.items()):
+        yield "a part of a confirmation is too long, or missing"
+
+
+def response_violations(view, response):
+    """Yields what is wrong with the response to the submission of that view."""
+    action, inputs = response.get("response_action"), [b["block_id"] for b in view["blocks"] if b["type"] == "input"]
+    if action not in ("errors", "update", "push", "clear"):
+        yield "a submission's response has no response_action"
+    if action == "errors" and not (response["errors"] and all(key in inputs for key in response["errors"])):
+        yield "an error names no input of the form, so nobody sees it: %s" % response["errors"]
 
 
 def _state(element, value):
     kind = element["type"]
-
-    def option(name):
-        found = [o for o in element["options"] if name in (o["value"], o["text"]["text"])]
-        assert found, "no option %r in %s" % (name, element["options"])
-        return found[0]
     if kind in ("static_select", "radio_buttons"):
-        return dict(selected_option=element.get("initial_option") if value is None else option(value))
+        return dict(selected_option=element.get("initial_option") if value is None else option(element, value))
     if kind in ("multi_static_select", "checkboxes"):
         return dict(selected_options=element.get("initial_options", [])
-                    if value is None else [option(v) for v in value])
+                    if value is None else [option(element, v) for v in value])
+    if kind == "datetimepicker":
+        return dict(selected_date_time=int(value) if value else element.get("initial_date_time"))
     if kind == "users_select":
         return dict(selected_user=value or element.get("initial_user"))
     if kind == "multi_users_select":

@@ -2,44 +2,30 @@
 """A Slack workspace with one app: the Web API, Socket Mode, response URLs, and people who type and press.
 
 It follows docs.slack.dev, and system.slack_mock checks it with Slack's own client. Nodes reach it through its proxy,
-which knows who connects and can drop their traffic. Trigger IDs work once, but do not expire after three seconds."""
+which knows who connects and can drop their traffic. slack_interactions.py has the views, and what people do."""
 import asyncio
 import base64
 import contextlib
-import hmac
 import itertools
 import json
 import re
 import threading
 import time
 import types
-import urllib.parse
 import uuid
 
 from aiohttp import WSMsgType, web
 
 from . import block_kit
+from .slack_interactions import APP, SIGNING_SECRET, TEAM, ApiError, Interactions, wait as _wait  # noqa: F401
 from .slack_limits import MethodLimits, RateLimited
 from .slack_members import Members
 
-BOT_TOKEN, APP_TOKEN, SIGNING_SECRET = "xoxb-mock-bot", "xapp-1-mock-app", "mock-signing-secret"
-BOT, TEAM, APP = "U0BOT", "T0MOCK", "A0MOCK"
+BOT_TOKEN, APP_TOKEN, BOT = "xoxb-mock-bot", "xapp-1-mock-app", "U0BOT"
 MOST_CONNECTIONS, EDIT_MAX = 10, 4000
 SCOPES = {"chat.postMessage": "chat:write", "chat.update": "chat:write", "chat.postEphemeral": "chat:write",
           "conversations.join": "channels:join", "pins.add": "pins:write",
           "usergroups.users.update": "usergroups:write"}
-
-
-class ApiError(Exception):
-    pass
-
-
-def _wait(what, condition, seconds=60):
-    end = time.monotonic() + seconds
-    while not (result := condition()):
-        assert time.monotonic() < end, "waited %d s for %s" % (seconds, what() if callable(what) else what)
-        time.sleep(0.02)
-    return result
 
 
 class Message:
@@ -54,8 +40,7 @@ class Message:
 
     @property
     def buttons(self):
-        return {o["text"] if isinstance(o["text"], str) else o["text"]["text"]: o
-                for o in block_kit.objects(self.fields) if o.get("type") == "button"}
+        return block_kit.buttons(self.fields)
 
     def as_json(self):
         shown = {key: value for key, value in self.fields.items()
@@ -66,33 +51,7 @@ class Message:
         return "<%s in %s: %r>" % (self.ts, self.channel.name, self.content)
 
 
-class Reply:
-    """What the app does about one interaction. node has received it; payload came with the acknowledgement."""
-
-    def __init__(self, user):
-        self.user, self.trigger = user, "1.2." + uuid.uuid4().hex
-        self.node = self.payload = self.opened = None
-        self.acknowledged, self.responses = False, []
-
-    @property
-    def response(self):
-        """Waits for a message to the person."""
-        return _wait("a response", lambda: self.responses)[0]
-
-    @property
-    def text(self):
-        return block_kit.text_of(self.response)
-
-    @property
-    def view(self):
-        return _wait(lambda: "a form; the responses are %s" % self.responses, lambda: self.opened)
-
-    @property
-    def errors(self):
-        return (self.payload or {}).get("errors", {})
-
-
-class Slack(Members):
+class Slack(Interactions, Members):
     """tls is a server's SSLContext; without it the mock speaks plain HTTP. The proxy hands connections that are not for
     the mock to the proxy at the loopback port next_proxy, or refuses them.
 
@@ -100,13 +59,14 @@ class Slack(Members):
     whose traffic the proxy drops. problems lists the rules of Slack that the app has broken."""
 
     def __init__(self, tls=None, next_proxy=None):
-        self.channels, self.users, self.groups, self.views = {}, {BOT}, {}, {}
+        super().__init__()
+        self.channels, self.users, self.groups = {}, {BOT}, {}
         self.people, self.withheld_scopes = {}, set()
         self.calls, self.problems, self.connections, self.cut_off = [], [], [], set()
         self.manifest = self.post_signed = None
         self.limits, self.only_admins_edit_groups = MethodLimits(self.problems), False
         self._next_proxy, self._faults, self._tickets, self._nodes = next_proxy, {}, set(), {}
-        self._replies, self._envelopes, self._numbers = {}, {}, itertools.count(1)
+        self._numbers = itertools.count(1)
         self._loop = asyncio.new_event_loop()
         threading.Thread(target=self._loop.run_forever, daemon=True).start()
         self._run(self._listen(tls))
@@ -255,9 +215,10 @@ class Slack(Members):
             raise ApiError("missing_scope")
 
     def _check_blocks(self, value, error):
+        self.shown.append(json.loads(json.dumps(value)))
         for part in [value] + value.get("attachments", []):
-            found = list(block_kit.violations(part
-                                              if part.get("type") == "modal" else dict(blocks=part.get("blocks", []))))
+            found = list(block_kit.violations(part if part.get("type") in block_kit.VIEWS
+                                              else dict(blocks=part.get("blocks", []))))
             self.problems += found
             if found:
                 raise ApiError(error)
@@ -332,29 +293,6 @@ class Slack(Members):
         return dict(channel=a["channel"],
                     permalink="https://mock.example.org/archives/%s/p%s" % (a["channel"], message.ts.replace(".", "")))
 
-    def _show(self, view, view_id):
-        self._check_blocks(view, "invalid_arguments")
-        for block in view["blocks"]:
-            block.setdefault("block_id", uuid.uuid4().hex[:5])
-            block.get("element", {}).setdefault("action_id", uuid.uuid4().hex[:5])
-        shown = self.views.setdefault(view_id, {})
-        shown.clear()
-        shown.update({"private_metadata": "", "callback_id": "", **view}, id=view_id, team_id=TEAM,
-                     hash=uuid.uuid4().hex)
-        return shown
-
-    def api_views_open(self, a):
-        reply = self._replies.get(a["trigger_id"])
-        if not reply or reply.opened:
-            raise ApiError("exchanged_trigger_id" if reply else "invalid_trigger_id")
-        reply.opened = self._show(a["view"], "V0%07d" % next(self._numbers))
-        return dict(view=reply.opened)
-
-    def api_views_update(self, a):
-        if a["view_id"] not in self.views:
-            raise ApiError("not_found")
-        return dict(view=self._show(a["view"], a["view_id"]))
-
     def api_conversations_create(self, a):
         name, private = a["name"], bool(a.get("is_private"))
         self._need_scope("groups:write" if private else "channels:manage")
@@ -411,15 +349,6 @@ class Slack(Members):
         self.groups[a["usergroup"]] = a["users"].split(",")
         return dict(usergroup=dict(id=a["usergroup"], users=self.groups[a["usergroup"]]))
 
-    async def _on_response(self, request):
-        reply, message = self._replies[request.match_info["trigger"]], await request.json()
-        try:
-            self._check_blocks(message, "invalid_blocks")
-        except ApiError as error:
-            return web.Response(status=400, text=str(error))
-        reply.responses.append(message)
-        return web.json_response(dict(ok=True))
-
     # --- Socket Mode ---
 
     def api_apps_connections_open(self, a):
@@ -456,17 +385,6 @@ class Slack(Members):
             return self.problems.append("an acknowledgement of no open envelope: %s" % message)
         self._acknowledge(reply, kind, message.get("payload"))
 
-    def _acknowledge(self, reply, kind, payload):
-        """Slack ignores the payload for Block Kit buttons and shortcuts."""
-        with contextlib.suppress(ApiError):
-            if payload and kind in ("slash_commands", "interactive_message"):
-                self._check_blocks(payload, "invalid_blocks")
-                reply.responses.append(payload)
-            if payload and kind == "view_submission" and "view" in payload:
-                reply.opened = self._show(payload["view"], "V0%07d" % next(self._numbers))
-                reply.responses.append(payload["view"])
-        reply.payload, reply.acknowledged = payload, True
-
     def connected(self):
         """Returns the name of the node of each open connection, sorted."""
         return sorted(connection.node for connection in list(self.connections))
@@ -483,87 +401,3 @@ class Slack(Members):
 
     def reset(self, connection):
         self._loop.call_soon_threadsafe(connection.transport.abort)
-
-    # --- people ---
-
-    def _deliver(self, reply, payload, via):
-        """via is a connection or a node's name. By default, the connections take turns."""
-        self._replies[reply.trigger] = reply
-        kind = payload.get("type", "slash_commands")
-        payload = dict(payload, token="deprecated", api_app_id=APP, trigger_id=reply.trigger)
-        if kind not in ("view_submission", "shortcut"):
-            payload["response_url"] = "%s/respond/%s" % (self.url, reply.trigger)
-        if self.post_signed:
-            return self._deliver_by_http(reply, kind, payload)
-        assert kind != "interactive_message", "Socket Mode does not deliver the buttons of legacy attachments"
-        if not isinstance(via, types.SimpleNamespace):
-            choice = _wait("a connection", lambda: [c for c in self.connections if via in (None, c.node)])
-            via = choice[len(self._envelopes) % len(choice)]
-        envelope = dict(envelope_id=str(uuid.uuid4()), type=kind if kind == "slash_commands" else "interactive",
-                        payload=payload,
-                        accepts_response_payload=kind in ("slash_commands", "view_submission"))
-        self._envelopes[envelope["envelope_id"]], reply.node = (reply, kind), via.node
-        self.send(via, envelope)
-        _wait("the acknowledgement of %s by %s" % (kind, via.node), lambda: reply.acknowledged)
-        return reply
-
-    def _deliver_by_http(self, reply, kind, payload):
-        body = urllib.parse.urlencode(payload if kind == "slash_commands" else dict(payload=json.dumps(payload)))
-        now = str(int(time.time()))
-        mac = hmac.new(SIGNING_SECRET.encode(), ("v0:%s:%s" % (now, body)).encode(), "sha256").hexdigest()
-        status, text = self.post_signed("/chat/command/slack" if kind == "slash_commands" else "/chat/button", body, {
-            "Content-Type": "application/x-www-form-urlencoded", "X-Slack-Request-Timestamp": now,
-            "X-Slack-Signature": "v0=" + mac})
-        assert status == 200, "Slack shows an error for HTTP %d: %s" % (status, text)
-        self._acknowledge(reply, kind, json.loads(text) if text.strip() else None)
-        return reply
-
-    @staticmethod
-    def _interaction(kind, user, message=None, **more):
-        payload = dict(more, type=kind, team=dict(id=TEAM, domain="mock"),
-                       user=dict(id=user, username=user.lower(), team_id=TEAM))
-        if message:
-            name = "directmessage" if message.channel.id[0] == "D" else message.channel.name
-            payload.update(channel=dict(id=message.channel.id, name=name), message=message.as_json())
-        return payload
-
-    def command(self, user, text, where="#pages", via=None):
-        channel = self.channel(where)
-        return self._deliver(Reply(user), dict(
-            team_id=TEAM, team_domain="mock", channel_id=channel.id, user_id=user, user_name=user.lower(),
-            command="/watchfire",
-            channel_name="directmessage" if channel.id[0] == "D" else channel.name, text=text), via)
-
-    def press(self, user, message, label, via=None):
-        assert label in message.buttons, "no button %s among %s of %s" % (label, list(message.buttons), message)
-        button = message.buttons[label]
-        if isinstance(button["text"], str):
-            return self._deliver(Reply(user), self._interaction("interactive_message", user, message, actions=[button]),
-                                 via)
-        block = next(o for o in block_kit.objects(message.fields) if button in o.get("elements", [o.get("accessory")]))
-        action = dict(button, block_id=block.get("block_id", "auto"), action_ts="%.6f" % time.time())
-        container = dict(type="message", message_ts=message.ts, channel_id=message.channel.id, is_ephemeral=False)
-        return self._deliver(Reply(user), self._interaction("block_actions", user, message, actions=[action],
-                                                            container=container), via)
-
-    def choose(self, user, message, placeholder, option, via=None):
-        menu = next(o for o in block_kit.objects(message.fields) if o.get("placeholder", {}).get("text") == placeholder)
-        action = dict(type=menu["type"], action_id=menu["action_id"],
-                      selected_option=next(o for o in menu["options"] if o["text"]["text"] == option))
-        return self._deliver(Reply(user), dict(self._interaction("block_actions", user, message, actions=[action]),
-                                               message=None), via)
-
-    def shortcut(self, user, callback_id, message=None, via=None):
-        wanted = dict(callback_id=callback_id, type="message" if message else "global")
-        assert not self.manifest or any(wanted.items() <= s.items() for s in self.manifest["features"]["shortcuts"]), \
-            "the manifest lacks the shortcut %s" % wanted
-        more = dict(message_ts=message.ts) if message else {}
-        return self._deliver(Reply(user), self._interaction(
-            "message_action" if message else "shortcut", user, message, callback_id=callback_id,
-            action_ts="%.6f" % time.time(), **more), via)
-
-    def submit(self, user, view, entries, via=None):
-        """entries are keyed by label or block_id. Options are given by their text or value."""
-        filled = dict(view, state=dict(values=block_kit.fill(view, entries)))
-        return self._deliver(Reply(user), self._interaction("view_submission", user, view=filled, response_urls=[]),
-                             via)
