@@ -52,6 +52,7 @@
 #include "state/paging/delivery/cover_reminders.h"
 #include "state/paging/delivery/held_review.h"
 #include "state/paging/delivery/notices.h"
+#include "state/paging/delivery/shift_chat.h"
 #include "state/paging/delivery/shift_notices.h"
 #include "state/paging/delivery/shift_reminders.h"
 #include "state/paging/delivery/shift_warnings.h"
@@ -124,6 +125,7 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_ALERT] = wf_alert_fall_due,
     [WF_DUE_PAGE] = wf_outbox_fall_due,
     [WF_DUE_ON_CALL] = wf_notices_fall_due,
+    [WF_DUE_SHIFT_ENDING] = wf_shift_ending_fall_due,
     [WF_DUE_SHIFT_REMINDER] = wf_shift_reminders_fall_due,
     [WF_DUE_SYNTHETIC] = wf_synthetic_fall_due,
     [WF_DUE_TEST] = wf_contact_test_due,

@@ -18,6 +18,22 @@ static void check_text(const char *s)
     WF_ASSERT(s && wf_utf8_valid(s, strlen(s)));
 }
 
+static const struct wf_chat_form layout = {"Title",
+                                           "Submit",
+                                           "body",
+                                           false,
+                                           {{"body", "Body", WF_CHAT_TEXT, .optional = false},
+                                            {"kind", "Kind", WF_CHAT_ONE, .optional = false},
+                                            {"person", "Person", WF_CHAT_PERSON, .optional = true},
+                                            {"from", "From", WF_CHAT_TIME, .optional = true}}};
+
+static const char *any_time(void *ctx, wf_unix_ms at)
+{
+    (void)ctx;
+    WF_ASSERT(at >= 0);
+    return "noon";
+}
+
 static void check_command(struct wf_arena *a, const Wf__ChatCommand *c)
 {
     Wf__ChatForm form = WF__CHAT_FORM__INIT;
@@ -31,7 +47,7 @@ static void check_command(struct wf_arena *a, const Wf__ChatCommand *c)
     form.name = "update";
     form.values = c->values;
     form.n_values = c->n_values;
-    json_t *view = wf_slack_form(a, &form);
+    json_t *view = wf_slack_form(a, &layout, &form, true);
     WF_ASSERT(view);
     json_decref(view);
 }
@@ -46,6 +62,8 @@ static void read_as(struct wf_arena *a, Wf__Channel chat, const char *body)
     check_text(in.trigger);
     check_text(in.response_url);
     check_text(in.token);
+    check_text(in.challenge);
+    check_text(wf_chat_times_replace(a, in.notice, any_time, NULL));
     struct wf_err err;
     if (wf_chat_check_options(&in, a, &err) != WF_OK)
         check_text(err.msg);

@@ -21,6 +21,7 @@
 #include "state/paging.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/provider_reads.h"
+#include "state/reads/chat_merge_effects.h"
 
 // The origin of a payload that came over Socket Mode. It is the visit's `kept`.
 struct socket {
@@ -252,6 +253,8 @@ static int begin_command(struct wf_visit *v, struct wf_err *err)
         rc = wf_chat_input_read(&in, v->arena, chat_of(v), body, err);
     if (rc != WF_OK)
         return rc;
+    if (in.source == WF_CHAT_EVENT)
+        return WF_OK;
     if (in.source == WF_CHAT_ALERT_BUTTON)
         return wf_fail(err, WF_INVALID_ARGUMENT, "the buttons of alerts belong to /chat/button");
     // Otherwise the command may not fit into the log, and the response would blame the cluster.
@@ -262,6 +265,7 @@ static int begin_command(struct wf_visit *v, struct wf_err *err)
     if ((rc = wf_chat_check_options(&in, v->arena, err)) != WF_OK)
         return rc;
     c->provider = v->note;
+    wf_state_add_merge_effects(v->api->reader, v->arena, c);
     if (chat_of(v) == WF__CHANNEL__MATTERMOST && !quote_linked_post(v, c))
         return wf_fail(err, WF_UNAVAILABLE, "the request waits for Mattermost");
     if (chat_of(v) == WF__CHANNEL__SLACK &&
@@ -320,6 +324,12 @@ void wf_on_chat_button(void *api, struct wf_request *r, const char *const *parts
 void wf_on_chat_command(void *api, struct wf_request *r, const char *const *parts)
 {
     wf_visit_run(api, r, parts, &http_command);
+}
+
+void wf_on_chat_event(void *api, struct wf_request *r, const char *const *parts)
+{
+    (void)parts;
+    wf_visit_run(api, r, NULL, &http_command);
 }
 
 void wf_slack_payload(struct wf_api *api, const char *provider, struct wf_bytes sealed,

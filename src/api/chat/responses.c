@@ -5,12 +5,14 @@
 #include <string.h>
 #include <strings.h>
 
+#include "api/chat/home.h"
 #include "api/chat/slack_calls.h"
 #include "api/core/pending_posts.h"
 #include "api/core/spooled_brief.h"
 #include "api/core/spooling.h"
 #include "api/core/vitals.h"
 #include "api/core/zones.h"
+#include "base/limits.h"
 #include "base/text/span.h"
 #include "documents/markdown/markdown.h"
 #include "delivery/notify/chat_card.h"
@@ -20,7 +22,9 @@
 #include "inbound/replies/slash.h"
 #include "state/chat/chat_brief.h"
 #include "state/chat/chat_responders.h"
+#include "state/chat/chat_verbs.h"
 #include "state/reads/chat_status.h"
+#include "state/wording/chat_reply.h"
 #include "state/wording/delivery_wording.h"
 #include "state/wording/filtered.h"
 #include "state/paging.h"
@@ -35,6 +39,7 @@ struct answer {
     const char *text;
     const Wf__ChatCard *card;
     const Wf__ChatForm *form;
+    const char *home; // the user whose Home tab is to be published, or NULL
     bool failed;
 };
 
@@ -208,11 +213,14 @@ static void read_result(struct answer *a)
 {
     struct wf_visit *v = a->v;
     const char *typed = a->in.command.text;
-    const Wf__AnswerResult *r = wf_arena_unpack(v->arena, &wf__answer_result__descriptor,
-                                                v->response.len, v->response.data);
+    Wf__AnswerResult *r = wf_arena_unpack(v->arena, &wf__answer_result__descriptor, v->response.len,
+                                          v->response.data);
     if (!r)
         return;
-    a->text = without_markdown(v, worded(a, r->text));
+    r->text = without_markdown(v, worded(a, r->text));
+    wf_state_complete_chat_reply(v->api->reader, v->arena, a->zone, wf_api_time(v->api), r);
+    a->text = r->text;
+    a->home = *r->home ? r->home : NULL;
     if (!r->for_visitor && strncasecmp(typed + strspn(typed, " "), "status", strlen("status")) == 0)
         a->text = with_health(v, with_open_alerts(v, a->text));
     if (v->spooled && !r->rejected)
@@ -233,15 +241,22 @@ static void write_message(const struct answer *a, struct wf_buf *out, const char
     json_decref(attachments);
 }
 
-// An empty response closes the form. Only a new incident is worth another click.
+// Returns the fields of a command such as "snooze ALT-7", or NULL.
+static const struct wf_chat_form *layout_of(const char *command)
+{
+    const struct wf_verb *verb = wf_verb_find(command, WF_SCHEMA_VERSION);
+    return verb ? verb->form : NULL;
+}
+
+// An empty response closes the form.
 static void answer_submission(const struct answer *a, struct wf_buf *out)
 {
     struct wf_arena *arena = a->v->arena;
-    const char *form = a->in.command.text;
+    const struct wf_chat_form *layout = layout_of(a->in.command.text);
     json_t *response = NULL;
     if (a->failed)
-        response = wf_slack_form_error(arena, form, a->text);
-    else if (strcmp(form, "declare") == 0)
+        response = wf_slack_form_error(arena, layout, a->text);
+    else if (layout && layout->shows_reply)
         response = json_pack("{ss so}", "response_action", "update", "view",
                              wf_slack_notice(arena, a->text));
     if (response)
@@ -257,15 +272,43 @@ static void open_view(const struct answer *a)
     write_message(a, &fallback,
                   a->form ? wf_arena_printf(arena, "Slack did not open the form. %s", a->text)
                           : a->text);
+    const struct wf_chat_form *layout =
+        a->form ? layout_of(wf_arena_printf(arena, "%s %s", a->form->name, a->form->subject))
+                : NULL;
     wf_slack_open_view(a->v->api, a->letter, a->in.trigger,
-                       a->form ? wf_slack_form(arena, a->form) : wf_slack_notice(arena, a->text),
+                       layout ? wf_slack_form(arena, layout, a->form, a->in.from_home)
+                              : wf_slack_notice(arena, a->text),
                        a->in.response_url, wf_buf_text(&fallback));
+}
+
+// The Home tab has no place for a message, so it shows the reply at its top.
+static void update_home(const struct answer *a)
+{
+    const char *member = a->in.command.member;
+    if (a->home)
+        wf_chat_home_publish(a->v, a->letter, member, a->home, a->in.notice);
+    else if (a->in.source == WF_CHAT_HOME)
+        wf_chat_home_publish(a->v, a->letter, member, NULL, a->text);
+    else if (a->in.from_home && !a->form && !(a->failed && a->in.source == WF_CHAT_FORM))
+        wf_chat_home_refresh(a->v, a->letter->provider->name, member, a->text);
+}
+
+static void answer_event(const struct answer *a, struct wf_buf *out)
+{
+    json_t *response = *a->in.challenge ? json_pack("{ss}", "challenge", a->in.challenge) : NULL;
+    if (response)
+        wf_chat_put_json(out, response);
+    json_decref(response);
 }
 
 static void deliver(const struct answer *a)
 {
     struct wf_buf *out = &a->v->api->scratch;
-    if (a->in.source == WF_CHAT_FORM) {
+    if (a->letter)
+        update_home(a);
+    if (a->in.source == WF_CHAT_EVENT || a->in.source == WF_CHAT_HOME) {
+        answer_event(a, out);
+    } else if (a->in.source == WF_CHAT_FORM) {
         answer_submission(a, out);
     } else if (a->letter && (a->form || a->in.source == WF_CHAT_SHORTCUT)) {
         open_view(a);
@@ -290,7 +333,7 @@ bool wf_chat_respond(struct wf_visit *v, const char *provider, Wf__Channel chat,
         a.zone = wf_zone_named(zone);
     if (err)
         read_failure(&a, err);
-    else
+    else if (a.in.source != WF_CHAT_EVENT)
         read_result(&a);
     for (size_t i = 0; a.card && i < a.card->n_facts; i++)
         if (a.card->facts[i]->markdown)

@@ -99,3 +99,25 @@ void wf_slack_open_view(struct wf_api *api, const struct wf_letter *l, const cha
         respond(api, url, fallback);
     }
 }
+
+static void on_published(void *ctx, const struct wf_dispatch_end *end)
+{
+    struct wf_api *api = ctx;
+    struct wf_fate f = {0};
+    wf_carrier_judge(wf_carrier_of(WF__CHANNEL__SLACK), end, &f);
+    if (f.outcome != WF__OUTCOME__SENT)
+        wf_log(WF_LOG_WARN, "cannot publish a Home tab in Slack", "why", f.detail, NULL);
+    api->jobs--;
+}
+
+void wf_slack_publish_home(struct wf_api *api, const struct wf_letter *l, const char *member,
+                           json_t *view)
+{
+    const char *token = wf_secret_first(l);
+    struct wf_dispatch e = {.url = wf_letter_url(l, "https://slack.com", "/api/views.publish")};
+    struct wf_fate f = {0};
+    wf_dispatch_header(l, &e, "Authorization: Bearer", token);
+    wf_dispatch_json(l, &e, json_pack("{ss so}", "user_id", member, "view", view), &f);
+    if (!f.outcome && !wf_is_web_url(token))
+        start(api, &e, on_published, api);
+}

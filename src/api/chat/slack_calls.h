@@ -17,5 +17,8 @@ void wf_slack_respond(struct wf_api *api, const struct wf_letter *l, const char 
 // Opens a modal, and frees the view, which may be NULL. If that fails, responds with the fallback.
 void wf_slack_open_view(struct wf_api *api, const struct wf_letter *l, const char *trigger,
                         json_t *view, const char *response_url, const char *fallback);
+// Replaces a member's Home tab, and frees the view, which may be NULL.
+void wf_slack_publish_home(struct wf_api *api, const struct wf_letter *l, const char *member,
+                           json_t *view);
 
 #endif

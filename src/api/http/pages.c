@@ -235,6 +235,7 @@ static const struct wf_http_route rows[] = {
     {"POST", "/a/*/ack", 0, WF_FORM_BYTES_MAX, wf_link_visit, "ack", EVERYWHERE},
     {"GET", "/u/*", 0, 0, wf_on_updates, NULL, EVERYWHERE},
     {"POST", "/chat/button", 0, WF_BUTTON_BYTES_MAX, wf_on_chat_button, NULL, EVERYWHERE},
+    {"POST", "/chat/event", 0, WF_BUTTON_BYTES_MAX, wf_on_chat_event, NULL, EVERYWHERE},
     {"POST", "/chat/command/*", 0, WF_BUTTON_BYTES_MAX / 2, wf_on_chat_command, NULL, EVERYWHERE},
     {"GET", "/calendar/*", 0, 0, wf_on_calendar, NULL, EVERYWHERE},
     {"POST", "/twilio/status/*/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_status, NULL, EVERYWHERE},

@@ -1,25 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // `watchfire alert silence`: creates a silence from an alert.
 #include <glib.h>
-#include <string.h>
 
 #include "cli/core/input/request.h"
+#include "base/limits/alerts.h"
 #include "cli/core/warnings/risks.h"
 #include "cli/paging/triage.h"
-#include "domain/pager/match/matcher.h"
+#include "domain/pager/match/matcher_like.h"
 #include "proto/arena.h"
 #include "watchfire/v1/silence.pb-c.h"
-
-static const char *matcher_for(struct wf_arena *a, const Wf__Alert *alert)
-{
-    const char *name = *wf_label_of("", alert->signal, "alertname") ? "alertname" : "summary";
-    const char *value = wf_label_of("", alert->signal, name);
-    char *quoted = wf_arena_calloc(a, strlen(value) + 1, 2);
-    for (char *p = quoted; *value; *p++ = *value++)
-        if (strchr("\\\"", *value))
-            *p++ = '\\';
-    return wf_arena_printf(a, "%s=\"%s\"", name, quoted);
-}
 
 static int create(struct wf_cli *cli, struct wf_arena *a, const Wf__Alert *alert, uint64_t seconds)
 {
@@ -27,7 +16,7 @@ static int create(struct wf_cli *cli, struct wf_arena *a, const Wf__Alert *alert
     Wf__Silence s = WF__SILENCE__INIT;
     ProtobufCMessage *response = NULL;
     struct wf_err err;
-    const char *matcher = matcher_for(a, alert);
+    const char *matcher = wf_matcher_like(a, alert->signal);
     g_autofree char *id = g_ascii_strdown(alert->id, -1);
     s.name = wf_arena_printf(a, "like-%s-%06x", id, g_random_int() >> 8);
     s.service = alert->service;

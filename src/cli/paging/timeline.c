@@ -10,6 +10,7 @@
 #include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
 #include "cli/paging/runs.h"
+#include "proto/names.h"
 #include "proto/time.h"
 #include "watchfire/v1/availability.pb-c.h"
 #include "watchfire/v1/holiday.pb-c.h"
@@ -308,6 +309,21 @@ static void print_alerts(struct wf_cli *cli, const char *title, Wf__HandoffAlert
     end_counted(cli, &t, title, n, all);
 }
 
+static void print_incidents(struct wf_cli *cli, const Wf__Handoff *h)
+{
+    struct wf_table t;
+
+    wf_table_begin(&t, WF_HEADERS("ID", "SEVERITY", "COMMANDER", "TITLE"), WF_TABLE_ALL_LEFT);
+    for (size_t i = 0; i < h->n_incidents; i++) {
+        wf_table_clean_cell(&t, h->incidents[i]->id);
+        wf_table_clean_cell(
+            &t, wf_enum_name(&wf__severity__descriptor, (int)h->incidents[i]->severity));
+        wf_table_clean_cell(&t, h->incidents[i]->commander);
+        wf_table_clean_cell(&t, h->incidents[i]->title);
+    }
+    end_counted(cli, &t, "Open incidents", h->n_incidents, h->incident_count);
+}
+
 int wf_cli_show_handoff(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__Handoff *h = ((const Wf__GetHandoffResponse *)response)->handoff;
@@ -323,6 +339,7 @@ int wf_cli_show_handoff(struct wf_cli *cli, const ProtobufCMessage *response)
         print_users(cli, "Next", h->next, h->n_next, NULL);
     print_notes(cli, "Notes for this shift", h->notes, h->n_notes);
     print_notes(cli, "Notes for the next shift", h->outgoing_notes, h->n_outgoing_notes);
+    print_incidents(cli, h);
     print_alerts(cli, "Open alerts", h->open_alerts, h->n_open_alerts, h->open_count);
     print_alerts(cli, "Snoozed alerts", h->snoozed_alerts, h->n_snoozed_alerts, h->snoozed_count);
     wf_table_begin(&t, WF_HEADERS("NAME", "SERVICE", "UNTIL", "ABOUT"), WF_TABLE_ALL_LEFT);

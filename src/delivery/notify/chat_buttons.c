@@ -20,13 +20,13 @@ static json_t *button(const struct wf_letter *l, const char *word, const char *l
                      "value", l->token);
 }
 
-json_t *wf_alert_buttons(const struct wf_letter *l, bool heard)
+static json_t *response_buttons(const struct wf_letter *l, bool heard)
 {
     const Wf__Delivery *d = l->delivery;
     const Wf__Alert *a = d->alert;
     bool card = wf_page_is_card(d), call = !*a->service;
     bool direct = is_slack(l) && (*d->address == 'U' || *d->address == 'W');
-    json_t *actions = wf_card_actions(l, d->card);
+    json_t *actions = json_array();
     if (!heard || !l->token || (!card && !l->words.button) || l->provider->one_way ||
         a->state == WF__ALERT_STATE__RESOLVED || !(card || direct))
         return actions;
@@ -39,5 +39,14 @@ json_t *wf_alert_buttons(const struct wf_letter *l, bool heard)
     if (!call && d->page->alerts <= 1)
         json_array_append_new(actions,
                               button(l, "resolve", wf_arena_printf(l->arena, "Resolve%s", all)));
+    return actions;
+}
+
+json_t *wf_alert_buttons(const struct wf_letter *l, bool heard)
+{
+    json_t *actions = response_buttons(l, heard);
+    json_t *commands = wf_card_actions(l, l->delivery->card);
+    json_array_extend(actions, commands);
+    json_decref(commands);
     return actions;
 }

@@ -67,7 +67,7 @@ static json_t *options_of(const struct wf_letter *l, const Wf__ChatCard *card, c
         const char *value = card->choices[i]->value;
         json_array_append_new(options, is_slack(l)
                                            ? json_pack("{so ss++}", "text", plain(label), "value",
-                                                       command, " ", value)
+                                                       command, *command ? " " : "", value)
                                            : json_pack("{ss ss}", "text", label, "value", value));
     }
     return options;

@@ -10,6 +10,7 @@
 #include "base/limits/delivery.h"
 #include "base/text/words.h"
 #include "domain/pager/delivery/chat_command.h"
+#include "inbound/replies/slack_form.h"
 #include "inbound/replies/slash.h"
 #include "net/rpc/json_tree.h"
 
@@ -150,7 +151,8 @@ static bool read_mattermost_button(struct wf_chat_input *in, struct wf_arena *a,
     c->channel_id = name_in(a, root, "channel_id");
     c->channel_name = name_in(a, root, "channel_name");
     c->text = wf_arena_printf(a, "%s%s%s", in->command_in_proof, *choice ? " " : "", choice);
-    return *in->command_in_proof && *in->trigger;
+    c->pressed = true;
+    return *c->text && *in->trigger;
 }
 
 // Messages from before schema 4 have legacy buttons, with a name instead of an action_id.
@@ -164,6 +166,8 @@ static bool read_slack_button(struct wf_chat_input *in, struct wf_arena *a, cons
                           name_in(a, action, "value")))
         return true;
     in->command.text = text_in(a, option ? option : action, "value");
+    in->command.pressed = true;
+    in->from_home = strcmp(name_in(a, json_object_get(root, "view"), "type"), "home") == 0;
     return strncmp(id, "command", strlen("command")) == 0 && *in->trigger;
 }
 
@@ -207,6 +211,33 @@ static bool read_shortcut(struct wf_chat_input *in, struct wf_arena *a, const js
     return (quotes || strcmp(id, "declare") == 0) && *in->trigger;
 }
 
+// Any other subject than an incident follows the verb, as if it were typed.
+static void read_subject(struct wf_chat_input *in, struct wf_arena *a, const char *metadata)
+{
+    const char *subject = wf_arena_copy(a, metadata, strcspn(metadata, " "));
+    in->from_home = strcmp(metadata + strlen(subject), WF_SLACK_FROM_HOME) == 0;
+    if (strncmp(subject, "INC-", strlen("INC-")) == 0)
+        add_value(a, &in->command, "incident", subject);
+    else if (*subject)
+        in->command.text = wf_arena_printf(a, "%s %s", in->command.text, subject);
+}
+
+static void read_field(Wf__ChatCommand *c, struct wf_arena *a, const char *name,
+                       const json_t *field)
+{
+    const json_t *several = json_object_get(field, "selected_options");
+    const json_t *seconds = json_object_get(field, "selected_date_time");
+    const char *member = name_in(a, field, "selected_user");
+    add_value(a, c, name, text_in(a, field, "value"));
+    add_value(a, c, name, text_in(a, json_object_get(field, "selected_option"), "value"));
+    for (size_t i = 0; i < json_array_size(several); i++)
+        add_value(a, c, name, text_in(a, json_array_get(several, i), "value"));
+    if (consists_of(member, WORD))
+        add_value(a, c, name, wf_arena_printf(a, "<@%s>", member));
+    if (json_is_integer(seconds))
+        add_value(a, c, name, wf_arena_printf(a, "%lld", (long long)json_integer_value(seconds)));
+}
+
 // A person who gets no answer in time submits again, with a new trigger. So the ID is made of the
 // view and its values.
 static bool read_form(struct wf_chat_input *in, struct wf_arena *a, const json_t *view)
@@ -216,18 +247,13 @@ static bool read_form(struct wf_chat_input *in, struct wf_arena *a, const json_t
     in->source = WF_CHAT_FORM;
     c->from_form = true;
     c->text = name_in(a, view, "callback_id");
-    add_value(a, c, "incident", name_in(a, view, "private_metadata"));
-    for (void *it = json_object_iter(blocks); it; it = json_object_iter_next(blocks, it)) {
-        const json_t *field = json_object_get(json_object_iter_value(it), "value");
-        const json_t *several = json_object_get(field, "selected_options");
-        const char *name = wf_arena_cut(a, json_object_iter_key(it), WF_NAME_MAX);
-        add_value(a, c, name, text_in(a, field, "value"));
-        add_value(a, c, name, text_in(a, json_object_get(field, "selected_option"), "value"));
-        for (size_t i = 0; i < json_array_size(several); i++)
-            add_value(a, c, name, text_in(a, json_array_get(several, i), "value"));
-    }
+    bool known = consists_of(c->text, WORD);
+    read_subject(in, a, name_in(a, view, "private_metadata"));
+    for (void *it = json_object_iter(blocks); it; it = json_object_iter_next(blocks, it))
+        read_field(c, a, wf_arena_cut(a, json_object_iter_key(it), WF_NAME_MAX),
+                   json_object_get(json_object_iter_value(it), "value"));
     c->id = name_in(a, view, "id");
-    bool known = *c->id && wf_word_among(c->text, "declare note sitrep update");
+    known &= *c->id != '\0';
     for (size_t i = 0; i < c->n_values; i++)
         c->id = wf_slash_id(
             a, wf_arena_printf(a, "%s %s=%s", c->id, c->values[i]->name, c->values[i]->value));
@@ -245,6 +271,25 @@ static bool read_slack_command(struct wf_chat_input *in, struct wf_arena *a, con
     return *c->member && *in->trigger;
 }
 
+static bool read_home(struct wf_chat_input *in, const char *member)
+{
+    in->source = WF_CHAT_HOME;
+    in->command.member = member;
+    in->command.id = in->command.text = "home"; // it only reads, so it may be repeated
+    return *member != '\0';
+}
+
+static bool read_event(struct wf_chat_input *in, struct wf_arena *a, const json_t *root)
+{
+    const json_t *event = json_object_get(root, "event");
+    if (strcmp(name_in(a, event, "type"), "app_home_opened") == 0 &&
+        strcmp(name_in(a, event, "tab"), "home") == 0)
+        return read_home(in, name_in(a, event, "user"));
+    in->source = WF_CHAT_EVENT;
+    in->challenge = name_in(a, root, "challenge");
+    return true;
+}
+
 static bool read_slack(struct wf_chat_input *in, struct wf_arena *a, const json_t *root)
 {
     const json_t *channel = json_object_get(root, "channel");
@@ -255,6 +300,12 @@ static bool read_slack(struct wf_chat_input *in, struct wf_arena *a, const json_
     c->id = *in->trigger ? wf_slash_id(a, in->trigger) : "";
     if (json_object_get(root, "command"))
         return read_slack_command(in, a, root);
+    if (wf_word_among(type, "event_callback url_verification app_rate_limited"))
+        return read_event(in, a, root);
+    if (strcmp(type, WF_CHAT_REFRESH) == 0) {
+        in->notice = text_in(a, root, "notice");
+        return read_home(in, name_in(a, root, "member"));
+    }
     c->member = name_in(a, json_object_get(root, "user"), "id");
     c->channel_id = name_in(a, channel, "id");
     c->channel_name = name_in(a, channel, "name");
@@ -274,7 +325,9 @@ int wf_chat_input_read(struct wf_chat_input *in, struct wf_arena *a, Wf__Channel
                                  .trigger = "",
                                  .response_url = "",
                                  .token = "",
-                                 .command_in_proof = ""};
+                                 .command_in_proof = "",
+                                 .notice = "",
+                                 .challenge = ""};
     if (*json) {
         struct wf_arena tree;
         const json_t *root = parse(&tree, json, strlen(json));

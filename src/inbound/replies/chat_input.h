@@ -16,6 +16,8 @@ enum wf_chat_source {
     WF_CHAT_SHORTCUT,
     WF_CHAT_FORM,
     WF_CHAT_ALERT_BUTTON,
+    WF_CHAT_HOME,  // the Home tab is to be published
+    WF_CHAT_EVENT, // any other event of Slack, which is no command
 };
 
 // No string is NULL.
@@ -28,7 +30,14 @@ struct wf_chat_input {
     Wf__Answer answer;            // of an alert's button
     const char *token;            // the same: its page's token. Of a Mattermost button: its proof
     const char *command_in_proof; // the command without a menu's choice
+    bool from_home;               // a button of the Home tab, or a form that one has opened
+    const char *notice;           // for HOME: the reply to such a button
+    const char *challenge;        // for EVENT: what Slack wants back when it checks the request URL
 };
+
+// The type of the payload with which an API worker asks itself to publish the Home tab again. It has the members
+// "member" and "notice".
+#define WF_CHAT_REFRESH "watchfire_refresh"
 
 // Reads a form or a JSON text. INVALID_ARGUMENT if it is nothing that Watchfire asks for.
 int wf_chat_input_read(struct wf_chat_input *in, struct wf_arena *a, Wf__Channel chat,

@@ -8,13 +8,19 @@
 #include <jansson.h>
 
 #include "base/arena.h"
+#include "domain/pager/delivery/chat_form.h"
 #include "watchfire/internal/v1/chat.pb-c.h"
 
-// Returns the view of a form. Also NULL if there is no form of that name.
-json_t *wf_slack_form(struct wf_arena *a, const Wf__ChatForm *form);
+// Follows the subject in the private_metadata of a form that was opened from the Home tab.
+#define WF_SLACK_FROM_HOME " home"
+
+// Returns the view of a form.
+json_t *wf_slack_form(struct wf_arena *a, const struct wf_chat_form *layout,
+                      const Wf__ChatForm *form, bool from_home);
 // Returns a view that only shows a text.
 json_t *wf_slack_notice(struct wf_arena *a, const char *text);
-// Returns the response to a submission that keeps the form open, with an error below a field.
-json_t *wf_slack_form_error(struct wf_arena *a, const char *form, const char *text);
+// Returns the response to a submission that keeps the form open, with an error below a field. layout may be NULL.
+json_t *wf_slack_form_error(struct wf_arena *a, const struct wf_chat_form *layout,
+                            const char *text);
 
 #endif

@@ -9,6 +9,7 @@
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/chat/chat_overview.h"
+#include "state/chat/chat_verbs.h"
 #include "state/core/db/rows.h"
 #include "state/core/queries/audience.h"
 #include "state/core/refuse.h"
@@ -60,8 +61,7 @@ void wf_verb_page(struct wf_typed *t)
     say_who_is_paged(t, done->alert);
 }
 
-// Returns the id of the only alert that pages the user now, or NULL after refusing.
-static const char *only_alert(struct wf_typed *t)
+const char *wf_typed_only_alert(struct wf_typed *t)
 {
     struct wf_op *op = t->op;
     struct wf_db *db = &op->s->db;
@@ -84,8 +84,9 @@ static const char *only_alert(struct wf_typed *t)
     }
     if (found && !several)
         return found;
-    wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED, "%s: say which, like ack ALT-42",
-              several ? "several alerts have come to you" : "no alert pages you now");
+    wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED, "%s: say which, like %s ALT-42",
+              several ? "several alerts have come to you" : "no alert pages you now",
+              t->verb->name);
     return NULL;
 }
 
@@ -112,13 +113,27 @@ void wf_verb_ack(struct wf_typed *t)
     // At the merge, other alerts may be paging the user.
     if (t->op->spooled && t->op->spooled->alert != 0)
         id = wf_alert_id(t->op->arena, (int64_t)t->op->spooled->alert);
-    r.alert_id = *id ? wf_typed_alert_id(t, id) : only_alert(t);
+    r.alert_id = *id ? wf_typed_alert_id(t, id) : wf_typed_only_alert(t);
     if (!r.alert_id || !(done = wf_typed_ask(t, WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT, &r)))
         return;
     wf_typed_say_alert(t, done->alert);
     if (done->alert->for_commander && *done->alert->requested_by && done->alert->worded_from &&
         !*done->alert->incident_id)
         suggest_declaration(t, done->alert);
+}
+
+static void say_commander(struct wf_typed *t, const Wf__Alert *request)
+{
+    struct wf_op *op = t->op;
+    const char *paged = wf_display_name(op, request->people[request->n_people - 1]->user);
+
+    if (!wf_has_schema(op, WF_SCHEMA_9) || wf_timestamp_ms(request->triggered_at) >= wf_when(op))
+        wf_typed_say(t, "%s is paged as incident commander. You will be told the answer.", paged);
+    else if (*request->acknowledged_by)
+        wf_typed_say(t, "%s has already accepted as incident commander.",
+                     wf_display_name(op, request->acknowledged_by));
+    else
+        wf_typed_say(t, "%s is already being paged as incident commander.", paged);
 }
 
 void wf_verb_commander(struct wf_typed *t)
@@ -132,21 +147,5 @@ void wf_verb_commander(struct wf_typed *t)
         wf_refuse(t->op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
                   "name the alert, as in: commander ALT-42");
     else if ((done = wf_typed_ask(t, WF__COMMAND__REQUEST_CALL_COMMANDER, &r)))
-        wf_typed_say(t, "%s is paged as incident commander. You will be told the answer.",
-                     wf_display_name(t->op, done->alert->people[done->alert->n_people - 1]->user));
-}
-
-void wf_verb_move(struct wf_typed *t)
-{
-    Wf__MoveAlertRequest r = WF__MOVE_ALERT_REQUEST__INIT;
-    const char *id = wf_typed_word(t);
-    const Wf__MoveAlertResponse *done;
-
-    r.alert_id = wf_typed_alert_id(t, id);
-    r.service = wf_typed_word(t);
-    if (!*r.service)
-        wf_refuse(t->op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
-                  "name the alert and its new service, as in: move ALT-42 postgres");
-    else if ((done = wf_typed_ask(t, WF__COMMAND__REQUEST_MOVE_ALERT, &r)))
-        wf_typed_say_alert(t, done->alert);
+        say_commander(t, done->alert);
 }

@@ -12,6 +12,8 @@
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/users.h"
+#include "state/chat/chat_menus.h"
+#include "state/chat/chat_merge.h"
 #include "state/chat/chat_outage.h"
 #include "state/chat/chat_posts.h"
 #include "state/core/queries/audience.h"
@@ -210,6 +212,8 @@ static void add_brief_buttons(struct draft *d)
         return;
     wf_chat_offer_cause(d->db, d->a, d->card, d->inc);
     wf_chat_button(d->a, d->card, "Offer a role", "offer %s", id);
+    if (wf_chat_can_merge(d->db, d->inc))
+        wf_chat_button(d->a, d->card, "Merge into…", "merge %s", id);
     wf_chat_button(d->a, d->card, "Resolve incident", "resolve %s", id)->confirmation =
         wf_arena_printf(d->a, "Everybody is told that %s is resolved.", id);
 }
@@ -374,6 +378,7 @@ void wf_chat_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *delive
         return;
     wf_chat_complete_outage(db, a, delivery);
     wf_chat_offer_sitrep(db, a, delivery);
+    wf_chat_complete_menus(db, a, delivery);
     if (post && !acts)
         complete_announcement(db, a, delivery->page);
     if (!wf_is_chat(delivery->page->channel) || (!acts && !m))

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/chat/chat_commands.h"
 
+#include <string.h>
+
 #include "state/auth/grants.h"
 #include "state/auth/principal.h"
 #include "state/chat/chat_help.h"
@@ -49,8 +51,10 @@ static void obey_once(struct wf_typed *t, const Wf__Contact *contact)
 {
     const Wf__ChatCommand *c = t->command;
     int64_t number = wf_contact_number(contact->id);
+    // Every visit to the Home tab has the same ID.
+    bool repeatable = wf_has_schema(t->op, WF_SCHEMA_9) && strcmp(c->text, "home") == 0;
 
-    if (wf_answer_came_before(t->op, number, c->id))
+    if (!repeatable && wf_answer_came_before(t->op, number, c->id))
         wf_typed_say(t, "%s",
                      c->from_form ? "You have already submitted this form."
                                   : "Nothing was done: this command has had its answer");

@@ -1,18 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/chat/chat_overview.h"
 
-#include <string.h>
-
 #include "proto/names.h"
 #include "proto/post_label.h"
 #include "state/auth/access.h"
 #include "state/chat/chat_commands.h"
 #include "state/core/db/rows.h"
-#include "state/core/refuse.h"
-#include "state/core/resources/things.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
-#include "state/oncall/shifts.h"
 #include "state/paging/alerts/alerts.h"
 
 enum { SHOWN = 10 };
@@ -76,65 +71,12 @@ void wf_verb_status(struct wf_typed *t)
         say_newest_alerts_v8(t);
 }
 
-static void say_on_call(struct wf_typed *t, const char *schedule)
+void wf_verb_home(struct wf_typed *t)
 {
-    struct wf_op *op = t->op;
-    const struct wf_shifts_asked now = {.from = op->time, .until = op->time + 1, .max = 1};
-    const char *names = "";
-    Wf__Shift **shifts;
-
-    if (wf_shifts_find(&op->s->db, op->arena, schedule, &now, &shifts) > 0)
-        for (size_t i = 0; i < shifts[0]->n_users; i++)
-            names = wf_arena_printf(op->arena, "%s%s%s", names, i ? ", " : "", shifts[0]->users[i]);
-    wf_typed_say(t, "On call in %s: %s", schedule, *names ? names : "NOBODY");
-}
-
-static void say_roles(struct wf_typed *t, const Wf__Incident *inc)
-{
-    wf_typed_say(t, "%s: %s", inc->id, inc->title);
-    for (size_t i = 0; i < inc->n_roles; i++)
-        if (inc->roles[i]->holder[0] != '\0')
-            wf_typed_say(
-                t, "%s: %s%s",
-                wf_role_label(t->op->arena, (int)inc->roles[i]->role, inc->roles[i]->group),
-                wf_display_name(t->op, inc->roles[i]->holder), wf_acting_label(inc->roles[i]));
-}
-
-// The copy of degraded mode has no plans.
-static const char *schedule_after(struct wf_op *op, const char *name)
-{
-    struct wf_db *db = &op->s->db;
-
-    if (op->s->alone)
-        return wf_thing_after(db, op->arena, &wf_kind_schedule, name);
-    return wf_rows_text(
-        db, op->arena,
-        wf_db_query(db, "SELECT schedule FROM plans WHERE schedule > ? ORDER BY 1", "s", name));
-}
-
-void wf_verb_who(struct wf_typed *t)
-{
-    struct wf_op *op = t->op;
-    bool named = wf_typed_names_incident(t);
-    const Wf__Incident *inc = named ? wf_typed_incident(t) : wf_typed_incident_here(t);
-    const char *schedule = wf_typed_word(t);
-
-    if (!named && *schedule) {
-        if (wf_need_thing(op, &wf_kind_schedule, "text", schedule))
-            say_on_call(t, schedule);
+    if (t->chat != WF__CHANNEL__SLACK) {
+        wf_typed_refuse(t, "only Slack has a Home tab. Use status and who");
         return;
     }
-    if (inc)
-        say_roles(t, inc);
-    for (int i = 0; !named && i <= 2 * SHOWN; i++) {
-        schedule = schedule_after(op, schedule);
-        if (!schedule)
-            break;
-        if (i < 2 * SHOWN)
-            say_on_call(t, schedule);
-        else
-            wf_typed_say(t, "There are more schedules: who SCHEDULE");
-    }
-    if (!*t->reply->text)
-        wf_typed_say(t, "There is no schedule.");
+    t->reply->home = t->op->actor->name;
+    wf_typed_say(t, "Your alerts, requests, tasks and shifts are in the Home tab of this app.");
 }

@@ -159,6 +159,22 @@ const char *wf_typed_user(struct wf_typed *t, const char *word)
     return word + (*word == '@');
 }
 
+const char *wf_typed_need_user(struct wf_typed *t, const char *word)
+{
+    const char *member = wf_mention_member(t->op->arena, word);
+
+    if (!member || strchr(word, '|') || wf_contact_at(t->op, t->chat, member))
+        return wf_typed_user(t, word);
+    wf_refuse(t->op, WF_NOT_FOUND, WF_WHY_UNKNOWN_USER,
+              "Watchfire knows no user with that person's chat account: choose somebody else");
+    return NULL;
+}
+
+const char *wf_typed_incident_id(struct wf_typed *t, const char *word)
+{
+    return wf_arena_printf(t->op->arena, "INC-%s", word + (strncasecmp(word, "INC-", 4) ? 0 : 4));
+}
+
 const char *wf_typed_value(const struct wf_typed *t, const char *name)
 {
     return wf_chat_value(t->command->values, t->command->n_values, name);

@@ -48,6 +48,10 @@ const char *wf_typed_peek(const struct wf_typed *t);
 char *wf_typed_prose(struct wf_typed *t, const char *text);
 // Returns "ALT-42" for "42" and "alt-42".
 const char *wf_typed_alert_id(struct wf_typed *t, const char *word);
+// Returns "INC-42" for "42" and "inc-42".
+const char *wf_typed_incident_id(struct wf_typed *t, const char *word);
+// Like wf_typed_user(), but returns NULL after refusing a person who was picked in a form, and is no user.
+const char *wf_typed_need_user(struct wf_typed *t, const char *word);
 // Returns the user name for a mention or "@name". Any other word is returned as it is.
 const char *wf_typed_user(struct wf_typed *t, const char *word);
 // Returns the command's first value with that name, or "".

@@ -4,14 +4,19 @@
 #include <string.h>
 #include <strings.h>
 
+#include "state/chat/chat_alert_actions.h"
 #include "state/chat/chat_alerts.h"
 #include "state/chat/chat_customers.h"
+#include "state/chat/chat_forms.h"
 #include "state/chat/chat_incident.h"
+#include "state/chat/chat_merge.h"
 #include "state/chat/chat_outage.h"
 #include "state/chat/chat_overview.h"
 #include "state/chat/chat_posts.h"
 #include "state/chat/chat_report.h"
+#include "state/chat/chat_shifts.h"
 #include "state/chat/chat_sitrep.h"
+#include "state/chat/chat_who.h"
 
 #define ALERTS(arguments, effect) .topic = WF_VERB_ALERTS, .usage = (arguments), .summary = (effect)
 #define SHIFTS(arguments, effect) .topic = WF_VERB_SHIFTS, .usage = (arguments), .summary = (effect)
@@ -26,27 +31,57 @@ static const struct wf_verb verbs[] = {
      "page people, schedules, services or a team's on-call (all:TEAM pages every member)"), .synonyms = "call"},
     {"report", wf_verb_report, ALERTS("TEXT", "report a problem to whoever is on call"), .since = WF_SCHEMA_9},
     {"ack", wf_verb_ack, ALERTS("[ALT-42]", "acknowledge an alert"), .synonyms = "acknowledge"},
+    {"snooze", wf_verb_snooze, ALERTS("[ALT-42] [30m]", "stop its paging for a while, by default for an hour"),
+     .since = WF_SCHEMA_9, .synonyms = "pause", .label = "Snooze…", .form = &wf_form_snooze},
+    {"escalate", wf_verb_escalate, ALERTS("[ALT-42]", "page the next step now"), .since = WF_SCHEMA_9,
+     .label = "Escalate"},
+    {"reassign", wf_verb_reassign, ALERTS("ALT-42 WHO", "give the alert to people, a team or a schedule"),
+     .since = WF_SCHEMA_9, .synonyms = "assign give", .label = "Reassign…", .form = &wf_form_reassign},
     {"move", wf_verb_move, ALERTS("ALT-42 SERVICE", "give the alert to another service, which is paged"),
-     .since = WF_SCHEMA_8},
-    {"commander", wf_verb_commander, ALERTS("ALT-42", "page an incident commander"), .since = WF_SCHEMA_7},
+     .since = WF_SCHEMA_8, .label = "Move to another service…", .form = &wf_form_move},
+    {"note", wf_verb_alert_note, ALERTS("ALT-42 TEXT", "add a note to the alert"), .since = WF_SCHEMA_9,
+     .about = "ALT-", .label = "Add a note…", .form = &wf_form_alert_note},
+    {"silence", wf_verb_silence, ALERTS("ALT-42 [2h] [because REASON]", "silence alerts like it, by default for an hour"),
+     .since = WF_SCHEMA_9, .synonyms = "mute suppress", .label = "Silence alerts like it…", .form = &wf_form_silence},
+    {"unsilence", wf_verb_unsilence, ALERTS("SILENCE", "end a silence"), .since = WF_SCHEMA_9, .synonyms = "unmute"},
+    {"declare", wf_verb_alert_declare, .usage = "ALT-42 sev2 [TITLE]", .since = WF_SCHEMA_9, .about = "ALT-",
+     .label = "Declare an incident…", .form = &wf_form_alert_declare, .applies = wf_alert_lacks_incident},
+    {"commander", wf_verb_commander, ALERTS("ALT-42", "page an incident commander"), .since = WF_SCHEMA_7,
+     .label = "Page a commander"},
+    {"attach", wf_verb_attach, ALERTS("ALT-42 INC-4", "attach the alert to an incident"), .since = WF_SCHEMA_9,
+     .synonyms = "link", .label = "Attach to an incident…", .form = &wf_form_attach},
     {"hold", wf_verb_hold, ALERTS("[ALT-43 ...] behind ALT-42", "name the cause, so that the others stop paging"),
-     .since = WF_SCHEMA_9, .synonyms = "cause"},
+     .since = WF_SCHEMA_9, .synonyms = "cause", .label = "This is the cause", .lead = "behind ",
+     .applies = wf_alert_can_be_cause},
     {"release", wf_verb_release, ALERTS("[team TEAM, or SERVICE ...] behind ALT-42", "page for alerts that wait"),
      .since = WF_SCHEMA_9},
 
-    {"who", wf_verb_who, SHIFTS("[SCHEDULE or INC-42]", "show who is on call, and who has which role"),
+    {"who", wf_verb_who, SHIFTS("[TEAM, SERVICE, SCHEDULE or INC-42]", "show who is on call, and who has which role"),
      .access = WF_VERB_READS, .synonyms = "oncall on-call schedule"},
+    {"cover", wf_verb_cover, SHIFTS("[SCHEDULE] [next] [2h] [@NAME] [because REASON]",
+     "ask for cover for your current or next shift, or for its first hours"), .since = WF_SCHEMA_9,
+     .synonyms = "swap", .form = &wf_form_cover},
+    {"accept", wf_verb_accept_cover, SHIFTS("ovr-17", "accept a cover request"), .since = WF_SCHEMA_9,
+     .about = "ovr- off-"},
+    {"decline", wf_verb_decline_cover, SHIFTS("ovr-17", "decline a cover request"), .since = WF_SCHEMA_9,
+     .about = "ovr- off-"},
+    {"takeover", wf_verb_takeover, SHIFTS("SCHEDULE [2h]", "go on call now, by default for an hour"),
+     .since = WF_SCHEMA_9, .synonyms = "override", .form = &wf_form_takeover},
+    {"cancel", wf_verb_cancel, SHIFTS("ovr-17", "cancel your cover request, or end your takeover"), .since = WF_SCHEMA_9},
+    {"handoff", wf_verb_handoff, SHIFTS("[SCHEDULE] [note TEXT]", "show the loose ends, or leave a note for the next shift"),
+     .since = WF_SCHEMA_9, .synonyms = "handover", .access = WF_VERB_READS_IF_BARE, .form = &wf_form_handoff},
+    {"home", wf_verb_home, .since = WF_SCHEMA_9, .access = WF_VERB_READS},
 
     {"declare", wf_verb_declare, INCIDENTS("[ALT-42] [sev2] [TITLE]", "declare an incident, and command it"),
-     .since = WF_SCHEMA_4, .synonyms = "incident new create"},
+     .since = WF_SCHEMA_4, .synonyms = "incident new create", .form = &wf_form_declare},
     {"brief", wf_verb_brief, INCIDENTS("[INC-42]", "show what a newcomer needs"), .since = WF_SCHEMA_4,
      .access = WF_VERB_READS},
     {"note", wf_verb_note, INCIDENTS("[INC-42] [TEXT]", "add to the timeline"), .since = WF_SCHEMA_4,
-     .synonyms = "comment"},
+     .synonyms = "comment", .form = &wf_form_note},
     {"sitrep", wf_verb_sitrep, INCIDENTS("[INC-42] [new, or broken: ... impact: ... doing: ... who: ...]",
-     "show the newest sitrep, or post one"), .access = WF_VERB_READS_IF_BARE},
+     "show the newest sitrep, or post one"), .access = WF_VERB_READS_IF_BARE, .form = &wf_form_sitrep},
     {"update", wf_verb_update, INCIDENTS("[INC-42] [investigating|identified|progress|resolved [next 30m]: TEXT]",
-     "tell customers"), .since = WF_SCHEMA_4},
+     "tell customers"), .since = WF_SCHEMA_4, .form = &wf_form_update},
     {"customers", wf_verb_customers, INCIDENTS("[INC-42]", "show what customers were told"), .since = WF_SCHEMA_9,
      .access = WF_VERB_READS},
     {"task", wf_verb_task, INCIDENTS("[INC-42] [[@NAME] TITLE, or done 3]", "list, add or close tasks"),
@@ -67,6 +102,8 @@ static const struct wf_verb verbs[] = {
     {"answer", wf_verb_answer, INCIDENTS("[INC-42] TEXT", "answer that question")},
     {"later", wf_verb_later, INCIDENTS("[INC-42]", "postpone that question")},
     {"prompt", wf_verb_prompt, .since = WF_SCHEMA_9},
+    {"merge", wf_verb_merge, INCIDENTS("INC-43 into INC-42 [REASON]", "end INC-43 as a duplicate"), .since = WF_SCHEMA_9,
+     .synonyms = "duplicate"},
     {"resolve", wf_verb_resolve, INCIDENTS("[INC-42 or ALT-42] [REASON]", "resolve the incident, or an alert"),
      .since = WF_SCHEMA_4, .synonyms = "close"},
     {"reopen", wf_verb_reopen, INCIDENTS("[INC-42] [REASON]", "reopen a resolved incident"), .since = WF_SCHEMA_4},
@@ -85,6 +122,14 @@ static const char *next_word(const char *text)
     return text + strspn(text, WF_BLANKS);
 }
 
+static bool begins_with_any(const char *text, const char *prefixes)
+{
+    for (const char *p = prefixes; *p; p = next_word(p))
+        if (strncasecmp(text, p, strcspn(p, " ")) == 0)
+            return true;
+    return false;
+}
+
 const struct wf_verb *wf_verb_find(const char *text, int schema)
 {
     const char *name = text + strspn(text, WF_BLANKS);
@@ -92,7 +137,8 @@ const struct wf_verb *wf_verb_find(const char *text, int schema)
     const struct wf_verb *v;
 
     for (size_t i = 0; (v = wf_verb_at(i)); i++)
-        if (v->since <= schema && strlen(v->name) == len && strncasecmp(name, v->name, len) == 0)
+        if (v->since <= schema && strlen(v->name) == len && strncasecmp(name, v->name, len) == 0 &&
+            (!v->about || begins_with_any(next_word(text), v->about)))
             return v;
     return NULL;
 }

@@ -4,6 +4,7 @@
 #ifndef WF_STATE_CHAT_VERBS_H
 #define WF_STATE_CHAT_VERBS_H
 
+#include "domain/pager/delivery/chat_form.h"
 #include "state/chat/chat_typed.h"
 
 enum wf_verb_access {
@@ -23,6 +24,13 @@ struct wf_verb {
     int since; // the schema version that introduced it, or 0
     enum wf_verb_access access;
     const char *synonyms; // words for which the help suggests it, with spaces; or NULL
+    // Of two rows with one name, the first is meant if the next word begins with one of these prefixes. Or NULL.
+    const char *about;
+    const struct wf_chat_form *form; // or NULL
+    // Its entry in an alert's menu, or NULL. That runs the name and the alert's ID, with `lead` between them.
+    const char *label, *lead;
+    // False if the menu omits the entry for this open alert. NULL: it never does.
+    bool (*applies)(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m);
 };
 
 // Returns NULL after the last row.

@@ -177,8 +177,7 @@ const Wf__Delivery *wf_state_word_delivery(struct wf_state_reader *r, const Wf__
     } else {
         c.page->text = d->stored_text;
         c.page->text = wf_describe_notice(c.to, c.page, c.n);
-        wf_word_handoff(r->db, c.to, now, d->stored_text, c.page, c.n,
-                        d->provider && d->provider->summary_only);
+        wf_word_handoff(r->db, c.to, now, d, c.n);
     }
     if (c.to->has_time)
         c.n->time_zone = wf_zone_in_use(c.to);

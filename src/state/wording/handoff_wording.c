@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/wording/handoff_wording.h"
 
+#include <glib.h>
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/text/words.h"
+#include "proto/names.h"
 #include "proto/time.h"
 #include "state/core/resources/display_names.h"
 #include "state/core/resources/things.h"
@@ -124,13 +127,29 @@ static const char *silence_lines(const struct wording *w, const Wf__Handoff *h)
     return add_rest(w, text, h->silence_count);
 }
 
+static const char *incident_lines(const struct wording *w, const Wf__Handoff *h)
+{
+    const char *text = "";
+
+    for (size_t i = 0; i < h->n_incidents && i < LINES_SHOWN; i++) {
+        const Wf__HandoffIncident *inc = h->incidents[i];
+        text = add_line(w, text,
+                        wf_arena_printf(w->a, "%s %s: %s (commander: %s)", inc->id,
+                                        wf_enum_name(&wf__severity__descriptor, (int)inc->severity),
+                                        wf_shorten(w->a, inc->title, TITLE_SHOWN),
+                                        name_of(w, "user", inc->commander)));
+    }
+    return add_rest(w, text, h->incident_count);
+}
+
 // Returns "2 open alerts, 1 snoozed alert, 1 active silence", or "".
 static const char *counts(const struct wording *w, const Wf__Handoff *h)
 {
     const struct {
         uint32_t n;
         const char *noun;
-    } parts[] = {{h->open_count, "open alert"},
+    } parts[] = {{h->incident_count, "open incident"},
+                 {h->open_count, "open alert"},
                  {h->snoozed_count, "snoozed alert"},
                  {h->silence_count, "active silence"}};
     const char *text = "";
@@ -161,17 +180,23 @@ static const char *add_notes(const struct wording *w, const Wf__Handoff *h)
     return text;
 }
 
+static void add_loose_ends(const struct wording *w, const Wf__Handoff *h)
+{
+    add_section(w, "Open incidents", incident_lines(w, h));
+    add_section(w, "Open alerts",
+                alert_lines(w, h->open_alerts, h->n_open_alerts, h->open_count, false));
+    add_section(w, "Snoozed alerts",
+                alert_lines(w, h->snoozed_alerts, h->n_snoozed_alerts, h->snoozed_count, true));
+    add_section(w, "Active silences", silence_lines(w, h));
+}
+
 // An SMS has room for the numbers and the beginning of a note, if it leaves out the people.
 static void add_briefing(const struct wording *w, const char *schedule, const char *until)
 {
     const Wf__Handoff *h = wf_handoff_read(w->db, w->a, schedule, w->now);
     const char *numbers = counts(w, h), *notes = add_notes(w, h);
 
-    add_section(w, "Open alerts",
-                alert_lines(w, h->open_alerts, h->n_open_alerts, h->open_count, false));
-    add_section(w, "Snoozed alerts",
-                alert_lines(w, h->snoozed_alerts, h->n_snoozed_alerts, h->snoozed_count, true));
-    add_section(w, "Active silences", silence_lines(w, h));
+    add_loose_ends(w, h);
     w->n->lead = *numbers ? wf_arena_printf(w->a, "You take over %s.", numbers)
                           : "No alerts are open, and no silences are active.";
     if (w->page->channel == WF__CHANNEL__SMS && (*numbers || *notes))
@@ -189,6 +214,15 @@ static const char *fill(const struct wording *w, const Wf__MessageFacts *f, cons
 {
     const char *text = wf_template_apply(w->to, shown, &f->base);
     return text ? text : "";
+}
+
+static const char *incidents_in_line(const struct wording *w, const char *schedule)
+{
+    g_auto(GStrv) lines =
+        g_strsplit(incident_lines(w, wf_handoff_read(w->db, w->a, schedule, w->now)), "\n", -1);
+    g_autofree char *line = g_strjoinv("; ", lines);
+
+    return wf_arena_text(w->a, line);
 }
 
 static void word_change(const struct wording *w, const Wf__MessageFacts *f)
@@ -216,10 +250,45 @@ static void word_change(const struct wording *w, const Wf__MessageFacts *f)
     wf_notice_add(w->a, n, "On call", names);
     wf_notice_add(w->a, n, "Until", until);
     wf_notice_add(w->a, n, "Before", gone);
+    if (s && w->page->post) // a post has no sections
+        w->page->text =
+            wf_arena_printf(w->a, "%s%s", w->page->text,
+                            optional(w, ". Open incidents: ", incidents_in_line(w, f->id)));
     if (own && s)
         add_briefing(w, f->id, until);
     else if (s && f->n_to_users > 0)
         n->lead = wf_arena_printf(w->a, "You can still leave a note for %s.", names);
+}
+
+static void word_ending(const struct wording *w, const Wf__MessageFacts *f)
+{
+    const Wf__Handoff *h = wf_handoff_read(w->db, w->a, f->id, w->now);
+    const char *numbers = counts(w, h);
+
+    w->page->text = wf_arena_printf(w->a, "%s. %s%s.", w->page->text,
+                                    *numbers ? "You hand over " : "Nothing is open", numbers);
+    add_loose_ends(w, h);
+    for (size_t i = 0; i < h->n_outgoing_notes; i++)
+        if (strcmp(h->outgoing_notes[i]->author, w->page->user) == 0)
+            add_section(w, "Your note", h->outgoing_notes[i]->text);
+    if (w->page->channel != WF__CHANNEL__SLACK) // which has a button
+        add_section(w, "To leave a note",
+                    wf_arena_printf(w->a, "/watchfire handoff %s note TEXT", f->id));
+}
+
+// In a chat, nobody has to open the console for a cover request. Mattermost's direct messages have no buttons.
+static void word_cover_request(const struct wording *w, const Wf__ChatCard *card)
+{
+    const char *text = w->page->text, *start = strstr(text, "Accept or decline ");
+    const char *end = start ? strstr(start, "under On-call in the console.") : NULL;
+
+    if (!end || !card || card->n_buttons < 2)
+        return;
+    const char *how = w->page->channel == WF__CHANNEL__SLACK || w->page->post
+                          ? "Accept or decline here, or"
+                          : wf_arena_printf(w->a, "Type /watchfire %s or /watchfire %s, or answer",
+                                            card->buttons[0]->command, card->buttons[1]->command);
+    w->page->text = wf_arena_printf(w->a, "%.*s%s %s", (int)(start - text), text, how, end);
 }
 
 static size_t split_users(const struct wording *w, const char *list, const char ***users)
@@ -247,18 +316,22 @@ static void word_chat_line(const struct wording *w, const char *stored)
     word_change(w, &f);
 }
 
-void wf_word_handoff(struct wf_db *db, struct wf_audience *to, wf_unix_ms now, const char *stored,
-                     Wf__Page *page, Wf__Notice *n, bool summary_only)
+void wf_word_handoff(struct wf_db *db, struct wf_audience *to, wf_unix_ms now,
+                     const Wf__Delivery *d, Wf__Notice *n)
 {
+    Wf__Page *page = d->page;
     const Wf__MessageFacts *f = page->facts;
 
     if (page->kind != WF__PAGE_KIND__CHAT && (page->kind != WF__PAGE_KIND__ON_CALL || !f))
         return;
     // This node's clock may be a little behind the handoff.
     now = MAX(now, wf_db_int(db, 0, "SELECT time FROM meta", ""));
-    const struct wording w = {db, to->arena, to, now, page, n, summary_only};
+    const struct wording w = {
+        db, to->arena, to, now, page, n, d->provider && d->provider->summary_only};
+    if (d->provider && !d->provider->one_way)
+        word_cover_request(&w, d->card);
     if (page->kind == WF__PAGE_KIND__CHAT) {
-        word_chat_line(&w, stored);
+        word_chat_line(&w, d->stored_text);
     } else if (page->notice_kind == WF__NOTICE_KIND__SHIFT_CHANGE) {
         word_change(&w, f);
     } else if (page->notice_kind == WF__NOTICE_KIND__SHIFT_REMINDER) {
@@ -266,9 +339,30 @@ void wf_word_handoff(struct wf_db *db, struct wf_audience *to, wf_unix_ms now, c
             time_of(&w, shift_end(&w, f->id, page->user, wf_timestamp_ms(f->starts_at)));
         page->text = wf_arena_printf(w.a, "%s%s", page->text, optional(&w, " and ends ", until));
         wf_notice_add(w.a, n, "Until", until);
+    } else if (page->notice_kind == WF__NOTICE_KIND__SHIFT_ENDING) {
+        word_ending(&w, f);
     } else if (page->notice_kind == WF__NOTICE_KIND__HANDOFF_NOTE) {
         add_section(&w, "Note", f->text);
         if (page->channel != WF__CHANNEL__SMS) // which shows no sections
             page->text = n->heading;
     }
+}
+
+const char *wf_word_loose_ends(struct wf_db *db, struct wf_audience *to, wf_unix_ms now,
+                               const char *schedule)
+{
+    Wf__Notice n = WF__NOTICE__INIT;
+    const struct wording w = {db, to->arena, to, now, NULL, &n, false};
+    const Wf__Handoff *h = wf_handoff_read(db, w.a, schedule, now);
+    const char *text =
+        wf_arena_printf(w.a, "Handoff of %s%s: %s.", name_of(&w, "schedule", schedule),
+                        optional(&w, " at ", time_of(&w, wf_timestamp_ms(h->ends_at))),
+                        wf_text_or(counts(&w, h), "nothing is open"));
+
+    add_notes(&w, h);
+    add_loose_ends(&w, h);
+    for (size_t i = 0; i < n.n_sections; i++)
+        text =
+            wf_arena_printf(w.a, "%s\n\n%s:\n%s", text, n.sections[i]->name, n.sections[i]->value);
+    return text;
 }

@@ -186,6 +186,7 @@ static const char *const wanted[] = {
     "POST /a/*/ack",
     "GET /u/*",
     "POST /chat/button",
+    "POST /chat/event",
     "POST /chat/command/*",
     "GET /calendar/*",
     "POST /twilio/status/*/*",

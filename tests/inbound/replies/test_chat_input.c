@@ -131,9 +131,43 @@ static void a_post_is_quoted_only_in_its_own_channel(void **state)
                         "@ada wrote in Mattermost at 07:15 UTC: It is back\n\nLINK");
 }
 
+static void a_form_gives_its_subject_people_and_times(void **state)
+{
+    (void)state;
+    assert_int_equal(
+        read_from(
+            WF__CHANNEL__SLACK,
+            "{'type':'view_submission','user':{'id':'U1'},'view':{'id':'V1','callback_id':'cover',"
+            "'private_metadata':'ops "
+            "home','state':{'values':{'person':{'value':{'selected_user':'U2'}},"
+            "'from':{'value':{'selected_date_time':1800000000}},'until':{'value':{'selected_date_"
+            "time':null}}}}}}"),
+        WF_OK);
+    assert_string_equal(in.command.text, "cover ops");
+    assert_true(in.from_home);
+    assert_string_equal(value("person"), "<@U2>");
+    assert_string_equal(value("from"), "1800000000");
+    assert_string_equal(value("until"), "");
+}
+
+static void only_the_home_tab_is_a_command_among_events(void **state)
+{
+    (void)state;
+    read_from(
+        WF__CHANNEL__SLACK,
+        "{'type':'event_callback','event':{'type':'app_home_opened','tab':'home','user':'U1'}}");
+    assert_int_equal(in.source, WF_CHAT_HOME);
+    assert_string_equal(in.command.member, "U1");
+    read_from(WF__CHANNEL__SLACK, "{'type':'event_callback','event':{'type':'app_home_opened','tab'"
+                                  ":'messages','user':'U1'}}");
+    assert_int_equal(in.source, WF_CHAT_EVENT);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_form_gives_its_subject_people_and_times),
+        cmocka_unit_test(only_the_home_tab_is_a_command_among_events),
         cmocka_unit_test(a_status_update_needs_its_kind_and_a_colon),
         cmocka_unit_test(slacks_markup_becomes_text),
         cmocka_unit_test(a_form_that_is_submitted_again_has_the_same_id),

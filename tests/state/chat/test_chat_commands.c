@@ -50,8 +50,9 @@ static void move_gives_an_alert_to_another_service(void **state)
     ok("ada", "create_policy", "'policy':{'name':'q','steps':[" STEP("tia", 600) "]}");
     ok("ada", "create_service", "'service':{'name':'db','policy':'q'}");
     fire("a");
-    type("sam", "move 1");
-    refused(&rig.w, "REQUIRED", "move ALT-42 postgres");
+    assert_string_equal(reply("sam", "move 1"), "Instead, type: move ALT-1 SERVICE");
+    type("sam", "move");
+    refused(&rig.w, "REQUIRED", "move ALT-42 SERVICE");
     assert_non_null(strstr(reply("sam", "move 1 db"), "ALT-1 db, NOT acknowledged"));
     got("0 tia NTFY ALT-1");
 }
@@ -79,7 +80,7 @@ static void status_and_who_say_how_things_stand(void **state)
     refused(&rig.w, "UNKNOWN_NAME", "dev");
     type("sam", "status INC-9");
     refused(&rig.w, "UNKNOWN_INCIDENT", "INC-9");
-    assert_non_null(strstr(reply("sam", "reboot 1"), "there is no \"reboot\". Type help"));
+    assert_non_null(strstr(reply("sam", "shutdown 1"), "there is no \"shutdown\". Type help"));
 }
 
 static void ack_and_page_are_done_in_the_callers_name(void **state)

@@ -190,6 +190,7 @@ static void b31_a_change_of_who_is_on_call_is_announced_once(void **state)
     until(3700);
     got("200 #ops On call in Ops now: sam, tia");
     got("200 S1 group: Us,Ut");
+    assert_non_null(strstr(next_message()->line, "1800 sam SLACK Your shift in Ops ends"));
     got("3600 sam SLACK On call in Ops now: tia. No longer: sam");
     got("3600 #ops On call in Ops now: tia. No longer: sam");
     got("3600 S1 group: Ut");

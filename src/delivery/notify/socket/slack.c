@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/text/words.h"
 #include "delivery/notify/provider_internal.h"
 
 enum { ENVELOPE_ID_MAX = 128 };
@@ -94,7 +95,7 @@ struct wf_slack_message wf_slack_message_read(struct wf_arena *a, struct wf_byte
         m.envelope = wf_arena_text(a, id);
         m.accepts_response = json_is_true(json_object_get(j, "accepts_response_payload"));
         m.response_url = wf_arena_text(a, wf_provider_text(payload, "response_url"));
-        if (strcmp(type, "slash_commands") == 0 || strcmp(type, "interactive") == 0)
+        if (wf_word_among(type, "slash_commands interactive events_api"))
             m.payload = dump_object(a, payload);
     }
     json_decref(j);

@@ -28,7 +28,7 @@ struct wf_slack_message {
     enum wf_slack_message_type type;
     const char *problem;      // of a disconnect, as a constant text; NULL: it is a routine renewal
     const char *envelope;     // the ID to acknowledge
-    const char *payload;      // the JSON of a command or interaction; NULL: only acknowledge
+    const char *payload;      // the JSON of a command, interaction or event; NULL: only acknowledge
     const char *response_url; // of the payload, unchecked; or ""
     bool accepts_response;    // the acknowledgement may have a payload
 };

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "domain/pager/delivery/chat_command.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "proto/arena.h"
 
-enum { MENTION_MAX = 200, MENTIONS_MAX = 100 };
+#define TIME_OPEN  "⟦"
+#define TIME_CLOSE "⟧"
+
+enum { MENTION_MAX = 200, MENTIONS_MAX = 100, MINUTE_MS = 60000, MINUTE_DIGITS_MAX = 9 };
 
 const char *wf_chat_value(Wf__ChatValue *const *values, size_t n, const char *name)
 {
@@ -52,7 +56,7 @@ static const char *label_of(struct wf_arena *a, const char *mention, size_t n)
     return bar ? wf_arena_printf(a, "@%.*s", (int)(mention + n - bar - 2), bar + 1) : "someone";
 }
 
-char *wf_mentions_replace(struct wf_arena *a, const char *text, wf_member_name *name_of, void *ctx)
+char *wf_mentions_replace(struct wf_arena *a, const char *text, wf_mention_name *name_of, void *ctx)
 {
     const char *done = "", *rest = text;
     int left = MENTIONS_MAX;
@@ -66,6 +70,29 @@ char *wf_mentions_replace(struct wf_arena *a, const char *text, wf_member_name *
                                name ? name : label_of(a, p, n));
         rest = p + n;
         left--;
+    }
+    return wf_arena_printf(a, "%s%s", done, rest);
+}
+
+const char *wf_chat_time(struct wf_arena *a, wf_unix_ms at)
+{
+    return wf_arena_printf(a, TIME_OPEN "%lld" TIME_CLOSE, (long long)(at / MINUTE_MS));
+}
+
+const char *wf_chat_times_replace(struct wf_arena *a, const char *text,
+                                  const char *(*word)(void *ctx, wf_unix_ms at), void *ctx)
+{
+    const char *done = "", *rest = text;
+
+    for (const char *p = text; (p = strstr(p, TIME_OPEN)); p++) {
+        const char *minutes = p + strlen(TIME_OPEN);
+        size_t n = strspn(minutes, "0123456789");
+        if (n == 0 || n > MINUTE_DIGITS_MAX ||
+            strncmp(minutes + n, TIME_CLOSE, strlen(TIME_CLOSE)) != 0)
+            continue;
+        done = wf_arena_printf(a, "%s%.*s%s", done, (int)(p - rest), rest,
+                               word(ctx, strtoll(minutes, NULL, 10) * MINUTE_MS));
+        rest = minutes + n + strlen(TIME_CLOSE);
     }
     return wf_arena_printf(a, "%s%s", done, rest);
 }

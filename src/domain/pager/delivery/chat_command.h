@@ -7,6 +7,7 @@
 #define WF_PAGER_CHAT_COMMAND_H
 
 #include "base/arena.h"
+#include "base/clock.h"
 #include "watchfire/internal/v1/chat.pb-c.h"
 
 enum {
@@ -25,9 +26,15 @@ void wf_chat_value_add(struct wf_arena *a, Wf__ChatValue ***values, size_t *n, c
 const char *wf_mention_member(struct wf_arena *a, const char *word);
 
 // Returns the member's name, or NULL if the member is unknown.
-typedef const char *wf_member_name(void *ctx, const char *member);
+typedef const char *wf_mention_name(void *ctx, const char *member);
 // Replaces each mention with the member's name, or else with its label. name_of may be NULL.
-char *wf_mentions_replace(struct wf_arena *a, const char *text, wf_member_name *name_of, void *ctx);
+char *wf_mentions_replace(struct wf_arena *a, const char *text, wf_mention_name *name_of, void *ctx);
+
+// The state machine knows no reader's time zone. So a reply has this placeholder for a time, to the minute.
+const char *wf_chat_time(struct wf_arena *a, wf_unix_ms at);
+// Replaces each placeholder with what word() returns for its time.
+const char *wf_chat_times_replace(struct wf_arena *a, const char *text,
+                                  const char *(*word)(void *ctx, wf_unix_ms at), void *ctx);
 
 // Typed before a command, it lets a server without a quorum send the post.
 #define WF_CHAT_CONFIRM "without-quorum"

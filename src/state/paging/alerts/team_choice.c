@@ -148,6 +148,19 @@ static struct rotations rotations_of_team(const struct wf_team_question *q)
     return list;
 }
 
+size_t wf_team_rotations(const struct wf_team_question *q, const char ***out)
+{
+    struct rotations list = rotations_of_team(q);
+    size_t n = 0;
+
+    *out = wf_arena_calloc(q->arena, list.n + 1, sizeof **out);
+    for (size_t rank = 0; rank <= IN_NO_POLICY; rank++)
+        for (size_t i = 0; i < list.n; i++)
+            if (list.all[i]->rank == rank)
+                (*out)[n++] = list.all[i]->schedule;
+    return n;
+}
+
 // --- the people ---------------------------------------------------------------------------------
 
 static bool may_page(const struct wf_team_question *q, const char *user)

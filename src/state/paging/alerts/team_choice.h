@@ -30,6 +30,9 @@ Wf__TeamPage *wf_team_choose(const struct wf_team_question *q, struct wf_chosen 
 // Adds the members other than the caller to an empty `people`.
 void wf_team_choose_members(const struct wf_team_question *q, struct wf_chosen *people);
 
+// Lists the schedules that the team owns or that its policies page, the earliest step first.
+size_t wf_team_rotations(const struct wf_team_question *q, const char ***out);
+
 // True if the user is a member. Owning the team is not enough, because whoever creates a team owns it. team may be NULL.
 bool wf_is_team_member(const Wf__Team *team, const char *user);
 // True if the user is paged for the team.

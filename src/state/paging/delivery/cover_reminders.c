@@ -19,6 +19,7 @@
 #include "state/oncall/time_off.h"
 #include "state/oncall/user_shifts.h"
 #include "state/paging/delivery/notices.h"
+#include "state/paging/delivery/shift_chat.h"
 #include "state/paging/rules/clocks.h"
 #include "state/paging/rules/conflicts.h"
 
@@ -47,6 +48,10 @@ static void notify(const struct need *need, const char *to, Wf__NoticeKind kind,
     if (need->n_requests > 0 && need->requests[0]->in_return &&
         strcmp(need->id, need->requests[0]->id) == 0) // time off needs cover of any kind
         notice.facts.other_starts_at = need->requests[0]->in_return->starts_at;
+    if (kind == WF__NOTICE_KIND__COVER_REMINDER && wf_has_schema(need->op, WF_SCHEMA_9))
+        notice.text = wf_arena_printf(
+            need->op->arena, "%s. %s", notice.text,
+            wf_cover_request_sentence(need->op, need->requests[0], need->n_requests));
     wf_facts_set_shifts(&notice.facts, shifts);
     wf_notices_tell_of_shifts(need->op, to, need->schedule->name, &notice);
 }

@@ -18,6 +18,7 @@
 #include "state/paging/delivery/handoff_notes.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/quiet_contact.h"
+#include "state/paging/delivery/shift_chat.h"
 #include "state/paging/delivery/shift_reminders.h"
 #include "state/paging/delivery/shift_warnings.h"
 #include "state/paging/delivery/stand_down.h"
@@ -60,6 +61,7 @@ void wf_notices_look(struct wf_op *op, const Wf__Schedule *s)
     if (watched(op, s))
         wf_due_by(op, WF_DUE_ON_CALL, s->name, op->time);
     wf_shift_reminders_look(op, s->name);
+    wf_shift_ending_look(op, s->name);
     wf_shift_warnings_watch(op, s);
 }
 
@@ -184,6 +186,7 @@ void wf_notices_tell_of_shifts(struct wf_op *op, const char *user, const char *s
                                const struct wf_notice *notice)
 {
     tell_user(op, user, WF__PAGE_KIND__ON_CALL, schedule, notice);
+    wf_cover_request_to_chat(op, user, schedule, notice);
 }
 
 void wf_notices_warn(struct wf_op *op, const char *user, const struct wf_notice *notice)

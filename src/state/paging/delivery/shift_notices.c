@@ -15,6 +15,7 @@
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/cover_reminders.h"
 #include "state/paging/delivery/notices.h"
+#include "state/paging/delivery/shift_chat.h"
 #include "state/paging/rules/clocks.h"
 #include "state/paging/rules/policy.h"
 
@@ -276,8 +277,8 @@ void wf_notify_cover(struct wf_op *op, int event, Wf__Override *const *list, siz
     if (event == WF_COVER_DECLINED)
         text = wf_arena_printf(op->arena, "%s The shift is still yours.", text);
     if (event == WF_COVER_REQUESTED)
-        text = wf_arena_printf(op->arena, "%s Accept or decline under On-call in the console.%s%s",
-                               text, *o->reason ? " Reason: " : "", o->reason);
+        text = wf_arena_printf(op->arena, "%s %s%s%s", text, wf_cover_request_sentence(op, o, n),
+                               *o->reason ? " Reason: " : "", o->reason);
     notice.text = text;
     for (size_t i = 0; i < n; i++) {
         const Wf__Schedule *s =

@@ -396,9 +396,10 @@ Wf__Answer wf_spooled_answer(const Wf__Command *c)
     case WF__COMMAND__REQUEST_RESOLVE_ALERT:
         return WF__ANSWER__RESOLVE;
     case WF__COMMAND__REQUEST_CHAT:
-        return has_verb(c->chat, "ack")       ? WF__ANSWER__ACKNOWLEDGE
-               : has_verb(c->chat, "resolve") ? WF__ANSWER__RESOLVE
-                                              : WF__ANSWER__UNSPECIFIED;
+        return has_verb(c->chat, "ack")        ? WF__ANSWER__ACKNOWLEDGE
+               : has_verb(c->chat, "escalate") ? WF__ANSWER__ESCALATE
+               : has_verb(c->chat, "resolve")  ? WF__ANSWER__RESOLVE
+                                               : WF__ANSWER__UNSPECIFIED;
     default:
         return WF__ANSWER__UNSPECIFIED;
     }

@@ -12,13 +12,21 @@
 #include "state/core/queries/audience.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
+#include "state/incident/incident.h"
 #include "state/oncall/shifts.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/handoff_notes.h"
 #include "state/paging/rules/silence.h"
 #include "domain/wording/alerts.h"
 
-enum { LISTED = 10, TITLE_MAX = 200, SERVICES_MAX = 1000, ALERTS_MAX = 1000, SILENCES_MAX = 500 };
+enum {
+    LISTED = 10,
+    TITLE_MAX = 200,
+    SERVICES_MAX = 1000,
+    ALERTS_MAX = 1000,
+    SILENCES_MAX = 500,
+    INCIDENTS_MAX = 200
+};
 
 // An alert without its text.
 struct found_alert {
@@ -233,6 +241,56 @@ static int compare_silences(const void *a, const void *b)
     return later == 0 ? strcmp(x->name, y->name) : later < 0 ? -1 : 1;
 }
 
+// --- incidents ----------------------------------------------------------------------------------
+
+static bool is_among(const char *name, const char *const *names, size_t n)
+{
+    for (size_t i = 0; i < n; i++)
+        if (strcmp(names[i], name) == 0)
+            return true;
+    return false;
+}
+
+static bool is_involved(const struct survey *s, const Wf__Incident *inc)
+{
+    const Wf__Handoff *h = s->h;
+
+    for (size_t i = 0; i < inc->n_services; i++)
+        if (g_hash_table_contains(s->services, inc->services[i]))
+            return true;
+    for (size_t i = 0; i < inc->n_roles; i++) {
+        const char *holder = inc->roles[i]->holder;
+        if (is_among(holder, h->previous, h->n_previous) || is_among(holder, h->users, h->n_users))
+            return true;
+    }
+    return false;
+}
+
+static void find_incidents(struct survey *s)
+{
+    const Wf__Schedule *schedule =
+        (void *)wf_thing_find(s->db, s->a, &wf_kind_schedule, s->h->schedule);
+    Wf__Handoff *h = s->h;
+    int64_t open[INCIDENTS_MAX];
+    size_t n = wf_rows_numbers(
+        s->db, wf_db_query(s->db, "SELECT id FROM incidents WHERE state <> 4 ORDER BY id DESC", ""),
+        open, INCIDENTS_MAX);
+
+    h->incomplete |= n == INCIDENTS_MAX;
+    for (size_t i = 0; schedule && i < n; i++) {
+        const Wf__Incident *inc = wf_incident_read(s->db, s->a, (uint64_t)open[i], false);
+        if (!inc || inc->drill || inc->visibility ||
+            !(schedule->commanders || is_involved(s, inc)) || ++h->incident_count > LISTED)
+            continue;
+        Wf__HandoffIncident *row = WF_NEW(s->a, Wf__HandoffIncident, wf__handoff_incident__init);
+        row->id = inc->id;
+        row->title = inc->title;
+        row->severity = inc->severity;
+        row->commander = inc->commander;
+        h->incidents = wf_arena_grow(s->a, h->incidents, h->n_incidents++, row);
+    }
+}
+
 // --- the whole ----------------------------------------------------------------------------------
 
 Wf__Handoff *wf_handoff_read(struct wf_db *db, struct wf_arena *a, const char *schedule,
@@ -264,6 +322,7 @@ Wf__Handoff *wf_handoff_read(struct wf_db *db, struct wf_arena *a, const char *s
     if (g_hash_table_size(services) > 0)
         find_silences(&s, "");
     list_alerts(&s);
+    find_incidents(&s);
     if (h->n_silences > 1)
         qsort((void *)h->silences, h->n_silences, sizeof(Wf__HandoffSilence *), compare_silences);
     h->silence_count = (uint32_t)h->n_silences;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the person on call in a schedule takes over: alerts, silences and notes. It is worked out when
+// What the person on call in a schedule takes over: incidents, alerts, silences and notes. It is worked out when
 // it is read, for GetHandoff and for the handoff message, and reads a limited number of rows.
 #ifndef WF_STATE_HANDOFF_H
 #define WF_STATE_HANDOFF_H

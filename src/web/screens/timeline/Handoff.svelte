@@ -17,7 +17,7 @@
   const { schedule, named = false }: { schedule: string; named?: boolean } = $props();
   const answer = query(
     () => shiftService.getHandoff({ schedule }),
-    (event) => event.what.case === 'pager' || concernsShifts(event) || changes('silence', 'policy', 'service')(event),
+    (event) => event.what.case === 'pager' || !!event.incidentId || concernsShifts(event) || changes('silence', 'policy', 'service')(event),
     MINUTE,
   );
   const title = $derived(named ? `Handoff of ${resourceName('schedule', schedule)}` : 'Handoff');
@@ -83,6 +83,21 @@
           )}{/each}
       </ul>
     {/if}
+    {#if h.incidents.length}
+      <ul class="list">
+        {#each h.incidents as incident (incident.id)}
+          <li>
+            <a class="grow" href="/i/{incident.id}">
+              <b><bdi>{incident.title}</bdi></b>
+              <small>{incident.id} · SEV{incident.severity} · Commander: {names([incident.commander])}</small>
+            </a>
+          </li>
+        {/each}
+        {#if h.incidentCount > h.incidents.length}
+          <li class="dim">and {count(h.incidentCount - h.incidents.length, 'more open incident')}</li>
+        {/if}
+      </ul>
+    {/if}
     {#if all}
       <details class="fold">
         <summary>
@@ -136,6 +151,7 @@
   header:last-child {
     border-bottom: 0;
   }
+  ul + ul,
   ul + details,
   details ul {
     border-top: 1px solid var(--line);
