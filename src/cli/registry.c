@@ -15,11 +15,6 @@
 // clang-format on
 #define wf_cli_holiday_calendar wf_cli_holidays
 
-// Its commands are in the part of the status page.
-const struct wf_cli_part wf_cli_maintenance = {(const struct wf_cli_noun[]){{0}},
-                                               (const struct wf_cli_command[]){{0}},
-                                               (const struct wf_cli_table[]){{0}}};
-
 #define WF_CLI_PART_(name) extern const struct wf_cli_part wf_cli_##name;
 WF_CLI_PARTS(WF_CLI_PART_)
 

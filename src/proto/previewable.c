@@ -36,6 +36,7 @@ static const struct wf_previewable rows[] = {
     ROW(Service, CreateRoutingKey, create_routing_key)
     ROW(Service, UpdateRoutingKey, update_routing_key)
     ROW(Service, DeleteRoutingKey, delete_routing_key)
+    ROW(Maintenance, AdjustMaintenance, adjust_maintenance)
     ROW(Site, RenameComponent, rename_component)
     ROW(Settings, UpdateSettings, update_settings)
     ROW(Settings, SetS3Secret, set_s3_secret)

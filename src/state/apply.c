@@ -119,6 +119,7 @@
 #include "state/reports/retention.h"
 #include "state/site/components.h"
 #include "state/site/site.h"
+#include "state/paging/rules/maintenance_adjust.h"
 #include "state/site/maintenance.h"
 #include "state/site/status.h"
 #include "state/site/subscribers.h"

@@ -96,6 +96,8 @@
 #include "state/redaction/redaction.h"
 #include "state/reports/retention.h"
 #include "state/site/auto_post.h"
+#include "state/paging/delivery/maintenance_ending.h"
+#include "state/paging/rules/maintenance_holds.h"
 #include "state/site/maintenance.h"
 #include "state/site/news.h"
 #include "state/site/returned.h"
@@ -180,6 +182,8 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_MEMBER] = wf_liveness_fall_due,
     [WF_DUE_AUTO_POST] = wf_auto_post_fall_due,
     [WF_DUE_WORKS] = wf_maintenance_fall_due,
+    [WF_DUE_MAINTENANCE] = wf_maintenance_holds_fall_due,
+    [WF_DUE_MAINTENANCE_ENDING] = wf_maintenance_ending_fall_due,
     [WF_DUE_PUBLISH] = wf_site_fall_due,
     [WF_DUE_NEWS] = wf_news_fall_due,
     [WF_DUE_OUTBOUND] = wf_outbound_fall_due,

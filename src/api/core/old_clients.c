@@ -5,7 +5,10 @@
 
 #include "api/core/context.h"
 #include "api/core/write.h"
+#include "proto/arena.h"
+#include "proto/wire.h"
 #include "state/core/methods.h"
+#include "watchfire/v1/maintenance.pb-c.h"
 
 // Returns 0 for a current client, and for one that does not say.
 static int schema_of(struct wf_call *call)
@@ -50,4 +53,28 @@ int wf_permit_client(const struct wf_api *api, struct wf_call *call, const struc
     return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_CLIENT_TOO_OLD,
                           "this client is too old for the cluster, and can only send and answer "
                           "alerts: upgrade the client to Watchfire " WF_VERSION);
+}
+
+void wf_fit_maintenance_list(struct wf_api *api, struct wf_call *call)
+{
+    const ProtobufCMessageDescriptor *type = &wf__list_maintenances_response__descriptor;
+    struct wf_arena a;
+    size_t n = 0;
+
+    if (wf_call_method(call)->response != type || schema_of(call) != WF_SCHEMA_8 ||
+        !wf_arena_try_sure(&a))
+        return;
+    Wf__ListMaintenancesResponse *r =
+        wf_arena_unpack(&a, type, api->scratch.len, api->scratch.data);
+    for (size_t i = 0; r && i < r->n_maintenances; i++) {
+        r->maintenances[i]->status = NULL;
+        if (*r->maintenances[i]->body)
+            r->maintenances[n++] = r->maintenances[i];
+    }
+    if (r) {
+        r->n_maintenances = n;
+        wf_buf_reset(&api->scratch);
+        (void)wf_wire_pack(&api->scratch, &r->base); // it has only shrunk
+    }
+    wf_arena_free(&a);
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "api/core/context.h"
+#include "api/core/old_clients.h"
 #include "api/core/pending_posts.h"
 #include "api/core/pool_call.h"
 #include "api/core/private_replies.h"
@@ -161,8 +162,10 @@ int wf_read_append_info(struct wf_buf *b, const Wf__ReadInfo *info, struct wf_er
 void wf_read_reply(struct wf_api *api, struct wf_call *call, int rc, const Wf__ReadInfo *info,
                    struct wf_err *err)
 {
-    if (rc == WF_OK)
+    if (rc == WF_OK) {
+        wf_fit_maintenance_list(api, call);
         rc = wf_reveal_scratch(api, call, err);
+    }
     if (rc == WF_OK && wf_read_append_info(&api->scratch, info, err) == WF_OK)
         wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
     else

@@ -9,6 +9,7 @@
 #include "domain/pager/silenced_text.h"
 #include "domain/pager/time/dates.h"
 #include "proto/time.h"
+#include "state/paging/rules/maintenance_status.h"
 #include "state/wording/descriptions.h"
 #include "state/members/problem_alerts.h"
 #include "state/paging/rules/pageable.h"
@@ -282,12 +283,16 @@ static void check_service(struct wf_diagnosis *d, const Wf__Service *s)
         wf_doctor_report(d, WF_PROBLEM_ROUTED_TO_SHADOW, WF_DOCTOR_TEXT(d, "service %s", live),
                          WF_FACTS(.id = s->name),
                          WF_DOCTOR_TEXT(d, "run `watchfire service live %s`", s->name));
-    if (s->maintenance_ends_at)
+    const Wf__MaintenanceWindow *w = wf_state_unusual_maintenance(d->reader, s, d->now);
+    if (w)
         check_suppression(
-            d, s->maintenance_starts_at, s->maintenance_ends_at, WF_PROBLEM_IN_MAINTENANCE, false,
-            subject, NULL,
-            WF_DOCTOR_TEXT(d, "if that is not intended, run `watchfire service resume %s`",
-                           s->name));
+            d, w->starts_at, w->ends_at, WF_PROBLEM_IN_MAINTENANCE, false, subject, NULL,
+            w->running || !*w->maintenance
+                ? WF_DOCTOR_TEXT(d, "if that is not intended, run `watchfire service resume %s`",
+                                 s->name)
+                : WF_DOCTOR_TEXT(d,
+                                 "if that is not intended, run `watchfire maintenance cancel %s`",
+                                 w->maintenance));
 }
 
 static int check_runbook(struct wf_diagnosis *d, const Wf__Service *s, struct wf_err *err)

@@ -8,6 +8,7 @@
 #include "api/core/vitals.h"
 #include "api/core/zones.h"
 #include "api/http/link_audience.h"
+#include "api/http/link_maintenance.h"
 #include "api/http/other_servers.h"
 #include "api/http/pages.h"
 #include "api/http/standalone.h"
@@ -187,6 +188,8 @@ static int begin(struct wf_visit *v, struct wf_err *err)
         return rc;
     c.page = link.page;
     const char *word = word_of(v);
+    if (wf_link_is_about_maintenance(d))
+        return wf_link_maintenance_extend(v, d, link.personal, word, err);
     if (is_about_outage(word))
         return act_on_outage(v, link, d, err);
     c.call_commander = strcmp(word, WF_LINK_COMMANDER) == 0;
@@ -363,6 +366,8 @@ static int put_page(struct wf_visit *v, const struct wf_err *err)
         return put_failure(v, err ? err : &why);
     }
     int status = err ? wf_http_status((int)err->code) : 200;
+    if (wf_link_is_about_maintenance(d))
+        return wf_link_maintenance_page(v, d, link.personal, console_url(v), err);
     if (!d->alert)
         return put_message(v, status, "The link works",
                            "This message has no alert to acknowledge.");

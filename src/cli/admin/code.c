@@ -52,6 +52,8 @@ int wf_cli_fetch(struct wf_cli *cli, struct wf_setup *s, const struct wf_section
         n = all ? wf_text_list(all, all->descriptor->fields, &things) : 0;
     }
     for (size_t i = 0; i < n && code == WF_CLI_EXIT_OK; i++) {
+        if (wf_field_flag(things[i], "from_service")) // a maintenance that belongs to its service
+            continue;
         const struct wf_item *item = wf_setup_add(s, wf_arena_clone(&s->arena, things[i]));
         if (item->m->n_unknown_fields == 0)
             continue;

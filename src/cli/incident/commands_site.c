@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// The table: the status site, its maintenance and its subscribers.
+// The table: the status site and its subscribers.
 #include "cli/core/commands/command_params.h"
 #include "cli/core/output/list_entry.h"
 #include "cli/core/input/team_flags.h"
 #include "cli/incident/outbound.h"
-#include "watchfire/v1/maintenance.pb-c.h"
 #include "watchfire/v1/site.pb-c.h"
 
-#define SITE_CALL(m)        .service = &wf__site_service__descriptor, .method = m
-#define MAINTENANCE_CALL(m) .service = &wf__maintenance_service__descriptor, .method = m
+#define SITE_CALL(m) .service = &wf__site_service__descriptor, .method = m
 #define SITE_FLAGS                                                                                 \
     FLAG("display", 'd', "site.display_name", STRING, "its heading: \"Platform status\""),         \
         CLEARABLE_FLAG("group", "site.groups", LIST, "none", "the components, in display order"),  \
@@ -32,22 +30,6 @@
                        "where Contact support leads: https://... or mailto:..."),                  \
         FLAG("hide-uptime", 0, "site.hide_uptime", BOOL, "do not show uptime percentages"),        \
         FLAG("webhooks", 0, "site.webhooks", BOOL, "anybody may subscribe a webhook")
-#define MAINTENANCE_FLAGS                                                                          \
-    CLEARABLE_FLAG("group", "maintenance.groups", LIST, "none", "an affected component"),          \
-        CLEARABLE_FLAG("from", "maintenance.starts_at", WHEN, "none",                              \
-                       "when it begins: 18:00, 2h, 2026-12-24T18:00; required unless --monthly"),  \
-        CLEARABLE_FLAG("until", "maintenance.ends_at", WHEN, "never",                              \
-                       "when it ends; required unless --monthly"),                                 \
-        CLEARABLE_FLAG("monthly", "maintenance.monthly", STRING, "none",                           \
-                       "repeat on this day of each month: \"second tuesday\", \"day 15\""),        \
-        CLEARABLE_FLAG("hours", "maintenance.hours", FORM, "none",                                 \
-                       "with --monthly, the time of day: 22:00-02:00 (all day)"),                  \
-        FLAG("timezone", 'z', "maintenance.time_zone", STRING,                                     \
-             "time zone of the monthly window: \"Europe/Prague\""),                                \
-        PERSON_OWNER_FLAGS("maintenance")
-#define MAINTENANCE_FACTS(F)                                                                       \
-    F("title", 't', "maintenance.display_name", STRING, "its heading for customers"),              \
-        F("text", 0, "maintenance.body", STRING, "what customers read, in Markdown")
 
 static const struct wf_cli_command commands[] = {
     {.noun = "site",
@@ -96,37 +78,6 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(ARG("SITE", "name", STRING, "its name")),
      .done = "{SITE} is disabled; any mirror stays online"},
 
-    {.noun = "maintenance",
-     LIST_VERB("maintenances", "name"),
-     .summary = "List maintenance",
-     MAINTENANCE_CALL("ListMaintenances"),
-     .params = PARAMS(PAGE_FLAGS)},
-    {.noun = "maintenance",
-     SHOW_VERB("maintenance", "name"),
-     .summary = "Show a maintenance",
-     MAINTENANCE_CALL("GetMaintenance"),
-     .params = PARAMS(ARG("NAME", "name", STRING, "its name"), STALE_FLAG)},
-    {.noun = "maintenance",
-     CREATE_VERB("maintenance", "name"),
-     .summary = "Announce maintenance to customers",
-     MAINTENANCE_CALL("CreateMaintenance"),
-     .params = PARAMS(ARG("NAME", "maintenance.name", STRING, "permanent name: \"db-upgrade\""),
-                      MAINTENANCE_FACTS(NEED_FLAG), MAINTENANCE_FLAGS),
-     .done = "{maintenance.name} is scheduled; alerts still page during it",
-     .next = "watchfire silence create --help"},
-    {.noun = "maintenance",
-     UPDATE_VERB("maintenance", "name"),
-     .summary = "Change maintenance and notify customers",
-     MAINTENANCE_CALL("UpdateMaintenance"),
-     .params = PARAMS(KEY_ARG("NAME", "maintenance.name", STRING, "its name"),
-                      MAINTENANCE_FACTS(FLAG), MAINTENANCE_FLAGS)},
-    {.noun = "maintenance",
-     DELETE_VERB("customers will read that {NAME} is cancelled, or over"),
-     .summary = "Cancel maintenance, or end it now",
-     MAINTENANCE_CALL("DeleteMaintenance"),
-     .params = PARAMS(ARG("NAME", "name", STRING, "its name")),
-     .done = "{NAME} is deleted"},
-
     {.noun = "subscriber",
      LIST_VERB("subscribers", "id"),
      .summary = "List subscribers, newest first",
@@ -157,7 +108,6 @@ static const struct wf_cli_command commands[] = {
 
 const struct wf_cli_part wf_cli_site = {
     .nouns = NOUNS({"site", NULL, "The public status page"},
-                   {"maintenance", NULL, "Maintenance on the status page"},
                    {"subscriber", NULL, "Subscribers to the status page"}),
     .commands = commands,
     .tables = TABLES(
@@ -168,17 +118,6 @@ const struct wf_cli_part wf_cli_site = {
         {&wf__missing_component__descriptor,
          COLUMNS(TEXT("NAME", "name"), NUMBER("SUBSCRIBERS", "subscribers"),
                  NUMBER("OPEN POSTS", "open_posts"))},
-        {&wf__maintenance__descriptor,
-         COLUMNS(TEXT("NAME", "name"),
-                 {.header = "FROM",
-                  .path = "condition.starts_at",
-                  .otherwise = {"starts_at"},
-                  .time = WF_TIME_UTC},
-                 {.header = "UNTIL",
-                  .path = "condition.ends_at",
-                  .otherwise = {"ends_at"},
-                  .time = WF_TIME_UTC},
-                 TEXT("MONTHLY", "monthly"), TEXT("TITLE", "display_name"))},
         {&wf__subscriber__descriptor,
          COLUMNS(TEXT("ID", "id"), TEXT("ADDRESS", "address"), TEXT("CONFIRMED", "confirmed"),
                  AGO("FAILING", "failing_since"), TEXT("GROUPS", "groups"))})};

@@ -6,6 +6,7 @@
 #include "cli/core/cli.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/core/input/request.h"
+#include "cli/paging/maintenance.h"
 #include "cli/paging/key_setup.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/service.pb-c.h"
@@ -40,7 +41,7 @@ static int send_test(struct wf_cli *cli, ProtobufCMessage *request)
 {
     int code = address_test(cli, request);
     if (code == WF_CLI_EXIT_OK)
-        return wf_cli_send(cli, request, wf_cli_show);
+        return wf_cli_send(cli, request, wf_cli_show_test_alert);
     return code;
 }
 

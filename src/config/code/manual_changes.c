@@ -53,10 +53,11 @@ static void check_maintenance(const struct wf_manual_options *o, struct wf_item 
     wf_unix_ms end = time_of(stored, "maintenance_ends_at");
     bool planned = time_of(wanted, "maintenance_ends_at") > o->now;
     bool interrupts = time_of(stored, "maintenance_starts_at") <= o->now &&
-                      time_of(wanted, "maintenance_starts_at") > o->now;
+                      time_of(wanted, "maintenance_starts_at") > o->now &&
+                      time_of(wanted, "maintenance_starts_at") < end;
     if (planned && !interrupts)
         return;
-    // A service has only one window, so the planned window waits for a later apply.
+    // The planned window would replace the running one, so it waits for a later apply.
     if (o->keep && (!planned || end > o->now)) {
         wanted->maintenance_starts_at = stored->maintenance_starts_at;
         wanted->maintenance_ends_at = stored->maintenance_ends_at;

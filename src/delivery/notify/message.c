@@ -285,6 +285,10 @@ static void word_notice(struct wf_arena *a, struct wf_wording *w, const Wf__Deli
 
     w->urgent = d->page->kind == WF__PAGE_KIND__TEST || d->page->kind == WF__PAGE_KIND__CLUSTER;
     w->silent = d->page->notice_kind == WF__NOTICE_KIND__ALERTS_HELD;
+    if (d->page->notice_kind == WF__NOTICE_KIND__MAINTENANCE_ENDING && *link) {
+        w->link = link;
+        add_link(a, w, "Extend it", link);
+    }
     if (d->page->reminder) {
         w->link = link;
         add_link(a, w, d->page->call_page ? "Open" : "Page the incident commander",
@@ -364,9 +368,9 @@ void wf_message_add_console_link(struct wf_arena *a, struct wf_wording *w, const
                                  const char *console_url)
 {
     Wf__PageKind kind = d->page->kind;
-    bool needed = wf_message_is_page(d)
-                      ? wf_alert_is_incident_duty(d->alert) || !*w->link
-                      : kind == WF__PAGE_KIND__ON_CALL || kind == WF__PAGE_KIND__REMINDER;
+    bool needed = wf_message_is_page(d) ? wf_alert_is_incident_duty(d->alert) || !*w->link
+                                        : kind == WF__PAGE_KIND__ON_CALL ||
+                                              (kind == WF__PAGE_KIND__REMINDER && !*w->link);
     if (needed && console_url && d->notice && *d->notice->path)
         add_link(a, w, d->notice->button, wf_arena_printf(a, "%s%s", console_url, d->notice->path));
     else if (!d->page->post)

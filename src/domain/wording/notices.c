@@ -364,6 +364,8 @@ static const struct form notices[] = {
     .why = "You were paged for this alert."
     NOTICE(ALERT_ALREADY_RESOLVED, "Resolved", ALREADY("resolved")),
     NOTICE(ALERT_ALREADY_ACKNOWLEDGED, "Acknowledged", ALREADY("acknowledged")),
+#define STILL_FIRING                                                                               \
+    "{number} <{?number=1}alert is><{!number=1}alerts are> still firing, and will page then."
 #define ALERTS_IN "{number} <{?number=1}alert><{!number=1}alerts> in {detail}"
 #define THE_CAUSE                                                                                  \
     "{text}, and <{user:user} is working on it><{!user}its responders are being paged><{?user} "   \
@@ -431,7 +433,12 @@ static const struct form notices[] = {
            .subject = WHO " has {detail} a self-monitoring alert",
            LINK("Open the alert", "/alerts/{id}"),
            .why = "You are paged about problems of Watchfire itself."),
-    NOTICE(MAINTENANCE_ENDING, "Reminder", .text = "The maintenance {text} ends {ends_at:moment}."),
+    NOTICE(MAINTENANCE_ENDING, "Reminder",
+           .text = "Maintenance ends {ends_at:clock}: {text}. " STILL_FIRING,
+           .subject = "Maintenance ends {ends_at:clock}: {text}",
+           .heading = "Maintenance ends {ends_at:clock}: {text}", .lead = STILL_FIRING,
+           LINK("Extend it", "/maintenance/{id}"),
+           .why = "You own this maintenance or its service."),
     NOTICE(MONITORING_SILENCED, "Warning",
            .text = WHO " has silenced self-monitoring alerts< until {ends_at:moment}>, with "
                        "<the silence {id:silence}><{!id}a maintenance window>.",

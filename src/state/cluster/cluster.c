@@ -32,6 +32,7 @@
 #include "state/paging/ingest/episodes.h"
 #include "state/paging/rules/cause_tables.h"
 #include "state/paging/rules/holds.h"
+#include "state/paging/rules/service_maintenance.h"
 #include "state/probes/vital.h"
 #include "state/cluster/requests.h"
 
@@ -127,6 +128,8 @@ void wf_cluster_migrate(struct wf_op *op, const Wf__MigrateCommand *c)
         wf_mark_set(&op->s->db, WF_MARK_UPGRADED, "8", "", op->time);
     if (!watched_pushes && wf_has_schema(op, WF_SCHEMA_9))
         wf_vitals_migrated(op);
+    if (!watched_pushes && wf_has_schema(op, WF_SCHEMA_9))
+        wf_service_maintenance_migrated(op);
     if (!watched_pushes && wf_has_schema(op, WF_SCHEMA_9))
         wf_old_merges_look(op);
 }

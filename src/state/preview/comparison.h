@@ -44,7 +44,7 @@ bool wf_report_routed_losses(struct wf_survey_diff *c);
 bool wf_find_lost_key_pages(struct wf_survey_diff *c, const char *from, const char *to);
 // For a monitor, mailbox or hotline. It must exist before and after.
 bool wf_find_lost_source_pages(struct wf_survey_diff *c);
-// For the services that a silence suppresses entirely.
+// For the services that a silence or a maintenance suppresses entirely.
 bool wf_find_silenced_pages(struct wf_survey_diff *c);
 
 // Each reports the open alerts that page somebody at once. For a policy that is edited or deleted.

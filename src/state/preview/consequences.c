@@ -13,7 +13,7 @@
 #include "state/oncall/shift_report.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/rules/risks.h"
-#include "state/preview/comparison.h"
+#include "state/preview/losses.h"
 
 Wf__Consequence *wf_consequence_add(struct wf_survey_diff *c, Wf__ConsequenceKind kind,
                                     bool warning)
@@ -107,6 +107,17 @@ static void compare_silence(struct wf_survey_diff *c)
 {
     if (!wf_find_silenced_pages(c))
         find_rule_change(c);
+}
+
+// An announcement alone affects no page. The service's entry covers what its own fields have changed.
+static void compare_maintenance(struct wf_survey_diff *c)
+{
+    const Wf__Maintenance *m = (const Wf__Maintenance *)(c->is ? c->is : c->was)->thing;
+    const Wf__Maintenance *old = c->was ? (const Wf__Maintenance *)c->was->thing : m;
+
+    if (m->n_services + old->n_services > 0 &&
+        (!m->from_service || wf_unchanged_thing(c, "service", m->services[0])))
+        compare_silence(c);
 }
 
 // Only the silences of a restricted team's members apply to its services.
@@ -538,7 +549,7 @@ static const struct {
     {"heartbeat", compare_source, true},   {"probe", compare_source, true},
     {"vital", compare_source, true},       {"integration", compare_key, false},
     {"channel", compare_channel, false},   {"team", compare_team, true},
-    {"settings", compare_settings, false},
+    {"settings", compare_settings, false}, {"maintenance", compare_maintenance, true},
 };
 
 bool wf_consequences_compare_fields(const char *kind)

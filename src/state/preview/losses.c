@@ -5,6 +5,7 @@
 
 #include "base/assert.h"
 #include "state/paging/alerts/owners.h"
+#include "state/paging/rules/maintenance_windows.h"
 #include "state/paging/rules/restriction.h"
 #include "state/paging/rules/service_names.h"
 #include "state/preview/route_chains.h"
@@ -81,8 +82,32 @@ bool wf_silence_covers(struct wf_survey_diff *c, const Wf__Silence *silence, con
     return matches;
 }
 
+// A maintenance that a service's fields have created belongs to the service's entry.
+static bool counts_in_entry(struct wf_survey_diff *c, const struct wf_surveyed *maintenance)
+{
+    bool own_entry =
+        c->is && (strcmp(c->is->kind, "silence") == 0 || strcmp(c->is->kind, "maintenance") == 0);
+
+    return maintenance == c->is || wf_unchanged_thing(c, "maintenance", maintenance->name) ||
+           (!own_entry && ((const Wf__Maintenance *)maintenance->thing)->from_service);
+}
+
+static const struct wf_timeline *maintenance_of(struct wf_survey_diff *c, const struct wf_survey *s,
+                                                const Wf__Service *service)
+{
+    const struct wf_timeline *t = NULL;
+
+    for (struct wf_survey_iter it = wf_survey_items(s, "maintenance", ""); wf_survey_next(&it);) {
+        const Wf__Maintenance *m = (Wf__Maintenance *)it.item->thing;
+        if (wf_maintenance_has_service(m, service->name) &&
+            (s == c->before || counts_in_entry(c, it.item)))
+            t = wf_outlook_add_maintenance(&c->after->outlook, t, m);
+    }
+    return t;
+}
+
 // Sets the timelines of the path's service. For the time after the changes, suppression that has an entry of its own
-// is left out: other changed silences, and maintenance if a silence is being compared.
+// is left out: other changed silences and maintenance.
 static void look_at_service(struct wf_survey_diff *c, const struct wf_survey *s,
                             struct wf_alert_path *p)
 {
@@ -95,7 +120,10 @@ static void look_at_service(struct wf_survey_diff *c, const struct wf_survey *s,
         return;
     p->service = service;
     p->urgent = wf_outlook_urgent(o, service, p->sample);
-    p->suppressed = stored && !by_silence ? wf_outlook_maintenance(o, service) : NULL;
+    if (wf_has_schema(c->op, WF_SCHEMA_9))
+        p->suppressed = maintenance_of(c, s, service);
+    else
+        p->suppressed = stored && !by_silence ? wf_outlook_maintenance(o, service) : NULL;
     for (struct wf_survey_iter it = wf_survey_items(s, "silence", ""); wf_survey_next(&it);) {
         const Wf__Silence *silence = (Wf__Silence *)it.item->thing;
         if (wf_silence_covers(c, silence, service, p->to.service) &&

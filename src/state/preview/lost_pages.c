@@ -6,17 +6,27 @@
 #include "domain/pager/match/signal.h"
 #include "proto/fields.h"
 #include "state/paging/ingest/heartbeat.h"
+#include "state/paging/rules/maintenance_windows.h"
 #include "state/paging/rules/monitor_labels.h"
 #include "state/preview/losses.h"
 #include "state/preview/route_chains.h"
 #include "state/probes/probe.h"
 #include "state/probes/vital.h"
 
-// --- silences ---
+// --- silences and maintenance ---
 
 enum { SERVICES_SHOWN = 5 };
 
-// Reports it if the silence suppresses the alerts of that destination, which a route may choose. One entry stands for all
+static bool covers(struct wf_survey_diff *c, const Wf__Service *service, const char *name)
+{
+    const ProtobufCMessage *thing = c->is->thing;
+
+    return thing->descriptor == &wf__maintenance__descriptor
+               ? wf_maintenance_has_service((const Wf__Maintenance *)thing, name)
+               : wf_silence_covers(c, (const Wf__Silence *)thing, service, name);
+}
+
+// Reports it if the item suppresses the alerts of that destination, which a route may choose. One entry stands for all
 // services. *entry is NULL until there is one.
 static void report_silenced(struct wf_survey_diff *c, struct wf_destination d,
                             const Wf__Route *route, Wf__Consequence **entry)
@@ -27,7 +37,7 @@ static void report_silenced(struct wf_survey_diff *c, struct wf_destination d,
     for (size_t i = 0; *entry && i < (*entry)->n_services; i++)
         if (i + 1 == SERVICES_SHOWN || strcmp((*entry)->services[i], d.service) == 0)
             return;
-    if (!service || !wf_silence_covers(c, (Wf__Silence *)c->is->thing, service, d.service))
+    if (!service || !covers(c, service, d.service))
         return;
     struct wf_compared_alerts alerts = {
         .was.to = d,
@@ -44,22 +54,27 @@ static void report_silenced(struct wf_survey_diff *c, struct wf_destination d,
 
 bool wf_find_silenced_pages(struct wf_survey_diff *c)
 {
-    const Wf__Silence *silence = c->is ? (Wf__Silence *)c->is->thing : NULL;
     Wf__Consequence *entry = NULL;
 
-    if (!silence || wf_unchanged_thing(c, "silence", silence->name))
+    if (!c->is || wf_unchanged_thing(c, c->is->kind, c->is->name))
         return false;
-    if (*silence->service)
-        report_silenced(c, (struct wf_destination){silence->service, ""}, NULL, &entry);
-    else
+    const char *only = wf_field_text(c->is->thing, "service");
+    if (c->is->thing->descriptor == &wf__maintenance__descriptor) {
+        const Wf__Maintenance *m = (const Wf__Maintenance *)c->is->thing;
+        for (size_t i = 0; i < m->n_services; i++)
+            report_silenced(c, (struct wf_destination){m->services[i], ""}, NULL, &entry);
+    } else if (*only) {
+        report_silenced(c, (struct wf_destination){only, ""}, NULL, &entry);
+    } else {
         for (struct wf_survey_iter it = wf_survey_items(c->after, "service", "");
              wf_survey_next(&it);)
             report_silenced(c, (struct wf_destination){it.item->name, ""}, NULL, &entry);
+    }
     // A service may wake somebody only under the policy of a route, which can be another service's.
     for (struct wf_survey_iter it = wf_survey_items(c->after, "route", ""); wf_survey_next(&it);) {
         const Wf__Route *r = (Wf__Route *)it.item->thing;
         const char *service = wf_text_or(r->to_service, r->service);
-        if (*r->policy && (!*silence->service || strcmp(silence->service, service) == 0))
+        if (*r->policy && (!*only || strcmp(only, service) == 0))
             report_silenced(c, (struct wf_destination){service, r->policy}, r, &entry);
     }
     return entry != NULL;

@@ -323,6 +323,7 @@ static const struct surveyed_kind {
       {OF(service), .survey = survey_service},
       {OF(route), .survey = survey_route},
       {OF(silence)},
+      {OF(maintenance)},
       {OF(holiday_calendar)},
       {OF(heartbeat), .survey = survey_monitor},
       {OF(vital), .survey = survey_monitor},

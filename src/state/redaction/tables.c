@@ -243,6 +243,7 @@ static const struct wf_text_columns other_columns[] = {
     {"service_changes", .columns = "service"},
     {"settings_secrets", .columns = "heartbeat_url sealed"},
     {"shifts", .columns = "schedule"},
+    {"maintenance_services", .columns = "service name"},
     {"silences", .columns = "service name"},
     {"slice_counts", .columns = "service"},
     {"slices", .columns = "user"},

@@ -1,50 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/site/maintenance.h"
 
-#include <sys/param.h>
+#include <glib.h>
+#include <string.h>
 
-#include "domain/pager/time/monthly.h"
+#include "domain/pager/time/hours.h"
+#include "proto/fields.h"
 #include "proto/time.h"
+#include "state/auth/grants.h"
+#include "state/core/actors.h"
 #include "state/core/due.h"
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/resources/things.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/rules/clocks.h"
+#include "state/paging/rules/maintenance_adjust.h"
+#include "state/paging/rules/maintenance_holds.h"
+#include "state/paging/rules/maintenance_reads.h"
+#include "state/paging/rules/service_maintenance.h"
 #include "state/site/announcement.h"
 #include "state/site/site.h"
 #include "state/site/stories.h"
 
 static const int64_t DAY = 24 * 3600000;
+enum { SERVICES_MAX = 1000 };
 
-// Finds the current or next window. False if the last one is over.
-static bool find_window(struct wf_db *db, struct wf_arena *a, const Wf__Maintenance *m,
-                        wf_unix_ms now, wf_unix_ms *starts, wf_unix_ms *ends)
-{
-    wf_unix_ms earliest = wf_timestamp_ms(m->starts_at);
-    wf_unix_ms latest = m->ends_at ? wf_timestamp_ms(m->ends_at) : INT64_MAX;
-    struct wf_monthly rule;
-    struct wf_zone zone;
-
-    *starts = earliest;
-    *ends = latest;
-    if (!wf_monthly_parse(m->monthly, &rule))
-        return *ends > now;
-    if (!wf_clock_find(db, a, m->time_zone, &zone) ||
-        !wf_monthly_window(rule, m->n_hours > 0 ? m->hours[0] : NULL, &zone, MAX(now, earliest),
-                           starts, ends))
-        return false;
-    *starts = MAX(*starts, earliest);
-    *ends = MIN(*ends, latest);
-    return *ends > now && *ends > *starts;
-}
+// --- checks ---
 
 // A group that it has already may stay, even if the site has dropped it.
-static void check_groups(struct wf_op *op, const Wf__Maintenance *m)
+static void check_groups(struct wf_op *op, const Wf__Maintenance *old, const Wf__Maintenance *m)
 {
     const Wf__Site *site = wf_site_read(&op->s->db, op->arena);
-    const Wf__Maintenance *old =
-        (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_maintenance, m->name);
 
     if (!wf_need_names(op, "groups", m->groups, m->n_groups))
         return;
@@ -53,13 +40,28 @@ static void check_groups(struct wf_op *op, const Wf__Maintenance *m)
             wf_need_groups(op, site, "groups", &m->groups[i], 1);
 }
 
-static void check_monthly(struct wf_op *op, const Wf__Maintenance *m)
+static void check_announcement(struct wf_op *op, const Wf__Maintenance *old,
+                               const Wf__Maintenance *m)
+{
+    if (m->display_name[0] == '\0')
+        wf_refuse_field(op, WF_WHY_REQUIRED, "display_name", 0, "the title is missing");
+    wf_need_text(op, "body", m->body, 1, WF_BODY_MAX);
+    check_groups(op, old, m);
+}
+
+static void check_series(struct wf_op *op, const Wf__Maintenance *m)
 {
     wf_unix_ms starts = wf_timestamp_ms(m->starts_at), ends = wf_timestamp_ms(m->ends_at);
 
-    wf_need_monthly(op, m->monthly, m->hours, m->n_hours, m->time_zone);
+    if (*m->monthly)
+        wf_need_monthly(op, m->monthly, m->hours, m->n_hours, m->time_zone);
     if (m->n_hours > 1)
-        wf_refuse_field(op, WF_WHY_TOO_MANY, "hours", 1, "maintenance has one window each month");
+        wf_refuse_field(op, WF_WHY_TOO_MANY, "hours", 1, "%s",
+                        *m->monthly ? "maintenance has one window each month"
+                                    : "maintenance has one time of day: list all its weekdays "
+                                      "together, like sat,sun 02:00-04:00");
+    else if (!*m->monthly && wf_fits(op) && wf_hours_endless(m->hours, m->n_hours))
+        wf_refuse_field(op, WF_WHY_BAD_RULE, "hours", 0, "the hours must leave a gap in the week");
     if (starts > op->time + 366 * DAY)
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "starts_at", 0,
                         "maintenance must begin within a year from now");
@@ -69,101 +71,259 @@ static void check_monthly(struct wf_op *op, const Wf__Maintenance *m)
     if (!wf_fits(op) || m->revision != 0)
         return;
     wf_clock_keep(op, m->time_zone);
-    if (!find_window(&op->s->db, op->arena, m, op->time, &starts, &ends))
+    if (!wf_window_next(&op->s->db, op->arena, m, op->time, &(struct wf_window){0}))
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "ends_at", 0,
                         "the maintenance would end before its first window: remove the end, or "
                         "choose a later one");
 }
 
-static void check(struct wf_op *op, ProtobufCMessage *thing)
+// A service's fields can have set an end that is more than a year ahead, and that may stay.
+static void check_single(struct wf_op *op, const Wf__Maintenance *m, wf_unix_ms allowed_end)
 {
-    const Wf__Maintenance *m = (Wf__Maintenance *)thing;
-    wf_unix_ms starts = wf_timestamp_ms(m->starts_at), ends = wf_timestamp_ms(m->ends_at);
+    struct wf_window w = wf_window_only(m);
 
-    if (m->display_name[0] == '\0')
-        wf_refuse_field(op, WF_WHY_REQUIRED, "display_name", 0, "the title is missing");
-    wf_need_text(op, "body", m->body, 1, WF_BODY_MAX);
-    check_groups(op, m);
+    if (wf_need_message(op, "ends_at", m->ends_at) &&
+        (w.ends <= w.starts || w.starts <= 0 || w.ends > MAX(op->time + 366 * DAY, allowed_end) ||
+         (m->revision == 0 && w.ends <= op->time)))
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "ends_at", 0,
+                        "maintenance must end after its beginning, and within a year from now");
+}
+
+static void check_before_schema_9(struct wf_op *op, const Wf__Maintenance *old,
+                                  const Wf__Maintenance *m)
+{
+    check_announcement(op, old, m);
     wf_need_hours(op, "hours", m->hours, m->n_hours, m->time_zone);
     if (*m->monthly) {
-        check_monthly(op, m);
+        check_series(op, m);
         return;
     }
     if (m->n_hours > 0)
         wf_refuse_field(op, WF_WHY_BAD_RULE, "hours", 0,
                         "only monthly maintenance has hours: choose a day of the month, or remove "
                         "them");
-    if (!wf_need_message(op, "starts_at", m->starts_at) ||
-        !wf_need_message(op, "ends_at", m->ends_at))
-        return;
-    if (ends <= starts || starts <= 0 || ends > op->time + 366 * DAY ||
-        (m->revision == 0 && ends <= op->time))
-        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "ends_at", 0,
-                        "maintenance must end after its beginning, and within a year from now");
+    if (wf_need_message(op, "starts_at", m->starts_at))
+        check_single(op, m, 0);
 }
 
-// Tells customers how it stands now, and sets when that changes.
-static void announce(struct wf_op *op, const Wf__Maintenance *m)
+static bool need_own_service(struct wf_op *op, const char *name)
 {
-    struct wf_work_window window = {.repeats = *m->monthly != '\0'};
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    const Wf__Service *service =
+        (const Wf__Service *)wf_thing_find(&op->s->db, op->arena, &wf_kind_service, name);
+    // An unknown name is refused later.
+    bool allowed = !service || op->actor->role == WF__ROLE__ADMIN || wf_may_maintain(op, service);
 
-    if (!find_window(&op->s->db, op->arena, m, op->time, &window.starts, &window.ends) &&
-        window.repeats)
-        window.starts = window.ends = 0;
-    wf_unix_ms next = wf_announcement_follow(op, m, window);
-    wf_due_set(op, WF_DUE_WORKS, m->name, next != 0 ? next : op->time + DAY);
+    wf_arena_back(op->arena, mark);
+    return allowed || wf_refuse_at(op, WF_PERMISSION_DENIED, WF_WHY_NOT_MANAGER, "services", 0,
+                                   "only the owners and the team of the service %s, or an admin, "
+                                   "can put it in maintenance: ask them, or leave it out",
+                                   wf_named(op, "service", name));
+}
+
+static void check_services(struct wf_op *op, const Wf__Maintenance *old, const Wf__Maintenance *m)
+{
+    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GHashTable) had = g_hash_table_new(g_str_hash, g_str_equal);
+
+    if (m->n_services > SERVICES_MAX)
+        wf_refuse_field(op, WF_WHY_TOO_MANY, "services", SERVICES_MAX,
+                        "a maintenance has at most %d services", SERVICES_MAX);
+    for (size_t i = 0; old && i < old->n_services; i++)
+        g_hash_table_add(had, (void *)old->services[i]);
+    for (size_t i = 0; i < m->n_services && wf_fits(op); i++) {
+        if (!wf_need_line(op, "services", m->services[i], 1, WF_USER_NAME_MAX))
+            return;
+        if (!g_hash_table_add(seen, (void *)m->services[i]))
+            wf_refuse_field(op, WF_WHY_BAD_RULE, "services", 0, "the service %s is listed twice",
+                            m->services[i]);
+        else if (!g_hash_table_contains(had, m->services[i]))
+            need_own_service(op, m->services[i]);
+    }
+}
+
+static bool differs(const Wf__Maintenance *old, const Wf__Maintenance *m, const char *field)
+{
+    return !wf_field_equal(
+        protobuf_c_message_descriptor_get_field_by_name(m->base.descriptor, field), &old->base,
+        &m->base);
+}
+
+static bool may_suppress_more(const Wf__Maintenance *old, const Wf__Maintenance *m)
+{
+    bool ends_later = old->ends_at &&
+                      (!m->ends_at || wf_timestamp_ms(m->ends_at) > wf_timestamp_ms(old->ends_at));
+
+    return ends_later || m->include_open_alerts > old->include_open_alerts ||
+           differs(old, m, "starts_at") || differs(old, m, "monthly") || differs(old, m, "hours") ||
+           differs(old, m, "time_zone");
+}
+
+// A new end of the series also ends the windows that were extended beyond it.
+static void limit_exceptions(struct wf_op *op, Wf__Maintenance *m)
+{
+    for (size_t i = 0; i < m->n_exceptions; i++) {
+        struct wf_window w = wf_window_of_span(m->exceptions[i]->actual);
+        w.ends = MIN(w.ends, wf_timestamp_ms(m->ends_at));
+        m->exceptions[i]->actual = w.ends > w.starts ? wf_window_span(op->arena, w) : NULL;
+    }
+}
+
+// Sets the stored fields that belong to the cluster.
+static void derive_fields(struct wf_op *op, const Wf__Maintenance *old, Wf__Maintenance *m)
+{
+    bool repeats = wf_maintenance_repeats(m);
+    wf_unix_ms began = old && !wf_maintenance_repeats(old) ? wf_window_only(old).starts : op->time;
+
+    m->began_at = repeats || m->starts_at ? NULL : wf_arena_time(op->arena, MIN(began, op->time));
+    m->from_service =
+        old && old->from_service && wf_maintenance_is_simple(m) && !differs(old, m, "services");
+    if (!repeats)
+        m->n_exceptions = 0;
+    else if (old && m->ends_at && differs(old, m, "ends_at"))
+        limit_exceptions(op, m);
+}
+
+static void check(struct wf_op *op, ProtobufCMessage *thing)
+{
+    Wf__Maintenance *m = (Wf__Maintenance *)thing;
+    const Wf__Maintenance *old = wf_maintenance_find(&op->s->db, op->arena, m->name);
+
+    if (!wf_has_schema(op, WF_SCHEMA_9)) {
+        check_before_schema_9(op, old, m);
+        return;
+    }
+    old = m->revision != 0 ? old : NULL;
+    if (!wf_fits(op) || !wf_need_announcer(op, old) || !wf_need_announcer(op, m))
+        return;
+    check_services(op, old, m);
+    if (!wf_fits(op) || (old && may_suppress_more(old, m) && !wf_need_maintainable(op, m)))
+        return;
+    if (*m->body)
+        check_announcement(op, old, m);
+    else if (m->n_services == 0)
+        wf_refuse_field(op, WF_WHY_REQUIRED, "body", 0,
+                        "maintenance needs services to silence, a text for customers, or both");
+    else if (m->n_groups > 0)
+        wf_refuse_field(op, WF_WHY_REQUIRED, "body", 0,
+                        "components are only for announced maintenance: add the text for "
+                        "customers, or remove the components");
+    derive_fields(op, old, m);
+    wf_need_hours(op, "hours", m->hours, m->n_hours, m->time_zone);
+    if (wf_maintenance_repeats(m))
+        check_series(op, m);
+    else
+        check_single(op, m, old && !wf_maintenance_repeats(old) ? wf_window_only(old).ends : 0);
+}
+
+static bool may_go(struct wf_op *op, const char *name)
+{
+    return !wf_has_schema(op, WF_SCHEMA_9) ||
+           wf_need_announcer(op, wf_maintenance_find(&op->s->db, op->arena, name));
+}
+
+int wf_maintenance_role(const struct wf_op *op, int role)
+{
+    Wf__Command__RequestCase request = op->cmd->request_case;
+    bool is_maintenance = request == WF__COMMAND__REQUEST_CREATE_MAINTENANCE ||
+                          request == WF__COMMAND__REQUEST_UPDATE_MAINTENANCE ||
+                          request == WF__COMMAND__REQUEST_DELETE_MAINTENANCE;
+
+    return is_maintenance && !wf_has_schema(op, WF_SCHEMA_9) ? WF__ROLE__COMMANDER : role;
+}
+
+// --- the status page ---
+
+// Tells customers how it stands now, and sets when that changes or the maintenance may be deleted.
+static void follow(struct wf_op *op, const Wf__Maintenance *m)
+{
+    struct wf_window w;
+    bool repeats = wf_maintenance_repeats(m);
+    bool ahead = wf_window_next(&op->s->db, op->arena, m, op->time, &w);
+    struct wf_work_window window = {.repeats = repeats};
+
+    if (ahead || !repeats)
+        window = (struct wf_work_window){w.starts, w.ends, repeats};
+    wf_unix_ms next = ahead ? w.ends : 0;
+    if (*m->body)
+        next = wf_announcement_follow(op, m, window);
+    wf_due_set(op, WF_DUE_WORKS, m->name, next != 0 ? next : op->time + WF_MAINTENANCE_KEPT_MS);
+}
+
+static bool has_exception(const Wf__Maintenance *m, const Wf__MaintenanceException *e)
+{
+    for (size_t i = 0; i < m->n_exceptions; i++)
+        if (wf_messages_equal(&m->exceptions[i]->base, &e->base))
+            return true;
+    return false;
+}
+
+// follow() sees only the running or next window of a series. This reports a window that the change has ended,
+// corrected after its end, or cancelled.
+static void follow_exceptions(struct wf_op *op, const Wf__Maintenance *old,
+                              const Wf__Maintenance *m)
+{
+    struct wf_window due;
+    bool had_window = wf_window_next(&op->s->db, op->arena, old, op->time, &due);
+
+    for (size_t i = 0; i < m->n_exceptions; i++) {
+        const Wf__MaintenanceException *e = m->exceptions[i];
+        struct wf_window w = wf_window_of_span(e->actual);
+        if (w.ends > op->time || has_exception(old, e))
+            continue;
+        Wf__Maintenance closing = *m;
+        closing.body = *e->closing_text ? e->closing_text : m->body;
+        const struct wf_window planned =
+            due.exception ? wf_window_of_span(due.exception->planned) : due;
+        if (e->actual)
+            wf_announcement_follow(op, &closing, (struct wf_work_window){w.starts, w.ends, true});
+        else if (had_window && wf_windows_overlap(planned, wf_window_of_span(e->planned)))
+            wf_announcement_end(op, m);
+    }
 }
 
 static void changed(struct wf_op *op, const void *before, const void *after)
 {
-    const Wf__Maintenance *old = before;
+    const Wf__Maintenance *old = before, *m = after;
 
-    if (!before)
-        wf_announcement_begin(op, ((const Wf__Maintenance *)after)->name);
-    if (after) {
-        wf_clock_keep(op, ((const Wf__Maintenance *)after)->time_zone);
-        announce(op, after);
+    if (!old)
+        wf_announcement_begin(op, m->name);
+    if (m)
+        wf_clock_keep(op, m->time_zone);
+    if (old && *old->body && (!m || !*m->body))
+        wf_announcement_end(op, old);
+    else if (old && *old->body && m->n_exceptions > 0)
+        follow_exceptions(op, old, m);
+    if (m)
+        follow(op, m);
+    else
+        wf_due_set(op, WF_DUE_WORKS, old->name, 0);
+    if (!wf_has_schema(op, WF_SCHEMA_9))
         return;
-    }
-    wf_announcement_end(op, old);
-    wf_due_set(op, WF_DUE_WORKS, old->name, 0);
+    wf_maintenance_holds_changed(op, old, m);
+    wf_service_maintenance_follow(op, old, m);
+    if (old && (!m || m->n_services == 0))
+        wf_grant_forget(op, WF_GRANT_MAINTENANCE, old->name);
 }
-
-// Each window's end is a timer, so the state's time is recent enough.
-static void complete(struct wf_state_reader *r, ProtobufCMessage *thing)
-{
-    Wf__Maintenance *m = (Wf__Maintenance *)thing;
-    wf_unix_ms starts, ends;
-
-    if (!*m->monthly ||
-        !find_window(r->db, &r->arena, m, wf_db_int(r->db, 0, "SELECT time FROM meta", ""), &starts,
-                     &ends))
-        return;
-    m->condition = WF_NEW(&r->arena, Wf__TimeSpan, wf__time_span__init);
-    m->condition->starts_at = wf_arena_time(&r->arena, starts);
-    m->condition->ends_at = wf_arena_time(&r->arena, ends);
-}
-
-const struct wf_kind wf_kind_maintenance = {
-    .service = &wf__maintenance_service__descriptor,
-    .type = &wf__maintenance__descriptor,
-    .names = {{.field = "manager"}},
-    .check = check,
-    .changed = changed,
-    .complete = complete,
-};
 
 void wf_maintenance_fall_due(struct wf_op *op, const char *name)
 {
-    Wf__Maintenance *m = (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_maintenance, name);
+    struct wf_db *db = &op->s->db;
+    Wf__Maintenance *m = wf_maintenance_find(db, op->arena, name);
     const Wf__Actor *caller = op->actor;
-    wf_unix_ms starts, ends;
+    struct wf_window w;
 
     if (!m)
         return;
+    bool ahead = wf_window_next(db, op->arena, m, op->time, &w);
     if (wf_announcement_is_open(op, name) ||
-        (*m->monthly && find_window(&op->s->db, op->arena, m, op->time, &starts, &ends))) {
-        announce(op, m);
+        (ahead && (*m->monthly || wf_has_schema(op, WF_SCHEMA_9)))) {
+        follow(op, m);
+        return;
+    }
+    if (wf_has_schema(op, WF_SCHEMA_9) && wf_window_previous(db, op->arena, m, op->time, &w) &&
+        w.ends + WF_MAINTENANCE_KEPT_MS > op->time) {
+        wf_due_set(op, WF_DUE_WORKS, name, w.ends + WF_MAINTENANCE_KEPT_MS);
         return;
     }
     op->actor = &wf_the_pager;
@@ -172,19 +332,58 @@ void wf_maintenance_fall_due(struct wf_op *op, const char *name)
     op->actor = caller;
 }
 
-int wf_maintenance_role(const struct wf_op *op, int role)
-{
-    Wf__Command__RequestCase request = op->cmd->request_case;
+// --- responses ---
 
-    return request == WF__COMMAND__REQUEST_CREATE_MAINTENANCE ||
-                   request == WF__COMMAND__REQUEST_UPDATE_MAINTENANCE ||
-                   request == WF__COMMAND__REQUEST_DELETE_MAINTENANCE
-               ? WF__ROLE__COMMANDER
-               : role;
+// Each window's start and end is a timer, so the state's time is recent enough.
+static void complete(struct wf_state_reader *r, ProtobufCMessage *thing)
+{
+    wf_maintenance_fill_status(r->db, &r->arena, (Wf__Maintenance *)thing,
+                               wf_db_int(r->db, 0, "SELECT time FROM meta", ""));
 }
 
-void wf_maintenance_adjust(struct wf_op *op, const Wf__AdjustMaintenanceRequest *r)
+static struct wf_window window_of(struct wf_op *op, const Wf__Maintenance *m)
 {
-    wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_BAD_RULE,
-              "this version cannot adjust the maintenance %s: update it instead", r->name);
+    struct wf_window w;
+
+    return wf_window_next(&op->s->db, op->arena, m, op->time, &w) ? w : (struct wf_window){0};
 }
+
+static void finish(struct wf_op *op, const ProtobufCMessage *request, const void *before,
+                   const void *after)
+{
+    const Wf__Maintenance *m = after;
+    ProtobufCMessage *answer = (ProtobufCMessage *)op->response;
+
+    (void)request;
+    if (!wf_has_schema(op, WF_SCHEMA_9))
+        return;
+    if (m && m->n_services > 0 && !m->from_service)
+        wf_grant_put(op, &(struct wf_new_grant){.kind = WF_GRANT_MAINTENANCE,
+                                                .name = m->name,
+                                                .what = "maintenance that silences services",
+                                                .role = WF__ROLE__RESPONDER});
+    if (op->bulk) // nobody reads the response to a part of a change set
+        return;
+    const ProtobufCFieldDescriptor *f =
+        protobuf_c_message_descriptor_get_field_by_name(answer->descriptor, "overlaps");
+    *(size_t *)((char *)answer + f->quantifier_offset) =
+        wf_maintenance_overlaps(op, m ? m : before, window_of(op, before), window_of(op, m),
+                                wf_field_at(answer, "overlaps"));
+    if (m)
+        wf_maintenance_fill_status(&op->s->db, op->arena,
+                                   *(Wf__Maintenance **)wf_field_at(answer, "maintenance"),
+                                   op->time);
+}
+
+const struct wf_kind wf_kind_maintenance = {
+    .service = &wf__maintenance_service__descriptor,
+    .type = &wf__maintenance__descriptor,
+    .names = {{.field = "manager"},
+              {.field = "services", .kind = &wf_kind_service, .optional = true}},
+    .check = check,
+    .is_shared = wf_maintenance_is_shared,
+    .finish = finish,
+    .may_go = may_go,
+    .changed = changed,
+    .complete = complete,
+};

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Maintenance on the status site. It is announced when it is made or changed, and again when it
-// begins and ends. A day after its end it is deleted; its story stays.
-// Monthly maintenance has one story for each window, which begins a week ahead.
+// The resource Maintenance: its checks, and its announcement on the status page (state/site/announcement.h).
+// state/paging/rules/maintenance_*.h have its windows, and what they do to alerts. A day after its last window it is
+// deleted; its entries on the page stay.
 #ifndef WF_STATE_MAINTENANCE_H
 #define WF_STATE_MAINTENANCE_H
 
@@ -10,7 +10,7 @@
 // Returns the least role for op's command, whose method needs `role`. Before schema 9, all maintenance was announced.
 int wf_maintenance_role(const struct wf_op *op, int role);
 
-void wf_maintenance_adjust(struct wf_op *op, const Wf__AdjustMaintenanceRequest *r);
+// The timer WF_DUE_WORKS.
 void wf_maintenance_fall_due(struct wf_op *op, const char *name);
 
 #endif

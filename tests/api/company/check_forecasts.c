@@ -411,6 +411,7 @@ static bool warns_about(const Wf__PreviewChangesResponse *said, const struct sam
         if (c->severity == WF__CONSEQUENCE_SEVERITY__WARNING &&
             ((g_str_equal(c->resource_kind, "user") && is_taken_in_turns(s->before)) ||
              g_str_equal(c->resource_kind, "route") || g_str_equal(c->resource_kind, "silence") ||
+             g_str_equal(c->resource_kind, "maintenance") ||
              (g_str_equal(c->resource_kind, "service") &&
               (s->may_be_routed || g_str_equal(c->resource, s->service)))))
             return true;
@@ -423,10 +424,13 @@ static bool is_short_pause(const char *change)
 {
     if (g_str_has_prefix(change, "Service") && strstr(change, "'waitBeforePaging'"))
         return true;
+    if (strstr(change, "/DeleteMaintenance") || strstr(change, "/AdjustMaintenance"))
+        return true;
     if (strstr(change, "/DeleteSilence")) // an alert in a gap still pages whoever comes on call
         return true;
-    bool ends = g_str_has_prefix(change, "Silence") ? strstr(change, "'endsAt':")
-                                                    : strstr(change, "'maintenanceEndsAt':");
+    bool ends = g_str_has_prefix(change, "Silence") || g_str_has_prefix(change, "Maintenance")
+                    ? strstr(change, "'endsAt':")
+                    : strstr(change, "'maintenanceEndsAt':");
     return ends && !strstr(change, "@900000");
 }
 

@@ -39,6 +39,19 @@ static bool is_silenced_by(const Wf__Alert *a, const Wf__Silence *s)
     return applies;
 }
 
+static bool is_in_maintenance(const Wf__Hold *h, const Wf__Service *s, const Wf__Maintenance *m)
+{
+    bool listed = false;
+
+    EACH (service, m, services)
+        listed |= g_str_equal(service, s->name);
+    if (m->n_hours == 0 && !*m->monthly)
+        return listed && time_of(m->starts_at) <= seen.now &&
+               time_of(m->ends_at) == time_of(h->ends_at);
+    return listed && (m->n_hours == 0 || m->n_exceptions > 0 ||
+                      in_hours(m->hours, m->n_hours, seen.now) || near_outage(seen.now));
+}
+
 // The sentence must name the service or the route whose wait it is.
 static bool is_waiting_for(const Wf__Alert *a, const Wf__Service *s)
 {
@@ -80,7 +93,10 @@ static bool is_true(const Wf__Hold *h, const Wf__Alert *a, const Wf__Service *s)
                 return is_silenced_by(a, silence);
         return false;
     case WF__HOLD_KIND__MAINTENANCE:
-        return time_of(s->maintenance_starts_at) <= seen.now &&
+        EACH (m, seen.config.maintenances, maintenances)
+            if (g_str_equal(m->name, h->maintenance))
+                return is_in_maintenance(h, s, m);
+        return !*h->maintenance && time_of(s->maintenance_starts_at) <= seen.now &&
                time_of(s->maintenance_ends_at) == time_of(h->ends_at);
     case WF__HOLD_KIND__SUPPORT_HOURS:
         return may_be_after_hours(a, s) || near_outage(seen.now);

@@ -80,7 +80,7 @@ extern struct generator {
     const char *contact_owners[COMPANY_CONTACTS_MAX];
     bool is_phone[COMPANY_CONTACTS_MAX];
     int contacts, alerts, overrides, incidents; // labels and keys given out
-    unsigned routes, silences;                  // a bit for each that exists
+    unsigned routes, silences, maintenances;    // a bit for each that exists
     int resolved, closed;                       // alerts and incidents that were ended on purpose
 } generator;
 

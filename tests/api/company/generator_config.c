@@ -482,13 +482,15 @@ static void edit_dependencies(void)
            one_of("'dependsOn':['db']|'dependsOn':['db'],'inhibitFor':'240s'|"));
 }
 
-static void edit_maintenance(void)
+static void edit_service_window(void)
 {
     const char *name = some_service();
+    const char *times = one_of("'maintenanceEndsAt':'@600'|'maintenanceStartsAt':'@200',"
+                               "'maintenanceEndsAt':'@2400'|'maintenanceEndsAt':'@900000'|");
 
-    update("Service", name, "maintenanceStartsAt,maintenanceEndsAt",
-           one_of("'maintenanceEndsAt':'@600'|'maintenanceStartsAt':'@200','maintenanceEndsAt':"
-                  "'@2400'|'maintenanceEndsAt':'@900000'|"));
+    WRITE("ServiceService/UpdateService",
+          "'service':{%s},'updateMask':'maintenanceStartsAt,maintenanceEndsAt'%s",
+          join(drawn_text("'name':'%s'", name), times), one_of(",'keepBookedMaintenance':true|"));
 }
 
 static void edit_timeouts(void)
@@ -589,6 +591,35 @@ static void edit_silence(void)
                "matchers,startsAt,endsAt,monthly,hours,timeZone", fields);
     else
         WRITE("SilenceService/CreateSilence", "'silence':{'name':'q%d',%s}", number, fields);
+}
+
+static void edit_maintenance(void)
+{
+    int number;
+
+    if (below(2)) {
+        edit_service_window();
+        return;
+    }
+    int action = choose_action(&generator.maintenances, &number);
+    const char *fields = drawn_text("'services':['%s']", some_service());
+    fields = join(fields, one_of("'includeOpenAlerts':true|"));
+    fields = join(fields, below(4) ? one_of("'endsAt':'@600'|'startsAt':'@150','endsAt':'@900'|"
+                                            "'endsAt':'@900000'|'monthly':'day 3'," ZONE)
+                                   : drawn_text(ZONE ",'hours':[%s]", some_hours()));
+    if (action == DELETE)
+        WRITE("MaintenanceService/DeleteMaintenance", "'name':'m%d'", number);
+    else if (action == UPDATE && below(2))
+        WRITE("MaintenanceService/AdjustMaintenance",
+              "'name':'m%d','action':'MAINTENANCE_ACTION_%s", number,
+              one_of("EXTEND','extendBy':'300s'|END'|CANCEL','window':'@0'|"
+                     "CORRECT','startsAt':'@0','endsAt':'@400'"));
+    else if (action == UPDATE)
+        update("Maintenance", drawn_text("m%d", number),
+               "services,includeOpenAlerts,startsAt,endsAt,monthly,hours,timeZone", fields);
+    else
+        WRITE("MaintenanceService/CreateMaintenance", "'maintenance':{'name':'m%d',%s}", number,
+              fields);
 }
 
 // A schedule or team is nearly always in use, and then cannot be deleted.

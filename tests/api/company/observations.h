@@ -61,6 +61,7 @@ struct configuration {
     const Wf__ListServicesResponse *services;
     const Wf__ListRoutesResponse *routes;
     const Wf__ListSilencesResponse *silences;
+    const Wf__ListMaintenancesResponse *maintenances;
 };
 
 enum { OUTAGES_KEPT = 16 };

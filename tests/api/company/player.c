@@ -40,7 +40,7 @@ static void read_configuration(void)
     seen.config = (struct configuration){
         READ(a, list_users, "{}"),  READ(a, list_contacts, "{}"), READ(a, list_providers, "{}"),
         READ(a, list_teams, "{}"),  READ(a, list_policies, "{}"), READ(a, list_services, "{}"),
-        READ(a, list_routes, "{}"), READ(a, list_silences, "{}")};
+        READ(a, list_routes, "{}"), READ(a, list_silences, "{}"), READ(a, list_maintenances, "{}")};
     player.shifts_until = 0;
     checker_note_configuration();
 }

@@ -64,9 +64,8 @@ static const struct omission methods[] = {
      "UpdatePostmortem "
      "PublishPostmortem WaivePostmortem AddAction UpdateAction"},
     {"It informs customers, stakeholders or other programs, and not responders.",
-     "CreateCustomer UpdateCustomer DeleteCustomer RecordOutreach CreateMaintenance "
-     "UpdateMaintenance "
-     "DeleteMaintenance CreateSite UpdateSite DeleteSite RenameComponent CreateSubscriber "
+     "CreateCustomer UpdateCustomer DeleteCustomer RecordOutreach "
+     "CreateSite UpdateSite DeleteSite RenameComponent CreateSubscriber "
      "DeleteSubscriber CreateStakeholder UpdateStakeholder DeleteStakeholder TestStakeholder "
      "PostStatus "
      "EditStatusPost WithdrawStatusPost ReportSupportTicket MarkSupportTickets CreateWebhook "

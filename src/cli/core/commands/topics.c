@@ -100,12 +100,14 @@ const struct wf_cli_group wf_cli_groups[] = {
         {"status", "post 42 issue 'Checkout is failing. We are investigating.'\n"
                    "edit 42 1 'Checkout is slow. We are investigating.'\nwithdraw 42 1", NULL},
         {"site", "create status https://status.example.com --group Web,API", "statuspage"},
-        {"maintenance", "create db --title 'Database upgrade' --text 'The API is read-only.' --from 2h --until 3h", NULL},
         {"subscriber", "create support@example.com", NULL},
     ),
     GROUP("Services and monitoring",
         {"service", "create web --policy web\n"
                     "maintenance web --until 2h", "services"},
+        {"maintenance", "create db --service web,db --from 2h --until 3h\n"
+                        "create db --service db --until 2h --title Upgrade --text 'The API is slow.'\n"
+                        "extend db --by 30m\nend db", NULL},
         {"key",
          "create web prod --type datadog\nshow key-3\nupdate key-3 --scope oncall:read\ntypes\n"
          "snippet zabbix\ntest key-3",

@@ -197,7 +197,8 @@ static void add_notice(const struct wf_letter *l, struct wf_email *e)
 {
     const Wf__Page *p = l->delivery->page;
 
-    if (p->kind == WF__PAGE_KIND__LOGIN) {
+    if (p->kind == WF__PAGE_KIND__LOGIN ||
+        (p->notice_kind == WF__NOTICE_KIND__MAINTENANCE_ENDING && *l->words.link)) {
         e->button.url = l->words.link;
     } else if (p->kind == WF__PAGE_KIND__CLUSTER) {
         const char *url = wf_page_runbook(l->arena, l->delivery, link_base(l));

@@ -602,6 +602,11 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         // state/paging/rules/former_steps.h
         "CREATE TABLE former_steps(policy TEXT, print INTEGER, step INTEGER, seq INTEGER NOT NULL,"
         " doc BLOB NOT NULL, PRIMARY KEY(policy, print, step)) STRICT, WITHOUT ROWID",
+        // state/paging/rules/maintenance_holds.h. open_since: the event since which it suppresses open alerts, or 0.
+        "CREATE TABLE maintenance_services(service TEXT NOT NULL, ends_at INTEGER NOT NULL,"
+        " name TEXT NOT NULL, starts_at INTEGER NOT NULL, repeats INTEGER NOT NULL,"
+        " open_since INTEGER NOT NULL, PRIMARY KEY(service, ends_at, name)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX maintenance_services_of ON maintenance_services(name)",
     },
 };
 

@@ -239,6 +239,20 @@ void wf_thing_event(struct wf_op *op, int action, ProtobufCMessage *thing, const
     append_event(op, action, thing, "", sentence);
 }
 
+// True if things of the kind with that number name `named`, such as "service/web", only in an optional field.
+static bool is_optional(const struct wf_state *s, int64_t kind, const char *named)
+{
+    for (int i = 0; i < s->hooks->n_kinds; i++)
+        for (const struct wf_naming *in = s->hooks->kinds[i]->names; in->field; in++) {
+            if (!in->optional || number_of(s->hooks->kinds[i]) != kind)
+                continue;
+            size_t n = strlen(word_of(in->kind));
+            if (strncmp(named, word_of(in->kind), n) == 0 && named[n] == '/')
+                return true;
+        }
+    return false;
+}
+
 const char *wf_things_naming(struct wf_op *op, const char *user)
 {
     struct wf_db *db = &op->s->db;
@@ -250,6 +264,8 @@ const char *wf_things_naming(struct wf_op *op, const char *user)
     while (wf_db_next(db, q)) {
         const ProtobufCFieldDescriptor *f = protobuf_c_message_descriptor_get_field(
             &wf__config_changed__descriptor, (unsigned)sqlite3_column_int(q, 0));
+        if (is_optional(op->s, sqlite3_column_int(q, 0), user))
+            continue;
         if (n++ < NAMING_SHOWN && f)
             text = wf_arena_printf(op->arena, "%s%s%s %s", text, n > 1 ? ", " : "", f->name,
                                    wf_db_text(q, 1));
@@ -365,7 +381,7 @@ ProtobufCMessage *wf_need_own_thing(struct wf_op *op, const struct wf_kind *k, c
         return wf_need_own_thing(op, services, field, service) ? thing : NULL;
     }
     const char *manager = wf_field_text(thing, "manager");
-    if (wf_caller_owns(op, thing) || wf_as_admin(op))
+    if (wf_caller_owns(op, thing) || (k->is_shared && k->is_shared(op, thing)) || wf_as_admin(op))
         return thing;
     if (*wf_field_text(thing, "owner_team")) {
         wf_refuse_outsider(op, thing, word_of(k), "change it");
@@ -456,9 +472,17 @@ void wf_thing_create(struct wf_op *op, const void *request)
         op->bulk->things++;
         op->bulk->own += op->actor->role != WF__ROLE__ADMIN;
     }
-    wf_thing_event(op, WF__CONFIG_ACTION__CREATED, thing, say(op, k, "made", name));
-    store(op, k, NULL, thing);
+    wf_thing_add(op, k, thing, say(op, k, "made", name));
     op->response = answer_of(op->arena, k, CREATE, thing);
+    if (k->finish)
+        k->finish(op, request, NULL, thing);
+}
+
+void wf_thing_add(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing,
+                  const char *sentence)
+{
+    wf_thing_event(op, WF__CONFIG_ACTION__CREATED, thing, sentence);
+    store(op, k, NULL, thing);
 }
 
 void wf_thing_replace(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing,
@@ -597,8 +621,11 @@ void wf_thing_update(struct wf_op *op, const void *request)
     const char *sentence = k->updating && owner ? k->updating(op, thing, mask) : NULL;
     if (!wf_need_change(op, changed != 0 || sentence, name))
         return;
+    const ProtobufCMessage *old = k->finish ? wf_thing_find(&op->s->db, op->arena, k, name) : NULL;
     wf_thing_replace(op, k, thing, sentence ? sentence : say(op, k, "changed", name));
     op->response = answer_of(op->arena, k, UPDATE, thing);
+    if (k->finish)
+        k->finish(op, request, old, thing);
 }
 
 static bool need_unused(struct wf_op *op, const struct wf_kind *k, const char *name)
@@ -643,6 +670,8 @@ void wf_thing_delete(struct wf_op *op, const void *request)
         return;
     wf_thing_drop(op, k, thing, say(op, k, "deleted", name));
     op->response = answer_of(op->arena, k, DELETE, NULL);
+    if (k->finish)
+        k->finish(op, request, thing, NULL);
 }
 
 // --- reading ------------------------------------------------------------------------------------
@@ -729,6 +758,8 @@ int wf_query_dependents(struct wf_state_reader *r, const Wf__ListDependentsReque
     answer->dependents = wf_reader_rows(r, page.size);
     while (wf_db_next(r->db, q)) {
         unsigned kind = (unsigned)sqlite3_column_int(q, 0);
+        if (is_optional(r->state, kind, named))
+            continue;
         const ProtobufCFieldDescriptor *f = protobuf_c_message_descriptor_get_field(kinds, kind);
         Wf__Dependent *d = WF_NEW(&r->arena, Wf__Dependent, wf__dependent__init);
         d->kind = f ? f->name : "";

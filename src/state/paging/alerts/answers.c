@@ -24,6 +24,7 @@
 #include "state/paging/delivery/call_link.h"
 #include "state/paging/delivery/chat_matches.h"
 #include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/maintenance_ending.h"
 #include "state/paging/delivery/notices.h"
 #include "state/paging/delivery/outbox.h"
 #include "state/paging/delivery/slices.h"
@@ -268,8 +269,8 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
         return;
     }
     if (!wf_need_range(op, "answer", c->answer,
-                       !c->stop && !c->call_commander && !c->take_command && !c->hold &&
-                           !c->release,
+                       !c->extend_minutes && !c->stop && !c->call_commander && !c->take_command &&
+                           !c->hold && !c->release,
                        WF__ANSWER__SNOOZE) ||
         !need_no_leak(op, p, made_at(op, p)) || (!c->stop && !wf_need_trusted_contact(op, contact)))
         return;
@@ -277,6 +278,9 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
     if (c->stop) {
         wf_contact_switch(op, contact, true);
         text = "This contact is not paged any more";
+    } else if (c->extend_minutes) {
+        if (!(text = wf_maintenance_ending_extend(op, p, by, c->extend_minutes)))
+            return;
     } else if (c->call_commander) {
         const Wf__Alert *call =
             wf_commander_call(op, wf_alert_id(op->arena, (int64_t)p->alert), by);

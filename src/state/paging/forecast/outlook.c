@@ -13,6 +13,7 @@
 #include "state/paging/alerts/commanders.h"
 #include "state/paging/alerts/owners.h"
 #include "state/paging/rules/clocks.h"
+#include "state/paging/rules/maintenance_windows.h"
 #include "state/paging/rules/service.h"
 #include "state/paging/rules/silence.h"
 
@@ -333,6 +334,29 @@ const struct wf_timeline *wf_outlook_add_silence(struct wf_outlook *o, const str
             wf_timeline_set(t, at,
                             wf_silence_is_active(o->forecaster.db, &o->arena, silence, at, &until));
         wf_timeline_set(t, at, 0); // otherwise its last hours would look endless
+        *known = t;
+    }
+    return either(o, to ? to : &never, *known);
+}
+
+const struct wf_timeline *wf_outlook_add_maintenance(struct wf_outlook *o,
+                                                     const struct wf_timeline *to,
+                                                     const Wf__Maintenance *m)
+{
+    g_autofree char *key = g_strdup_printf("%p", (void *)m);
+    const void **known = slot(o, "maintenance", key);
+    struct wf_window w;
+
+    if (!*known) {
+        struct wf_timeline *t = new_timeline(o);
+        wf_unix_ms at = o->period.from;
+        for (; at < o->period.until && wf_window_next(o->forecaster.db, &o->arena, m, at, &w);
+             at = w.ends) {
+            if (w.starts > at)
+                wf_timeline_set(t, at, 0);
+            wf_timeline_set(t, MAX(w.starts, at), 1);
+        }
+        wf_timeline_set(t, at, 0);
         *known = t;
     }
     return either(o, to ? to : &never, *known);

@@ -41,11 +41,15 @@ const struct wf_timeline *wf_outlook_best_turn(struct wf_outlook *o, const Wf__P
 // 1 while the signal is urgent in the service. NULL stands for a critical alert.
 const struct wf_timeline *wf_outlook_urgent(struct wf_outlook *o, const Wf__Service *service,
                                             const Wf__Signal *signal);
-// 1 during the service's maintenance; NULL if it has none ahead.
+// Before schema 9: 1 during the service's maintenance; NULL if it has none ahead.
 const struct wf_timeline *wf_outlook_maintenance(struct wf_outlook *o, const Wf__Service *service);
 // 1 while `to`, which may be NULL, is 1 or the silence is active. The silence must outlive the outlook.
 const struct wf_timeline *wf_outlook_add_silence(struct wf_outlook *o, const struct wf_timeline *to,
                                                  const Wf__Silence *silence);
+// Likewise for the windows of a maintenance.
+const struct wf_timeline *wf_outlook_add_maintenance(struct wf_outlook *o,
+                                                     const struct wf_timeline *to,
+                                                     const Wf__Maintenance *m);
 // 1 during the route's hours.
 const struct wf_timeline *wf_outlook_route(struct wf_outlook *o, const Wf__Route *route);
 // 1 while the policy can get urgent alerts; always if nothing uses it yet.

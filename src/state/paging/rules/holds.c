@@ -23,6 +23,7 @@
 #include "state/paging/rules/cause_tables.h"
 #include "state/paging/rules/flapping.h"
 #include "state/paging/rules/leaders.h"
+#include "state/paging/rules/maintenance_holds.h"
 #include "state/paging/rules/service.h"
 #include "state/paging/rules/silence.h"
 #include "state/paging/spool/alone.h"
@@ -104,11 +105,9 @@ Wf__Hold *wf_holds_wait(struct wf_case *c, wf_unix_ms since)
 
 Wf__Hold *wf_holds_early(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf__Urgency urgency)
 {
-    wf_unix_ms ends = wf_service_pages_from(c->service, c->at);
-    Wf__Hold *h = ends > c->at && !wf_owners_must_hear(c->db, c->service, c->signal)
-                      ? wf_hold_new(c, WF__HOLD_KIND__MAINTENANCE, c->service->name, 0, ends)
-                      : wf_holds_wait(c, since);
+    Wf__Hold *h = wf_maintenance_hold(c);
 
+    h = h ? h : wf_holds_wait(c, since);
     return h ? h : wf_leaders_hold(c, alert, since, urgency);
 }
 
@@ -130,6 +129,13 @@ static void note_hold(struct wf_op *op, const struct wf_alert *a, const Wf__Hold
     wf_operators_note_hold(op, a->m, h);
 }
 
+// True if no query is needed to tell that the service is not in maintenance.
+static bool lacks_maintenance(const struct wf_op *op, const Wf__Service *service)
+{
+    return wf_has_schema(op, WF_SCHEMA_9) ? !op->s->may_have.maintenance
+                                          : !service->maintenance_ends_at;
+}
+
 Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
 {
     const Wf__Alert *m = a->m;
@@ -140,12 +146,15 @@ Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
     c.waited_ms = m->waited_before ? wf_duration_ms(m->waited_before) : 0;
     c.wait_route = m->wait_route;
     c.without_causes = !op->s->may_have.causes;
+    c.without_maintenance = lacks_maintenance(op, &service);
     bool timed = !wf_alone_doubts_time(op);
     Wf__Hold *h = timed && op->s->may_have.silences ? wf_silence_hold(&c, m->escalated_seq) : NULL;
 
     if (!h && c.steps < 0 && m->step == 0)
         wf_alert_note(op, a, WF__PAGER_ACTION__UNMATCHED,
                       "is not silenced: the silences take too long to match");
+    if (!h && timed && op->s->may_have.maintenance)
+        h = wf_maintenance_hold_open(&c, m->escalated_seq);
     bool judged =
         !h && (wf_suppression(op, m) || !(has_begun(m) || op->s->hooks->primary_has_begun(op, a)));
     if (judged)
@@ -173,13 +182,11 @@ Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
 
 Wf__Hold *wf_holds_maintenance(struct wf_op *op, const struct wf_alert *a, wf_unix_ms at)
 {
-    wf_unix_ms ends = wf_service_pages_from(a->service, at);
-    struct wf_case c = {.arena = op->arena};
+    struct wf_case c = {&op->s->db, op->arena, a->service, a->m->signal, .at = at};
 
-    if (ends <= at || wf_alone_doubts_time(op) || !wf_has_schema(op, WF_SCHEMA_4) ||
-        wf_owners_must_hear(&op->s->db, a->service, a->m->signal))
-        return NULL;
-    return wf_hold_new(&c, WF__HOLD_KIND__MAINTENANCE, a->service->name, 0, ends);
+    c.without_maintenance = lacks_maintenance(op, a->service);
+    return wf_alone_doubts_time(op) || !wf_has_schema(op, WF_SCHEMA_4) ? NULL
+                                                                       : wf_maintenance_hold(&c);
 }
 
 Wf__Hold *wf_holds_restart(struct wf_op *op, const struct wf_alert *a)
@@ -247,7 +254,7 @@ static bool cut_short(struct wf_op *op, const Google__Protobuf__Timestamp *start
     return true;
 }
 
-static void set_maintenance_back(struct wf_op *op, ProtobufCMessage *thing, wf_unix_ms before)
+static void set_service_back(struct wf_op *op, ProtobufCMessage *thing, wf_unix_ms before)
 {
     Wf__Service *s = (Wf__Service *)thing;
 
@@ -281,9 +288,31 @@ static void set_silence_back(struct wf_op *op, ProtobufCMessage *thing, wf_unix_
     wf_thing_amend(op, &wf_kind_silence, thing);
 }
 
+// Repeating maintenance goes by the calendar, so only its rows and timers are renewed.
+static void set_maintenance_back(struct wf_op *op, ProtobufCMessage *thing, wf_unix_ms before)
+{
+    Wf__Maintenance *m = (Wf__Maintenance *)thing;
+    Google__Protobuf__Timestamp *ends = m->ends_at;
+
+    if (m->n_services == 0)
+        return;
+    if (wf_maintenance_repeats(m) || !cut_short(op, m->starts_at, &ends, before)) {
+        wf_maintenance_holds_fall_due(op, m->name);
+        return;
+    }
+    const char *sentence =
+        wf_arena_printf(op->arena, "The maintenance %s %s, as the cluster's time was set back",
+                        m->name, ends ? "ends earlier" : "is over and deleted");
+    if (ends && wf_timestamp_ms(m->began_at) > op->time)
+        m->began_at = wf_arena_time(op->arena, op->time);
+    m->ends_at = ends ? ends : m->ends_at;
+    (ends ? wf_thing_replace : wf_thing_drop)(op, &wf_kind_maintenance, thing, sentence);
+}
+
 void wf_holds_set_back(struct wf_op *op, wf_unix_ms before)
 {
-    wf_things_each(op, &wf_kind_service, set_maintenance_back, before);
+    wf_things_each(op, &wf_kind_service, set_service_back, before);
+    wf_things_each(op, &wf_kind_maintenance, set_maintenance_back, before);
     wf_things_each(op, &wf_kind_silence, set_silence_back, before);
 }
 
@@ -300,6 +329,8 @@ void wf_holds_load(struct wf_state *s)
         &s->db, 0, "SELECT 1 FROM named WHERE user > 'service/' AND user < 'service0' AND kind = ?",
         "i", (int64_t)WF__CONFIG_CHANGED__THING_SERVICE);
     bool has_causes = wf_schema_version(&s->db) >= WF_SCHEMA_9;
+    s->may_have.maintenance =
+        has_causes && wf_db_int(&s->db, 0, "SELECT 1 FROM maintenance_services", "");
     s->may_have.leaders =
         (dependencies && !has_causes) ||
         wf_db_int(&s->db, 0, "SELECT 1 FROM leaders UNION ALL SELECT 1 FROM followers", "");

@@ -23,6 +23,7 @@
 #include "state/paging/rules/leaders.h"
 #include "state/paging/rules/lifecycle.h"
 #include "state/paging/rules/memo.h"
+#include "state/paging/rules/service_maintenance.h"
 #include "state/paging/rules/service_names.h"
 
 enum { ACK_S = 1800, IDLE_MIN_S = 60, IDLE_MAX_S = 365 * 86400 };
@@ -80,6 +81,7 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
         wf_timestamp_ms(s->maintenance_ends_at) <= wf_timestamp_ms(s->maintenance_starts_at))
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "maintenance_ends_at", 0,
                         "maintenance must end after it starts");
+    wf_service_maintenance_check(op, s);
     wf_lifecycle_check(op, s);
     wf_service_names_check(op, s);
 }
@@ -109,9 +111,10 @@ static void change_rules(struct wf_op *op, const Wf__Service *old, const Wf__Ser
     }
 }
 
-static void changed(struct wf_op *op, const void *before, const void *after)
+// Until schema 9, the service's own fields suppressed its alerts.
+static void change_window_before_schema_9(struct wf_op *op, const Wf__Service *old,
+                                          const Wf__Service *s)
 {
-    const Wf__Service *old = before, *s = after;
     wf_unix_ms resumes = s ? wf_timestamp_ms(s->maintenance_ends_at) : 0;
 
     if (resumes > op->time || (old && old->maintenance_ends_at))
@@ -122,6 +125,22 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     if (s && old && wf_service_pages_from(old, op->time) > op->time &&
         wf_service_pages_from(s, op->time) == op->time)
         wf_heartbeats_resume(op, s->name, NULL);
+}
+
+static const char *updating(struct wf_op *op, const ProtobufCMessage *thing,
+                            const Google__Protobuf__FieldMask *mask)
+{
+    const char *sentence = wf_lifecycle_updating(op, thing, mask);
+
+    return sentence ? sentence : wf_service_maintenance_updating(op, (const Wf__Service *)thing);
+}
+
+static void changed(struct wf_op *op, const void *before, const void *after)
+{
+    const Wf__Service *old = before, *s = after;
+
+    if (!wf_has_schema(op, WF_SCHEMA_9))
+        change_window_before_schema_9(op, old, s);
     change_rules(op, old, after);
     wf_former_steps_note_service(op, old, s);
     wf_lifecycle_changed(op, old, after);
@@ -149,7 +168,8 @@ const struct wf_kind wf_kind_service = {
               {.field = "team", .kind = &wf_kind_team},
               {.field = "policy", .kind = &wf_kind_policy}},
     .check = check,
-    .updating = wf_lifecycle_updating,
+    .updating = updating,
+    .finish = wf_service_maintenance_finish,
     .may_go = may_go,
     .changed = changed,
     .current_name = wf_service_current_name,

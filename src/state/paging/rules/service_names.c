@@ -15,6 +15,7 @@
 #include "state/paging/alerts/owners.h"
 #include "state/paging/ingest/key_settings.h"
 #include "state/paging/rules/service.h"
+#include "state/paging/rules/service_maintenance.h"
 #include "state/paging/rules/service_aliases.h"
 
 // Open alerts, and referring resources, that a rename rewrites on the consensus thread.
@@ -243,6 +244,7 @@ void wf_service_rename(struct wf_op *op, const Wf__RenameServiceRequest *r)
     wf_thing_rename(op, &wf_kind_service, &s->base, old->name);
     wf_service_names_changed(op, old, s);
     move_rows(op, old->name, s->name);
+    wf_service_maintenance_rename(op, old->name, s->name);
     wf_routing_keys_move(op, old->name, s->name);
     move_alerts(op, old->name, s);
     WF_ANSWER(op, Wf__RenameServiceResponse, wf__rename_service_response__init)->service = s;

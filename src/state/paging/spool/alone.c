@@ -120,6 +120,7 @@ bool wf_alone_settles(int due_kind)
     case WF_DUE_ALERT:
     case WF_DUE_PAGE:
     case WF_DUE_SILENCE:
+    case WF_DUE_MAINTENANCE:
     case WF_DUE_FOLLOWERS:
     case WF_DUE_CAUSE:
     case WF_DUE_SYMPTOMS:

@@ -214,6 +214,7 @@ static const struct {
     {"left_behind", "1"},
     {"login_emails", "1"},
     {"login_providers", "1"},
+    {"maintenance_services", "1"},
     {"member_plans", "1"},
     {"members", "1"},
     {"meta", "1"},

@@ -12,6 +12,7 @@
 #include "state/core/resources/things.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/forecast/forecast.h"
+#include "state/paging/rules/maintenance_reads.h"
 #include "state/paging/rules/policy.h"
 #include "state/paging/triage/alert_scan.h"
 
@@ -178,6 +179,11 @@ int wf_query_service_activity(struct wf_state_reader *r, const Wf__GetServiceAct
         const Wf__Service *service = find_service(&s, q->services[i]);
         if (service)
             answer->activities[answer->n_activities++] = activity_of(&s, service);
+    }
+    for (size_t i = 0; q->list_windows && i < answer->n_activities; i++) {
+        Wf__ServiceActivity *activity = answer->activities[i];
+        activity->n_windows = wf_service_windows(s.db, s.arena, find_service(&s, activity->service),
+                                                 s.at, &activity->windows);
     }
     if (q->count_recent && answer->n_activities > 0)
         count_recent(&s, answer->activities[0]);
