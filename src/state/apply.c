@@ -46,6 +46,7 @@
 #include "state/incident/private_writes.h"
 #include "state/incident/roles.h"
 #include "state/incident/sitrep.h"
+#include "state/incident/stale_writes.h"
 #include "state/incident/tasks.h"
 #include "state/incident/visibility.h"
 #include "state/members/expiring_credentials.h"
@@ -207,6 +208,12 @@ static void run_spooled(struct wf_op *op)
         rule->run(op);
 }
 
+static void run_with_quorum(struct wf_op *op)
+{
+    if (wf_need_current_read(op))
+        find_rule(op->cmd)->run(op);
+}
+
 // Judges the held pages again if the entry has recorded anything after that event, and creates the pages that are due.
 static void send_pages(struct wf_op *op, uint64_t seq)
 {
@@ -220,13 +227,13 @@ static void send_pages(struct wf_op *op, uint64_t seq)
         wf_held_review_soon(op);
 }
 
-static void run(struct wf_op *op, const struct rule *rule)
+static void run(struct wf_op *op)
 {
     uint64_t seq = op->s->meta.last_seq;
 
     if (wf_need_allowance(op)) {
         wf_shift_report_prepare(op);
-        wf_run_with_privacy(op, op->spooled ? run_spooled : rule->run);
+        wf_run_with_privacy(op, op->spooled ? run_spooled : run_with_quorum);
         wf_shift_report_finish(op);
     }
     if (op->response && wf_fits(op)) {
@@ -243,11 +250,11 @@ static void run(struct wf_op *op, const struct rule *rule)
 }
 
 // Like run(), and nothing of it is kept but the answer.
-static void run_dry(struct wf_op *op, const struct rule *rule)
+static void run_dry(struct wf_op *op)
 {
     struct wf_meta before = wf_apply_try(op);
 
-    run(op, rule);
+    run(op);
     wf_apply_take_back(op, &before);
 }
 
@@ -437,7 +444,7 @@ static int answer(struct wf_op *op, size_t *kept, struct wf_err *err)
     if (wf_requests_recall(op, &known))
         return known.data ? put_known(s, known, err) : put_result(op, err);
     if (rule->role == BY_NODE || wf_need_in_time(op))
-        (op->dry ? run_dry : run)(op, rule);
+        (op->dry ? run_dry : run)(op);
     if (op->changes_work > 0)
         wf_changes_charge(op);
     if (op->result.code != WF_OK)

@@ -7,6 +7,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "proto/time.h"
 #include "state/accounts/accounts.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
@@ -221,6 +222,17 @@ static int query_status(struct wf_state_reader *r, const Wf__ListStatusPostsRequ
     return WF_OK;
 }
 
+static Google__Protobuf__Duration *sitrep_interval(struct wf_state_reader *r,
+                                                   const Wf__Incident *inc)
+{
+    Google__Protobuf__Duration *interval = wf_arena_alloc(&r->arena, sizeof *interval);
+    int64_t s = wf_sitrep_interval_s(r->db, &r->arena, wf_incident_number(inc->id));
+
+    wf_duration_init(interval,
+                     1000 * (s != 0 ? s : wf_first_sitrep_interval_s(r->db, &r->arena, inc)));
+    return interval;
+}
+
 static int query_brief(struct wf_state_reader *r, const Wf__GetBriefRequest *req,
                        ProtobufCMessage **out, struct wf_err *err)
 {
@@ -231,6 +243,7 @@ static int query_brief(struct wf_state_reader *r, const Wf__GetBriefRequest *req
         return rc;
     uint64_t number = wf_incident_number(answer->incident->id);
     answer->sitrep = wf_sitrep_read(r->db, &r->arena, number, 0);
+    answer->sitrep_interval = sitrep_interval(r, answer->incident);
     answer->status = wf_status_newest(r->db, &r->arena, number);
     wf_entry_brief(r->db, &r->arena, answer);
     wf_brief_fill(r->db, &r->arena, number, answer);

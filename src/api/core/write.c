@@ -57,16 +57,30 @@ bool wf_call_is_abandoned(const struct wf_call *call)
            wf_call_method(call)->request != &wf__trigger_alert_request__descriptor;
 }
 
+static bool has_read_seq(const ProtobufCMessage *request)
+{
+    return protobuf_c_message_descriptor_get_field_by_name(request->descriptor, "read_seq") != NULL;
+}
+
+static void clear_read_seq(ProtobufCMessage *request)
+{
+    if (has_read_seq(request))
+        *(uint64_t *)wf_field_at(request, "read_seq") = 0;
+}
+
 // Computes the SHA-256 of the method and the original request. Data that the front adds, such as
 // the hash of a secret, differs each time and is left out.
 static int fingerprint(struct wf_api *api, const char *path, const ProtobufCMessage *request,
                        uint8_t out[WF_HASH_SIZE])
 {
-    g_autofree ProtobufCMessage *unconfirmed = NULL;
-    if (wf_field_flag(request, "without_quorum")) { // a retry may add it
-        request = unconfirmed = g_memdup2(request, request->descriptor->sizeof_message);
-        *(protobuf_c_boolean *)wf_field_at(unconfirmed, "without_quorum") = false;
-    }
+    g_autofree ProtobufCMessage *copy = NULL;
+    bool confirmed = wf_field_flag(request, "without_quorum");
+    if (confirmed || has_read_seq(request)) // a retry may change both
+        request = copy = g_memdup2(request, request->descriptor->sizeof_message);
+    if (confirmed)
+        *(protobuf_c_boolean *)wf_field_at(copy, "without_quorum") = false;
+    if (copy)
+        clear_read_seq(copy);
     wf_buf_reset(&api->scratch);
     int rc = wf_wire_pack(&api->scratch, request);
     if (rc == WF_OK)
@@ -521,6 +535,9 @@ void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rul
     WF_ASSERT(rule->command_case != 0);
     bool spooled = x->spooled || goes_to_spool(api, call, rule, who);
     struct wf_err held;
+    // An incident must not wait for an upgrade to finish, so its changes are unchecked until then.
+    if (api->o.port->board->schema < WF_SCHEMA_9)
+        clear_read_seq((ProtobufCMessage *)wf_call_request(call));
     // The command says that the certificate is good now, and the call may have waited.
     if ((!*who->token_id && wf_call_peer(call)->kind == WF_ID_REVOKED &&
          wf_credential_of_peer(&(struct wf_credential){0}, wf_call_peer(call), &held) != WF_OK) ||

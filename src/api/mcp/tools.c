@@ -153,6 +153,7 @@ static json_t *input_schema(const json_t *document, const struct wf_mcp_tool *to
     if (tool->kind == WF_MCP_DRAFT) {
         json_object_del(properties, "commandEpoch");
         json_object_del(properties, "nextDueIn");
+        json_object_del(properties, "readSeq");
         for (size_t i = 0; i < sizeof sitrep_parts / sizeof *sitrep_parts; i++)
             json_object_set_new(json_object_get(properties, sitrep_parts[i].field), "description",
                                 json_sprintf("%s, in Markdown.", sitrep_parts[i].heading));

@@ -34,9 +34,10 @@ static const struct wf_cli_command commands[] = {
      .alias = "new",
      .summary = "Post the next situation report: broken, impact, doing, who",
      INCIDENT_CALL("PostSitrep"),
-     .params = PARAMS(INCIDENT_ARG, SITREP_FLAGS(""),
-                      FLAG("next-due", 0, "next_due_in", MINUTES, "when the next is due (60m)"),
-                      EPOCH_FLAG, WITHOUT_QUORUM_FLAG),
+     .params = PARAMS(
+         INCIDENT_ARG, SITREP_FLAGS(""),
+         FLAG("next-due", 0, "next_due_in", MINUTES, "when the next is due (as last time, or 60m)"),
+         EPOCH_FLAG, WITHOUT_QUORUM_FLAG),
      VIEW("sitrep", "number"),
      .run = wf_cli_run_sitrep,
      .instead = "A sitrep has four sections, each with a flag:\n"

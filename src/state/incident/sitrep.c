@@ -4,6 +4,7 @@
 #include "base/limits.h"
 #include "base/limits/state.h"
 #include "proto/post_label.h"
+#include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/events/events.h"
 #include "state/core/hooks.h"
@@ -47,6 +48,32 @@ Wf__Sitrep *wf_sitrep_read(struct wf_db *db, struct wf_arena *a, uint64_t incide
                                : wf_sitrep_current(db, a, incident);
 
     return e ? e->sitrep : NULL;
+}
+
+int64_t wf_sitrep_interval_s(struct wf_db *db, struct wf_arena *a, uint64_t incident)
+{
+    const Wf__Event *e = wf_sitrep_current(db, a, incident);
+
+    if (e && e->sitrep->version > 1) // an amendment has its own posted_at
+        e = wf_event_read(
+            db, a,
+            (uint64_t)wf_db_int(
+                db, 0, "SELECT seq FROM sitreps WHERE incident = ? AND number = ? AND version = 1",
+                "ii", (int64_t)incident, (int64_t)e->sitrep->number));
+    if (!e || e->what_case != WF__EVENT__WHAT_SITREP || !e->sitrep->next_due_at)
+        return 0;
+    return (wf_timestamp_ms(e->sitrep->next_due_at) - wf_timestamp_ms(e->sitrep->posted_at)) / 1000;
+}
+
+// Returns the seconds until the next sitrep if the request names none.
+static int64_t default_interval_s(struct wf_op *op, const Wf__Incident *inc)
+{
+    int64_t previous =
+        wf_has_schema(op, WF_SCHEMA_9)
+            ? wf_sitrep_interval_s(&op->s->db, op->arena, wf_incident_number(inc->id))
+            : 0;
+
+    return previous != 0 ? previous : op->s->hooks->drill_sitrep_s(op, inc);
 }
 
 // Checks that the caller is the commander, the scribe or an admin, and that the epoch is right.
@@ -112,7 +139,7 @@ void wf_sitrep_post(struct wf_op *op, const Wf__PostSitrepRequest *r)
     s->being_done = r->being_done;
     s->who = r->who;
     check_sections(op, s);
-    wf_need_duration(op, "next_due_in", r->next_due_in, op->s->hooks->drill_sitrep_s(op, inc),
+    wf_need_duration(op, "next_due_in", r->next_due_in, default_interval_s(op, inc),
                      WF_SITREP_MIN_MIN * 60, WF_SITREP_MIN_MAX * 60, &due);
     bool accepted = wf_accepted_post(op) != NULL;
     if (!wf_fits(op) || (!accepted && (!may_report(op, inc, r->command_epoch) ||

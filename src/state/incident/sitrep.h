@@ -5,7 +5,8 @@
 // - The commander, the scribe or an admin may post and amend. A new report needs an open incident;
 //   an old one may be amended after the incident is resolved.
 // - All four sections are required, so that no report leaves a question open.
-// - Posting sets the time at which the next report is due; amending does not.
+// - Posting sets the time at which the next report is due; amending does not. By default, a report
+//   keeps the interval of the previous report.
 // - Sections left empty in an amendment stay as they were. An amendment that changes nothing is
 //   refused.
 #ifndef WF_STATE_SITREP_H
@@ -19,6 +20,9 @@ Wf__Sitrep *wf_sitrep_read(struct wf_db *db, struct wf_arena *a, uint64_t incide
 
 // Returns the event of the newest sitrep that is not superseded, or NULL.
 Wf__Event *wf_sitrep_current(struct wf_db *db, struct wf_arena *a, uint64_t incident);
+
+// Returns the seconds from the newest sitrep to the next, as its author chose them. 0 if there is no sitrep.
+int64_t wf_sitrep_interval_s(struct wf_db *db, struct wf_arena *a, uint64_t incident);
 
 void wf_sitrep_post(struct wf_op *op, const Wf__PostSitrepRequest *r);
 void wf_sitrep_amend(struct wf_op *op, const Wf__AmendSitrepRequest *r);

@@ -82,6 +82,14 @@ static void notify_owner(struct wf_op *op, const Wf__Action *x)
 
 enum { TITLE = 1, OWNER = 2, DUE_AT = 4, STATE = 8 };
 
+static const char *due_date_problem(const struct wf_op *op, wf_unix_ms due)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_9)) // old logs replay to the same refusal
+        return "due_at must be within the next two years";
+    return due <= op->time ? "the due date is in the past: choose a later date"
+                           : "the due date is more than two years away: choose an earlier date";
+}
+
 static void check(struct wf_op *op, Wf__Action *x, uint32_t fields)
 {
     wf_unix_ms due = wf_timestamp_ms(x->due_at);
@@ -92,8 +100,7 @@ static void check(struct wf_op *op, Wf__Action *x, uint32_t fields)
         wf_need_recipient(op, "owner", x->owner, WF__INCIDENT_ROLE__SCRIBE);
     if ((fields & DUE_AT) && wf_need_message(op, "due_at", x->due_at) &&
         (due <= op->time || due > op->time + (int64_t)DAYS_AHEAD * DAY))
-        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "due_at", 0,
-                        "due_at must be within the next two years");
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "due_at", 0, "%s", due_date_problem(op, due));
     if (x->state == WF__ACTION_STATE__UNSPECIFIED)
         wf_refuse_field(op, WF_WHY_REQUIRED, "state", 0, "state is missing");
     x->due_at = wf_arena_time(op->arena, due);

@@ -90,7 +90,12 @@ bool wf_drill_choose(struct wf_op *op, const Wf__Incident *inc, struct wf_chosen
 
 int64_t wf_drill_sitrep_s(struct wf_op *op, const Wf__Incident *inc)
 {
-    const Wf__Drill *d = inc->drill ? drill_of(op, inc->id) : NULL;
+    return wf_first_sitrep_interval_s(&op->s->db, op->arena, inc);
+}
+
+int64_t wf_first_sitrep_interval_s(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc)
+{
+    const Wf__Drill *d = inc->drill ? read_row(db, a, wf_incident_number(inc->id)) : NULL;
     int64_t s = WF_SITREP_MIN_DEFAULT * 60 / (d && d->speed > 0 ? d->speed : 1);
 
     return s > WF_SITREP_MIN_MIN * 60 ? s : WF_SITREP_MIN_MIN * 60;

@@ -33,6 +33,8 @@ bool wf_drill_choose(struct wf_op *op, const Wf__Incident *inc, struct wf_chosen
 
 // Returns the seconds from one sitrep to the next, unless its poster says otherwise.
 int64_t wf_drill_sitrep_s(struct wf_op *op, const Wf__Incident *inc);
+// The same for readers.
+int64_t wf_first_sitrep_interval_s(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc);
 
 int wf_query_drill(struct wf_state_reader *r, const Wf__GetDrillRequest *q, ProtobufCMessage **out,
                    struct wf_err *err);

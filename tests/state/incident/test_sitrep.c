@@ -100,11 +100,51 @@ static void sitreps_are_refused(void **state)
     world_close(&w);
 }
 
+static int64_t brief_interval_s(struct world *w)
+{
+    Wf__GetBriefRequest r = WF__GET_BRIEF_REQUEST__INIT;
+
+    r.incident_id = INC;
+    return ((Wf__GetBriefResponse *)query(w, &r.base))->sitrep_interval->seconds;
+}
+
+// Returns the seconds until the next sitrep, after one without an interval has followed one with 15 minutes.
+static int64_t interval_after_a_short_one(int schema)
+{
+    struct world w;
+    Wf__PostSitrepRequest r = WF__POST_SITREP_REQUEST__INIT;
+    int newest = world_schema;
+
+    world_schema = schema != 0 ? schema : newest;
+    setup(&w);
+    world_schema = newest;
+    assert_int_equal(brief_interval_s(&w), 3600);
+    r.incident_id = INC;
+    r.what_is_broken = r.impact = r.being_done = r.who = "x";
+    r.next_due_in = SECONDS(900);
+    assert_int_equal(world_do(&w, "ricardo", &r.base), WF_OK);
+    world_pass(&w, 120);
+    assert_int_equal(amend(&w, "ricardo", 1, "worse"), WF_OK);
+    assert_int_equal(brief_interval_s(&w), 900);
+    assert_int_equal(sitrep(&w, "ricardo", "two"), WF_OK);
+    int64_t s = (wf_timestamp_ms(incident(&w, INC)->next_sitrep_due_at) - w.now) / 1000;
+    world_close(&w);
+    return s;
+}
+
+static void a_sitrep_keeps_the_previous_interval(void **state)
+{
+    (void)state;
+    assert_int_equal(interval_after_a_short_one(0), 900);
+    assert_int_equal(interval_after_a_short_one(8), 3600);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(sitreps_are_numbered_and_versioned),
         cmocka_unit_test(sitreps_are_refused),
+        cmocka_unit_test(a_sitrep_keeps_the_previous_interval),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

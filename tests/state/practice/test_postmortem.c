@@ -410,6 +410,9 @@ static void an_action_is_tracked_to_done(void **state)
     blamed(&rig.w, 0, "action.owner", 0);
     blamed(&rig.w, 1, "action.due_at", 0);
     assert_int_equal(add("sam", -1), WF_INVALID_ARGUMENT);
+    refused(&rig.w, "OUT_OF_RANGE", "the due date is in the past");
+    assert_int_equal(add("sam", 800), WF_INVALID_ARGUMENT);
+    refused(&rig.w, "OUT_OF_RANGE", "more than two years away");
     assert_int_equal(add("sam", 3), WF_OK);
     until(3 * DAY - 1);
     assert_false(postmortem(INC)->actions[0]->overdue);
