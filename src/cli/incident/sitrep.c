@@ -2,6 +2,8 @@
 // Sitreps, given by flags or a file, or asked for. Typed text stays on disk until it is posted.
 #include <ctype.h>
 #include <errno.h>
+#include <glib.h>
+#include <inttypes.h>
 #include <openssl/rand.h>
 #include <stdlib.h>
 #include <string.h>
@@ -26,6 +28,8 @@ enum { SOON_MS = 1500 }; // what a person waits for before the first question
 
 static const char *const QUESTIONS[] = {"What is broken? ", "How widespread is the impact? ",
                                         "What is being done? ", "Who is working on it? "};
+
+static const char *const LABELS[] = {"What is broken", "Impact", "Being done", "Who"};
 
 static const struct wf_cli_param *param_of(const struct wf_cli *cli, int part)
 {
@@ -127,6 +131,7 @@ static int put_request_id(struct wf_cli *cli, const char *number_path, struct wf
         wf_hash_pair(number.data, number.len, NULL, 0, hash);
         for (int i = 0; i < WF_SITREP_PARTS; i++) {
             const char *part = wf_cli_args_get(&cli->args, wf_sitrep_names[i]);
+            part = part ? part : ""; // an amendment has only the parts that it changes
             wf_hash_pair(hash, sizeof hash, part, strlen(part) + 1, hash);
         }
         rc = wf_cli_args_add(&cli->args, &id, wf_hex(hash, 16, hex), err);
@@ -210,16 +215,19 @@ static int write_parts(struct wf_cli *cli, struct wf_prompt **prompt, const char
                                                                 : WF_CLI_EXIT_INTERRUPTED;
 }
 
-static void show_parts(struct wf_cli *cli, struct wf_sitrep_text *t)
+static void show_part(struct wf_cli *cli, const char *label, struct wf_buf *text)
 {
-    static const char *const labels[] = {"What is broken", "Impact", "Being done", "Who"};
     struct wf_printer to_person = cli->printer;
     to_person.out = cli->err;
     to_person.width = cli->width_err;
+    wf_print_section(&to_person, label, wf_buf_text(text));
+}
+
+static void show_parts(struct wf_cli *cli, struct wf_sitrep_text *t)
+{
     fputc('\n', cli->err);
-    for (int i = 0; i < WF_SITREP_PARTS; i++) {
-        wf_print_section(&to_person, labels[i], wf_buf_text(&t->part[i]));
-    }
+    for (int i = 0; i < WF_SITREP_PARTS; i++)
+        show_part(cli, LABELS[i], &t->part[i]);
 }
 
 // Show what everybody will read. Returns 'y', 'n' or 'e' for edit; 0 if the person left.
@@ -242,10 +250,9 @@ static char ask_consent(struct wf_cli *cli, struct wf_prompt *prompt, struct wf_
 }
 
 // Let a person write a sitrep and agree to it. The text starts with the draft if there is one, and
-// otherwise with t. WF_CLI_EXIT_OK means that all parts are in the arguments.
+// otherwise with t. WF_CLI_EXIT_OK means that t has all parts.
 static int write_sitrep(struct wf_cli *cli, const char *path, struct wf_sitrep_text *t)
 {
-    struct wf_err err;
     struct wf_prompt *prompt = NULL;
     // A person who began with flags continues on the command line.
     const char *editor = path && !any_given(cli) ? wf_cli_editor(cli) : NULL;
@@ -271,7 +278,7 @@ static int write_sitrep(struct wf_cli *cli, const char *path, struct wf_sitrep_t
         wf_cli_say(cli, "", "Not posted.");
         return consent == 'n' ? WF_CLI_EXIT_USAGE : WF_CLI_EXIT_INTERRUPTED;
     }
-    return add_parts(cli, t, &err) == WF_OK ? WF_CLI_EXIT_OK : wf_cli_report_local(cli, &err);
+    return WF_CLI_EXIT_OK;
 }
 
 static int no_sitrep(struct wf_cli *cli)
@@ -282,8 +289,26 @@ static int no_sitrep(struct wf_cli *cli)
     return WF_CLI_EXIT_NOT_FOUND;
 }
 
-// Read the text of the sitrep that is amended.
-static int take_old(struct wf_cli *cli, struct wf_sitrep_text *t)
+// --- amending ------------------------------------------------------------------------------------
+
+// Copy the parts as a draft returns them, so that a part that nobody has edited compares equal.
+static int take_parts(const Wf__Sitrep *s, struct wf_sitrep_text *t, struct wf_err *err)
+{
+    const char *const parts[] = {s->what_is_broken, s->impact, s->being_done, s->who};
+    struct wf_sitrep_text stored;
+    WF_SCOPED_BUF(text, 2 * WF_COMMAND_MAX);
+    wf_sitrep_text_init(&stored);
+    for (int i = 0; i < WF_SITREP_PARTS; i++)
+        wf_buf_puts(&stored.part[i], parts[i]);
+    int rc = wf_sitrep_text_write(&stored, &text) == WF_OK
+                 ? wf_sitrep_text_read(t, wf_buf_text(&text), err)
+                 : wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    wf_sitrep_text_free(&stored);
+    return rc;
+}
+
+// Read the newest version of the sitrep that is amended, and the revision that has it.
+static int read_stored(struct wf_cli *cli, struct wf_sitrep_text *t, uint64_t *read_seq)
 {
     Wf__ListSitrepsRequest request = WF__LIST_SITREPS_REQUEST__INIT;
     ProtobufCMessage *response = NULL;
@@ -295,44 +320,152 @@ static int take_old(struct wf_cli *cli, struct wf_sitrep_text *t)
     int code = wf_cli_call_unless(cli, "/watchfire.v1.IncidentService/ListSitreps", &request.base,
                                   &response, WF_WHY_NONE);
     const Wf__ListSitrepsResponse *r = (const void *)response;
-    if (r && r->n_sitreps == 0) {
+    if (r && r->n_sitreps == 0)
         code = no_sitrep(cli);
-    } else if (r) {
-        const Wf__Sitrep *s = r->sitreps[0];
-        const char *const parts[] = {s->what_is_broken, s->impact, s->being_done, s->who};
-        for (int i = 0; i < WF_SITREP_PARTS; i++)
-            wf_buf_puts(&t->part[i], parts[i]);
-    }
+    else if (r && take_parts(r->sitreps[0], t, &wrong) != WF_OK)
+        code = wf_cli_report_local(cli, &wrong);
+    *read_seq = r && r->read ? r->read->seq : 0;
     protobuf_c_message_free_unpacked(response, NULL);
     return code;
+}
+
+static bool is_same(struct wf_buf *a, struct wf_buf *b)
+{
+    return strcmp(wf_buf_text(a), wf_buf_text(b)) == 0;
+}
+
+static void copy_part(struct wf_buf *to, struct wf_buf *from)
+{
+    wf_buf_reset(to);
+    wf_buf_puts(to, wf_buf_text(from));
+}
+
+// Give `mine` what others have changed since `base`. Returns false after showing the parts that both have changed.
+static bool merge(struct wf_cli *cli, struct wf_sitrep_text *base, struct wf_sitrep_text *mine,
+                  struct wf_sitrep_text *theirs)
+{
+    bool merged = true;
+    for (int i = 0; i < WF_SITREP_PARTS; i++) {
+        if (is_same(&mine->part[i], &base->part[i])) {
+            copy_part(&mine->part[i], &theirs->part[i]);
+        } else if (!is_same(&theirs->part[i], &base->part[i]) &&
+                   !is_same(&theirs->part[i], &mine->part[i])) {
+            fprintf(cli->err, "\nSomeone else has changed \"%s\" while you were editing:\n",
+                    LABELS[i]);
+            show_part(cli, "Theirs", &theirs->part[i]);
+            show_part(cli, "Yours", &mine->part[i]);
+            merged = false;
+        }
+    }
+    if (!merged)
+        fputs("\nNot posted. If you post your draft again, it replaces their text.\n", cli->err);
+    return merged;
+}
+
+// The files of a draft. All are NULL if it cannot be stored.
+struct draft {
+    char *text;
+    char *id;   // the random part of its request ID
+    char *base; // for an amendment: the version that the text is based on
+};
+
+// Send only the parts that differ from the stored version.
+static int post_changes(struct wf_cli *cli, const struct draft *draft, struct wf_sitrep_text *mine,
+                        struct wf_sitrep_text *stored, uint64_t read_seq)
+{
+    static const struct wf_cli_param revision = {
+        .name = "read-seq", .field = "read_seq", .kind = WF_PARAM_NUMBER};
+    g_autofree char *seq = g_strdup_printf("%" PRIu64, read_seq);
+    struct wf_err err;
+    for (int i = 0; i < WF_SITREP_PARTS; i++)
+        if (is_same(&mine->part[i], &stored->part[i]))
+            wf_buf_reset(&mine->part[i]);
+    if (wf_sitrep_text_empty(mine)) {
+        wf_cli_say(cli, "", "The sitrep already has this text.");
+        return WF_CLI_EXIT_OK;
+    }
+    if (add_parts(cli, mine, &err) != WF_OK ||
+        wf_cli_args_add(&cli->args, &revision, seq, &err) != WF_OK)
+        return wf_cli_report_local(cli, &err);
+    return post_draft(cli, draft->id);
+}
+
+// Start with the stored text, or find out which version an earlier draft is based on.
+static int begin_amendment(struct wf_cli *cli, const struct draft *draft, struct wf_sitrep_text *t,
+                           struct wf_sitrep_text *base)
+{
+    struct wf_err err;
+    uint64_t read_seq;
+    int code = read_stored(cli, t, &read_seq);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    if (draft->text && access(draft->text, F_OK) == 0 && access(draft->base, F_OK) == 0)
+        return read_parts(cli, draft->base, base, &err) == WF_OK ? WF_CLI_EXIT_OK
+                                                                 : wf_cli_report_local(cli, &err);
+    for (int i = 0; i < WF_SITREP_PARTS; i++)
+        copy_part(&base->part[i], &t->part[i]);
+    if (draft->base)
+        save(cli, draft->base, base);
+    return WF_CLI_EXIT_OK;
+}
+
+static int write_amendment(struct wf_cli *cli, const struct draft *draft, struct wf_sitrep_text *t)
+{
+    struct wf_sitrep_text base, stored;
+    uint64_t read_seq = 0;
+    wf_sitrep_text_init(&base);
+    wf_sitrep_text_init(&stored);
+    int code = begin_amendment(cli, draft, t, &base);
+    if (code == WF_CLI_EXIT_OK)
+        code = write_sitrep(cli, draft->text, t);
+    if (code == WF_CLI_EXIT_OK)
+        code = read_stored(cli, &stored, &read_seq);
+    if (code == WF_CLI_EXIT_OK) {
+        bool merged = merge(cli, &base, t, &stored);
+        if (draft->text) {
+            save(cli, draft->text, t);
+            save(cli, draft->base, &stored);
+        }
+        code = merged ? post_changes(cli, draft, t, &stored, read_seq) : WF_CLI_EXIT_CONFLICT;
+    }
+    wf_sitrep_text_free(&base);
+    wf_sitrep_text_free(&stored);
+    return code;
+}
+
+// --- posting what was written --------------------------------------------------------------------
+
+static int write_next(struct wf_cli *cli, const struct draft *draft, struct wf_sitrep_text *t)
+{
+    struct wf_err err;
+    int code = write_sitrep(cli, draft->text, t);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    return add_parts(cli, t, &err) == WF_OK ? post_draft(cli, draft->id)
+                                            : wf_cli_report_local(cli, &err);
 }
 
 static int post_written(struct wf_cli *cli, bool amend)
 {
     const char *number = wf_cli_args_get(&cli->args, "NUMBER");
     char *path = may_name_draft(cli) ? draft_path(cli) : NULL;
-    char *number_path = NULL;
-    if (path && asprintf(&number_path, "%s.id", path) < 0)
-        number_path = NULL;
+    g_autofree char *id_path = path ? g_strconcat(path, ".id", NULL) : NULL;
+    g_autofree char *base_path = path ? g_strconcat(path, ".base", NULL) : NULL;
+    const struct draft draft = {.text = path, .id = id_path, .base = base_path};
     struct wf_sitrep_text t;
     wf_sitrep_text_init(&t);
-    int code = amend ? take_old(cli, &t) : WF_CLI_EXIT_OK;
-    if (code == WF_CLI_EXIT_OK)
-        code = write_sitrep(cli, path, &t);
-    if (code == WF_CLI_EXIT_OK)
-        code = post_draft(cli, number_path);
+    int code = amend ? write_amendment(cli, &draft, &t) : write_next(cli, &draft, &t);
     bool nothing = code == WF_CLI_EXIT_INTERRUPTED && wf_sitrep_text_empty(&t);
     if (path && (code == WF_CLI_EXIT_OK || nothing)) {
         unlink(path);
-        if (number_path)
-            unlink(number_path);
+        unlink(id_path);
+        unlink(base_path);
     } else if (path && access(path, F_OK) == 0) {
         fprintf(cli->err, "Your draft is saved; to resume: watchfire sitrep %s %s%s%s\n",
                 cli->args.command->verb, wf_cli_args_get(&cli->args, "INCIDENT"), amend ? " " : "",
                 amend ? number : "");
     }
     wf_sitrep_text_free(&t);
-    free(number_path);
     free(path);
     return code;
 }

@@ -196,6 +196,30 @@ int wf_cli_run_runbook_restore(struct wf_cli *cli)
     return code;
 }
 
+// Saves a new text, also if somebody has changed another field since the text was `before`.
+static int save_text(struct wf_cli *cli, Wf__Runbook runbook, const char *before)
+{
+    Wf__GetRunbookRequest q = WF__GET_RUNBOOK_REQUEST__INIT;
+    ProtobufCMessage *found = NULL;
+
+    q.name = runbook.name;
+    int code = wf_cli_call_unless(cli, METHOD("GetRunbook"), &q.base, &found, WF_WHY_NONE);
+    const Wf__Runbook *stored = found ? ((Wf__GetRunbookResponse *)found)->runbook : NULL;
+    if (stored && strcmp(stored->body, before) == 0) {
+        runbook.revision = stored->revision;
+        code = update(cli, &runbook, (const char *[]){"body"}, 1);
+    } else if (stored && strcmp(stored->body, runbook.body) == 0) {
+        wf_cli_line(cli, "The runbook already has this text.", NULL);
+    } else if (stored) {
+        wf_cli_say(cli, "watchfire: ",
+                   "not saved: someone else has changed the text while you were editing");
+        wf_cli_say(cli, "To read their text: watchfire runbook show ", runbook.name);
+        code = WF_CLI_EXIT_CONFLICT;
+    }
+    protobuf_c_message_free_unpacked(found, NULL);
+    return code;
+}
+
 // The file stays if its text could not be saved.
 static int edit(struct wf_cli *cli, const char *editor, Wf__Runbook runbook, struct wf_arena *a)
 {
@@ -219,7 +243,7 @@ static int edit(struct wf_cli *cli, const char *editor, Wf__Runbook runbook, str
     if (rc == WF_OK && strcmp(runbook.body, before) == 0)
         wf_cli_line(cli, "Nothing was changed.", NULL);
     else if (rc == WF_OK)
-        code = update(cli, &runbook, (const char *[]){"body"}, 1);
+        code = save_text(cli, runbook, before);
     if (code == WF_CLI_EXIT_OK)
         unlink(path);
     else

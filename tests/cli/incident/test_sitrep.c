@@ -20,6 +20,8 @@ static const char *refusal;
 static bool lost;         // it is posted, and the answer does not arrive
 static char request[64];  // the id of the last one
 static const char *given; // on the command line, of what is broken
+static const char *stored_impact = "old", *stored_who = "old";
+static uint64_t read_seq; // of the last amendment
 
 static void list(struct wf_call *call)
 {
@@ -27,7 +29,12 @@ static void list(struct wf_call *call)
     Wf__Sitrep s = WF__SITREP__INIT, *one = &s;
     s.number = ((const Wf__ListSitrepsRequest *)wf_call_request(call))->number;
     s.what_is_broken = "the databse";
-    s.impact = s.being_done = s.who = "old";
+    s.impact = stored_impact;
+    s.being_done = "old";
+    s.who = stored_who;
+    Wf__ReadInfo info = WF__READ_INFO__INIT;
+    info.seq = 77;
+    a.read = &info;
     a.n_sitreps = 1;
     a.sitreps = &one;
     wf_call_reply(call, &a.base);
@@ -38,6 +45,7 @@ static void amend(struct wf_call *call)
     const Wf__AmendSitrepRequest *r = (const void *)wf_call_request(call);
     const Wf__Sitrep *s = r->sitrep;
     Wf__AmendSitrepResponse a = WF__AMEND_SITREP_RESPONSE__INIT;
+    read_seq = r->read_seq;
     snprintf(posted, sizeof posted, "%u|%s|%s|%s|%s", (unsigned)s->number, s->what_is_broken,
              s->impact, s->being_done, s->who);
     wf_call_reply(call, &a.base);
@@ -214,10 +222,38 @@ static void an_amendment_begins_with_the_old_text(void **state)
                                                                      CONSENT,
                                                                      {NULL, NULL}}),
                      0);
-    assert_string_equal(posted, "3|the database|older|old|old");
+    assert_string_equal(posted, "3|the database|older||");
     assert_int_equal(no_draft(), 0);
     assert_int_equal(RUN(NULL, "sitrep", "amend", "2", "3"), WF_CLI_EXIT_USAGE);
     assert_non_null(strstr(errors, "--broken TEXT"));
+}
+
+#define AMEND(...)                                                                                 \
+    run_at_terminal((const char *const[]){"sitrep", "amend", "2", "3", NULL},                      \
+                    (const char *const[][2]){__VA_ARGS__, {NULL, NULL}})
+#define KEEP_ALL                                                                                   \
+    {"broken? ", "\r"}, {"impact? ", "\r"}, {"done? ", "\r"},                                      \
+    {                                                                                              \
+        "on it? ", "\r"                                                                            \
+    }
+
+static void an_amendment_replaces_nobody_elses_unseen(void **state)
+{
+    (void)state;
+    posted[0] = '\0';
+    assert_int_equal(AMEND({"broken? ", "\r"}, {"impact? ", "er\r"}, {"done? ", CTRL_C}), 130);
+    stored_impact = "all of Europe";
+    stored_who = "Sam";
+    assert_int_equal(AMEND(KEEP_ALL, CONSENT), WF_CLI_EXIT_CONFLICT);
+    assert_non_null(strstr(screen, "Someone else has changed \"Impact\""));
+    assert_non_null(strstr(screen, "all of Europe"));
+    assert_null(strstr(screen, "changed \"Who\""));
+    assert_string_equal(posted, "");
+    assert_int_equal(AMEND(KEEP_ALL, CONSENT), 0);
+    assert_string_equal(posted, "3||older||");
+    assert_int_equal(read_seq, 77);
+    assert_int_equal(no_draft(), 0);
+    stored_impact = stored_who = "old";
 }
 
 static void what_was_given_is_not_asked_for(void **state)
@@ -312,6 +348,7 @@ int main(void)
         cmocka_unit_test(a_key_without_a_meaning_types_nothing),
         cmocka_unit_test(a_line_outlives_its_terminal),
         cmocka_unit_test(an_amendment_begins_with_the_old_text),
+        cmocka_unit_test(an_amendment_replaces_nobody_elses_unseen),
         cmocka_unit_test(what_was_given_is_not_asked_for),
         cmocka_unit_test(nobody_writes_what_cannot_be_posted),
         cmocka_unit_test(nothing_is_posted_unseen),
