@@ -32,14 +32,20 @@ export const visible = (text: string) =>
     (c) => `<U+${c.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}>`,
   );
 
-// Does so for all texts of an answer, so that no screen can forget it.
-export function defuse<T extends object>(message: T): T {
+// The revision at which a part of an answer was read, for the read_seq of its update. Anything else, such as a copy,
+// counts as read at the first event, so that the server checks it against every change.
+export const revisionOf = (message: object) => revisions.get(message) ?? 1n;
+const revisions = new WeakMap<object, bigint>();
+
+// Makes all texts of an answer visible(), so that no screen can forget it, and remembers the answer's revision.
+export function defuse<T extends object>(message: T, revision = (message as { read?: ReadInfo }).read?.seq): T {
   const fields = message as Record<string, unknown>;
+  if (revision) revisions.set(message, revision);
   if (fields.$typeName === 'watchfire.v1.RedactableField') return message; // selections count its exact bytes
   for (const name in fields) {
     const value = fields[name];
     if (typeof value === 'string') fields[name] = visible(value);
-    else if (value && typeof value === 'object' && !(value instanceof Uint8Array)) defuse(value);
+    else if (value && typeof value === 'object' && !(value instanceof Uint8Array)) defuse(value, revision);
   }
   return message;
 }

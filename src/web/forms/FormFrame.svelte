@@ -1,6 +1,7 @@
 <!-- The <form> element: submits, shows the notices, and brings the first error into view. -->
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
+  import { reveal } from '../parts/reveal';
   import type { Form } from './form.svelte';
   import Notices from './Notices.svelte';
 
@@ -21,7 +22,7 @@
     const errors = [...element.querySelectorAll('[data-error]')];
     errors.forEach(unfold);
     errors[0]?.closest('.field')?.querySelector<HTMLElement>('input, select, textarea')?.focus();
-    errors[0]?.scrollIntoView({ block: 'center' });
+    if (errors.length) reveal(errors[0]);
   }
 </script>
 

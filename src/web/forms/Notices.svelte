@@ -3,8 +3,10 @@
   import { word } from '../api/words';
   import Icon from '../parts/Icon.svelte';
   import TextChanges from '../parts/TextChanges.svelte';
+  import ConflictNotice from './ConflictNotice.svelte';
   import { differences, type Difference } from './conflicts';
-  import type { Conflict, Form } from './form.svelte';
+  import type { Conflict } from './edit.svelte';
+  import type { Form } from './form.svelte';
 
   const { form }: { form: Form } = $props();
   const LINES = 6;
@@ -25,51 +27,27 @@
     <button type="button" class="compact" onclick={() => form.discard()}>Discard changes</button>
   </div>
 {/if}
-{#if form.conflicts}
-  <div class="notice warn" role="alert" data-error>
-    <div class="stack tight grow">
+<ConflictNotice edit={form}>
+  {#snippet change(conflict)}
+    {const lines = $derived(linesOf(conflict))}
+    {#each lines.slice(0, LINES) as { label, news, texts }, i (i)}
       <p>
-        <b>Someone else saved changes while you were editing.</b>
-        {form.conflicts.some(({ clashes }) => clashes) ? 'Choose which version to keep' : 'Review the form'}, and save
-        again.
+        {#if texts}Their changes to <b>{label}</b>:{:else}<b>{label}</b> <bdi dir="ltr">{news}</bdi>.{/if}
       </p>
-      {#each form.conflicts as conflict (conflict.key)}
-        {const lines = $derived(linesOf(conflict))}
-        <div>
-          {#each lines.slice(0, LINES) as { label, news, texts }, i (i)}
-            <p class="difference">
-              {#if texts}Their changes to <b>{label}</b>:{:else}<b>{label}</b> <bdi dir="ltr">{news}</bdi>.{/if}
-            </p>
-            {#if texts}<div class="card"><TextChanges {...texts} short /></div>{/if}
-          {/each}
-          {#if lines.length > LINES}<p>And {lines.length - LINES} more.</p>{/if}
-          {#if conflict.clashes}<p>Saving replaces their version with yours.</p>{/if}
-        </div>
-        {#if conflict.clashes}
-          <div class="actions">
-            <button type="button" class="compact" onclick={() => form.keepMine(conflict)}>Keep mine</button>
-            <button type="button" class="compact" onclick={() => form.keepTheirs(conflict)}>Keep theirs</button>
-          </div>
-        {/if}
-      {/each}
-    </div>
-  </div>
-{/if}
+      {#if texts}<div class="card"><TextChanges {...texts} short /></div>{/if}
+    {/each}
+    {#if lines.length > LINES}<p>And {lines.length - LINES} more.</p>{/if}
+  {/snippet}
+</ConflictNotice>
 {#if form.error}<div class="notice warn" role="alert" data-error>
     <Icon name="warning" />
     <p>{form.error}</p>
   </div>{/if}
 
 <style>
-  .difference {
-    overflow-wrap: anywhere;
-  }
   .card {
     margin-block: var(--s2);
     padding-block: var(--s2);
     color: var(--ink);
-  }
-  .actions button {
-    margin-left: 0;
   }
 </style>

@@ -8,8 +8,9 @@ import { explain, reasonOf } from '../api/client';
 import { keep, recall } from '../api/store';
 import { submitter } from '../parts/sending.svelte';
 import { myName } from '../shell/who.svelte';
+import { Edit } from './edit.svelte';
 import { clearHidden, prefill, prefillParameters, type AnyField, type Field } from './fields';
-import { copy, deserialise, differences, getAt, SecretValue, serialise, setAt, toMessage } from './values';
+import { copy, deserialise, differences, SecretValue, serialise, setAt, toMessage } from './values';
 
 export interface Change {
   creating: boolean;
@@ -27,14 +28,6 @@ export interface FormOptions<M extends Message> {
   reload?(): Promise<M | undefined>; // fetches the latest version after a conflict
 }
 
-// A field that someone else changed. It clashes if the user changed it to something different.
-export interface Conflict {
-  key: string;
-  theirs: unknown;
-  before: Message; // the version that the edit had started from
-  clashes: boolean;
-}
-
 // Thrown by a save function to show a message at a field.
 export class FieldError extends Error {
   constructor(
@@ -46,15 +39,11 @@ export class FieldError extends Error {
 }
 
 // Create it while a component initialises.
-export class Form<M extends Message = Message> {
-  value: M;
-  base: M; // the version that the edit started from
+export class Form<M extends Message = Message> extends Edit<M> {
   creating: boolean;
   busy = $state(false);
   error = $state(''); // belongs to no visible field
   errors = $state<Record<string, string>>({}); // by path
-  conflicts = $state.raw<Conflict[]>();
-  restored = $state(false);
   preparing?: Promise<unknown>; // a lookup that may still change the value; saving waits for it
   // Inputs that still hold text of their own move it into the value here. They throw to stop the saving.
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- only consulted when saving
@@ -71,13 +60,13 @@ export class Form<M extends Message = Message> {
     const { schema, saved, initial } = options;
     const start = saved ?? toMessage(schema, copy(initial ?? {}));
     const parameters = prefillParameters(saved ? '' : location.search);
+    const fields = (options.fields ?? []) as AnyField[];
+    prefill(fields, start, parameters);
+    super(toMessage(schema, copy(start)) as M);
     this.#schema = schema;
     this.#server = options;
-    this.fields = (options.fields ?? []) as AnyField[];
-    prefill(this.fields, start, parameters);
+    this.fields = fields;
     this.creating = $state(!saved);
-    this.base = $state.raw(this.#complete(start));
-    this.value = $state(copy(this.base));
     void myName().then((user) => this.#restore(`form ${user} ${options.draft} ${parameters}`));
     $effect(() => this.#store());
   }
@@ -107,16 +96,16 @@ export class Form<M extends Message = Message> {
   }
 
   get dirty() {
-    return this.#edited().length > 0 || Object.values(this.value).some((item) => item instanceof SecretValue);
+    return this.edited().length > 0 || Object.values(this.value).some((item) => item instanceof SecretValue);
   }
 
-  #edited(from = this.base, to = this.#complete(this.value)) {
+  protected edited(from = this.base, to = this.#complete(this.value)) {
     return differences(this.#schema, from, to).map(({ localName }) => localName);
   }
 
   #store() {
     if (this.#draftKey)
-      keep(this.#draftKey, this.#edited().length ? serialise({ base: this.base, value: this.value }) : undefined);
+      keep(this.#draftKey, this.edited().length ? serialise({ base: this.base, value: this.value }) : undefined);
   }
 
   #restore(key: string) {
@@ -126,38 +115,14 @@ export class Form<M extends Message = Message> {
     if (!draft || this.dirty) return;
     this.base = this.#complete(draft.base);
     this.value = this.#complete(draft.value);
-    const conflicts = this.#rebase(latest);
+    const conflicts = this.rebase(latest);
     this.restored = this.dirty;
     if (this.restored && conflicts.length && !this.creating) this.conflicts = conflicts;
   }
 
-  // Applies the user's changes on top of a newer version.
-  #rebase(latest: M) {
-    const mine = this.#edited(),
-      unequal = this.#edited(latest);
-    const conflicts = this.#edited(this.base, latest).map((key) => ({
-      key,
-      theirs: getAt(latest, key),
-      before: this.base,
-      clashes: mine.includes(key) && unequal.includes(key),
-    }));
-    for (const { key, theirs } of conflicts) if (!mine.includes(key)) setAt(this.value, key, copy(theirs));
-    this.base = latest;
-    return conflicts;
-  }
-
-  keepMine(conflict: Conflict) {
-    this.conflicts = this.conflicts?.filter((one) => one !== conflict);
-  }
-
-  keepTheirs(conflict: Conflict) {
-    setAt(this.value, conflict.key, copy(conflict.theirs));
-    this.keepMine(conflict);
-  }
-
   // Records that the first of several calls has succeeded, so that a retry does not repeat it.
   partlySaved(saved: M) {
-    this.#rebase(saved);
+    this.rebase(saved);
     this.creating = false;
   }
 
@@ -206,7 +171,7 @@ export class Form<M extends Message = Message> {
   // If the error reports a concurrent edit, merges and shows that edit, and returns true.
   async showConflict(error: unknown) {
     const latest = reasonOf(error) === 'STALE_REVISION' && (await this.#server.reload?.().catch(() => undefined));
-    if (latest) this.conflicts = this.#rebase(latest as M);
+    if (latest) this.conflicts = this.rebase(latest as M);
     return !!latest;
   }
 

@@ -13,11 +13,12 @@
     danger?: boolean; // the action is destructive
     noDraft?: boolean; // its text must not be stored; `danger` implies this
     planned?: Planned; // it sends a post that one server can accept
+    edit?: { restored: boolean; storeDraft(wanted: boolean): void }; // an IncidentEdit, which keeps its own draft
     submit?: () => Promise<unknown>;
     onclose: () => void;
     children: Snippet;
   }
-  let { title, verb, danger, noDraft, planned, submit, onclose, children }: Props = $props();
+  let { title, verb, danger, noDraft, planned, edit, submit, onclose, children }: Props = $props();
   const id = $props.id();
   const sending = new Sending();
   let dialog: HTMLDialogElement;
@@ -28,17 +29,13 @@
   $effect(() => {
     dialog.showModal();
     void tick().then(() => {
-      if (dialog && submit && !danger && !noDraft) draft = dialogDraft(dialog, title);
+      if (dialog && submit && !danger && !noDraft) draft = edit ?? dialogDraft(dialog, title);
       drafted = !!draft?.restored;
     });
   });
 
-  $effect(
-    () =>
-      void (sending.error && dialog.querySelector('.body > .problem:last-child')?.scrollIntoView({ block: 'nearest' })),
-  );
-
-  const keepDraft = (wanted: boolean) => draft?.store((drafted = wanted));
+  const keepDraft = (wanted: boolean) => draft?.storeDraft((drafted = wanted));
+  const updateDraft = () => drafted && keepDraft(true);
 
   function discard() {
     keepDraft(false);
@@ -50,7 +47,7 @@
     event.preventDefault();
     if (submit)
       void sending.run(async () => {
-        draft?.store(true);
+        draft?.storeDraft(true);
         try {
           await submit();
         } catch (error) {
@@ -63,14 +60,14 @@
 </script>
 
 <dialog bind:this={dialog} {onclose} aria-labelledby={id}>
-  <form {onsubmit} oninput={() => drafted && keepDraft(true)}>
+  <form {onsubmit} oninput={updateDraft} onchange={updateDraft}>
     <header><h2 class="title" {id}>{title}</h2></header>
     <div class="body form">
       {@render children()}
-      <Problem text={sending.error} />
       <WithoutQuorum {sending} {planned} />
     </div>
     <footer>
+      <Problem text={sending.error} />
       {#if drafted && !sending.busy}<button type="button" class="plain" onclick={discard}>Discard</button>{/if}
       <!-- svelte-ignore a11y_autofocus (a dialog takes the focus anyway) -->
       <button type="button" autofocus={!verb} onclick={() => dialog.close()}>

@@ -20,7 +20,7 @@ export function dialogDraft(dialog: HTMLElement, title: string) {
       for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
     });
   const onPrivateScreen = showsPrivate();
-  const store = (wanted: boolean) =>
+  const storeDraft = (wanted: boolean) =>
     keep(key, wanted ? [clock(), values()] : undefined, onPrivateScreen || showsPrivate(dialog));
-  return fields.length ? { restored, store } : undefined;
+  return fields.length ? { restored, storeDraft } : undefined;
 }

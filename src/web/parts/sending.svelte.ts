@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // A change on its way to the cluster: `const sending = new Sending()`, then `sending.run(() => call)`.
+import { tick } from 'svelte';
 import type { GetRecipientsRequest } from '$proto/stakeholder_pb';
 import { explain } from '../api/client';
 import { refusedPost, submitting, type Call } from '../api/writes';
+import { reveal } from './reveal';
 
 // The post that a form would send, as far as it decides the recipients.
 export type Planned = Partial<
@@ -29,6 +31,12 @@ export class Sending {
     return this.busy ? 'Sending' : this.withoutQuorum ? `${verb} without quorum` : verb;
   }
 
+  // A conflict or a field's error in the same form says more than the refusal does.
+  #revealError() {
+    const problem = [...document.querySelectorAll('.problem')].find(({ textContent }) => textContent === this.error);
+    if (problem) reveal(problem.closest('form')?.querySelector('[data-error]') ?? problem);
+  }
+
   // True if the cluster has taken it. A second press while the first is under way does nothing.
   async run(change: () => Promise<unknown>, confirmed = this.withoutQuorum) {
     if (this.busy) return false;
@@ -41,6 +49,7 @@ export class Sending {
     } catch (error) {
       this.error = explain(error);
       this.post = refusedPost(error);
+      void tick().then(() => this.#revealError());
       return false;
     } finally {
       this.busy = false;

@@ -1,7 +1,7 @@
 <!-- What has to be done so that it does not happen again. -->
 <script lang="ts">
   import { ActionState, PostmortemService, type Action, type Postmortem } from '$proto/postmortem_pb';
-  import { client } from '../../api/client';
+  import { client, revisionOf } from '../../api/client';
   import { localDate, moment } from '../../api/time';
   import Icon from '../../parts/Icon.svelte';
   import Person from '../../parts/Person.svelte';
@@ -13,8 +13,8 @@
   let { postmortem, add, edit }: { postmortem: Postmortem; add: () => void; edit: (action: Action) => void } = $props();
   const sending = new Sending();
 
-  const finish = ({ incidentId, number }: Action) =>
-    sending.run(() => client(PostmortemService).updateAction({ incidentId, action: { number, state: ActionState.DONE }, updateMask: { paths: ['state'] } }));
+  const finish = (action: Action, { incidentId, number } = action) =>
+    sending.run(() => client(PostmortemService).updateAction({ incidentId, readSeq: revisionOf(action), action: { number, state: ActionState.DONE }, updateMask: { paths: ['state'] } }));
 </script>
 
 <section class="stack tight" aria-label="Action items">

@@ -3,21 +3,23 @@
 <script lang="ts">
   import { CustomerService, Outreach, type AffectedCustomer } from '$proto/customer_pb';
   import { IncidentState, Severity, type Incident } from '$proto/incident_pb';
-  import { client } from '../../api/client';
+  import { client, revisionOf } from '../../api/client';
   import { isOpen } from '../../api/incident';
   import { query } from '../../api/live';
   import { moment, wallClock } from '../../api/time';
   import Avatar from '../../parts/Avatar.svelte';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
+  import { versions } from '../../parts/questionEdit';
   import { me, nameOf } from '../../shell/who.svelte';
   import type { Ask } from './command';
   import { contacted, type Summary } from './waiting.svelte';
 
   const { incident, summary, ask }: { incident: Incident; summary: Summary; ask: Ask } = $props();
   const api = client(CustomerService);
+  const read = () => api.listAffectedCustomers({ incidentId: incident.id, pageSize: 1000 });
   const list = query(
-    () => api.listAffectedCustomers({ incidentId: incident.id, pageSize: 1000 }),
+    read,
     ({ incidentId, what }) =>
       incidentId === incident.id
         ? what.case !== 'note'
@@ -65,20 +67,45 @@
         {
           label: 'Outcome',
           choices: CHOICES.map(([value, label]) => [`${value}`, label]),
-          value: `${waits(row) ? Outreach.CALLED : row.outreach}`,
+          value: waits(row) ? `${Outreach.CALLED}` : undefined,
         },
-        { label: 'Note', optional: true, value: row.note },
+        { label: 'Note', optional: true },
       ],
-      submit: (outreach, note) =>
-        api.recordOutreach({ incidentId: incident.id, customer: row.name, outreach: +outreach, note }),
+      edits: {
+        ...versions(
+          row,
+          async () => (await read()).customers.find(({ name }) => name === row.name),
+          ({ outreach, note }) => [`${outreach}`, note],
+        ),
+        save: ({ readSeq }, outreach, note) =>
+          api.recordOutreach({ incidentId: incident.id, readSeq, customer: row.name, outreach: +outreach, note }),
+      },
     }));
 
   const add = () =>
     ask(() => ({
       title: 'Add a key customer to this incident',
       verb: 'Add customer',
-      fields: [{ label: 'Customer', choices: others.map(({ name, displayName }) => [name, displayName || name]) }],
-      submit: (customer) => api.recordOutreach({ incidentId: incident.id, customer, outreach: Outreach.WAITING }),
+      fields: [
+        {
+          label: 'Customer',
+          choices: others.map(({ name, displayName }) => [name, displayName || name]),
+          value: others[0].name,
+        },
+      ],
+      // A customer whom somebody else has added meanwhile keeps what they have recorded.
+      edits: {
+        stored: { value: [''], revision: revisionOf($list.data ?? {}) },
+        async reload(customer) {
+          const now = await read();
+          return {
+            value: [now.customers.some(({ name }) => name === customer) ? customer : ''],
+            revision: revisionOf(now),
+          };
+        },
+        save: ({ readSeq }, customer) =>
+          api.recordOutreach({ incidentId: incident.id, readSeq, customer, outreach: Outreach.WAITING }),
+      },
     }));
 </script>
 

@@ -3,6 +3,7 @@
   import type { GetBriefResponse, Incident } from '$proto/incident_pb';
   import { isPrivate } from '../../api/incident';
   import Post from './Post.svelte';
+  import { entryOf } from './postEdit';
   import Sitrep from './Sitrep.svelte';
 
   interface Props {
@@ -30,12 +31,12 @@
 
 {#key writing}
   <section class="card" aria-label="Write" bind:this={dock} {@attach (card) => card.querySelector('textarea')?.focus()}>
-    {#if writing === 'sitrep'}<Sitrep {incident} last={brief.sitrep} {close} />
+    {#if writing === 'sitrep'}<Sitrep {brief} {incident} {close} />
     {:else}<Post
         {brief}
         incident={isPrivate(incident) ? { ...incident, componentGroups: [] } : incident}
         last={brief.status}
-        entry={brief.status?.noQuorum?.pending ? undefined : brief.statusEntry}
+        entry={entryOf(brief)}
         {hadPosts}
         {close}
       />{/if}

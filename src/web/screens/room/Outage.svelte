@@ -2,13 +2,9 @@
 <!-- The outage's times as customers see them, and the dialog that corrects them. -->
 <script lang="ts">
   import type { GetBriefResponse, Incident } from '$proto/incident_pb';
-  import { StatusService, type OutageTimes, type StatusPost } from '$proto/status_pb';
-  import { client } from '../../api/client';
+  import type { OutageTimes, StatusPost } from '$proto/status_pb';
   import { duration, moment, wallClock } from '../../api/time';
-  import Dialog from '../../parts/Dialog.svelte';
-  import { asCommander } from './command';
-  import type { outageTimes } from './outage';
-  import OutageFields from './OutageFields.svelte';
+  import CorrectOutage from './CorrectOutage.svelte';
 
   interface Props {
     brief: GetBriefResponse;
@@ -20,12 +16,7 @@
   const { brief, incident, shown, interrupted, post }: Props = $props();
   const start = $derived(moment(shown.startedAt)),
     end = $derived(moment(shown.endedAt));
-  let correcting = $state(false),
-    outage: ReturnType<typeof outageTimes>;
-
-  async function submit() {
-    if (outage) await client(StatusService).editStatusPost({ ...asCommander(incident), number: post?.number, outage });
-  }
+  let correcting = $state(false);
 </script>
 
 <li>
@@ -40,13 +31,5 @@
     {/if}
   </p>
   {#if post}<button class="compact" onclick={() => (correcting = true)}>Correct times</button>{/if}
-  {#if correcting}
-    <Dialog title="Correct the outage’s times" verb="Save" {submit} onclose={() => (correcting = false)}>
-      <OutageFields {brief} ended={end !== 0} onchange={(times) => (outage = times)} />
-      <p class="dim">
-        The duration and the uptime follow, and the page says that the times were corrected. Subscribers are not
-        notified.
-      </p>
-    </Dialog>
-  {/if}
+  {#if correcting && post}<CorrectOutage {brief} {incident} {post} onclose={() => (correcting = false)} />{/if}
 </li>

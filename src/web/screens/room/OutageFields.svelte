@@ -8,9 +8,10 @@
   interface Props {
     brief: GetBriefResponse;
     ended: boolean;
+    initial?: { start: number; end: number }; // in place of the shown and the proposed times
     onchange: (times: ReturnType<typeof outageTimes>) => void;
   }
-  const { brief, ended, onchange }: Props = $props();
+  const { brief, ended, initial, onchange }: Props = $props();
   const keepShown = $derived(brief.statusOutageSet);
   let start = $state(0),
     end = $state(0);
@@ -18,8 +19,8 @@
 </script>
 
 <div>
-  <OutageTimeField label="Started" time={outageStart(brief)} {keepShown} onchange={(ms) => (start = ms)} />
-  {#if ended}<OutageTimeField label="Ended" time={outageEnd(brief)} {keepShown} onchange={(ms) => (end = ms)} />{/if}
+  <OutageTimeField label="Started" time={outageStart(brief)} {keepShown} initial={initial?.start} onchange={(ms) => (start = ms)} />
+  {#if ended}<OutageTimeField label="Ended" time={outageEnd(brief)} {keepShown} initial={initial?.end} onchange={(ms) => (end = ms)} />{/if}
 </div>
 
 <style>

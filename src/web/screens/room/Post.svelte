@@ -2,7 +2,7 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import { DraftFindingKind, type DraftFinding } from '$proto/common_pb';
-  import { IncidentState, type GetBriefResponse, type Incident } from '$proto/incident_pb';
+  import type { GetBriefResponse, Incident } from '$proto/incident_pb';
   import { PostKind } from '$proto/stakeholder_pb';
   import { StatusKind, StatusService, type PreviewStatusPostResponse, type StatusEntry, type StatusPost } from '$proto/status_pb';
   import { client } from '../../api/client';
@@ -12,6 +12,7 @@
   import { query } from '../../api/live';
   import { sendNote } from '../../api/outbox';
   import { MINUTE, moment, now, wire } from '../../api/time';
+  import IncidentConflicts from '../../forms/IncidentConflicts.svelte';
   import { draft } from '../../parts/draft.svelte';
   import Problem from '../../parts/Problem.svelte';
   import Questions from '../../parts/Questions.svelte';
@@ -21,8 +22,9 @@
   import { hasComponent, proposedState, statesOf, type State } from '../status/states';
   import { postKinds } from './feed';
   import { asCommander } from './command';
-  import { RESOLVED_TEXT, type outageTimes } from './outage';
+  import type { outageTimes } from './outage';
   import OutageFields from './OutageFields.svelte';
+  import { nextPost } from './postEdit';
 
   interface Props {
     brief: GetBriefResponse;
@@ -40,40 +42,7 @@
   const { INVESTIGATING, ISSUE, UPDATE, RESOLVED } = StatusKind;
   const kinds = $derived(isOpen(incident) ? [INVESTIGATING, ISSUE, UPDATE] : [RESOLVED, UPDATE]);
 
-  function template() {
-    const what = incident.componentGroups.length
-      ? new Intl.ListFormat('en').format(incident.componentGroups)
-      : 'our service';
-    if (!isOpen(incident))
-      return last?.kind === RESOLVED
-        ? { kind: UPDATE, body: '' }
-        : { kind: RESOLVED, body: RESOLVED_TEXT };
-    if (last || entry) return { kind: UPDATE, body: '' };
-    // An outage that has cost the quorum is more than a possibility.
-    if (incident.state === IncidentState.INVESTIGATING && link.value.state !== 'no quorum')
-      return { kind: INVESTIGATING, body: `We are investigating possible problems with ${what}.` };
-    return { kind: INVESTIGATING, body: `There are problems with ${what}. Our engineers are working on them.` };
-  }
-  // A group that an earlier post has called healthy stays so.
-  const componentGroups = untrack(() => (entry?.componentGroups.length ? entry : last && last.kind !== RESOLVED ? last : incident).componentGroups);
-  // Nothing is prefilled for a private incident.
-  const { fields, drop } = untrack(() =>
-    draft(`post ${incident.id} ${isOpen(incident)}`, {
-      title: '',
-      componentGroups,
-      offered: componentGroups,
-      minutes: 30,
-      ...template(),
-      ...(incident.callerIsMember && { body: '' }),
-    }),
-  );
-  // A merge may add components while the draft is open or kept. Leaving them out would make them operational.
-  $effect(() => {
-    const added = (entry?.componentGroups ?? []).filter((name) => !hasComponent(fields.offered, name));
-    if (!added.length) return;
-    fields.offered = [...fields.offered, ...added];
-    fields.componentGroups = [...fields.componentGroups, ...added.filter((name) => !hasComponent(fields.componentGroups, name))];
-  });
+  const edit = untrack(() => nextPost(() => brief)), fields = edit.value;
   // The promised time is a multiple of five minutes. 0: nothing is promised.
   const nextUpdate = $derived(
     isOpen(incident) && fields.minutes ? Math.ceil(($now / MINUTE + fields.minutes) / 5) * 5 * MINUTE : 0,
@@ -145,9 +114,9 @@
   });
 
   async function post(overrideFindings: boolean) {
-    await status.postStatus({ ...asCommander(incident), ...content(), overrideFindings });
+    await edit.post((readSeq) => status.postStatus({ ...asCommander(incident), ...content(), readSeq, overrideFindings }));
     choice.drop();
-    drop();
+    edit.discard();
   }
 
   async function onsubmit(event: Event) {
@@ -185,8 +154,9 @@
     <h2>Status update</h2>
     <small class="end">Markdown is supported</small>
   </div>
+  <IncidentConflicts {edit} postHeading="There is newer information than when you began this update." />
   {#await import('../../parts/Groups.svelte') then { default: Groups }}
-    <Groups chosen={fields.componentGroups} onchange={(groups) => (fields.componentGroups = groups)} />
+    {#key edit.merges}<Groups chosen={fields.componentGroups} onchange={(groups) => (fields.componentGroups = groups)} />{/key}
   {:catch}
     <p><bdi>{fields.componentGroups.join(', ')}</bdi></p>
   {/await}
@@ -194,10 +164,10 @@
     <label class="tick">
       <input type="checkbox" bind:checked={noComponent} /> None: show all components as operational
     </label>
-  {:else if !fields.componentGroups.length && componentGroups.length}
+  {:else if !fields.componentGroups.length && edit.base.componentGroups.length}
     <p>
       <small>
-        If you select none, the post keeps these components: <bdi>{componentGroups.join(', ')}</bdi>
+        If you select none, the post keeps these components: <bdi>{edit.base.componentGroups.join(', ')}</bdi>
       </small>
     </p>
   {/if}

@@ -3,7 +3,7 @@
 <script lang="ts">
   import type { GetBriefResponse, Incident } from '$proto/incident_pb';
   import { StatusService, type StatusPost } from '$proto/status_pb';
-  import { client } from '../../api/client';
+  import { client, revisionOf } from '../../api/client';
   import { query } from '../../api/live';
   import { moment, wallClock } from '../../api/time';
   import Dialog from '../../parts/Dialog.svelte';
@@ -33,7 +33,8 @@
   const newest = $derived($list.data?.posts.find(({ number, noQuorum }) => number && !noQuorum?.superseded));
   let editing = $state.raw<StatusPost>(),
     withdrawing = $state.raw<StatusPost>();
-  const withdraw = () => api.withdrawStatusPost({ ...asCommander(incident), number: withdrawing?.number });
+  const withdraw = () =>
+    api.withdrawStatusPost({ ...asCommander(incident), number: withdrawing!.number, readSeq: revisionOf(withdrawing!) });
 </script>
 
 <section class="card">

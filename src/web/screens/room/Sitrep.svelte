@@ -1,12 +1,15 @@
 <!-- The next sitrep. It begins as a copy of the last one. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Incident, Sitrep } from '$proto/incident_pb';
+  import type { GetBriefResponse, Incident, Sitrep } from '$proto/incident_pb';
   import { PostKind } from '$proto/stakeholder_pb';
+  import { revisionOf } from '../../api/client';
   import { incidents } from '../../api/cluster';
   import { link } from '../../api/link';
-  import { MINUTE, wire } from '../../api/time';
-  import { draft } from '../../parts/draft.svelte';
+  import { MINUTE, span, wire } from '../../api/time';
+  import { count } from '../../api/words';
+  import IncidentConflicts from '../../forms/IncidentConflicts.svelte';
+  import { IncidentEdit, keepCurrent, type Version } from '../../forms/incidentEdit.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import WithoutQuorum from '../../parts/WithoutQuorum.svelte';
@@ -14,53 +17,72 @@
   import { parts } from './SitrepParts.svelte';
   import { whoIsWorking } from './sitrepWho';
 
-  let { incident, last, close }: { incident: Incident; last?: Sitrep; close: () => void } = $props();
-  const sending = new Sending();
-  const { fields, drop } = untrack(() =>
-    draft(`sitrep ${incident.id}`, {
-      whatIsBroken: last?.whatIsBroken ?? incident.title,
-      impact: last?.impact ?? '',
-      beingDone: last?.beingDone ?? '',
-      who: whoIsWorking(incident, last),
-      commander: incident.commander,
-      minutes: 60,
-    }),
-  );
+  type Fields = Record<(typeof parts)[number][0], string> & { minutes: number };
 
-  // A draft may be older than a handoff, too.
-  $effect(() => {
-    if (fields.commander !== incident.commander) [fields.commander, fields.who] = [incident.commander, whoIsWorking(incident)];
-  });
+  let { brief, incident, close }: { brief: GetBriefResponse; incident: Incident; close: () => void } = $props();
+  const sending = new Sending(), incidentId = untrack(() => incident.id);
+  const last = $derived(brief.sitrep);
+  let amended = $state(0); // the number of the sitrep that is being corrected
 
-  let amending = $state(false);
+  const minutesOf = ({ sitrepInterval }: GetBriefResponse) => Math.round(span(sitrepInterval) / MINUTE) || 60;
+
+  function successorOf(read: GetBriefResponse): Version<Fields> {
+    const { whatIsBroken = read.incident!.title, impact = '', beingDone = '' } = read.sitrep ?? {};
+    const who = whoIsWorking(read.incident!, read.sitrep);
+    return { value: { whatIsBroken, impact, beingDone, who, minutes: minutesOf(read) }, revision: revisionOf(read) };
+  }
 
   // A correction keeps what was true when the sitrep was posted.
+  function correctionOf(sitrep: Sitrep): Version<Fields> {
+    const { whatIsBroken, impact, beingDone, who } = sitrep;
+    return { value: { whatIsBroken, impact, beingDone, who, minutes: minutesOf(brief) }, revision: revisionOf(sitrep) };
+  }
+
+  const reload = async () =>
+    amended
+      ? correctionOf((await incidents.listSitreps({ incidentId, number: amended })).sitreps[0])
+      : successorOf(await incidents.getBrief({ incidentId }));
+  const edit = new IncidentEdit({
+    stored: untrack(() => successorOf(brief)),
+    reload,
+    shown: (key) => parts.filter(([part]) => part === key).map(([, label]) => ({ label }))[0],
+    draft: `sitrep ${incidentId}`,
+  });
+  const fields = edit.value;
+  const intervals = $derived([...new Set([15, 30, 60, 240, minutesOf(brief), fields.minutes])].sort((a, b) => a - b));
+  keepCurrent(edit, () => (!amended ? successorOf(brief) : last?.number === amended ? correctionOf(last) : undefined));
+
   function amend(on: boolean) {
-    const texts = [whoIsWorking(incident, last), last!.who];
-    if (texts.includes(fields.who)) fields.who = texts[+on];
-    amending = on;
+    amended = on ? last!.number : 0;
+    edit.switchTo(on ? correctionOf(last!) : successorOf(brief));
+  }
+
+  function post(readSeq: bigint) {
+    const { minutes, whatIsBroken, impact, beingDone, who } = fields;
+    return incidents.postSitrep({ ...asCommander(incident), readSeq, whatIsBroken, impact, beingDone, who, nextDueIn: wire(minutes * MINUTE) });
+  }
+
+  async function correct(readSeq: bigint, keys: string[]) {
+    const { whatIsBroken, impact, beingDone, who } = fields;
+    const paths = keys.filter((key) => edit.shown(key)).map((key) => key.replace(/[A-Z]/g, '_$&').toLowerCase());
+    const sitrep = { number: amended, whatIsBroken, impact, beingDone, who };
+    if (paths.length) await incidents.amendSitrep({ ...asCommander(incident), readSeq, sitrep, updateMask: { paths } });
   }
 
   async function onsubmit(event: Event) {
     event.preventDefault();
-    const { minutes, whatIsBroken, impact, beingDone, who } = fields,
- four = { whatIsBroken, impact, beingDone, who },
-      updateMask = { paths: ['what_is_broken', 'impact', 'being_done', 'who'] };
-    const send = () =>
-      amending
-        ? incidents.amendSitrep({ ...asCommander(incident), sitrep: { number: last!.number, ...four }, updateMask })
-        : incidents.postSitrep({ ...asCommander(incident), ...four, nextDueIn: wire(minutes * MINUTE) });
-    if (!(await sending.run(send))) return;
-    drop();
+    if (!(await sending.run(() => (amended ? edit.update(correct) : edit.post(post))))) return;
+    edit.discard();
     close();
   }
 </script>
 
 <form class="stack tight" {onsubmit}>
   <div class="row">
-    <h2>Sitrep {amending ? last?.number : $link.state === 'no quorum' ? '' : incident.lastSitrep + 1}</h2>
+    <h2>Sitrep {amended || ($link.state === 'no quorum' ? '' : incident.lastSitrep + 1)}</h2>
     <small class="end">Markdown is supported</small>
   </div>
+  <IncidentConflicts {edit} postHeading={amended ? undefined : 'There is newer information than when you began this sitrep.'} />
   {#await import('./SitrepDraft.svelte') then { default: SitrepDraft }}
     <SitrepDraft incidentId={incident.id} onuse={(texts) => Object.assign(fields, texts)} />
   {:catch}
@@ -74,8 +96,8 @@
       </label>
     {/each}
   </div>
-  {#if last?.number && (amending || $link.state !== 'no quorum')}<label class="tick">
-      <input type="checkbox" bind:checked={() => amending, amend} /> Only correct sitrep {last.number}
+  {#if last?.number && (amended || $link.state !== 'no quorum')}<label class="tick">
+      <input type="checkbox" bind:checked={() => amended !== 0, amend} /> Only correct sitrep {amended || last.number}
     </label>{/if}
   {#if !sending.withoutQuorum}
     {#await import('./Recipients.svelte') then { default: Recipients }}
@@ -85,19 +107,19 @@
     {/await}
   {/if}
   <Problem text={sending.error} />
-  <WithoutQuorum {sending} planned={amending ? undefined : { incidentId: incident.id, postKind: PostKind.SITREP }} />
+  <WithoutQuorum {sending} planned={amended ? undefined : { incidentId: incident.id, postKind: PostKind.SITREP }} />
   <footer class="actions">
     <label>
       Next in
-      <select bind:value={fields.minutes} disabled={amending}>
-        <option value={15}>15 minutes</option><option value={30}>30 minutes</option><option value={60}>
-          1 hour
-        </option><option value={240}>4 hours</option>
+      <select bind:value={fields.minutes} disabled={amended !== 0}>
+        {#each intervals as minutes (minutes)}
+          <option value={minutes}>{minutes % 60 ? count(minutes, 'minute') : count(minutes / 60, 'hour')}</option>
+        {/each}
       </select>
     </label>
     <button type="button" class="plain" onclick={close}>{sending.busy ? 'Close' : 'Keep as draft'}</button>
     <button class="go" aria-disabled={sending.busy}>
-      {sending.label(amending ? 'Correct sitrep' : 'Post sitrep')} <kbd>Ctrl ↵</kbd>
+      {sending.label(amended ? 'Correct sitrep' : 'Post sitrep')} <kbd>Ctrl ↵</kbd>
     </button>
   </footer>
 </form>

@@ -3,7 +3,7 @@
   import type { GetBriefResponse, Incident } from '$proto/incident_pb';
   import type { Event } from '$proto/log_pb';
   import { ActionState, PostmortemService, type Action } from '$proto/postmortem_pb';
-  import { client, reasonOf } from '../../api/client';
+  import { client, reasonOf, revisionOf } from '../../api/client';
   import { query } from '../../api/live';
   import { localDate, moment } from '../../api/time';
   import Icon from '../../parts/Icon.svelte';
@@ -36,11 +36,13 @@
     ...(postmortem ? [{ label: 'Action item', run: () => ask?.(() => addAction(postmortem!)) }] : []),
   ]);
 
-  function finish(click: MouseEvent, { incidentId, number }: Action) {
+  function finish(click: MouseEvent, action: Action) {
+    const { incidentId, number } = action;
     click.preventDefault();
     void sending.run(() =>
       postmortems.updateAction({
         incidentId,
+        readSeq: revisionOf(action),
         action: { number, state: ActionState.DONE },
         updateMask: { paths: ['state'] },
       }),

@@ -12,11 +12,12 @@ import {
 } from '$proto/incident_pb';
 import { PostKind } from '$proto/stakeholder_pb';
 import { StatusKind, StatusService } from '$proto/status_pb';
-import { client } from '../../api/client';
+import { client, revisionOf } from '../../api/client';
 import { incidents } from '../../api/cluster';
-import { isPrivate, numberOf, roleInWords, roomOf } from '../../api/incident';
+import { isPrivate, numberOf, roleInWords, roomOf, severities } from '../../api/incident';
 import { link } from '../../api/link';
 import { lines } from '../../api/words';
+import { versions } from '../../parts/questionEdit';
 import { typeNumber, type Field, type Questionnaire } from '../../parts/Questions.svelte';
 import { go } from '../../shell/router.svelte';
 import { me, nameOf, people } from '../../shell/who.svelte';
@@ -45,6 +46,10 @@ export const responders = (): Choices =>
     .filter(({ kind, role }) => kind === ActorKind.USER && role >= Role.RESPONDER && role <= Role.ADMIN)
     .map(({ name }): [string, string] => [name, nameOf(name)])
     .sort((a, b) => a[1].localeCompare(b[1]));
+
+const readBrief = (incidentId: string) => incidents.getBrief({ incidentId });
+const versionsOf = (incident: Incident, answersOf: (incident: Incident) => string[]) =>
+  versions(incident, async () => (await incidents.getIncident({ incidentId: incident.id })).incident, answersOf);
 
 async function resolveAlerts(ids: string[]) {
   await (await import('../alerts/bulk')).resolveAll(ids);
@@ -143,6 +148,7 @@ const owner = (value = ''): Field => ({
   label: 'Assignee',
   choices: [['', 'Unassigned'], ...responders()],
   value,
+  path: 'owner',
   optional: true,
 });
 
@@ -158,8 +164,10 @@ export const assignTask = ({ id }: Incident, task: Task): Questionnaire => ({
   text: task.title,
   verb: 'Assign',
   fields: [owner(task.owner || me.name)],
-  submit: (owner) =>
-    incidents.updateTask({ incidentId: id, task: { number: task.number, owner }, updateMask: { paths: ['owner'] } }),
+  edits: {
+    ...versions(task, async () => (await readBrief(id)).tasks.find(({ number }) => number === task.number), ({ owner }) => [owner]),
+    save: (change, owner) => incidents.updateTask({ ...change, incidentId: id, task: { number: task.number, owner } }),
+  },
 });
 
 export const addTicket = ({ id }: Incident): Questionnaire => ({
@@ -175,41 +183,50 @@ export const addTicket = ({ id }: Incident): Questionnaire => ({
     incidents.addVendorTicket({ incidentId: id, ticket: { vendor, ticket, state, url } }),
 });
 
-export const updateTicket = ({ id }: Incident, { vendor, ticket, state }: VendorTicket): Questionnaire => ({
-  title: `Ticket ${ticket} with ${vendor}`,
-  verb: 'Record state',
-  fields: [{ label: 'State, in the vendor’s words', value: state }],
-  submit: (state) =>
-    incidents.updateVendorTicket({
-      incidentId: id,
-      ticket: { vendor, ticket, state },
-      updateMask: { paths: ['state'] },
-    }),
-});
+export function updateTicket({ id }: Incident, shown: VendorTicket): Questionnaire {
+  const { vendor, ticket } = shown;
+  const read = async () => (await readBrief(id)).vendorTickets.find((one) => one.vendor === vendor && one.ticket === ticket);
+  return {
+    title: `Ticket ${ticket} with ${vendor}`,
+    verb: 'Record state',
+    fields: [{ label: 'State, in the vendor’s words', path: 'state' }],
+    edits: {
+      ...versions(shown, read, ({ state }) => [state]),
+      save: (change, state) => incidents.updateVendorTicket({ ...change, incidentId: id, ticket: { vendor, ticket, state } }),
+    },
+  };
+}
 
-export const addLink = ({ id }: Incident): Questionnaire => ({
+// A link replaces an earlier link with the same URL.
+export const addLink = (incident: Incident): Questionnaire => ({
   title: 'Add a link',
   verb: 'Add link',
   fields: [
     { label: 'URL', type: 'url' },
     { label: 'Title', optional: true },
   ],
-  submit: (url, title) => incidents.addLink({ incidentId: id, url, title }),
+  edits: {
+    stored: { value: ['', ''], revision: revisionOf(incident) },
+    async reload(url) {
+      const brief = await readBrief(incident.id);
+      return { value: ['', brief.links.find((one) => one.url === url)?.title ?? ''], revision: revisionOf(brief) };
+    },
+    save: ({ readSeq }, url, title) => incidents.addLink({ incidentId: incident.id, readSeq, url, title }),
+  },
 });
 
-export const setImpact = ({ id, impact }: Incident): Questionnaire => ({
+export const setImpact = (incident: Incident): Questionnaire => ({
   title: 'Impact on customers',
   verb: 'Record impact',
   fields: [
-    { label: 'Customers affected', type: 'number', value: `${impact?.customersAffected ?? 0}` },
-    { label: 'Support tickets', type: 'number', value: `${impact?.supportTickets ?? 0}` },
+    { label: 'Customers affected', type: 'number', path: 'customers_affected' },
+    { label: 'Support tickets', type: 'number', path: 'support_tickets' },
   ],
-  submit: (customers, tickets) =>
-    incidents.updateImpact({
-      incidentId: id,
-      impact: { customersAffected: +customers, supportTickets: +tickets },
-      updateMask: { paths: ['customers_affected', 'support_tickets'] },
-    }),
+  edits: {
+    ...versionsOf(incident, ({ impact }) => [`${impact?.customersAffected ?? 0}`, `${impact?.supportTickets ?? 0}`]),
+    save: (change, customers, tickets) =>
+      incidents.updateImpact({ ...change, incidentId: incident.id, impact: { customersAffected: +customers, supportTickets: +tickets } }),
+  },
 });
 
 export const changeSeverity = (incident: Incident, severity: number): Questionnaire => ({
@@ -217,37 +234,33 @@ export const changeSeverity = (incident: Incident, severity: number): Questionna
   text: incident.visibility ? undefined : 'Stakeholders are notified of the change.',
   verb: 'Change severity',
   planned: () => ({ incidentId: incident.id, postKind: PostKind.SEVERITY, severity }),
-  fields: [],
-  submit: () =>
-    incidents.updateIncident({
-      commandEpoch: asCommander(incident).commandEpoch,
-      incident: { id: incident.id, severity },
-      updateMask: { paths: ['severity'] },
-    }),
+  fields: [{ label: 'Severity', type: 'hidden', choices: severities, value: `${severity}`, path: 'severity' }],
+  edits: {
+    ...versionsOf(incident, (one) => [`${one.severity}`]),
+    save: (change) =>
+      incidents.updateIncident({ ...change, commandEpoch: asCommander(incident).commandEpoch, incident: { id: incident.id, severity } }),
+  },
 });
 
-export function edit(incident: Incident): Questionnaire {
-  let { services } = incident;
-  return {
-    title: `Edit ${incident.id}`,
-    verb: 'Save',
-    fields: [
-      { label: 'Title', value: incident.title },
-      { label: '', type: 'groups', value: incident.componentGroups.join('\n') },
-      { label: 'Conference call URL', type: 'url', value: incident.callUrl, optional: true },
-    ],
-    extra: {
-      load: () => import('./ServicesField.svelte'),
-      props: () => ({ initial: services, onchange: (chosen: string[]) => (services = chosen) }),
-    },
-    submit: (title, groups, callUrl) =>
+export const edit = (incident: Incident): Questionnaire => ({
+  title: `Edit ${incident.id}`,
+  verb: 'Save',
+  fields: [
+    { label: 'Title', path: 'title' },
+    { label: 'Affected components', type: 'groups', path: 'component_groups' },
+    { label: 'Conference call URL', type: 'url', path: 'call_url', optional: true },
+    { label: 'Services', type: 'services', path: 'services' },
+  ],
+  edits: {
+    ...versionsOf(incident, (one) => [one.title, one.componentGroups.join('\n'), one.callUrl, one.services.join('\n')]),
+    save: (change, title, groups, callUrl, services) =>
       incidents.updateIncident({
+        ...change,
         commandEpoch: asCommander(incident).commandEpoch,
-        incident: { id: incident.id, title, componentGroups: lines(groups), callUrl, services },
-        updateMask: { paths: ['title', 'component_groups', 'call_url', 'services'] },
+        incident: { id: incident.id, title, componentGroups: lines(groups), callUrl, services: lines(services) },
       }),
-  };
-}
+  },
+});
 
 function mergeChoices(incident: Incident, suggested?: string): Choices {
   const choices: Choices = others(incident).map(({ id, title, resolvedAt }) => [id, `${id} ${title}${resolvedAt ? ' (resolved)' : ''}`]);

@@ -1,8 +1,8 @@
 <!-- Chooses an incident's services in its edit dialog. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import Picker from '../../forms/Picker.svelte';
-  import { services } from '../../forms/sources';
+  import Picker from './Picker.svelte';
+  import { services } from './sources';
 
   const { initial, onchange }: { initial: string[]; onchange: (services: string[]) => void } = $props();
   const id = $props.id();
