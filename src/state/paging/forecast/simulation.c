@@ -162,6 +162,10 @@ int wf_query_simulation(struct wf_state_reader *r, const Wf__SimulateAlertReques
     note_delays(&s, x);
     note_rule_delays(&s, &x->round);
     s.response->shadow = x->service->shadow;
+    s.response->service = x->service->name;
+    for (size_t i = 0; i < x->n_holds; i++)
+        s.response->holds = wf_arena_grow(s.arena, s.response->holds, s.response->n_holds++,
+                                          wf_arena_clone(s.arena, &x->holds[i]->base));
     s.response->people = wf_reader_rows(r, x->round.n_people);
     for (size_t i = 0; i < x->round.n_people; i++)
         s.response->people[s.response->n_people++] = person_of(s.arena, x, x->round.people[i]);

@@ -12,6 +12,7 @@
 #include "state/core/resources/things.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/forecast/forecast.h"
+#include "state/paging/forecast/planned_hold.h"
 #include "state/paging/rules/maintenance_reads.h"
 #include "state/paging/rules/policy.h"
 #include "state/paging/triage/alert_scan.h"
@@ -114,6 +115,7 @@ static Wf__ServiceActivity *activity_of(struct survey *s, const Wf__Service *ser
 
     *activity = *on_call_for(s, service);
     activity->service = service->name;
+    activity->hold = wf_forecast_planned_hold(s->db, s->arena, service, s->at);
     if (counts) {
         activity->triggered = counts->triggered;
         activity->acknowledged = counts->acknowledged;
@@ -177,8 +179,12 @@ int wf_query_service_activity(struct wf_state_reader *r, const Wf__GetServiceAct
     answer->activities = wf_reader_rows(r, q->n_services);
     for (size_t i = 0; i < q->n_services; i++) {
         const Wf__Service *service = find_service(&s, q->services[i]);
-        if (service)
-            answer->activities[answer->n_activities++] = activity_of(&s, service);
+        if (!service)
+            continue;
+        Wf__ServiceActivity *activity = activity_of(&s, service);
+        if (q->list_routed)
+            wf_forecast_routed_away(r->db, &r->arena, service, s.at, activity);
+        answer->activities[answer->n_activities++] = activity;
     }
     for (size_t i = 0; q->list_windows && i < answer->n_activities; i++) {
         Wf__ServiceActivity *activity = answer->activities[i];
