@@ -56,6 +56,12 @@ int wf_query_matches(struct wf_state_reader *r, const Wf__MatchAlertsRequest *q,
         rc = wf_thing_get(r, &wf_kind_service, q->service, &service, err);
     if (rc != WF_OK)
         return rc;
+    for (size_t i = 0; i < answer->n_matchers; i++) {
+        const char *warning = wf_matcher_warning(a, answer->matchers[i]);
+        if (warning)
+            answer->warnings =
+                wf_arena_grow(a, answer->warnings, answer->n_warnings++, wf_arena_text(a, warning));
+    }
     answer->alerts = wf_reader_rows(r, WF_MATCH_SHOWN_MAX);
     sqlite3_stmt *rows = select_open(r->db, q);
     while (wf_db_next(r->db, rows)) {

@@ -2,8 +2,9 @@
 <script lang="ts">
   import Icon from '../../parts/Icon.svelte';
   import type { InputProps } from '../fields';
+  import MatcherWarnings from './MatcherWarnings.svelte';
 
-  const { value = [], onchange, control }: InputProps<string[], 'matchers'> = $props();
+  const { field, value = [], onchange, control, beforeSave }: InputProps<string[], 'matchers'> = $props();
   const operators = { '=': 'equals', '!=': 'does not equal', '=~': 'matches regex', '!~': 'does not match' };
   const quote = (text: string) => `"${text.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n')}"`;
   const unquote = (text: string) =>
@@ -56,6 +57,7 @@
     </button>
   </div>
 {/each}
+<MatcherWarnings conditions={value.map(parse)} field={field.key!} {beforeSave} />
 <datalist id={control.id}>
   {#each ['alertname', 'service', 'severity', 'source', 'summary'] as label (label)}<option value={label}
     ></option>{/each}
