@@ -45,6 +45,7 @@ struct candidate {
     enum rank rank;
     size_t position; // within its rank
     bool differs;
+    bool is_cluster;
 };
 
 struct search {
@@ -275,6 +276,7 @@ static void rank_unnamed(const struct search *s, struct candidate *c, bool any_n
             set_rank(c, address ? LAST_RESORT : PLACE, CANDIDATES_MAX + (size_t)workload);
     } else if (environment) {
         set_rank(c, ENVIRONMENT, (size_t)environment);
+        c->is_cluster = kubernetes && strcmp(c->name, "cluster") == 0;
     } else if (strcmp(c->name, "service") == 0) {
         if (!kubernetes && strcasecmp(c->value, s->m->service) != 0)
             set_rank(c, ENVIRONMENT, 0);
@@ -381,7 +383,8 @@ static void take(struct wf_subject *out, const struct candidate *c, unsigned ord
     if (out->n == WF_SUBJECT_CANDIDATES)
         return;
     struct wf_subject_value *v = &out->values[out->n++];
-    *v = (struct wf_subject_value){.order = order, .differs = c->differs};
+    *v = (struct wf_subject_value){
+        .order = order, .differs = c->differs, .is_cluster = c->is_cluster};
     v->value_at = needs_its_name(c) ? strlen(c->name) + 1 : 0;
     snprintf(v->text, sizeof v->text, "%s%s%s", v->value_at ? c->name : "", v->value_at ? " " : "",
              c->value);
@@ -457,10 +460,11 @@ static unsigned choose(const struct wf_subject *s, const char *shown, size_t roo
     unsigned chosen = 0, count = 0;
     size_t used = 0;
 
-    for (size_t i = 0; i < s->n && count < WF_SUBJECT_VALUES; i++) {
+    for (size_t i = 0; i < s->n; i++) {
         const struct wf_subject_value *v = &s->values[i];
         size_t size = characters(v->text) + (count > 0 ? gap : 0);
-        if ((s->alerts == 0 && find_word(shown, v->text + v->value_at)) ||
+        if (count >= WF_SUBJECT_VALUES + (unsigned)v->is_cluster ||
+            (s->alerts == 0 && find_word(shown, v->text + v->value_at)) ||
             (count > 0 && used + size > room))
             continue;
         chosen |= 1U << i;
@@ -487,7 +491,7 @@ const char *wf_subject_text(struct wf_arena *a, const struct wf_subject *s, cons
                             size_t room)
 {
     enum { REST = sizeof " and 99 more" - 1 };
-    char text[WF_SUBJECT_VALUES * (WF_SUBJECT_VALUE_SIZE + sizeof ", ") +
+    char text[(WF_SUBJECT_VALUES + 1) * (WF_SUBJECT_VALUE_SIZE + sizeof ", ") +
               sizeof " and 4294967295 more"];
     const char *gap = s->alerts > 0 ? ", " : " ";
     unsigned chosen = choose(s, shown, room, strlen(gap)), count = 0;

@@ -22,7 +22,8 @@ struct wf_subject {
         size_t value_at;                  // where the value begins in text
         unsigned order;                   // in which the chosen values are written
         bool differs;                     // from the most similar other alert
-    } values[WF_SUBJECT_CANDIDATES];      // the most telling first
+        bool is_cluster;             // of a Kubernetes alert: shown even after three other values
+    } values[WF_SUBJECT_CANDIDATES]; // the most telling first
     size_t n;
     unsigned
         alerts; // 0: the values are one alert's. Otherwise each stands for one of so many alerts

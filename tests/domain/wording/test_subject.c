@@ -70,7 +70,10 @@ static void the_description_chooses_the_labels(void **state)
     (void)state;
     assert_string_equal(subject("A pod restarts", "Pod pay/api-0 restarts.\nnot this line: x",
                                 EXPORTER "pod=api-0|namespace=pay|cluster=eu|zone=x"),
-                        "pay api-0 x");
+                        "pay api-0 x eu");
+    assert_string_equal(subject("Pod is crash looping.", "Pod pay/api-0 (web) is waiting",
+                                EXPORTER "pod=api-0|namespace=pay|container=web|cluster=eu"),
+                        "pay api-0 web eu");
     // The pod and the namespace are the exporter's.
     assert_string_equal(subject("A job failed", "Job backup failed",
                                 EXPORTER "job_name=backup|pod=ksm-0|namespace=monitoring"),
