@@ -49,6 +49,9 @@ function withName(message: string, resource: string, name: string) {
   return words.join('');
 }
 
+// The server's advice to run a command: "(watchfire contact list)", ": see watchfire alert list", "with watchfire user set".
+const COMMANDS = /\s*\((see )?watchfire [a-z][^)]*\)|([:;,.] (and )?[Ss]ee| with|:) watchfire (?!is |has )[a-z].*$/g;
+
 // Rewrites the error's message and those of its violations.
 export async function reword(error: ConnectError, method: string) {
   const [detail] = error.findDetails(ErrorDetailSchema);
@@ -68,7 +71,7 @@ export async function reword(error: ConnectError, method: string) {
     return (
       (typeof entry === 'function' ? entry(names, violation) : entry) ||
       resources
-        .reduce((text, resource, i) => withName(text, resource, found[i]), message)
+        .reduce((text, resource, i) => withName(text, resource, found[i]), message.replace(COMMANDS, ''))
         .replace(/\b\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) => (Date.parse(time) ? local(Date.parse(time)) : time))
     );
   }

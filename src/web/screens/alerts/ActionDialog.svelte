@@ -1,5 +1,6 @@
 <!-- Confirms an action on one or more alerts, and asks for what the action needs. -->
 <script lang="ts">
+  import { Code, ConnectError } from '@connectrpc/connect';
   import { untrack } from 'svelte';
   import { AlertState, BulkAction, HoldKind, type Alert } from '$proto/alert_pb';
   import { clock, DAY, fromField, isoDate, toField, wire, zoneName } from '../../api/time';
@@ -15,10 +16,11 @@
     action: BulkAction;
     ids: string[];
     candidates?: Alert[]; // to merge into, the most urgent first
+    from: (string | undefined)[]; // the service of each alert, where it is known
     apply: (change: Change) => Promise<unknown>;
     onclose: () => void;
   }
-  const { action, ids, candidates = [], apply, onclose }: Props = $props();
+  const { action, ids, candidates = [], from, apply, onclose }: Props = $props();
   const title = $derived(`${word(BulkAction[action])} ${ids.length === 1 ? ids[0] : count(ids.length, 'alert')}`);
   const sources = { user: users, team: teams, schedule: schedules, service: services };
   const canLead = (alert: Alert) =>
@@ -52,8 +54,13 @@
         : [],
     ),
   );
-  const submit = () =>
-    apply({
+  async function submit() {
+    if (action === BulkAction.MOVE && from.every((name) => name === service[0]))
+      throw new ConnectError(
+        `${ids.length === 1 ? `${ids[0]} is` : 'These alerts are'} already in that service. Choose another service`,
+        Code.InvalidArgument,
+      );
+    await apply({
       action,
       noAction,
       duration: wire(snooze === 'until' ? fromField(until) - clock() + 999 : snooze),
@@ -61,6 +68,7 @@
       into: action === BulkAction.MERGE ? into[0] : '',
       service: service[0],
     });
+  }
 </script>
 
 <Dialog {title} verb={title} {submit} {onclose}>

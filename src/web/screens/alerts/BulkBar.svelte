@@ -84,6 +84,7 @@
     <ActionDialog
       {...asking}
       candidates={list.filter(({ id }) => selected.has(id))}
+      from={asking.ids.map((id) => list.find((alert) => alert.id === id)?.service)}
       {apply}
       onclose={() => (asking = undefined)}
     />

@@ -22,7 +22,7 @@
   import { me, myName, nameOf } from '../../shell/who.svelte';
   import { whyNoCommander } from '../room/commanders';
   import { declaration } from '../room/declare';
-  import { alerts, burns, concernsAlerts, overdueText, standing, summaryOf, waitsForMe } from './alerts';
+  import { alerts, burns, concernsAlerts, overdueText, plannedHoldOf, standing, summaryOf, waitsForMe } from './alerts';
   import { updateAlerts } from './bulk';
   import Facts from './Facts.svelte';
   import More from './More.svelte';
@@ -201,7 +201,8 @@
   </svelte:element>
   {#if alert}<div class={['notice', { fire: burns(alert) }]}>
       <Icon name="clock" />
-      <p>{standing(alert, $now)}</p>
+      {const planned = $derived(alert.resolvedAt ? undefined : plannedHoldOf(alert))}
+      <p>{standing(alert, $now)}{#if planned}. <a class="link" href={planned.href}>View {planned.noun}</a>{/if}</p>
     </div>{/if}
   {#if alert?.symptoms}
     <div class="notice warn">
@@ -331,6 +332,7 @@
     <ActionDialog
       action={asking}
       ids={[alertId]}
+      from={[alert!.service]}
       apply={(change) => updateAlerts([alertId], change).then(answer.reload)}
       onclose={() => (asking = undefined)}
     />

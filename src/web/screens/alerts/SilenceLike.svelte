@@ -26,6 +26,8 @@
     comment = $state('');
   const matchers = $derived(names.map((name) => `${name}=${JSON.stringify(values.get(name))}`));
 
+  const matching = $derived(alerts.matchAlerts({ service, matchers }));
+
   const submit = () =>
     client(SilenceService).createSilence({
       silence: {
@@ -40,6 +42,12 @@
 </script>
 
 <Dialog title="Silence alerts like this" verb="Create silence" {submit} {onclose}>
+  <!-- It stays in view, because a long list of labels pushes everything after it off a phone's screen. -->
+  <p class="matched" aria-live="polite">
+    {#await matching}Counting the matching alerts…{:then { matched, incomplete }}
+      <b>Matches {incomplete ? 'at least ' : ''}{count(matched, 'open alert')}</b>
+    {:catch}The matching alerts could not be counted.{/await}
+  </p>
   <fieldset data-technical>
     <legend>Alerts of <Name kind="service" id={service} /> with the same</legend>
     {#each [...values].filter(([, value]) => value) as [name, value] (name)}
@@ -60,8 +68,7 @@
       <p>With nothing ticked, every alert of <Name kind="service" id={service} /> is silenced.</p>
     </div>{/if}
   <div aria-live="polite">
-    {#await alerts.matchAlerts({ service, matchers }) then { matched, incomplete, alerts: found, silenced, skipped }}
-      <b>Matches {incomplete ? 'at least ' : ''}{count(matched, 'open alert')}</b>
+    {#await matching then { alerts: found, silenced, skipped }}
       {#each found.slice(0, 3) as match (match.id)}<small class="two">
           {match.id} <bdi>{headlineOf(match)}</bdi>
         </small>{/each}
@@ -72,3 +79,14 @@
     {/await}
   </div>
 </Dialog>
+
+<style>
+  .matched {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+    padding-block: var(--s2);
+    border-bottom: 1px solid var(--line);
+    background: var(--paper);
+  }
+</style>

@@ -12,6 +12,7 @@
     if (alert.state === AlertState.TRIGGERED && (isRequest(alert) || isDuty(alert))) return 'Waiting';
     if (alert.state === AlertState.SILENCED && waitingText(alert)) return 'Waiting';
     if (alert.state === AlertState.RESOLVED && isRequest(alert)) return 'Closed';
+    if (alert.state === AlertState.ACKNOWLEDGED && alert.snoozed) return 'Snoozed';
     return alert.state === AlertState.ACKNOWLEDGED && isRequest(alert) ? 'Accepted' : word(AlertState[alert.state]);
   });
 </script>

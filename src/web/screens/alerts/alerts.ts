@@ -40,7 +40,8 @@ export function assigneeOf(alert: Alert, you = 'You') {
 }
 
 // "the silence Database upgrade"
-function causeOf({ kind, name, alertId, cause, route }: Hold) {
+export function causeOf({ kind, name, alertId, cause, route, maintenance }: Hold) {
+  if (maintenance) return `the maintenance ${isolate(resourceName('maintenance', maintenance))}`;
   if (route) return `the wait before paging of the route ${isolate(resourceName('route', route))}`;
   const title = isolate(resourceName(kind === HoldKind.SILENCE ? 'silence' : kind === HoldKind.HEARTBEAT ? 'heartbeat' : 'service', name));
   return kind === HoldKind.INCIDENT ? name : kind === HoldKind.GROUP ? `${alertId} of its group` : cause.slice(0, -name.length) + title;
@@ -74,6 +75,12 @@ export function nextEvent(alert: Alert, now: number) {
   return alert.urgency === Urgency.LOW ? 'Low urgency' : '';
 }
 
+// The silence or maintenance that suppresses the alert, or will.
+export function plannedHoldOf({ hold, ackHold, silence }: Alert) {
+  const held = [hold, silence, ackHold].find((one) => one?.kind === HoldKind.SILENCE || one?.maintenance);
+  return held && (held.maintenance ? { noun: 'maintenance', href: `/maintenance/${held.maintenance}?view` } : { noun: 'silence', href: `/silences/${held.name}?view` });
+}
+
 const suppressedBy = (hold: Hold) => `Suppressed by ${causeOf(hold)}${hold.endsAt ? ` until ${stamp(moment(hold.endsAt))}` : ''}`;
 
 // The alert's state as a sentence.
@@ -87,7 +94,7 @@ export function standing(alert: Alert, now: number) {
   if (alert.shadow) return 'Shadow mode: nobody is paged';
   const declined = isRequest(alert) && alert.people.some(({ answer }) => answer);
   const assigned = assignee ? `${isRequest(alert) ? 'Waiting for' : 'Assigned to'} ${assignee}` : declined ? 'Nobody has accepted' : 'Nobody could be paged';
-  const parts = state === AlertState.ACKNOWLEDGED ? [`${isRequest(alert) ? 'Accepted' : 'Acknowledged'} by ${who(alert.acknowledgedBy)}`] : [assigned, notNotifiedText(firstUnnotified(alert, me.name))];
+  const parts = state === AlertState.ACKNOWLEDGED ? [`${isRequest(alert) ? 'Accepted' : alert.snoozed ? 'Snoozed' : 'Acknowledged'} by ${who(alert.acknowledgedBy)}`] : [assigned, notNotifiedText(firstUnnotified(alert, me.name))];
   return [...parts, waitingText(alert), silence && suppressedBy(silence), !staysSilent(alert) && next].filter(Boolean).join('. ');
 }
 

@@ -13,6 +13,7 @@
   import { mayChange } from '../../shell/teams.svelte';
   import Checklist from './Checklist.svelte';
   import { services, stageName, stages } from './stages';
+  import StillPaging from './StillPaging.svelte';
 
   const { name, onclose }: { name: string; onclose: () => void } = $props();
   const saved = query(() => services.getService({ name }), changes('service'));
@@ -96,6 +97,7 @@
       </select>
       <small>The stage does not affect paging.{target === Stage.SUNSET ? ' A sunset is announced in chat.' : ''}</small>
     </label>
+    {#if target >= Stage.DEACTIVATED}<StillPaging service={name} />{/if}
   </Dialog>
 {/if}
 
