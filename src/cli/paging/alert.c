@@ -224,6 +224,14 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
         fputs(i == 0 ? "\n" : "", cli->out);
         wf_cli_line(cli, "{description}", &a->team_pages[i]->base);
     }
+    const Wf__Alert *commander = response->descriptor == &wf__call_people_response__descriptor
+                                     ? ((const Wf__CallPeopleResponse *)response)->commander_request
+                                     : NULL;
+    if (commander) {
+        fputs("\n", cli->out);
+        put_title(cli, commander);
+        put_people(cli, commander, 0);
+    }
     if (response->descriptor == &wf__get_alert_response__descriptor)
         wf_cli_put_alert_notes(cli, a->id);
     if (response->descriptor == &wf__get_alert_response__descriptor && *a->service)

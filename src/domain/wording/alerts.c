@@ -46,6 +46,7 @@ static const struct {
      "posted to {id}. If the outage is over, post a status update"},
     {WF__ALERT_KIND__COMMANDER_REQUEST,
      "{user:user} needs an incident commander for {id} of {other_id:service}: {text}"},
+    {WF__ALERT_KIND__COMMANDER_REQUEST, "{!id}{user:user} needs an incident commander<: {text}>"},
     {WF__ALERT_KIND__COMMANDER_REQUEST,
      "{!user}No incident commander has accepted {id}: find a commander yourself"},
     {WF__ALERT_KIND__SELF_MONITORING,

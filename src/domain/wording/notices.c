@@ -88,7 +88,8 @@ struct form {
 // Parts of the answers to requests for a commander, responders or a role.
 #define THEY "{to_users:user}< and {other_number} more>"
 #define YOUR_REQUEST                                                                               \
-    "<{?request=COMMANDER_REQUEST}your request for a commander for {id}>"                          \
+    "<{?request=COMMANDER_REQUEST}your request for a commander>"                                   \
+    "<{?request=COMMANDER_REQUEST} for {id}>"                                                      \
     "<{?request=RESPONDER_REQUEST}your responder request {id}>"                                    \
     "<{?request=HANDOFF}{!detail}your offer of command><your offer of the {detail:duty} role>< "   \
     "in {other_id}>"

@@ -319,6 +319,15 @@ static void write_handoff(struct draft *d, const Wf__Alert *m)
     }
 }
 
+// A commander who has accepted the request gets no second message with the offer.
+static void write_commander_request(struct draft *d, const Wf__Alert *m)
+{
+    const Wf__RoleAssignment *command = d->inc->roles[0];
+
+    if (command->offer && strcmp(command->offer->to, m->acknowledged_by) == 0)
+        add_offer_buttons(d, command);
+}
+
 // Returns the page's text.
 static const char *complete_action(struct draft *d, Wf__Delivery *delivery)
 {
@@ -391,13 +400,15 @@ void wf_chat_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *delive
                        "declare %s sev%d", m->worded_from->id, severity);
     }
     if (wf_schema_version(db) < WF_SCHEMA_4 ||
-        (!acts && (m->kind != WF__ALERT_KIND__HANDOFF || m->resolved_at)))
+        (!acts && ((m->kind != WF__ALERT_KIND__HANDOFF && !m->for_commander) || m->resolved_at)))
         return;
     struct draft d = begin(db, a, acts ? post->incident : wf_incident_number(m->incident_id));
     if (!d.inc)
         return;
     if (acts)
         delivery->page->text = complete_action(&d, delivery);
+    else if (m->for_commander)
+        write_commander_request(&d, m);
     else
         write_handoff(&d, m);
     if (d.card->n_facts > 0 || d.card->n_buttons > 0)

@@ -95,11 +95,10 @@ static bool vacant(const Wf__RoleAssignment *r)
     return r->holder[0] == '\0' && !r->offer && !r->claim;
 }
 
-// An offer that Watchfire has made to a paged commander gives way to a person's own offer.
-static bool is_automatic(struct wf_op *op, const Wf__Incident *inc, const Wf__RoleOffer *offer)
+int64_t wf_offer_request(struct wf_db *db, const Wf__Incident *inc, const Wf__RoleOffer *offer)
 {
-    return wf_db_int(&op->s->db, 0,
-                     "SELECT 1 FROM marks c CROSS JOIN marks r WHERE c.kind = ? AND c.name = ?"
+    return wf_db_int(db, 0,
+                     "SELECT c.n FROM marks c CROSS JOIN marks r WHERE c.kind = ? AND c.name = ?"
                      " AND r.kind = ? AND r.name = c.part AND r.part = 'offered ' || ? AND r.n = ?",
                      "isisi", (int64_t)WF_MARK_CALLS, inc->id, (int64_t)WF_MARK_REQUEST, offer->to,
                      wf_timestamp_ms(offer->expires_at));
@@ -129,7 +128,9 @@ static bool may_be_offered(struct wf_op *op, const Wf__Incident *inc,
                             "%s takes no part in the drill %s, and would not be paged: they can "
                             "take the role themselves",
                             wf_display_name(op, r->to), inc->id);
-    if (role && role->offer && !lapsed(op, role->offer) && !is_automatic(op, inc, role->offer))
+    // An offer that Watchfire has made to a paged commander gives way to a person's own offer.
+    if (role && role->offer && !lapsed(op, role->offer) &&
+        wf_offer_request(&op->s->db, inc, role->offer) == 0)
         return refuse_open_offer(op, label, role->offer);
     if (!role && r->group[0] != '\0' && groups >= WF_OPS_GROUPS_MAX)
         return wf_refuse_field(op, WF_WHY_TOO_MANY, "group", WF_OPS_GROUPS_MAX,

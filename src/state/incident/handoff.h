@@ -38,6 +38,9 @@ void wf_role_claim(struct wf_op *op, const Wf__ClaimRoleRequest *r);
 void wf_role_refuse(struct wf_op *op, const Wf__RefuseClaimRequest *r);
 void wf_role_release(struct wf_op *op, const Wf__ReleaseRoleRequest *r);
 
+// Returns the number of the request for a commander for which Watchfire has made that offer by itself, or 0.
+int64_t wf_offer_request(struct wf_db *db, const Wf__Incident *inc, const Wf__RoleOffer *offer);
+
 // Returns the role, which it adds if the incident has not had it. NULL if there is no room for another group.
 Wf__RoleAssignment *wf_role_find_or_add(struct wf_op *op, Wf__Incident *inc, int role,
                                         const char *group);

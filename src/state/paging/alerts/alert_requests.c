@@ -15,6 +15,7 @@
 #include "state/paging/alerts/commanders.h"
 #include "state/paging/alerts/decoys.h"
 #include "state/paging/alerts/escalation.h"
+#include "state/paging/alerts/incident_commander.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/alerts/quiet.h"
 #include "state/paging/alerts/team_pages.h"
@@ -274,31 +275,122 @@ bool wf_need_somebody(struct wf_op *op, const struct wf_chosen *c, Wf__Urgency u
                urgency == WF__URGENCY__LOW ? "low urgency" : "urgent pages");
 }
 
+// True for the commander rotation, and for each of its schedules.
+static bool names_commanders(struct wf_op *op, const char *target)
+{
+    if (strcmp(target, "oncall:ic") == 0)
+        return true;
+    const char *name = strchr(target, ':') ? strchr(target, ':') + 1 : target;
+    return wf_mark(&op->s->db, WF_MARK_COMMANDERS, name, "") && strncmp(target, "all:", 4) != 0 &&
+           kind_of(op, &target) == SCHEDULE;
+}
+
+// Whom a CallPeopleRequest pages.
+struct wanted {
+    struct wf_team_targets teams;
+    struct wf_chosen responders, commanders;
+};
+
+static bool is_chosen(const struct wf_chosen *c, const char *user)
+{
+    for (size_t i = 0; i < c->n; i++)
+        if (strcmp(c->user[i], user) == 0)
+            return true;
+    return false;
+}
+
+// Drops the people whom a drill must not page, and those of `others`, unless a team waits for their answer.
+static void thin_out(struct wf_op *op, const Wf__Incident *inc, struct wf_chosen *c,
+                     const struct wf_chosen *others)
+{
+    size_t n = c->n;
+
+    c->n = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (!op->s->hooks->drill_may_call(op, inc, c->user[i]) ||
+            (is_chosen(others, c->user[i]) && !(c->why[i] && *c->why[i]->team)))
+            continue;
+        c->user[c->n] = c->user[i];
+        c->why[c->n++] = c->why[i];
+    }
+}
+
+// Tells commanders from responders if the request can lead to command. The targets have been checked.
+static void choose_commanders(struct wf_op *op, const Wf__CallPeopleRequest *r,
+                              const Wf__Incident *inc, struct wanted *w)
+{
+    struct wanted split = {0};
+    bool is_mixed = false;
+
+    if (!wf_has_schema(op, WF_SCHEMA_9) || !inc || inc->resolved_at ||
+        op->actor->kind != WF__ACTOR_KIND__USER)
+        return;
+    for (size_t i = 0; i < r->n_targets; i++)
+        if (names_commanders(op, r->targets[i]))
+            choose_all(op, &r->targets[i], 1, &split.teams, &split.commanders);
+        else
+            is_mixed = true;
+    thin_out(op, inc, &split.commanders, &split.responders);
+    // A spooled command has only one provisional number for the alert that it opens.
+    if (split.commanders.n == 0 || (op->spooled && is_mixed))
+        return;
+    for (size_t i = 0; i < r->n_targets; i++)
+        if (!names_commanders(op, r->targets[i]))
+            choose_all(op, &r->targets[i], 1, &split.teams, &split.responders);
+    *w = split;
+}
+
+// Checks that the request can be opened and reaches somebody, and admits its people to a private incident.
+static bool need_called(struct wf_op *op, const Wf__Incident *inc, struct wanted *w)
+{
+    const struct wf_chosen *checked = &w->responders;
+
+    if (w->commanders.n > 0) {
+        thin_out(op, inc, &w->responders, &w->commanders);
+        if (!reaches_somebody(op, checked, WF__URGENCY__HIGH))
+            checked = &w->commanders;
+    } else if (!op->s->hooks->drill_choose(op, inc, &w->responders)) {
+        return false;
+    }
+    if (!wf_need_alert_room(op, wf_arena_printf(op->arena, "@%s", op->actor->name),
+                            1 + (w->commanders.n > 0 && w->responders.n > 0)) ||
+        !wf_need_somebody(op, checked, WF__URGENCY__HIGH))
+        return false;
+    if (w->responders.n > 0)
+        wf_incident_admit(op, inc, w->responders.user, w->responders.n);
+    if (w->commanders.n > 0)
+        wf_incident_admit(op, inc, w->commanders.user, w->commanders.n);
+    return true;
+}
+
 void wf_people_call(struct wf_op *op, const Wf__CallPeopleRequest *r)
 {
-    struct wf_team_targets teams = {0};
+    struct wanted w = {0};
     struct wf_muster_call call = {.by = op->actor,
                                   .whose = op->actor->name,
                                   .summary = r->why,
                                   .url = r->url,
-                                  .teams = &teams};
-    struct wf_chosen c = {0};
+                                  .teams = &w.teams};
 
     wf_need_line(op, "why", r->why, 1, WF_SUMMARY_MAX);
     wf_need_url(op, "url", r->url, 0);
-    choose_all(op, r->targets, r->n_targets, &teams, &c);
+    choose_all(op, r->targets, r->n_targets, &w.teams, &w.responders);
     if (!wf_fits(op) || (names_incident(op, r->incident_id) &&
                          !(call.incident = wf_incident_load(op, r->incident_id))))
         return;
-    wf_team_targets_choose(op, &teams, call.incident, WF__URGENCY__HIGH, &c);
-    name_caller(op, false, &c);
-    if (!op->s->hooks->drill_choose(op, call.incident, &c) ||
-        !wf_need_alert_room(op, wf_arena_printf(op->arena, "@%s", call.whose), 1) ||
-        !wf_need_somebody(op, &c, WF__URGENCY__HIGH))
+    choose_commanders(op, r, call.incident, &w);
+    wf_team_targets_choose(op, &w.teams, call.incident, WF__URGENCY__HIGH, &w.responders);
+    name_caller(op, false, &w.responders);
+    name_caller(op, false, &w.commanders);
+    if (!need_called(op, call.incident, &w))
         return;
-    wf_incident_admit(op, call.incident, c.user, c.n);
-    Wf__Alert *m = wf_muster_call(op, &call, &c);
-    WF_ANSWER(op, Wf__CallPeopleResponse, wf__call_people_response__init)->alert = m;
+    Wf__Alert *responders = w.responders.n > 0 ? wf_muster_call(op, &call, &w.responders) : NULL;
+    Wf__Alert *commander =
+        w.commanders.n > 0 ? wf_incident_commander_page(op, call.incident, r, &w.commanders) : NULL;
+    Wf__CallPeopleResponse *done =
+        WF_ANSWER(op, Wf__CallPeopleResponse, wf__call_people_response__init);
+    done->alert = responders ? responders : commander;
+    done->commander_request = responders ? commander : NULL;
 }
 
 void wf_alert_reassign(struct wf_op *op, const Wf__ReassignAlertRequest *r)

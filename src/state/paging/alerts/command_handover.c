@@ -17,6 +17,7 @@
 #include "state/incident/private_writes.h"
 #include "state/incident/roles.h"
 #include "state/paging/alerts/alerts.h"
+#include "state/paging/alerts/commanders.h"
 
 Wf__Alert *wf_commander_subject(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m)
 {
@@ -61,17 +62,40 @@ static const char *offer_mark(struct wf_op *op, const Wf__Alert *request)
     return wf_arena_printf(op->arena, "offered %s", request->acknowledged_by);
 }
 
-// Command is not offered in the name of an established commander who has not asked for that. Anybody can accept a
-// request, so only those whom it has paged get into a private incident.
-static bool may_offer(const Wf__Alert *request, const Wf__Incident *inc)
+static bool is_in_rotation(struct wf_op *op, const char *user)
+{
+    struct wf_chosen all = {0};
+
+    wf_commanders_at(&op->s->db, op->arena, op->time, &all);
+    wf_commanders_all(op, &all);
+    for (size_t i = 0; i < all.n; i++)
+        if (strcmp(all.user[i], user) == 0)
+            return true;
+    return false;
+}
+
+// Command is not offered in the name of an established commander who has not asked for that.
+bool wf_commander_request_offers(struct wf_op *op, const Wf__Alert *request,
+                                 const Wf__Incident *inc)
+{
+    if (strcmp(inc->commander, request->requested_by) == 0)
+        return true;
+    if (wf_is_private(inc) || inc->command_epoch != 1)
+        return false;
+    if (wf_is_for_incident_commander(request))
+        return !is_in_rotation(op, inc->commander);
+    return wf_timestamp_ms(inc->declared_at) >= wf_timestamp_ms(request->triggered_at);
+}
+
+// Anybody can accept a request, so only those whom it has paged get into a private incident, or get the command that
+// somebody else has asked the rotation for.
+static bool may_offer(struct wf_op *op, const Wf__Alert *request, const Wf__Incident *inc)
 {
     const Wf__PagedPerson *p = wf_alert_person(request, request->acknowledged_by);
-    bool asked = strcmp(inc->commander, request->requested_by) == 0;
+    bool must_be_paged = wf_is_private(inc) || (wf_is_for_incident_commander(request) &&
+                                                strcmp(inc->commander, request->requested_by) != 0);
 
-    if (wf_is_private(inc))
-        return asked && p && p->paged_at;
-    return asked || (inc->command_epoch == 1 &&
-                     wf_timestamp_ms(inc->declared_at) >= wf_timestamp_ms(request->triggered_at));
+    return wf_commander_request_offers(op, request, inc) && (!must_be_paged || (p && p->paged_at));
 }
 
 void wf_commander_offer(struct wf_op *op, const Wf__Alert *request)
@@ -83,7 +107,7 @@ void wf_commander_offer(struct wf_op *op, const Wf__Alert *request)
 
     if (!inc || inc->resolved_at || op->s->alone || inc->roles[0]->offer ||
         strcmp(inc->commander, user) == 0 || !wf_may_hold(op, user, WF__INCIDENT_ROLE__COMMANDER) ||
-        !may_offer(request, inc) ||
+        !may_offer(op, request, inc) ||
         wf_mark(&op->s->db, WF_MARK_REQUEST, request->id, offer_mark(op, request)))
         return;
     Wf__RoleOffer *offer = WF_NEW(op->arena, Wf__RoleOffer, wf__role_offer__init);
@@ -121,7 +145,8 @@ static const char *why_no_command(struct wf_op *op, const Wf__Alert *request,
     const Wf__PagedPerson *p = wf_alert_person(request, user);
     Wf__Answer answer = p ? p->answer : WF__ANSWER__UNSPECIFIED;
     // The request learns of its alert's incident a moment later.
-    const Wf__Incident *inc = incident_of(op, *request->incident_id ? request : subject);
+    const Wf__Incident *inc =
+        incident_of(op, *request->incident_id || !subject ? request : subject);
 
     if (inc && inc->resolved_at &&
         (*request->incident_id ||
@@ -143,9 +168,10 @@ void wf_commander_take_command(struct wf_op *op, int64_t request, const Wf__Cont
     const Wf__Alert *subject = m ? wf_commander_subject(&op->s->db, op->arena, m) : NULL;
     Wf__Command *cmd;
 
-    const char *why = op->spooled                  ? "a link cannot take command without a quorum"
-                      : !subject || m->resolved_at ? "this is not an open request for a commander"
-                                                   : why_no_command(op, m, subject, contact->user);
+    bool is_open = m && !m->resolved_at && (subject || wf_is_for_incident_commander(m));
+    const char *why = op->spooled ? "a link cannot take command without a quorum"
+                      : !is_open  ? "this is not an open request for a commander"
+                                  : why_no_command(op, m, subject, contact->user);
     if (why) {
         wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_PAGE_EXPIRED, "%s: use the console", why);
         return;
@@ -153,10 +179,10 @@ void wf_commander_take_command(struct wf_op *op, int64_t request, const Wf__Cont
     if (!(cmd = wf_act_for_contact(op, contact)))
         return;
     const Wf__Incident *inc = incident_of(op, m);
-    if (inc) {
+    if (inc || !subject) {
         cmd->request_case = WF__COMMAND__REQUEST_ACCEPT_ROLE;
         cmd->accept_role = WF_NEW(op->arena, Wf__AcceptRoleRequest, wf__accept_role_request__init);
-        cmd->accept_role->incident_id = inc->id;
+        cmd->accept_role->incident_id = m->incident_id;
         cmd->accept_role->role = WF__INCIDENT_ROLE__COMMANDER;
     } else {
         cmd->request_case = WF__COMMAND__REQUEST_DECLARE_INCIDENT;

@@ -7,6 +7,7 @@
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/due.h"
+#include "state/core/hooks.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
@@ -14,6 +15,7 @@
 #include "state/oncall/schedule.h"
 #include "state/paging/alerts/alert_requests.h"
 #include "state/paging/alerts/command_handover.h"
+#include "state/paging/alerts/incident_commander.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/alerts/person_state.h"
@@ -145,16 +147,25 @@ bool wf_commander_callable(struct wf_db *db, struct wf_arena *a, const Wf__Alert
 Wf__Alert *wf_commander_call(struct wf_op *op, const char *alert, const Wf__Actor *by)
 {
     struct wf_muster_call call = {
-        .by = by, .whose = by->name, .escalates_at = op->time + FIVE_MINUTES_MS};
+        .by = by, .whose = by->name, .escalates_at = op->time + WF_NEXT_COMMANDER_MS};
     const char *caller = wf_display_name(op, by->name);
     struct wf_db *db = &op->s->db;
     struct wf_chosen c = {0};
     struct wf_alert a;
     Wf__Alert *m = NULL;
 
-    if (!wf_need_live_alert(op, alert, &a) || (m = standing_call(db, op->arena, a.m)))
-        return m;
+    if (!wf_need_live_alert(op, alert, &a))
+        return NULL;
     call.incident = incident_of(db, op->arena, a.m);
+    uint64_t incident = call.incident ? wf_incident_number(call.incident->id) : 0;
+    m = standing_call(db, op->arena, a.m);
+    if (!m && call.incident && wf_has_schema(op, WF_SCHEMA_9) &&
+        strcmp(call.incident->commander, by->name) == 0)
+        m = wf_incident_commander_pending(op, call.incident);
+    if (m) {
+        wf_commander_asked_by(op, m, incident, by->name);
+        return m;
+    }
     choose(db, op->arena, call.incident, by->name, op->time, &c);
     if (!wf_need_somebody(op, &c, WF__URGENCY__HIGH) ||
         !wf_need_alert_room(op, wf_arena_printf(op->arena, "@%s", by->name), 1))
@@ -166,6 +177,7 @@ Wf__Alert *wf_commander_call(struct wf_op *op, const char *alert, const Wf__Acto
     call.facts = WF_FACTS(.user = by->name, .id = a.m->id, .other_id = a.m->service,
                           .text = a.m->signal->summary);
     m = wf_muster_call(op, &call, &c);
+    wf_commander_asked_by(op, m, incident, by->name);
     a.m->commander_call_id = m->id;
     wf_alert_say(op, &a, by, WF__PAGER_ACTION__LINKED,
                  wf_arena_printf(op->arena, "%s called the incident commander for %s: see %s",
@@ -191,9 +203,26 @@ static bool answers_call(struct wf_op *op, const Wf__Incident *inc, const Wf__Al
            wf_incident_is_commanded(op, inc);
 }
 
-void wf_commander_call_follow(struct wf_op *op, const struct wf_alert *a)
+void wf_commander_call_settle(struct wf_op *op, struct wf_alert *call, const Wf__Incident *inc)
 {
     Wf__Actor by = WF__ACTOR__INIT;
+
+    if (!answers_call(op, inc, call->m)) {
+        if (wf_commander_offer_ended(op, call->m, inc))
+            wf_alert_end(op, call, &wf_the_pager, "the offer of command has ended");
+        return;
+    }
+    Wf__PagedPerson *p = wf_alert_person(call->m, inc->commander);
+    if (p && p->answer != WF__ANSWER__ACKNOWLEDGE)
+        wf_person_respond(p, WF__ANSWER__ACKNOWLEDGE, inc->roles[0]->taken_at);
+    by.name = inc->commander;
+    by.kind = WF__ACTOR_KIND__USER;
+    wf_alert_end(op, call, &by,
+                 wf_arena_printf(op->arena, "%s has taken command of %s", inc->commander, inc->id));
+}
+
+void wf_commander_call_follow(struct wf_op *op, const struct wf_alert *a)
+{
     const Wf__Incident *inc;
     struct wf_alert call;
 
@@ -203,24 +232,13 @@ void wf_commander_call_follow(struct wf_op *op, const struct wf_alert *a)
         return;
     if (*call.m->requested_by && strcmp(call.m->incident_id, inc->id) != 0)
         wf_muster_move_call(op, &call, inc);
-    if (!answers_call(op, inc, call.m)) {
-        if (wf_commander_offer_ended(op, call.m, inc))
-            wf_alert_end(op, &call, &wf_the_pager, "the offer of command has ended");
-        return;
-    }
-    Wf__PagedPerson *p = wf_alert_person(call.m, inc->commander);
-    if (p && p->answer != WF__ANSWER__ACKNOWLEDGE)
-        wf_person_respond(p, WF__ANSWER__ACKNOWLEDGE, inc->roles[0]->taken_at);
-    by.name = inc->commander;
-    by.kind = WF__ACTOR_KIND__USER;
-    wf_alert_end(op, &call, &by,
-                 wf_arena_printf(op->arena, "%s has taken command of %s", inc->commander, inc->id));
+    wf_commander_call_settle(op, &call, inc);
 }
 
 void wf_commander_call_resume(struct wf_op *op, Wf__Alert *call)
 {
     if (!call->escalates_at && !*call->commander_call_id)
-        call->escalates_at = wf_arena_time(op->arena, op->time + FIVE_MINUTES_MS);
+        call->escalates_at = wf_arena_time(op->arena, op->time + WF_NEXT_COMMANDER_MS);
 }
 
 bool wf_commander_next(struct wf_op *op, struct wf_alert *call, struct wf_chosen *next)
@@ -229,16 +247,19 @@ bool wf_commander_next(struct wf_op *op, struct wf_alert *call, struct wf_chosen
     struct wf_db *db = &op->s->db;
     struct wf_chosen all = {0};
     Wf__Alert *m = call->m;
+    const Wf__Incident *inc =
+        wf_is_for_incident_commander(m) ? incident_of(db, op->arena, m) : NULL;
 
     wf_commanders_at(db, op->arena, op->time, &all);
     wf_commanders_all(op, &all);
     for (size_t i = 0; i < all.n && m->n_people < WF_PAGED_MAX; i++, op->work++) {
         const Wf__PagedPerson *p = wf_alert_person(m, all.user[i]);
         if (strcmp(all.user[i], caller) == 0 || (p && (p->paged_at || p->answer)) ||
-            !wf_contacts_reach(db, op->arena, all.user[i], WF__URGENCY__HIGH))
+            !wf_contacts_reach(db, op->arena, all.user[i], WF__URGENCY__HIGH) ||
+            (inc && !op->s->hooks->drill_may_call(op, inc, all.user[i])))
             continue;
         wf_choose(op->arena, next, &all.user[i], 1, WF_PAGE_REASON(op->arena, NEXT_COMMANDER));
-        m->escalates_at = wf_arena_time(op->arena, op->time + FIVE_MINUTES_MS);
+        m->escalates_at = wf_arena_time(op->arena, op->time + WF_NEXT_COMMANDER_MS);
         return true;
     }
     const struct wf_muster_call back = {
@@ -246,6 +267,7 @@ bool wf_commander_next(struct wf_op *op, struct wf_alert *call, struct wf_chosen
         .whose = caller,
         .kind = WF__ALERT_KIND__COMMANDER_REQUEST,
         .facts = WF_FACTS(.id = m->id),
+        .incident = inc,
         .summary = wf_arena_printf(op->arena,
                                    "No incident commander comes for %s: find one yourself", m->id)};
     wf_choose(op->arena, next, &caller, 1, WF_PAGE_REASON(op->arena, REQUESTED_COMMANDER));

@@ -17,6 +17,8 @@
 #include "base/limits/alerts.h"
 #include "state/paging/alerts/escalation.h"
 
+enum { WF_NEXT_COMMANDER_MS = 5 * 60 * 1000 };
+
 // For wf_kind_schedule. old may be NULL.
 void wf_commanders_check(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s);
 void wf_commanders_changed(struct wf_op *op, const void *before, const void *after);
@@ -39,6 +41,8 @@ Wf__Alert *wf_commander_call(struct wf_op *op, const char *alert, const Wf__Acto
 void wf_commanders_call(struct wf_op *op, const Wf__CallCommanderRequest *r);
 // Ends the call for a service's alert if somebody has taken command of the alert's incident since.
 void wf_commander_call_follow(struct wf_op *op, const struct wf_alert *a);
+// Ends the call if somebody has taken command of that incident since, or its offer of command has ended.
+void wf_commander_call_settle(struct wf_op *op, struct wf_alert *call, const Wf__Incident *inc);
 // Nobody comes for such a call after all. It goes on, unless it has been round.
 void wf_commander_call_resume(struct wf_op *op, Wf__Alert *call);
 // Chooses whom such a call goes to next, and sets its escalates_at. False: nobody is left.

@@ -18,6 +18,7 @@
 #include "state/incident/notes.h"
 #include "state/paging/alerts/alert_requests.h"
 #include "state/paging/alerts/alert_text.h"
+#include "state/paging/alerts/incident_commander.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/person_state.h"
 #include "state/paging/alerts/quiet.h"
@@ -178,6 +179,8 @@ void wf_muster_tie(struct wf_op *op, struct wf_alert *a, const Wf__Incident *inc
     wf_mark_set(&op->s->db, WF_MARK_ALERTS, a->m->incident_id, a->m->id, 0);
     a->m->incident_id = inc->id;
     enlist(op, a);
+    wf_commander_invite_askers(op, wf_alert_number(a->m->commander_call_id),
+                               wf_incident_number(inc->id));
     wf_alert_say(
         op, a, op->actor, WF__PAGER_ACTION__LINKED,
         wf_arena_printf(op->arena, "%s attached %s to %s", op->display, a->m->id, inc->id));
@@ -254,7 +257,8 @@ bool wf_muster_declaring(struct wf_op *op, const char *alert, Wf__Incident *inc,
         return wf_refuse_err(op, &why);
     const Wf__Alert *request = wf_alert_read(&op->s->db, op->arena, wf_alert_number(alert));
     // A request for a commander stands for its alert.
-    if (request && request->for_commander && *request->requested_by && request->worded_from)
+    if (request && request->for_commander && *request->requested_by && request->worded_from &&
+        *request->worded_from->id)
         alert = request->worded_from->id;
     if (!wf_need_live_alert(op, alert, a))
         return false;

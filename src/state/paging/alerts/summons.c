@@ -12,8 +12,10 @@
 #include "state/core/db/rows.h"
 #include "state/core/private_texts.h"
 #include "state/incident/activity.h"
+#include "state/incident/handoff.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
+#include "state/paging/alerts/incident_commander.h"
 #include "state/paging/alerts/ledger.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/delivery/contacts.h"
@@ -134,6 +136,32 @@ static void summon_for_offer(struct causes *c, const struct cause *cause, wf_uni
         ring(c, cause);
 }
 
+// Returns when the recipient of Watchfire's own offer of command has accepted the request for a commander, or 0.
+static wf_unix_ms request_accepted_at(const struct causes *c, const Wf__RoleAssignment *r)
+{
+    struct wf_op *op = c->op;
+    const Wf__Alert *request =
+        wf_has_schema(op, WF_SCHEMA_9) && r->role == WF__INCIDENT_ROLE__COMMANDER
+            ? wf_alert_read(&op->s->db, op->arena, wf_offer_request(&op->s->db, c->inc, r->offer))
+            : NULL;
+    const Wf__PagedPerson *p = request ? wf_alert_person(request, r->offer->to) : NULL;
+
+    return p ? wf_timestamp_ms(p->answered_at) : 0;
+}
+
+// The response to their acceptance has led them to the offer, unless there was no incident yet.
+static void remind_of_offer(struct causes *c, const struct cause *cause, wf_unix_ms accepted)
+{
+    bool knows = wf_timestamp_ms(c->inc->declared_at) <= accepted;
+
+    if (keep(c, cause, WF__URGENCY__HIGH) != 0)
+        return;
+    if (knows && accepted + QUIET_OFFER_MS > c->op->time)
+        look_again_at(c, accepted + QUIET_OFFER_MS);
+    else if (summon(c, cause, WF__URGENCY__LOW) == 0 && !knows)
+        ring(c, cause);
+}
+
 static void summon_for_sitrep(struct causes *c, wf_unix_ms due)
 {
     struct wf_op *op = c->op;
@@ -195,8 +223,11 @@ static void for_role(struct causes *c, const Wf__RoleAssignment *r, bool at_once
                                     wf_arena_printf(a, "%s offers you %s. To take it: %s",
                                                     wf_display_name(c->op, r->offer->by), label,
                                                     line_for(c, r, "accept"))};
+        wf_unix_ms accepted = request_accepted_at(c, r);
         if (at_once)
             ring(c, &offer);
+        else if (accepted != 0)
+            remind_of_offer(c, &offer, accepted);
         else
             summon_for_offer(c, &offer, expires);
     }
@@ -266,6 +297,7 @@ void wf_summons_fall_due(struct wf_op *op, const char *id)
     else if (sitrep != 0)
         summon_for_sitrep(&c, sitrep);
     dismiss_others(&c);
+    wf_incident_commander_follow(op, inc);
     // Who is called to a duplicate is still needed, unless it was merged into a resolved incident.
     bool needed =
         *inc->duplicate_of && !(wf_has_schema(op, WF_SCHEMA_7) &&

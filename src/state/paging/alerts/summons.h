@@ -11,6 +11,9 @@
 // From schema 9, a call of low urgency comes first for somebody who is active (state/incident/activity.h):
 // - An offer pages after two minutes without a response, or after half its time if that is sooner. It pages at once
 //   if the person has no contact method for low urgency.
+// - An offer of command that follows from an accepted request for a commander is no second page. It sends a quiet message
+//   after two minutes, or at once if the incident was declared after the acceptance. Only that message may be urgent, for
+//   somebody without a contact method for low urgency.
 // - A sitrep pages once the commander is no longer active. Their next action ends that page.
 #ifndef WF_STATE_SUMMONS_H
 #define WF_STATE_SUMMONS_H

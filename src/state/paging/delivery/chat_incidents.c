@@ -6,6 +6,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/private_texts.h"
 #include "state/incident/incident.h"
+#include "state/paging/alerts/incident_commander.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/chat_queue.h"
 #include "state/paging/delivery/chat_rooms.h"
@@ -120,6 +121,7 @@ static void follow_incident(struct wf_op *op, uint64_t incident, const Wf__Event
         wf_incident_channel_store(&op->s->db, incident,
                                   &(struct wf_incident_channel){"", creator->name, ""});
         wf_chat_invite(op, incident, &op->actor->name, 1);
+        wf_commander_invite_all_askers(op, incident);
         for (size_t i = 0; e->what_case == WF__EVENT__WHAT_ANNOUNCED && i < e->announced->n_roles;
              i++)
             wf_chat_invite(op, incident, &e->announced->roles[i]->holder, 1);

@@ -198,7 +198,7 @@ static void backing_out_withdraws_the_offer_of_command(void **state)
     assert_non_null(alert(3)->resolved_at);
     assert_true(sent(" ricardo NTFY ALT-2", "Still waiting for Ricardo."));
     act("ricardo", "acknowledge", 2);
-    until(90); // the offer is quiet now, and follows his page by a minute
+    until(170); // a quiet reminder of the offer follows after two minutes
     assert_true(sent(" ricardo NTFY ALT-4", "Ricardo accepted your request"));
     assert_string_equal(incident(&rig.w, "INC-1")->roles[0]->offer->to, "ricardo");
 }
