@@ -12,9 +12,11 @@
 #include "api/http/other_servers.h"
 #include "api/http/pages.h"
 #include "api/http/standalone.h"
+#include "base/limits.h"
 #include "net/http/url.h"
 #include "cluster/port/address.h"
 #include "proto/arena.h"
+#include "proto/names.h"
 #include "inbound/replies/link_briefing.h"
 #include "inbound/replies/link_guidance.h"
 #include "inbound/replies/link_page.h"
@@ -178,6 +180,64 @@ static bool is_about_outage(const char *word)
     return strcmp(word, WF_LINK_HOLD) == 0 || strcmp(word, WF_LINK_RELEASE) == 0;
 }
 
+// Browsers send line ends as CRLF.
+static const char *note_of(struct wf_visit *v)
+{
+    g_autofree char *valid =
+        g_utf8_make_valid(param(v, wf_buf_cstr(&v->http->body), WF_LINK_TEXT), -1);
+    g_autoptr(GString) text = g_string_new(g_strstrip(valid));
+
+    g_string_replace(text, "\r\n", "\n", 0);
+    return wf_arena_printf(v->arena, "%s", text->str);
+}
+
+static int need_writable(struct wf_visit *v, struct wf_page_link link, struct wf_err *err)
+{
+    if (!link.personal)
+        return wf_fail(err, WF_PERMISSION_DENIED,
+                       "this link was posted in a shared channel: log in to the console for that");
+    if (v->api->o.port->board->schema < WF_SCHEMA_9)
+        return wf_fail(err, WF_FAILED_PRECONDITION,
+                       "the cluster is being upgraded: use the console for that");
+    return WF_OK;
+}
+
+static int add_note(struct wf_visit *v, struct wf_page_link link, const Wf__Delivery *d,
+                    struct wf_err *err)
+{
+    Wf__AnswerCommand c = WF__ANSWER_COMMAND__INIT;
+    const char *id = param(v, wf_buf_cstr(&v->http->body), WF_LINK_ALERT);
+    int rc = need_writable(v, link, err);
+
+    if (rc != WF_OK)
+        return rc;
+    c.page = link.page;
+    c.note = note_of(v);
+    c.note_alert = *id ? (uint64_t)wf_id_number("ALT-", id) : d->page->alert;
+    if (!*c.note)
+        return wf_fail(err, WF_INVALID_ARGUMENT, "the note is empty");
+    if (strlen(c.note) > WF_BODY_MAX)
+        return wf_fail(err, WF_INVALID_ARGUMENT, "the note has %zu bytes, at most %d: shorten it",
+                       strlen(c.note), WF_BODY_MAX);
+    return wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, &c, 1, err);
+}
+
+static int read_snooze(struct wf_visit *v, struct wf_page_link link, Wf__AnswerCommand *c,
+                       struct wf_err *err)
+{
+    enum { LONGEST_S = 86400 }; // as long as the link works
+    const char *text = param(v, wf_buf_cstr(&v->http->body), WF_LINK_SECONDS);
+    guint64 seconds = 0;
+
+    if (c->answer != WF__ANSWER__SNOOZE || !*text)
+        return WF_OK;
+    if (!g_ascii_string_to_unsigned(text, 10, 1, LONGEST_S, &seconds, NULL))
+        return wf_fail(err, WF_INVALID_ARGUMENT, "a link can snooze for 1 to %d seconds",
+                       LONGEST_S);
+    c->snooze_seconds = (uint32_t)seconds;
+    return need_writable(v, link, err);
+}
+
 static int begin(struct wf_visit *v, struct wf_err *err)
 {
     Wf__AnswerCommand c = WF__ANSWER_COMMAND__INIT;
@@ -192,6 +252,8 @@ static int begin(struct wf_visit *v, struct wf_err *err)
         return wf_link_maintenance_extend(v, d, link.personal, word, err);
     if (is_about_outage(word))
         return act_on_outage(v, link, d, err);
+    if (strcmp(word, WF_LINK_NOTE) == 0)
+        return add_note(v, link, d, err);
     c.call_commander = strcmp(word, WF_LINK_COMMANDER) == 0;
     if (c.call_commander && d->commander_callable && !d->page->paged_commander)
         return wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, &c, 1, err);
@@ -207,9 +269,15 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     c.no_action = strcmp(word, WF_LINK_NO_ACTION) == 0;
     if (!c.answer)
         return wf_fail(err, WF_INVALID_ARGUMENT, "'do' must be ack, resolve, escalate or snooze");
+    if ((rc = read_snooze(v, link, &c, err)) != WF_OK)
+        return rc;
     // What would change nothing stays out of the log, so that a link cannot fill it.
     if (d->page->kind != WF__PAGE_KIND__ALERT || !d->alert)
         return WF_OK;
+    // The notification's own button, and a page that was loaded earlier, still offer these.
+    if ((c.answer == WF__ANSWER__ACKNOWLEDGE || c.answer == WF__ANSWER__SNOOZE) &&
+        strcmp(word, WF_LINK_TAKE_BACK) != 0 && wf_link_page_was_given_away(d))
+        return wf_fail(err, WF_ABORTED, "this alert was given to somebody else");
     if (!(d->page->answers & (1u << c.answer | 1u << WF__ANSWER__RESOLVE)))
         return wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, &c, 1, err);
     // The button of an app shows only the status.
@@ -380,6 +448,9 @@ static int put_page(struct wf_visit *v, const struct wf_err *err)
     view.changed_outage = acts(v) && !err && !v->note && is_about_outage(word_of(v));
     view.console = console_url(v);
     view.no_quorum = v->spooled || !v->current;
+    view.may_write = need_writable(v, link, &why) == WF_OK;
+    if (err && acts(v) && strcmp(word_of(v), WF_LINK_NOTE) == 0)
+        view.draft = note_of(v);
     set_notice(v, err, &view);
     if (!view.warning && redirect(v))
         return 303;
@@ -387,6 +458,8 @@ static int put_page(struct wf_visit *v, const struct wf_err *err)
         wf_link_runbook_page(&v->api->scratch, &view);
     else if (asks_for(v, WF_LINK_SITREP) && view.briefing.sitrep)
         wf_link_sitrep_page(&v->api->scratch, &view);
+    else if (asks_for(v, WF_LINK_NOTES) && view.briefing.n_own_notes > 0)
+        wf_link_notes_page(&v->api->scratch, &view);
     else if (asks_for(v, WF_LINK_OUTAGE))
         wf_link_outage_page(&v->api->scratch, &view);
     else

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What fills in the reader of a page's link: the incident, and what was done about the alert before.
+// What fills in the reader of a page's link: the incident, and what was done about the alert so far.
 // It owns nothing. People are given by their display names.
 #ifndef WF_PAGER_BRIEFING_H
 #define WF_PAGER_BRIEFING_H
@@ -9,11 +9,17 @@
 #include "watchfire/v1/alert.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
 
-enum { WF_BRIEFING_NOTES = 3 };
+enum { WF_BRIEFING_NOTES = 3, WF_BRIEFING_OWN_NOTES = 10 };
 
 struct wf_earlier_note {
     const Wf__AlertNote *note;
     const char *alert_id, *author;
+};
+
+// Somebody who has given the alert to others.
+struct wf_handover_actor {
+    const char *user; // or an integration key's ID; NULL: nobody has
+    const char *name;
 };
 
 // The alerts of a team that wait for a cause, or those of one service without a team.
@@ -61,6 +67,15 @@ struct wf_briefing {
 
     Wf__Task **tasks; // the reader's open tasks in that incident
     size_t n_tasks;
+
+    // The notes of the alert itself, or of the alert for which it requests a commander. Newest first.
+    struct wf_earlier_note own_notes[WF_BRIEFING_OWN_NOTES];
+    size_t n_own_notes;
+    size_t all_own_notes; // including those that need a login, or have no room
+    const char *noted_alert;
+
+    struct wf_handover_actor mover;      // to its present service
+    struct wf_handover_actor reassigner; // to the people who have it
 
     struct wf_link_outage outage; // empty unless the link is personal
 

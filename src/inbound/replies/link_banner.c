@@ -45,14 +45,23 @@ static void put_response(struct link_page *p)
 {
     const Wf__Alert *a = p->alert;
     bool mine = strcmp(p->resolved ? a->resolved_by : a->acknowledged_by, p->page->user) == 0;
-    const Google__Protobuf__Timestamp *at = p->resolved      ? a->resolved_at
-                                            : mine && p->you ? p->you->answered_at
-                                                             : a->acknowledged_at;
+    const Google__Protobuf__Timestamp *at = p->resolved ? a->resolved_at : a->acknowledged_at;
+
+    // acknowledged_at is the first acknowledgement, which may be that of a former holder.
+    for (size_t i = 0; !p->resolved && i < a->n_people; i++)
+        if (a->people[i]->answered_at && strcmp(a->people[i]->user, a->acknowledged_by) == 0)
+            at = a->people[i]->answered_at;
     const char *end = wf_link_open_status(p, "ok", WF_ICON_CHECK);
     if (mine)
-        wf_buf_puts(p->out, p->resolved ? "<b>You resolved this" : "<b>You acknowledged");
+        wf_buf_puts(p->out, p->resolved  ? "<b>You resolved this"
+                            : a->snoozed ? "<b>You snoozed this"
+                                         : "<b>You acknowledged");
     else
-        put(p, p->resolved ? "<b>Resolved by " : "<b>Acknowledged by ", p->b->responder, NAME, "");
+        put(p,
+            p->resolved  ? "<b>Resolved by "
+            : a->snoozed ? "<b>Snoozed by "
+                         : "<b>Acknowledged by ",
+            p->b->responder, NAME, "");
     if (at)
         put_time(p, " at ", at);
     wf_buf_puts(p->out, ".</b>");

@@ -16,7 +16,7 @@ enum { NAME = 130, LINE = 400, EXCERPT = 300 };
 
 bool wf_link_has_briefing(const struct wf_link_view *v)
 {
-    return v->briefing.sitrep || v->briefing.n_notes > 0;
+    return v->briefing.sitrep || v->briefing.n_notes > 0 || v->briefing.n_own_notes > 0;
 }
 
 static void put_console_href(struct wf_buf *out, const struct wf_link_view *v, const char *path,
@@ -171,10 +171,11 @@ void wf_link_put_incident(struct wf_buf *out, const struct wf_link_view *v, size
         put_call(out, inc->call_url, 4 * max);
 }
 
-// --- earlier occurrences ---
+// --- notes ---
 
-static void put_note(struct wf_buf *out, const struct wf_link_view *v,
-                     const struct wf_earlier_note *n, enum wf_briefing_form form)
+// Leaves the note's last line open after the author.
+static void open_note(struct wf_buf *out, const struct wf_earlier_note *n,
+                      enum wf_briefing_form form)
 {
     if (form == WF_BRIEFING_WHOLE) {
         wf_buf_puts(out, "<div><div class=\"prose\" dir=\"auto\">");
@@ -184,6 +185,66 @@ static void put_note(struct wf_buf *out, const struct wf_link_view *v,
         wf_standalone_put(out, "<div><p dir=\"auto\">", n->note->text, EXCERPT, "</p>");
     }
     wf_standalone_put(out, "<small><bdi>", n->author, NAME, "</bdi>");
+}
+
+static void put_own_note(struct wf_buf *out, const struct wf_link_view *v,
+                         const struct wf_earlier_note *n, enum wf_briefing_form form)
+{
+    open_note(out, n, form);
+    wf_reader_time_and_distance(out, ", ", &v->clock, wf_timestamp_ms(n->note->created_at));
+    wf_buf_puts(out, "</small></div>\n");
+}
+
+void wf_link_put_own_notes(struct wf_buf *out, const struct wf_link_view *v,
+                           enum wf_briefing_form form)
+{
+    const struct wf_briefing *b = &v->briefing;
+    size_t all = b->all_own_notes;
+
+    if (all == 0)
+        return;
+    if (b->n_own_notes == 0 || form == WF_BRIEFING_LINKED) {
+        wf_buf_puts(out, "<a class=\"card body row\"");
+        if (b->n_own_notes == 0)
+            put_console_href(out, v, "/alerts/", b->noted_alert);
+        else
+            wf_buf_puts(out, " href=\"?" WF_LINK_NOTES "\">");
+        wf_buf_printf(out, "<h2 class=\"grow\">%zu note%s</h2><span class=\"link\">%s</span></a>\n",
+                      all, all == 1 ? "" : "s", b->n_own_notes == 0 ? "Log in to read" : "Open");
+        return;
+    }
+    wf_buf_puts(out, "<section class=\"card body stack\"><h2>Notes</h2>");
+    for (size_t i = 0; i < b->n_own_notes && i < WF_BRIEFING_NOTES; i++)
+        put_own_note(out, v, &b->own_notes[i], form);
+    if (all > WF_BRIEFING_NOTES || form == WF_BRIEFING_CUT)
+        wf_buf_printf(out, "<a href=\"?" WF_LINK_NOTES "\">%s</a>",
+                      all > WF_BRIEFING_NOTES ? "Read more notes" : "Read in full");
+    wf_buf_puts(out, "</section>\n");
+}
+
+void wf_link_notes_page(struct wf_buf *out, const struct wf_link_view *v)
+{
+    const struct wf_briefing *b = &v->briefing;
+
+    wf_standalone_begin_link(out, "Notes", "solo wide", v->beside->reader, true);
+    wf_buf_puts(out, "<div class=\"row\"><a class=\"button compact\" href=\"?\">Back</a>");
+    wf_standalone_put(out, "<small class=\"end\">", b->noted_alert, NAME,
+                      "</small></div>\n<h1>Notes</h1><section class=\"card body stack\">");
+    for (size_t i = 0; i < b->n_own_notes; i++)
+        put_own_note(out, v, &b->own_notes[i], WF_BRIEFING_WHOLE);
+    if (b->all_own_notes > b->n_own_notes) {
+        wf_buf_puts(out, "<a");
+        put_console_href(out, v, "/alerts/", b->noted_alert);
+        wf_buf_printf(out, "%zu earlier in the console</a>", b->all_own_notes - b->n_own_notes);
+    }
+    wf_buf_puts(out, "</section>\n");
+    wf_standalone_end(out);
+}
+
+static void put_earlier_note(struct wf_buf *out, const struct wf_link_view *v,
+                             const struct wf_earlier_note *n, enum wf_briefing_form form)
+{
+    open_note(out, n, form);
     wf_reader_date(out, ", ", &v->clock, wf_timestamp_ms(n->note->created_at));
     wf_buf_puts(out, ", on <a");
     put_console_href(out, v, "/alerts/", n->alert_id);
@@ -205,6 +266,6 @@ void wf_link_put_earlier_notes(struct wf_buf *out, const struct wf_link_view *v,
     }
     wf_buf_puts(out, "<section class=\"card body stack\"><h2>Notes from last time</h2>");
     for (size_t i = 0; i < b->n_notes; i++)
-        put_note(out, v, &b->notes[i], form);
+        put_earlier_note(out, v, &b->notes[i], form);
     wf_buf_puts(out, "</section>\n");
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The incident and the notes of earlier occurrences on the page behind a link (inbound/replies/link_page.h).
+// The incident and the notes on the page behind a link (inbound/replies/link_page.h).
 // Pure functions, any thread.
 #ifndef WF_REPLIES_LINK_BRIEFING_H
 #define WF_REPLIES_LINK_BRIEFING_H
@@ -22,9 +22,17 @@ void wf_link_put_sitrep(struct wf_buf *out, const struct wf_link_view *v,
 // Appends rows of facts: the incident, its impact and its roles. Each text takes at most max bytes, and the
 // roles together about four times that.
 void wf_link_put_incident(struct wf_buf *out, const struct wf_link_view *v, size_t max);
+// Appends the alert's own notes, or says how many there are and where to read them.
+void wf_link_put_own_notes(struct wf_buf *out, const struct wf_link_view *v,
+                           enum wf_briefing_form form);
 // Appends the notes of earlier occurrences, if there are any.
 void wf_link_put_earlier_notes(struct wf_buf *out, const struct wf_link_view *v,
                                enum wf_briefing_form form);
+
+// The query string of the page that has only the alert's own notes.
+#define WF_LINK_NOTES "notes"
+// Appends that page. Requires such notes in the view.
+void wf_link_notes_page(struct wf_buf *out, const struct wf_link_view *v);
 
 // The query string of the page that has only the sitrep.
 #define WF_LINK_SITREP "sitrep"

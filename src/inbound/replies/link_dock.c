@@ -174,15 +174,16 @@ static void put_command_button(struct link_page *p)
         return;
     }
     open_button(p, WF_LINK_TAKE_COMMAND, "go huge");
-    if (inc)
-        put(p, "Take command of ", inc->id, NAME,
-            "</button><p class=\"dim\">The incident is already declared.</p>");
-    else
-        wf_buf_printf(p->out,
-                      "Declare incident (%s)</button><p class=\"dim\">You become its commander. "
-                      "Declaring notifies stakeholders and chat; for a private incident, use the "
-                      "console.</p>",
-                      wf_enum_name(&wf__severity__descriptor, (int)p->v->briefing.severity));
+    if (inc) {
+        put(p, "Take command of ", inc->id, NAME, "</button>");
+        put(p, "<p class=\"dim\">", p->b->commander, NAME, " commands it until you do.</p>");
+        return;
+    }
+    wf_buf_printf(p->out,
+                  "Declare incident (%s)</button><p class=\"dim\">You become its commander. "
+                  "Declaring notifies stakeholders and chat; for a private incident, use the "
+                  "console.</p>",
+                  wf_enum_name(&wf__severity__descriptor, (int)p->v->briefing.severity));
 }
 
 // The call needs no login, so it comes before the console.
@@ -191,7 +192,9 @@ static void put_join_buttons(struct link_page *p)
     bool has_call = wf_link_docks_call(p);
 
     if (p->alert->for_commander && !wf_link_reader_commands(p) && p->b->incident)
-        wf_buf_puts(p->out, "<p class=\"dim\">The incident is already declared.</p>");
+        put(p, "<p class=\"dim\">", p->b->commander, NAME,
+            " is the commander. To take command, ask for a handoff or take over in the "
+            "incident.</p>");
     if (has_call)
         put(p, "<a class=\"button go huge\" rel=\"noreferrer\" href=\"", p->v->briefing.call_url,
             ADDRESS, "\">Join the call</a>");
@@ -238,13 +241,17 @@ static void put_buttons(struct link_page *p)
 // The hidden field tells a browser from a program, which gets no redirect.
 void wf_link_put_dock(struct link_page *p)
 {
-    bool idle = !is_to_join(p) && !can_respond(p) && !may_page_commander(p);
+    bool idle = wf_link_reader_handed_over(p) ||
+                (!is_to_join(p) && !can_respond(p) && !may_page_commander(p));
 
     wf_buf_printf(p->out,
                   "<form id=\"f\" class=\"dock%s\" method=\"post\"><input type=\"hidden\" "
                   "name=\"" WF_LINK_FROM_PAGE "\" value=\"1\">",
                   idle ? " idle" : "");
-    if (is_to_join(p)) {
+    if (wf_link_reader_handed_over(p)) {
+        if (p->alert->state == WF__ALERT_STATE__TRIGGERED)
+            put_escalation(p);
+    } else if (is_to_join(p)) {
         put_join_buttons(p);
     } else if (is_to_take_command(p)) {
         put_command_button(p);
@@ -263,6 +270,9 @@ void wf_link_put_other_buttons(struct link_page *p)
 {
     bool joins = is_to_join(p);
 
+    if (wf_link_reader_handed_over(p) && can_respond(p) &&
+        p->alert->state != WF__ALERT_STATE__ACKNOWLEDGED)
+        wf_link_put_button(p, WF_LINK_TAKE_BACK, "compact", "Take it back");
     if (can_respond(p) && may_page_commander(p)) {
         open_button(p, WF_LINK_COMMANDER, "compact");
         wf_buf_puts(p->out, "Page a commander</button>\n");

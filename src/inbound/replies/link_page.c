@@ -20,6 +20,8 @@ Wf__Answer wf_link_page_answer(const char *word)
 {
     if (strcmp(word, WF_LINK_NO_ACTION) == 0)
         return WF__ANSWER__RESOLVE;
+    if (strcmp(word, WF_LINK_TAKE_BACK) == 0)
+        return WF__ANSWER__ACKNOWLEDGE;
     return (Wf__Answer)wf_word_among(word, "ack resolve escalate snooze");
 }
 
@@ -35,6 +37,12 @@ static bool is_reassigned(const Wf__Alert *a, const char *from)
 {
     const Wf__PagedPerson *p = person(a, from);
     return p && p->relieved;
+}
+
+bool wf_link_page_was_given_away(const Wf__Delivery *d)
+{
+    return d->page->alerts <= 1 && *d->alert->service && !d->alert->resolved_at &&
+           is_reassigned(d->alert, d->page->user);
 }
 
 static enum task task_of(const Wf__Delivery *d)
@@ -165,12 +173,10 @@ static void put_heading(struct link_page *p)
                           ? "It was reassigned, so the buttons apply to the others"
                           : "The buttons apply to all of them");
         put_reassigned(p);
-    } else if (p->you && p->you->relieved) {
-        wf_buf_puts(p->out,
-                    *a->service
-                        ? "<p><b>It was reassigned.</b></p>\n"
-                        : "<p><b>A teammate has accepted, so you can stand down.</b></p>\n");
+    } else if (p->you && p->you->relieved && !*a->service) {
+        wf_buf_puts(p->out, "<p><b>A teammate has accepted, so you can stand down.</b></p>\n");
     }
+    wf_link_put_handover(p);
 }
 
 // --- facts ---
@@ -216,7 +222,8 @@ static void put_people(struct link_page *p)
             continue;
         }
         put(p, "<p>", p->b->people[i], NAME, " <span class=\"dim\">");
-        wf_buf_printf(p->out, "%s</span></p>", answer_of(a, a->people[i]));
+        const char *handover = wf_link_handover_of(p, a->people[i]);
+        wf_buf_printf(p->out, "%s</span></p>", handover ? handover : answer_of(a, a->people[i]));
     }
     if (more > 0)
         wf_buf_printf(p->out, "<p class=\"dim\">and %zu more</p>", more);
@@ -376,7 +383,8 @@ static void put_actions(struct link_page *p)
     if (commander && (!d->commander_callable || p->page->paged_commander) &&
         *p->alert->commander_call_id && !*p->alert->commander_status)
         wf_buf_puts(p->out, "<small>An incident commander was paged.</small>\n");
-    if (can_respond(p) && p->task == ALERTS && p->alert->state == WF__ALERT_STATE__ACKNOWLEDGED) {
+    if (can_respond(p) && p->task == ALERTS && p->alert->state == WF__ALERT_STATE__ACKNOWLEDGED &&
+        !wf_link_reader_handed_over(p)) {
         wf_buf_puts(p->out,
                     "<details><summary class=\"dim link\">Resolve as a false alarm</summary>");
         g_autofree char *label =
@@ -396,6 +404,9 @@ static void put_page(struct link_page *p)
                              p->b->reader, prose);
     wf_link_put_status(p);
     put_heading(p);
+    if (p->v->draft) // it was refused, so it must be in view
+        wf_link_put_note_form(p);
+    wf_link_put_own_notes(p->out, p->v, p->briefing);
     wf_link_put_outage(p, false);
     wf_link_put_tasks(p->out, p->v, room(p, LINE));
     if (p->task != ALERTS)
@@ -413,6 +424,9 @@ static void put_page(struct link_page *p)
     put_health(p);
     put_uncovered(p);
     put_details(p);
+    if (!p->v->draft)
+        wf_link_put_note_form(p);
+    wf_link_put_snooze_form(p);
     put_actions(p);
     wf_link_put_dock(p);
     wf_standalone_end(p->out);
@@ -430,7 +444,8 @@ static bool fits(struct link_page *p, enum wf_runbook_form runbook, enum wf_brie
     wf_buf_reset(p->out);
     put_page(p);
     return !p->out->failed &&
-           p->out->len <= (has_text && !p->waiting ? WF_LINK_RUNBOOK_PAGE_MAX : WF_LINK_PAGE_MAX);
+           p->out->len <= (has_text && !p->waiting ? WF_LINK_RUNBOOK_PAGE_MAX : WF_LINK_PAGE_MAX) +
+                              (p->v->draft ? strlen(p->v->draft) : 0);
 }
 
 // Gives up the least useful part first. A runbook and a sitrep each have a page of their own.

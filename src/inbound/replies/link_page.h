@@ -22,6 +22,9 @@ struct wf_link_view {
     Wf__Answer done;     // the answer of that button, as the page's address claims
     bool changed_outage; // that button holds or releases other alerts, which follow a moment later
     bool no_quorum;      // this server cannot reach a majority
+    bool
+        may_write; // the link is personal, and the cluster takes its notes and the length of its snooze
+    const char *draft; // a note that was not added, for the reader to send again; or NULL
 };
 
 // Appends the page. Buttons post "do=WORD" to the page's own address, together with WF_LINK_FROM_PAGE.
@@ -46,6 +49,16 @@ bool wf_link_page_confirms(const Wf__Delivery *d, Wf__Answer answer);
 #define WF_LINK_SYMPTOM "s" // and the row's number, from 0
 #define WF_LINK_TEAM    "team"
 #define WF_LINK_SERVICE "service"
+// The word of the form that adds a note, and the names of its fields.
+#define WF_LINK_NOTE  "note"
+#define WF_LINK_ALERT "alert"
+#define WF_LINK_TEXT  "text"
+// The field of a snooze that has its length.
+#define WF_LINK_SECONDS "seconds"
+// The word that acknowledges an alert although it was moved or reassigned away from the reader.
+#define WF_LINK_TAKE_BACK "back"
+// True if the page's only alert was moved or reassigned away from its reader.
+bool wf_link_page_was_given_away(const Wf__Delivery *d);
 // Returns the answer that a button's word stands for, or UNSPECIFIED.
 Wf__Answer wf_link_page_answer(const char *word);
 #define WF_LINK_NO_ACTION "needless" // resolves, and says that nothing had to be done

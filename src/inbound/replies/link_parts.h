@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Private to the files that write the page behind a link: link_page.c, link_banner.c, link_outage.c and link_dock.c.
+// Private to the files that write the page behind a link: link_page.c, and those named below.
 #ifndef WF_REPLIES_LINK_PARTS_H
 #define WF_REPLIES_LINK_PARTS_H
 
@@ -77,6 +77,18 @@ void wf_link_put_status(struct link_page *p);
 const char *wf_link_open_status(struct link_page *p, const char *tone, enum wf_icon icon);
 // True if a request for a commander has put the reader in command. The request ends a moment later.
 bool wf_link_reader_commands(const struct link_page *p);
+
+// --- link_handover.c ---
+
+// True if the reader has had the page's only alert, and it is now with others.
+bool wf_link_reader_handed_over(const struct link_page *p);
+// Appends who has moved or reassigned the alert, and tells its former holder who has it now.
+void wf_link_put_handover(struct link_page *p);
+// Returns what to say of a person from whom the alert has gone to others, or NULL.
+const char *wf_link_handover_of(const struct link_page *p, const Wf__PagedPerson *who);
+// Each appends its form if the link can use it.
+void wf_link_put_note_form(struct link_page *p);
+void wf_link_put_snooze_form(struct link_page *p);
 
 // --- link_outage.c ---
 

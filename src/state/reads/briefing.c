@@ -5,6 +5,7 @@
 
 #include "base/text/words.h"
 #include "domain/pager/suggested_severity.h"
+#include "proto/names.h"
 #include "state/auth/grants.h"
 #include "state/core/db/rows.h"
 #include "state/core/events/events.h"
@@ -92,13 +93,41 @@ static void add_incident(struct wf_state_reader *r, const Wf__Alert *m, const Wf
     out->sitrep = e->sitrep;
 }
 
-static void add_earlier_notes(struct wf_state_reader *r, const Wf__Alert *m,
-                              struct wf_briefing *out)
+// An integration's note has the ID of its key as the author.
+static const char *actor_name(struct wf_state_reader *r, const char *actor)
 {
-    out->n_notes = wf_earlier_notes(r, m, out->notes, WF_BRIEFING_NOTES);
-    for (size_t i = 0; i < out->n_notes; i++) {
-        const Wf__AlertNote *note = out->notes[i].note;
-        out->notes[i].author = wf_text_or(note->on_behalf_of, user_name(r, note->author));
+    return wf_id_number("key-", actor) != 0 ? "An integration" : user_name(r, actor);
+}
+
+static void name_authors(struct wf_state_reader *r, struct wf_earlier_note *notes, size_t n)
+{
+    for (size_t i = 0; i < n; i++)
+        notes[i].author =
+            wf_text_or(notes[i].note->on_behalf_of, actor_name(r, notes[i].note->author));
+}
+
+// Somebody who may not read the notes still learns that there are some.
+static void add_notes(struct wf_state_reader *r, const Wf__Alert *m, bool may_read,
+                      struct wf_briefing *out)
+{
+    out->noted_alert = m->id;
+    out->n_own_notes = wf_own_notes(r, m, out->own_notes, may_read ? WF_BRIEFING_OWN_NOTES : 0,
+                                    &out->all_own_notes);
+    out->n_notes = may_read ? wf_earlier_notes(r, m, out->notes, WF_BRIEFING_NOTES) : 0;
+    name_authors(r, out->own_notes, out->n_own_notes);
+    name_authors(r, out->notes, out->n_notes);
+}
+
+// A move or reassignment relieves everybody, so the others have got the alert since the last one.
+static void add_handover(struct wf_state_reader *r, const Wf__Alert *m, struct wf_briefing *out)
+{
+    if (*m->moved_by)
+        out->mover = (struct wf_handover_actor){m->moved_by, actor_name(r, m->moved_by)};
+    for (size_t i = 0; i < m->n_people && !out->reassigner.user; i++) {
+        const Wf__PageReason *why = m->people[i]->relieved ? NULL : m->people[i]->reason;
+        if (why && *why->reassigned_by)
+            out->reassigner =
+                (struct wf_handover_actor){why->reassigned_by, actor_name(r, why->reassigned_by)};
     }
 }
 
@@ -123,8 +152,9 @@ int wf_state_briefing(struct wf_state_reader *r, struct wf_page_link link, const
         add_incident(r, d->alert, inc, out);
     if (out->incident)
         out->n_tasks = wf_assigned_tasks_in(r->db, a, inc, d->page->user, &out->tasks);
-    if (subject && trusted && d->service && !d->service->runbooks_need_login)
-        add_earlier_notes(r, subject, out);
+    if (subject && d->service)
+        add_notes(r, subject, trusted && !d->service->runbooks_need_login, out);
+    add_handover(r, d->alert, out);
     if (subject && trusted && *d->alert->service)
         out->outage = wf_link_outage_of(r->db, a, subject);
     return wf_reader_finish(r, WF_OK, err);

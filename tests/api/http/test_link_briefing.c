@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "api/core/context.h"
+#include "base/limits.h"
 #include "check.h"
 #include "outside.h"
 #include "state/paging.h"
@@ -177,6 +178,85 @@ static void an_alert_shows_what_fixed_it_last_time(void **state)
     assert_false(shows("Deleted the"));
 }
 
+// --- handovers ---
+
+static bool alert_has(struct world *w, const char *json)
+{
+    return strstr(outside_call(w, "AlertService/GetAlert", "{'alertId':'ALT-1'}"), json) != NULL;
+}
+
+static void a_link_shows_and_adds_the_alerts_notes(void **state)
+{
+    static char too_long[WF_BODY_MAX + 100] = "do=note&text=";
+    struct world *w = *state;
+    outside_page(w, "CHANNEL_SMS");
+    outside_call(w, "AlertService/AddAlertNote", "{'alertId':'ALT-1','text':'Rolled back <v2>'}");
+    open_newest_page(w);
+    assert_true(shows("Rolled back &lt;v2&gt;") && shows("Add a note"));
+    for (int taps = 0; taps < 2; taps++)
+        assert_int_equal(visit(w, "", "page=1&do=note&alert=ALT-1&text=Z%C3%BCrich%0D%0Atoo"), 303);
+    const char *notes = outside_call(w, "AlertService/ListAlertNotes", "{'alertId':'ALT-1'}");
+    assert_non_null(strstr(notes, "Zürich\\ntoo"));
+    assert_null(strstr(strstr(notes, "Zürich") + 1, "Zürich"));
+    assert_true(alert_has(w, "TRIGGERED"));
+
+    trigger(w, "another problem");
+    assert_int_equal(visit(w, "", "do=note&alert=ALT-2&text=Not+mine"), 404);
+    assert_true(shows("Nothing was done") && shows(">Not mine</textarea>"));
+    assert_int_equal(visit(w, "", "do=note&text=+"), 400);
+    memset(too_long + strlen(too_long), 'x', WF_BODY_MAX + 1);
+    assert_int_equal(visit(w, "", too_long), 400);
+    assert_true(shows("shorten it") && shows(too_long + strlen("do=note&text=")));
+
+    for (int i = 0; i < 12; i++)
+        outside_call(w, "AlertService/AddAlertNote", "{'alertId':'ALT-1','text':'Step %d.'}", i);
+    visit(w, "", NULL);
+    assert_true(shows("Step 11.") && !shows("Step 8.") && shows("?notes"));
+    visit(w, "?notes", NULL);
+    assert_true(shows("Step 2.") && shows("4 earlier in the console"));
+    outside_call(w, "ServiceService/UpdateService",
+                 "{'service':{'name':'runtime','runbooksNeedLogin':true}}");
+    visit(w, "?notes", NULL);
+    assert_true(!shows("Step 11.") && shows("14 notes"));
+}
+
+static void a_link_snoozes_for_the_chosen_time(void **state)
+{
+    struct world *w = *state;
+    outside_page(w, "CHANNEL_SMS");
+    open_newest_page(w);
+    assert_int_equal(visit(w, "", "do=snooze&seconds=9999999"), 400);
+    assert_int_equal(visit(w, "", "do=snooze&seconds=14400"), 200);
+    assert_true(shows("You snoozed this") && !shows("4 hours"));
+    world_pass(w, 3 * 3600 * 1000);
+    assert_true(alert_has(w, "ACKNOWLEDGED"));
+    world_pass(w, 3601 * 1000);
+    assert_true(alert_has(w, "TRIGGERED"));
+}
+
+static void an_old_link_takes_a_moved_alert_back_only_on_purpose(void **state)
+{
+    struct world *w = *state;
+    outside_page(w, "CHANNEL_SMS");
+    open_newest_page(w);
+    outside_call(w, "AccessService/GrantRole",
+                 "{'name':'cy','kind':'ACTOR_KIND_USER','role':'ROLE_RESPONDER'}");
+    outside_call(w, "PolicyService/CreatePolicy",
+                 "{'policy':{'name':'db','steps':[{'users':['cy']}]}}");
+    outside_call(w, "ServiceService/CreateService",
+                 "{'service':{'name':'db','displayName':'Postgres','policy':'db'}}");
+    outside_call(w, "AlertService/MoveAlert", "{'alertId':'ALT-1','service':'db'}");
+    visit(w, "", NULL);
+    assert_true(shows("You</bdi> moved this alert to <bdi>Postgres") && shows("Take it back"));
+    assert_false(shows("go huge") || shows("Snooze"));
+    assert_int_equal(visit(w, "/ack", ""), 409);
+    assert_int_equal(visit(w, "", "do=ack"), 409);
+    assert_int_equal(visit(w, "", "do=snooze"), 409);
+    assert_true(alert_has(w, "TRIGGERED"));
+    assert_int_equal(visit(w, "", "do=back"), 200);
+    assert_true(shows("You acknowledged") && alert_has(w, "ACKNOWLEDGED"));
+}
+
 // --- personal and shared links ---
 
 struct recipient {
@@ -257,6 +337,11 @@ static void check_link_of(struct world *w, const struct recipient *to)
         expect_text(to, "Log in to read", !to->personal);
     }
     expect_text(to, "You acknowledged", true);
+    expect_text(to, "Add a note", to->personal);
+    assert_int_equal(visit(w, "", "do=note&text=Restarted"), to->personal ? 200 : 403);
+    outside_call(w, "AlertService/AddAlertNote", "{'alertId':'ALT-2','text':'Rolled back'}");
+    visit(w, "?notes", NULL);
+    expect_text(to, "Rolled back", to->personal);
 }
 
 static void a_link_in_a_shared_channel_shows_no_sitrep_notes_or_runbook(void **state)
@@ -383,6 +468,9 @@ int main(void)
         TEST(a_private_incident_needs_a_login_until_it_is_opened),
         TEST(an_expired_link_shows_no_sitrep),
         TEST(an_alert_shows_what_fixed_it_last_time),
+        TEST(a_link_shows_and_adds_the_alerts_notes),
+        TEST(a_link_snoozes_for_the_chosen_time),
+        TEST(an_old_link_takes_a_moved_alert_back_only_on_purpose),
         TEST(a_link_in_a_shared_channel_shows_no_sitrep_notes_or_runbook),
         TEST(one_tap_names_the_cause_and_another_pages_a_team),
         TEST(a_link_in_a_shared_channel_names_no_cause),

@@ -14,10 +14,12 @@
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
+#include "state/incident/incident.h"
 #include "state/paging/alerts/command_handover.h"
 #include "state/paging/alerts/commanders.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/link_notes.h"
 #include "state/paging/alerts/outage_requests.h"
 #include "state/paging/alerts/person_state.h"
 #include "state/paging/alerts/quiet.h"
@@ -30,6 +32,7 @@
 #include "state/paging/delivery/slices.h"
 #include "state/paging/ingest/late.h"
 #include "state/paging/rules/restriction.h"
+#include "state/paging/rules/service.h"
 #include "state/paging/spool/alone.h"
 #include "state/paging/spool/spooled.h"
 
@@ -81,9 +84,10 @@ bool wf_page_may_escalate(const Wf__Alert *m, const char *user)
     return strcmp(m->acknowledged_by, user) == 0 || (p && p->rules_done_at);
 }
 
-// With left, an alert that was reassigned to others is only counted there.
+// With left, an alert that was reassigned to others is only counted there. page has the answer's details, and may be
+// NULL.
 static bool answer_one(struct wf_op *op, int64_t alert, const Wf__Actor *by, int64_t contact,
-                       Wf__Answer answer, bool no_action, uint32_t *left)
+                       Wf__Answer answer, const Wf__Page *page, uint32_t *left)
 {
     struct wf_arena_mark mark = wf_arena_here(op->arena);
     struct wf_alert a;
@@ -96,13 +100,13 @@ static bool answer_one(struct wf_op *op, int64_t alert, const Wf__Actor *by, int
         there = false;
     }
     if (there) {
-        a.m->no_action = no_action;
+        a.m->no_action = page && page->no_action;
         a.m->test_arrived = a.m->signal->test;
     }
     bool changed =
         there &&
         (answer != WF__ANSWER__ESCALATE || !a.service || wf_page_may_escalate(a.m, by->name)) &&
-        wf_alert_answer(op, &a, by, answer, 0);
+        wf_alert_answer(op, &a, by, answer, page ? page->snooze_seconds * INT64_C(1000) : 0);
 
     if (changed) {
         wf_quiet_put(op, &a, by, wf_contact_id(op->arena, contact));
@@ -129,7 +133,7 @@ static bool answer_some(struct wf_op *op, Wf__Page *p, const Wf__Actor *by, uint
     size_t done = 0;
 
     while (done < n && (done == 0 || op->s->people < WF_ENTRY_PEOPLE))
-        changed = answer_one(op, alerts[done++], by, (int64_t)p->contact, answer, p->no_action,
+        changed = answer_one(op, alerts[done++], by, (int64_t)p->contact, answer, p,
                              p->alerts > 1 ? left : NULL) ||
                   changed;
     bool more = done < n || n == WF_DUE_STEP;
@@ -178,6 +182,17 @@ static bool goes_on(const struct wf_op *op, const Wf__Alert *m)
     return m->state != WF__ALERT_STATE__TRIGGERED || m->service[0] == '\0';
 }
 
+// True if the alert requests a commander, who has accepted and is now offered command.
+static bool offers_command(struct wf_op *op, const Wf__Alert *m)
+{
+    const Wf__Incident *inc =
+        m->for_commander && wf_has_schema(op, WF_SCHEMA_9)
+            ? wf_incident_read(&op->s->db, op->arena, wf_incident_number(m->incident_id), false)
+            : NULL;
+
+    return inc && inc->roles[0]->offer && strcmp(inc->roles[0]->offer->to, m->acknowledged_by) == 0;
+}
+
 // Tells the person what came of their answer to so many alerts, of which that is the worst.
 static const char *tell(struct wf_op *op, int64_t alert, uint32_t n, Wf__Answer answer,
                         bool changed)
@@ -195,6 +210,9 @@ static const char *tell(struct wf_op *op, int64_t alert, uint32_t n, Wf__Answer 
         m->worded_from && !*m->incident_id)
         return wf_arena_printf(op->arena, "%s is acknowledged. Next, declare an incident from %s",
                                m->id, m->worded_from->id);
+    if (changed && answer == WF__ANSWER__ACKNOWLEDGE && offers_command(op, m))
+        return wf_arena_printf(op->arena, "%s is acknowledged. Next, take command of %s", m->id,
+                               m->incident_id);
     if (changed)
         return wf_arena_printf(op->arena, "%s is %s", m->id, done_words[answer]);
     if (m->state == WF__ALERT_STATE__RESOLVED)
@@ -270,8 +288,9 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
     }
     if (!wf_need_range(op, "answer", c->answer,
                        !c->extend_minutes && !c->stop && !c->call_commander && !c->take_command &&
-                           !c->hold && !c->release,
+                           !c->hold && !c->release && !*c->note,
                        WF__ANSWER__SNOOZE) ||
+        !wf_need_range(op, "snooze_seconds", c->snooze_seconds, 0, WF_ACK_MAX_S) ||
         !need_no_leak(op, p, made_at(op, p)) || (!c->stop && !wf_need_trusted_contact(op, contact)))
         return;
     p = wf_page_behind_link(db, op->arena, p);
@@ -298,7 +317,12 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
     } else if ((c->hold || c->release) && p->kind == WF__PAGE_KIND__ALERT) {
         if (!(text = act_on_outage(op, p, by, c)))
             return;
+    } else if (*c->note && p->kind == WF__PAGE_KIND__ALERT) {
+        if (!(text = wf_link_note_add(op, p, by, c)))
+            return;
     } else if (p->kind == WF__PAGE_KIND__ALERT) {
+        if (c->answer == WF__ANSWER__SNOOZE)
+            p->snooze_seconds = c->snooze_seconds;
         p->no_action = c->no_action && c->answer == WF__ANSWER__RESOLVE;
         text = answer_and_tell(op, p, by, c->answer, &(bool){false});
     }
@@ -393,7 +417,7 @@ void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
         text = "Nothing was done: this press has had its answer";
     } else if (by) {
         bool changed = answer_one(op, (int64_t)p->alert, by, wf_contact_number(contact->id),
-                                  c->answer, false, NULL);
+                                  c->answer, NULL, NULL);
         text = tell(op, (int64_t)p->alert, 1, c->answer, changed);
     } else if (wf_has_schema(op, WF_SCHEMA_9)) {
         text = wf_arena_printf(op->arena, "Nothing was done: %s",
@@ -452,7 +476,7 @@ static const char *obey(struct wf_op *op, int64_t contact, const Wf__Actor *by,
     if (!r.code &&
         wf_db_int(&op->s->db, 0, "SELECT 1 FROM told WHERE alert = ?1 AND contact = ?2 AND at > ?3",
                   "iii", r.number, contact, (int64_t)(op->time - WF_ANSWER_MS))) {
-        *changed = answer_one(op, r.number, by, contact, r.answer, false, NULL);
+        *changed = answer_one(op, r.number, by, contact, r.answer, NULL, NULL);
         return tell(op, r.number, 1, r.answer, *changed);
     }
     if (!p)

@@ -213,3 +213,18 @@ size_t wf_earlier_notes(struct wf_state_reader *r, const Wf__Alert *m, struct wf
     }
     return found;
 }
+
+size_t wf_own_notes(struct wf_state_reader *r, const Wf__Alert *m, struct wf_earlier_note *out,
+                    size_t max, size_t *all)
+{
+    struct wf_page page = {.size = max, .below = INT64_MAX};
+
+    *all = wf_schema_version(r->db) < WF_SCHEMA_3
+               ? 0
+               : (size_t)wf_db_int(r->db, 0, "SELECT count(*) FROM alert_notes WHERE alert = ?",
+                                   "i", wf_alert_number(m->id));
+    Wf__AlertNote **notes = *all > 0 && max > 0 ? read_notes(r, m, &page) : NULL;
+    for (size_t i = 0; notes && i < page.n; i++)
+        out[i] = (struct wf_earlier_note){.note = notes[i], .alert_id = m->id};
+    return page.n;
+}

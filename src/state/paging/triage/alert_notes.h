@@ -24,5 +24,8 @@ int wf_query_occurrences(struct wf_state_reader *r, const Wf__ListAlertOccurrenc
 struct wf_earlier_note;
 size_t wf_earlier_notes(struct wf_state_reader *r, const Wf__Alert *m, struct wf_earlier_note *out,
                         size_t max);
+// The same for all notes of the alert itself. *all is how many it has.
+size_t wf_own_notes(struct wf_state_reader *r, const Wf__Alert *m, struct wf_earlier_note *out,
+                    size_t max, size_t *all);
 
 #endif
