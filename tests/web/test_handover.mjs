@@ -90,7 +90,7 @@ async function addCommander(server, hook, phone, room) {
   await tap(phone, 'Take command of INC-1');
   await sees(phone, 'You are the commander of INC-1.');
   const requests = async () =>
-    (await server.call('ricardo', 'AlertService/ListAlerts', { incidentId: 'INC-1' })).alerts;
+    (await server.call('ricardo', 'AlertService/ListAlerts', {})).alerts.filter(({ service }) => !service);
   await until('the request to end', async () => (await requests()).every(({ resolvedAt }) => resolvedAt));
   assert.equal((await requests()).length, 1);
 }

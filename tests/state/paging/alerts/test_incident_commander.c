@@ -155,8 +155,10 @@ static void a_drill_pages_only_its_participants(void **state)
 {
     (void)state;
     rotation();
+    contact("sam", "NTFY", "");
     ok("ada", "start_drill",
-       "'scenario':{'name':'f','title':'Down'},'participants':['sam','chris']");
+       "'scenario':{'name':'f','title':'Down','cues':[{'alert':'x'}]},'participants':['sam','chris'"
+       "]");
     until(100);
     while (next_message()) {
     }
@@ -172,8 +174,15 @@ static void a_drill_pages_only_its_participants(void **state)
 
 // --- the chat channel ---
 
+static const char *creates_channel(const char *node, const char *provider)
+{
+    (void)node;
+    return strcmp(provider, "slack") == 0 ? "SENT','message':'C9" : "SENT";
+}
+
 static void slack(void)
 {
+    rig.outcome = creates_channel;
     ok("ada", "create_provider",
        "'provider':{'name':'slack','channel':'CHANNEL_SLACK','create_incident_channels':true}");
     contact("sam", "SLACK", AFTER(3000));

@@ -49,6 +49,14 @@ static unsigned commander_accepted(void)
     return page;
 }
 
+// A quiet message follows a page by a minute.
+static void offered_quietly(void)
+{
+    until(70);
+    got("60 chris NTFY ALT-3");
+    assert_int_equal(alert(3)->urgency, WF__URGENCY__LOW);
+}
+
 static void the_commander_declares_by_the_link(void **state)
 {
     (void)state;
@@ -74,11 +82,10 @@ static void a_responder_who_declares_first_offers_command(void **state)
     unsigned page = commander_accepted();
     ok("sam", "declare_restricted", "'request':{'alert_id':'ALT-1'},'visibility':%d,'salt':" KEY,
        WF__INCIDENT_VISIBILITY__PRIVATE);
-    until(30);
-    got("20 chris NTFY ALT-3");
+    offered_quietly();
     ok(NULL, "answer", "'page':%u,'take_command':true", page);
-    until(40);
-    got("30 sam NTFY Chris Stolt accepted your offer of command in INC-1.");
+    until(80);
+    got("70 sam NTFY Chris Stolt accepted your offer of command in INC-1.");
     assert_string_equal(alert(2)->resolved_by, "chris");
 }
 
@@ -87,13 +94,12 @@ static void a_persons_offer_replaces_the_automatic_one(void **state)
     (void)state;
     commander_accepted();
     ok("sam", "declare_incident", "'alert_id':'ALT-1'");
-    until(30);
-    got("20 chris NTFY ALT-3");
+    offered_quietly();
     assert_int_equal(offer(&rig.w, "sam", IC, "", "chris"), WF_OK);
     assert_int_equal(offer(&rig.w, "sam", IC, "", "chris"), WF_ALREADY_EXISTS);
     assert_int_equal(accept_role(&rig.w, "chris", IC, ""), WF_OK);
-    until(40);
-    got("30 sam NTFY Chris Stolt accepted your offer of command in INC-1.");
+    until(80);
+    got("70 sam NTFY Chris Stolt accepted your offer of command in INC-1.");
 }
 
 static void a_declined_offer_ends_the_request(void **state)
@@ -101,11 +107,10 @@ static void a_declined_offer_ends_the_request(void **state)
     (void)state;
     commander_accepted();
     ok("sam", "declare_incident", "'alert_id':'ALT-1'");
-    until(30);
-    got("20 chris NTFY ALT-3");
+    offered_quietly();
     ok("chris", "decline_role", "'incident_id':'INC-1','role':%d", IC);
     until(200);
-    got("30 sam NTFY Chris Stolt declined your offer of command in INC-1. Offer it to somebody "
+    got("70 sam NTFY Chris Stolt declined your offer of command in INC-1. Offer it to somebody "
         "else.");
     assert_non_null(alert(2)->resolved_at);
     assert_null(incident(&rig.w, "INC-1")->roles[0]->offer);
@@ -190,15 +195,14 @@ static void backing_out_withdraws_the_offer_of_command(void **state)
     (void)state;
     commander_accepted();
     ok("sam", "declare_incident", "'alert_id':'ALT-1'");
-    until(30);
-    got("20 chris NTFY ALT-3");
+    offered_quietly();
     act("chris", "escalate", 2);
-    until(40);
+    until(80);
     assert_null(incident(&rig.w, "INC-1")->roles[0]->offer);
     assert_non_null(alert(3)->resolved_at);
     assert_true(sent(" ricardo NTFY ALT-2", "Still waiting for Ricardo."));
     act("ricardo", "acknowledge", 2);
-    until(170); // a quiet reminder of the offer follows after two minutes
+    until(210); // a quiet reminder of the offer follows after two minutes
     assert_true(sent(" ricardo NTFY ALT-4", "Ricardo accepted your request"));
     assert_string_equal(incident(&rig.w, "INC-1")->roles[0]->offer->to, "ricardo");
 }
