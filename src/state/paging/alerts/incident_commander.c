@@ -33,7 +33,7 @@ Wf__Alert *wf_incident_commander_pending(struct wf_op *op, const Wf__Incident *i
 
     for (size_t i = 0, n = open_requests(&op->s->db, inc->id, open); i < n; i++) {
         Wf__Alert *m = wf_alert_read(&op->s->db, op->arena, open[i]);
-        if (m && m->for_commander && wf_commander_request_offers(op, m, inc) &&
+        if (m && wf_is_for_incident_commander(m) && wf_commander_request_offers(op, m, inc) &&
             (m->escalates_at || (offer && strcmp(offer->to, m->acknowledged_by) == 0)))
             return m;
     }

@@ -11,7 +11,7 @@
 
 #include "state/paging/alerts/escalation.h"
 
-// Returns the incident's request that is paging the rotation, or whose offer of command is open; or NULL.
+// Returns the incident's own request that is paging the rotation, or whose offer of command is open; or NULL.
 Wf__Alert *wf_incident_commander_pending(struct wf_op *op, const Wf__Incident *inc);
 // Pages these commanders for the caller, unless a request is pending. Returns the request.
 Wf__Alert *wf_incident_commander_page(struct wf_op *op, const Wf__Incident *inc,
