@@ -147,8 +147,8 @@
       "were last revoked") \
     X(COMMAND_CONFLICT, 3301, "<incident>", "<user> <node>", NONE, "the alert that paged the user about a superseded " \
       "change of command on that node") \
-    X(REQUEST, 3500, "<alert>", "|told <user>|offered <user>", NONE, "when its sender was last told of answers; the " \
-      "NoticeKind that told of that user; 1 if that user was offered command") \
+    X(REQUEST, 3500, "<alert>", "|told <user>|offered <user>|asked <user>", NONE, "when its sender was last told of " \
+      "answers; the NoticeKind that told of that user; 1 if that user was offered command, or has also asked") \
     X(COVER_REMINDED, 3501, "<schedule>", "<request> <user>", NONE, "the end of the last uncovered shift of which the " \
       "user was reminded") \
     X(UNREACHABLE, 3520, "<schedule>", "<user>|<user> told", NONE, "1 once the schedule's owner, or the user, has been " \
