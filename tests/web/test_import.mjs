@@ -130,7 +130,7 @@ await withServer(async (server) => {
       ['ricardo', undefined],
     ],
   );
-  await page.getByRole('button', { name: /^Send \d invitation/ }).click();
+  await page.getByRole('button', { name: 'Send 2 invitations' }).click();
   await page
     .getByRole('alert')
     .getByText(/email|provider/i)
@@ -168,4 +168,18 @@ await withServer(async (server) => {
       reason,
     );
   }
+
+  step('without a dump, a service that goes live keeps its card, and those without a policy are named');
+  await call('ServiceService/CreateService', { service: { name: 'inbox', shadow: true } });
+  await call('PolicyService/CreatePolicy', {
+    policy: { name: 'trial', steps: [{ users: ['ricardo'], wait: '300s' }] },
+  });
+  await call('ServiceService/CreateService', { service: { name: 'trial', policy: 'trial', shadow: true } });
+  await page.goto('/settings/go-live');
+  const trial = page.getByRole('region', { name: 'trial' });
+  await trial.getByRole('button', { name: 'Go live' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Go live' }).click();
+  await trial.getByText('Live', { exact: true }).waitFor();
+  await sees(page, /still in shadow mode, without an escalation policy:\s+inbox/);
+  await look(page, 'go-live-without-dump');
 });

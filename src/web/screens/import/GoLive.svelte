@@ -5,6 +5,7 @@
   import { ServiceService } from '$proto/service_pb';
   import { all, client } from '../../api/client';
   import { query } from '../../api/live';
+  import { count } from '../../api/words';
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
   import Name from '../../parts/Name.svelte';
@@ -48,12 +49,18 @@
   );
   const known = $derived($answer.data?.services ?? []);
   const routing = $derived(new Set(known.flatMap(({ policies, routedFrom }) => (policies.length ? routedFrom : []))));
-  // Services that only record suppressed alerts never page, so they are left out.
+  // Services that only record suppressed alerts never page, so they are only named below the cards.
   const rows = $derived(
     known
       .filter(({ service, policies }) => policies.length || routing.has(service))
-      .filter(({ service, shadow, shadowTargets }) => shadow || shadowTargets.length || imported.has(service))
+      .filter(
+        ({ service, shadow, shadowTargets }) =>
+          shadow || shadowTargets.length || imported.has(service) || migration.wentLive.includes(service),
+      )
       .sort((a, b) => Number(!a.policies.length) - Number(!b.policies.length)),
+  );
+  const withoutPolicy = $derived(
+    known.filter(({ service, shadow, policies }) => shadow && !policies.length && !routing.has(service)),
   );
   const hasHistory = $derived(migration.pager !== 'grafana-oncall');
   const checks = (row: GoLiveCheck): Check[] =>
@@ -83,8 +90,10 @@
     });
   }
 
-  const goLive = (name: string): Promise<unknown> =>
-    services.updateService({ service: { name, shadow: false }, updateMask: { paths: ['shadow'] } });
+  async function goLive(name: string): Promise<void> {
+    migration.wentLive = [...migration.wentLive, name];
+    await services.updateService({ service: { name, shadow: false }, updateMask: { paths: ['shadow'] } });
+  }
 
   onMount(() => migration.dump && compare()); // rules may have changed since the last visit
 </script>
@@ -176,9 +185,23 @@
         </div>
       </section>
     {:else}
-      {#if $answer.data}<p class="card empty">No service is waiting in shadow mode.</p>{/if}
+      {#if $answer.data && !withoutPolicy.length}<p class="card empty">No service is waiting in shadow mode.</p>{/if}
     {/each}
     {#if rows.length > shown}<button onclick={() => (shown += PAGE)}>Show more services</button>{/if}
+    {#if withoutPolicy.length}
+      <div class="notice warn">
+        <p>
+          {count(withoutPolicy.length, 'service is', 'services are')} still in shadow mode, without an escalation policy:
+          <bdi>
+            {some(
+              withoutPolicy.map(({ service }) => resourceName('service', service)),
+              10,
+            )}
+          </bdi>. Give a
+          <a href="/services">service</a> a policy if it should page.
+        </p>
+      </div>
+    {/if}
     {#if migration.compared}<Notes preview={migration.compared} />{/if}
   </div>
 </main>

@@ -27,7 +27,8 @@
     failures = $state.raw<string[]>(); // set once the import has finished
   let chosen = $state.raw<ImportedResource[]>([]),
     problem = $state('');
-  let done = $state(0);
+  let done = $state(0),
+    invitable = $state(0);
   let leftovers = $state.raw<ImportLeftover[]>([]); // they stay listed after the import
   let wantsBackup = $state(false);
   const backup = $derived(wantsBackup && pager !== 'grafana-oncall');
@@ -83,7 +84,7 @@
   >
     <a class="button" href="/docs/guides/migration.md" target="_blank">Migration guide<Icon name="out" /></a>
   </PageHead>
-  {#if !importing.busy}<Confirmations />{/if}
+  {#if !importing.busy}<Confirmations oninvitable={(people) => (invitable = people)} />{/if}
 
   <form {onsubmit} onchange={reset}>
     <fieldset class="stack" disabled={reading.busy || importing.busy}>
@@ -188,7 +189,11 @@
               <p>Check the <a href="/schedules">schedules</a> and <a href="/policies">escalation policies</a>.</p>
             </li>
             <li>
-              <p>Set up <a href="/providers">providers</a>, then send the invitations from the top of this page.</p>
+              <p>
+                Set up <a href="/providers">providers</a>, then
+                {#if invitable}send the invitations from the top of this page.
+                {:else}check that all <a href="/people">people</a> are invited and can be paged.{/if}
+              </p>
             </li>
             {#if backup}
               <li><p>Connect the <a href="/backup-pager/{pager}">webhook of {PAGERS[pager]}</a>.</p></li>

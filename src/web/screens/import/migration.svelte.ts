@@ -11,5 +11,6 @@ class Migration {
   history = $state.raw<File>();
   compared = $state.raw<Preview>();
   replay = $state.raw<Replay>();
+  wentLive = $state.raw<string[]>([]); // services whose cards stay, also without a dump
 }
 export const migration = new Migration();
