@@ -95,6 +95,7 @@
 #include "state/reports/archiving.h"
 #include "state/redaction/redaction.h"
 #include "state/reports/retention.h"
+#include "state/site/added_components.h"
 #include "state/site/auto_post.h"
 #include "state/paging/delivery/maintenance_ending.h"
 #include "state/paging/rules/maintenance_holds.h"
@@ -274,6 +275,7 @@ const struct wf_hooks wf_state_hooks = {
     .audience_pass_on = wf_audience_pass_on,
     .audience_record = wf_audience_record,
     .story_merge = wf_story_merge,
+    .added_components_update = wf_added_components_update,
     .customers_look = wf_customers_look,
     .support_in_words = wf_support_in_words,
     .drill_acknowledged = wf_drill_acknowledged,

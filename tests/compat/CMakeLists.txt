@@ -40,6 +40,7 @@ foreach(release ${releases} ${latest})
   wf_compat_test(downgrade.${release} downgrade ${release} "upgrade;real" 2400)
 endforeach()
 wf_compat_test(unmigrated unmigrated ${latest} "upgrade;real" 900) # covers every release
+wf_compat_test(public_figures public_figures 2857f91c "upgrade;real" 2400)
 wf_compat_test(downgrade_bucket downgrade_bucket ${latest} "upgrade;real" 2400)
 set_tests_properties(compat.downgrade_bucket PROPERTIES SKIP_RETURN_CODE 77)
 

@@ -110,8 +110,7 @@ void wf_on_site_file(void *api, struct wf_request *r, const char *const *parts)
 
 // --- subscribers ---
 
-static void notice(struct wf_visit *v, int status, const char *title, const char *text,
-                   const char *button)
+static void send_notice(struct wf_visit *v, int status, struct wf_site_notice content)
 {
     static const Wf__Site none = WF__SITE__INIT;
     struct wf_buf *out = &v->api->scratch;
@@ -122,12 +121,17 @@ static void notice(struct wf_visit *v, int status, const char *title, const char
     wf_buf_reset(out);
     if (!(f.site = wf_state_site_settings(v->api->reader)))
         f.site = &none;
-    wf_site_notice(&(struct wf_pen){.out = out, .arena = v->arena, .facts = &f}, title, text,
-                   button);
+    wf_site_notice(&(struct wf_pen){.out = out, .arena = v->arena, .facts = &f}, content);
     wf_visit_reply(v->api, v->http, status, WF_SITE_HTML);
 }
 
-static void refuse(struct wf_visit *v, const struct wf_err *err)
+static void notice(struct wf_visit *v, int status, const char *title, const char *text,
+                   const char *button)
+{
+    send_notice(v, status, (struct wf_site_notice){.title = title, .text = text, .button = button});
+}
+
+static void refuse(struct wf_visit *v, const struct wf_err *err, bool from_form)
 {
     if (err->code == WF_UNAVAILABLE) {
         notice(v, 503, "Try again later", "Subscriptions cannot be changed right now.", NULL);
@@ -136,7 +140,9 @@ static void refuse(struct wf_visit *v, const struct wf_err *err)
     char *text = wf_arena_printf(v->arena, "%s.", err->msg);
     if (*text >= 'a' && *text <= 'z')
         *text += 'A' - 'a';
-    notice(v, wf_http_status((int)err->code), "Nothing was changed", text, NULL);
+    send_notice(v, wf_http_status((int)err->code),
+                (struct wf_site_notice){
+                    .title = "Nothing was changed", .text = text, .back_to_form = from_form});
 }
 
 // Returns a field of the form, or "".
@@ -191,7 +197,7 @@ static int begin_subscribe(struct wf_visit *v, struct wf_err *err)
 static void end_subscribe(struct wf_visit *v, const struct wf_err *err)
 {
     if (err)
-        refuse(v, err);
+        refuse(v, err, true);
     else
         notice(
             v, 200, "One more step",
@@ -238,7 +244,7 @@ static void end_link(struct wf_visit *v, const struct wf_err *err)
         notice(v, 404, "This link has expired",
                "The subscription was cancelled or replaced, or not confirmed within a day.", NULL);
     else if (err)
-        refuse(v, err);
+        refuse(v, err, false);
     else if (confirm && acts(v))
         notice(v, 200, "You are subscribed", "Every update has a link to unsubscribe.", NULL);
     else if (confirm)

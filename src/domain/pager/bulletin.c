@@ -155,6 +155,16 @@ const char *wf_bulletin_window(struct wf_arena *a, const Wf__Bulletin *b)
                          b->ends_ms));
 }
 
+void wf_bulletin_say_new_times(struct wf_arena *a, Wf__Bulletin *b)
+{
+    if (b->kind == WF__BULLETIN_KIND__EXTENDED)
+        b->body = wf_arena_printf(a, "This maintenance has been extended until %s.\n\n%s",
+                                  wf_bulletin_time(a, "%e %B %Y, %H:%M UTC", b->ends_ms), b->body);
+    else if (b->kind == WF__BULLETIN_KIND__RESCHEDULED)
+        b->body = wf_arena_printf(a, "This maintenance has been rescheduled: %s.\n\n%s",
+                                  wf_bulletin_window(a, b), b->body);
+}
+
 const char *wf_bulletin_list(struct wf_arena *a, const char *const *words, size_t n)
 {
     size_t size = 1;

@@ -77,6 +77,8 @@ char *wf_bulletin_plain(struct wf_arena *a, const char *s);
 const char *wf_bulletin_time(struct wf_arena *a, const char *format, wf_unix_ms t);
 // Returns "30 June 2012, 02:00 to 04:00 UTC" for maintenance, else "".
 const char *wf_bulletin_window(struct wf_arena *a, const Wf__Bulletin *b);
+// Puts a sentence with the new times before the text of maintenance that was extended or rescheduled.
+void wf_bulletin_say_new_times(struct wf_arena *a, Wf__Bulletin *b);
 // Returns "a, b and c".
 const char *wf_bulletin_list(struct wf_arena *a, const char *const *words, size_t n);
 

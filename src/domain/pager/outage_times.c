@@ -27,13 +27,18 @@ static void apply_ends(Wf__Bulletin *const *posts, size_t n)
     }
 }
 
-// Gives the first ongoing bulletin the start, and moves later bulletins forward to that start.
+// Gives the first ongoing bulletin the start, and moves later bulletins forward to that start. If the story names its
+// first components only later, they count from the start too.
 static void apply_start(Wf__Bulletin *const *posts, size_t n, wf_unix_ms start)
 {
     while (n > 0 && !is_ongoing(posts[n - 1]))
         n--;
+    size_t named = n;
+    while (named > 0 && is_ongoing(posts[named - 1]) && posts[named - 1]->n_groups == 0)
+        named--;
+    size_t first = named > 0 && is_ongoing(posts[named - 1]) ? named : n;
     for (size_t i = 0; i < n; i++)
-        if (i + 1 == n || wf_bulletin_effective(posts[i]) < start)
+        if (i + 1 >= first || wf_bulletin_effective(posts[i]) < start)
             posts[i]->effective_ms = start;
 }
 
@@ -71,8 +76,22 @@ const Wf__Bulletin *wf_outage_apply_times(struct wf_arena *a, Wf__Bulletin *cons
     return NULL;
 }
 
+bool wf_story_is_maintenance(const struct wf_story *s)
+{
+    return s->posts[0]->ends_ms != 0;
+}
+
+bool wf_maintenance_has_begun(const struct wf_story *s)
+{
+    const Wf__Bulletin *b = s->posts[0];
+
+    return b->level == WF__STORY_LEVEL__MAINTENANCE || b->kind == WF__BULLETIN_KIND__COMPLETED;
+}
+
 wf_unix_ms wf_story_began(const struct wf_story *s)
 {
+    if (wf_story_is_maintenance(s))
+        return wf_maintenance_has_begun(s) ? s->posts[0]->starts_ms : s->posts[s->n - 1]->at_ms;
     if (s->unposted)
         return wf_bulletin_effective(s->unposted);
     for (size_t i = s->n; i-- > 0;)

@@ -6,6 +6,7 @@
 // - A story that was reopened has several periods. Each period's end is set by the newest bulletin with outage_end_ms
 //   between that end and the next period.
 // - Updates keep their times. A state that was posted outside the corrected period counts for no time.
+// - Maintenance has the times of its newest bulletin.
 // - A story that begins with its resolution has an outage only if the start is set (wf_story.unposted).
 #ifndef WF_PAGER_OUTAGE_TIMES_H
 #define WF_PAGER_OUTAGE_TIMES_H
@@ -20,6 +21,10 @@ static inline wf_unix_ms wf_bulletin_effective(const Wf__Bulletin *b)
 {
     return b->effective_ms != 0 ? b->effective_ms : b->at_ms;
 }
+
+bool wf_story_is_maintenance(const struct wf_story *s);
+// True if the story is maintenance that is in progress or completed.
+bool wf_maintenance_has_begun(const struct wf_story *s);
 
 // Returns when the story began, or was announced if it has not begun.
 wf_unix_ms wf_story_began(const struct wf_story *s);

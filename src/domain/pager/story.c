@@ -305,6 +305,7 @@ const Wf__Bulletin *wf_story_derive(const Wf__Site *site, struct wf_arena *a,
             b->body = b->merged_story != 0 ? MERGED_TEXT : UPDATED_TEXT;
             b->next_ms = before ? before->next_ms : 0;
         } else {
+            wf_bulletin_say_new_times(a, b);
             written = b;
         }
         if (!b->components_only || changes_a_state(&h, before, b))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // How long groups were affected. A group is affected from a bulletin of an open incident that names
-// it until the story's next bulletin. Maintenance does not count. Pure functions, any thread.
+// it until the story's next bulletin. Maintenance does not count as downtime. Every public figure is computed
+// here from the entries; no total is stored. Pure functions, any thread.
 #ifndef WF_SITE_AFFECTED_H
 #define WF_SITE_AFFECTED_H
 
@@ -8,11 +9,16 @@
 
 enum { WF_SITE_DAYS = 90 };
 
+// Months are counted from January of the year 0.
+int wf_site_month(wf_unix_ms t);
+wf_unix_ms wf_site_month_start(int month);
+
 // A group over all stories. Time in which two of them overlap counts once.
 struct wf_affected {
-    enum wf_impact impact; // now
-    wf_unix_ms changed;    // by its newest bulletin; 0: it has none
-    wf_unix_ms since;      // there is no data before this time
+    enum wf_impact impact;   // now
+    wf_unix_ms changed;      // by its newest bulletin; 0: it has none
+    wf_unix_ms since;        // there is no data before this time
+    wf_unix_ms uptime_since; // the same, or for a new component the start of that month
     struct wf_affected_day {
         int64_t affected_ms;
         enum wf_impact worst; // may be maintenance
@@ -33,7 +39,8 @@ struct wf_affected_period {
     wf_unix_ms from, to; // the part that has data; it may be empty
     int64_t outage_ms, degraded_ms, maintenance_ms;
 };
-// Takes n periods, in order and without overlaps. Narrows them to the time that has data, and fills in the rest.
+// Takes n calendar months in order. Narrows them to the time that has data, and fills in the rest. A month with
+// downtime and under a week of data counts as a whole, or has no data if its older entries are gone.
 void wf_affected_periods(const struct wf_site_facts *f, const char *group, struct wf_arena *a,
                          struct wf_affected_period *periods, size_t n);
 
@@ -44,6 +51,8 @@ int64_t wf_affected_by(const struct wf_story *s, const char *group, wf_unix_ms n
 struct wf_story_duration {
     int64_t ms;            // the duration that customers are shown
     int64_t unaffected_ms; // the rest, in which it was resolved or all its components had recovered
+    int64_t in_state[WF_IMPACTS]; // for how long each state was the worst of its components
+    bool is_whole;                // it ended before 0.7.0, so ms leaves nothing out
 };
 struct wf_story_duration wf_story_duration(const struct wf_site_facts *f, const struct wf_story *s);
 
@@ -61,6 +70,7 @@ enum wf_impact wf_site_impact(const struct wf_site_facts *f);
 bool wf_story_has_recovered(const struct wf_story *s);
 // Returns the worst state that a story has ever given the group, or with NULL any group.
 enum wf_impact wf_story_worst(const struct wf_story *s, const char *group);
-bool wf_story_is_maintenance(const struct wf_story *s);
+// True if the site has components, and the incident has never affected any. It is then not called an outage.
+bool wf_story_names_no_component(const struct wf_site_facts *f, const struct wf_story *s);
 
 #endif

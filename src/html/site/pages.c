@@ -58,9 +58,11 @@ static void put_correction(const struct wf_pen *p, const struct wf_story *s)
     wf_unix_ms corrected = wf_story_corrected(s);
     if (corrected == 0 && !s->unposted)
         return;
-    wf_put(p, "<p class=dim>%s (",
-           corrected != 0 ? "The times of this incident were corrected"
-                          : "This incident was added after it had ended");
+    if (corrected != 0)
+        wf_put(p, "<p class=dim>The times of this %s were corrected (",
+               wf_story_is_maintenance(s) ? "maintenance" : "incident");
+    else
+        wf_put(p, "<p class=dim>This incident was added after it had ended (");
     wf_frame_time(p, corrected != 0 ? corrected : wf_bulletin_updated(s->unposted), WF_FRAME_PAST);
     wf_put(p, ").</p>\n");
 }
@@ -231,12 +233,16 @@ void wf_site_subscribe(const struct wf_pen *p)
     wf_frame_end(p, WF_FRAME_PLAIN);
 }
 
-void wf_site_notice(const struct wf_pen *p, const char *title, const char *text, const char *button)
+void wf_site_notice(const struct wf_pen *p, struct wf_site_notice notice)
 {
-    wf_frame_begin(p, title, WF_FRAME_PLAIN);
-    wf_put(p, "<section class=\"card sheet stack\"><h1>%s</h1><p>%s</p>", title, text);
-    if (button)
-        wf_put(p, "<form class=stack method=post><button class=go>%s</button></form>", button);
+    wf_frame_begin(p, notice.title, WF_FRAME_PLAIN);
+    wf_put(p, "<section class=\"card sheet stack\"><h1>%s</h1><p>%s</p>", notice.title,
+           notice.text);
+    if (notice.button)
+        wf_put(p, "<form class=stack method=post><button class=go>%s</button></form>",
+               notice.button);
+    else if (notice.back_to_form)
+        wf_put(p, "<a class=\"button go\" href=\"/subscribe\">Back to the form</a>");
     else
         wf_put(p, "<a class=button href=\"/\">Current status</a>");
     wf_put(p, "</section>");

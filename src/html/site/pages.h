@@ -14,9 +14,14 @@ const char *wf_site_month_path(struct wf_arena *a, int month); // "/history/2012
 void wf_site_history(const struct wf_pen *p, const struct wf_uptime *uptime, int month);
 
 void wf_site_subscribe(const struct wf_pen *p);
-// A heading, a sentence, and a button that posts to the page's own address. button may be NULL.
+
+// A page with a heading, a sentence and one button. By default, the button leads to the front page.
+struct wf_site_notice {
+    const char *title, *text;
+    const char *button; // the label of a button that posts to the page's own address, or NULL
+    bool back_to_form;  // the button leads to the subscription form
+};
 // Needs only facts->site.
-void wf_site_notice(const struct wf_pen *p, const char *title, const char *text,
-                    const char *button);
+void wf_site_notice(const struct wf_pen *p, struct wf_site_notice notice);
 
 #endif

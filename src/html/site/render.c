@@ -35,7 +35,8 @@ static void add_history(const struct wf_pen *p, struct wf_edition *e)
 
 static void put_not_found(const struct wf_pen *p)
 {
-    wf_site_notice(p, "Page not found", "There is no such page, or it was removed.", NULL);
+    wf_site_notice(p, (struct wf_site_notice){.title = "Page not found",
+                                              .text = "There is no such page, or it was removed."});
 }
 
 static void add_logo(const struct wf_pen *p, struct wf_edition *e)

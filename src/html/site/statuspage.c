@@ -110,14 +110,19 @@ static json_t *update_of(const struct wf_pen *p, const struct wf_story *s, size_
 {
     const Wf__Bulletin *b = s->posts[place],
                        *before = place + 1 < s->n ? s->posts[place + 1] : s->unposted;
+    const Wf__Site *site = p->facts->site;
     const char *at = wf_pen_stamp(p, b->at_ms);
     json_t *affected = json_array();
-    for (size_t i = 0; i < b->n_groups; i++)
-        json_array_append_new(affected, json_pack("{ss ss ss ss}", "code",
-                                                  wf_statuspage_component_id(p, b->groups[i]),
-                                                  "name", wf_bulletin_plain(p->arena, b->groups[i]),
-                                                  "old_status", component_by(before, b->groups[i]),
-                                                  "new_status", component_by(b, b->groups[i])));
+    for (size_t i = 0; i < site->n_groups; i++) {
+        const char *name = site->groups[i];
+        bool was_affected = before && wf_bulletin_impact(before, name) != WF_IMPACT_NONE;
+        if (!was_affected && wf_group_place(b->groups, b->n_groups, name) == b->n_groups)
+            continue;
+        json_array_append_new(
+            affected, json_pack("{ss ss ss ss}", "code", wf_statuspage_component_id(p, name),
+                                "name", wf_bulletin_plain(p->arena, name), "old_status",
+                                component_by(before, name), "new_status", component_by(b, name)));
+    }
     return json_pack("{ss ss ss ss ss ss ss so}", "id", number(p, b->number), "status",
                      status_of(s, place), "body", wf_bulletin_plain(p->arena, b->body),
                      "incident_id", number(p, b->story), "created_at", at, "updated_at",

@@ -120,15 +120,35 @@ static void put_calendar_link(const struct wf_pen *p, const Wf__Bulletin *b)
     wf_put(p, "Add to calendar</a>");
 }
 
-// Writes "Partial outage for 47 min", and the link to the post-mortem.
+// Writes "Major outage for 6 min, degraded performance for 41 min", which is how the monthly totals count it.
+static void put_states(const struct wf_pen *p, const struct wf_story *s, enum wf_impact worst)
+{
+    static const char *const following[WF_IMPACTS] = {
+        [WF_IMPACT_DEGRADED] = ", degraded performance", [WF_IMPACT_PARTIAL] = ", partial outage"};
+    const struct wf_story_duration d = wf_story_duration(p->facts, s);
+    size_t states = 0, written = 0;
+    for (int impact = WF_IMPACT_MAJOR; impact >= WF_IMPACT_DEGRADED; impact--)
+        states += d.in_state[impact] > 0;
+    if (states == 0 || (states == 1 && d.is_whole)) {
+        wf_put(p, "%s for %s",
+               wf_story_names_no_component(p->facts, s) ? "Incident" : wf_impact_words(worst),
+               wf_pen_duration(p, d.ms));
+        return;
+    }
+    for (enum wf_impact impact = WF_IMPACT_MAJOR; impact >= WF_IMPACT_DEGRADED; impact--)
+        if (d.in_state[impact] > 0)
+            wf_put(p, "%s for %s", written++ == 0 ? wf_impact_words(impact) : following[impact],
+                   wf_pen_duration(p, d.in_state[impact]));
+}
+
+// Writes how the incident went, and the link to the post-mortem.
 static void put_outcome(const struct wf_pen *p, const struct wf_story *s)
 {
     enum wf_impact worst = wf_story_worst(s, NULL);
     if (s->posts[0]->level != WF__STORY_LEVEL__UNSPECIFIED)
         wf_put(p, "Ongoing");
     else if (worst != WF_IMPACT_NONE)
-        wf_put(p, "%s for %s", wf_impact_words(worst),
-               wf_pen_duration(p, wf_story_duration(p->facts, s).ms));
+        put_states(p, s, worst);
     if (wf_story_corrected(s) != 0)
         wf_put(p, " (corrected)");
     if (wf_story_postmortem_post(s))

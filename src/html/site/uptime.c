@@ -4,25 +4,11 @@
 #include <inttypes.h>
 #include <jansson.h>
 #include <sys/param.h>
-#include <time.h>
 
 #include "base/text/bom.h"
 #include "html/site/frame.h"
 #include "html/site/statuspage.h"
 #include "proto/report_text.h"
-
-int wf_site_month(wf_unix_ms t)
-{
-    struct tm tm = {0};
-    gmtime_r(&(time_t){t / 1000}, &tm);
-    return (tm.tm_year + 1900) * 12 + tm.tm_mon;
-}
-
-wf_unix_ms wf_site_month_start(int month)
-{
-    struct tm tm = {.tm_year = month / 12 - 1900, .tm_mon = month % 12, .tm_mday = 1};
-    return (wf_unix_ms)timegm(&tm) * 1000;
-}
 
 // --- the figures ---
 

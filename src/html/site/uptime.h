@@ -7,10 +7,6 @@
 #include "html/site/edition.h"
 #include "html/site/pen.h"
 
-// Months are counted from January of the year 0.
-int wf_site_month(wf_unix_ms t);
-wf_unix_ms wf_site_month_start(int month);
-
 #define WF_UPTIME_CSV  "/uptime.csv"
 #define WF_UPTIME_JSON "/api/v2/uptime.json"
 enum { WF_SITE_MONTHS = 240, WF_UPTIME_FILES = 2 };

@@ -163,6 +163,9 @@ struct wf_hooks {
     // state/site/stories.h, for incident
     void (*story_merge)(struct wf_op *op, const char *duplicate, const char *into);
 
+    // state/site/added_components.h, for incident
+    void (*added_components_update)(struct wf_op *op, const Wf__Incident *inc);
+
     // state/customers/summary.h, for incident, status
     void (*customers_look)(struct wf_op *op, const Wf__Incident *inc);
 

@@ -669,6 +669,7 @@ void wf_incident_update(struct wf_op *op, const Wf__UpdateIncidentRequest *r)
     set_title_aside(inc);
     e->updated = inc;
     wf_event_append(op, wf_incident_number(inc->id), e);
+    op->s->hooks->added_components_update(op, inc);
     wf_incident_store(op, inc);
     WF_ANSWER_INCIDENT(op, inc, Wf__UpdateIncidentResponse, wf__update_incident_response__init);
 }

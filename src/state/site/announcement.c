@@ -73,19 +73,14 @@ static void cancel(struct wf_op *op, const Wf__Maintenance *m, const Wf__Bulleti
     publish(op, m, b);
 }
 
-// If the text has changed since customers last read it, it is the closing text.
-static const char *closing_text(const Wf__Maintenance *m, const char *announced)
-{
-    return strcmp(m->body, announced) != 0 ? m->body : COMPLETED_TEXT;
-}
-
-// b continues the entry, and has the times at which the work really took place.
+// b continues the entry, and has the times at which the work really took place. A text that has changed since
+// customers last read it is the closing text.
 static void complete(struct wf_op *op, const Wf__Maintenance *m, Wf__Bulletin *b)
 {
     b->kind = WF__BULLETIN_KIND__COMPLETED;
     b->level = WF__STORY_LEVEL__UNSPECIFIED;
     b->outage_end_ms = b->ends_ms;
-    b->body = closing_text(m, b->body);
+    b->body = strcmp(m->body, b->body) != 0 ? m->body : COMPLETED_TEXT;
     publish(op, m, b);
 }
 
@@ -133,7 +128,8 @@ static void correct(struct wf_op *op, const Wf__Maintenance *m, const Wf__Bullet
     Wf__Bulletin b = *last;
 
     describe(&b, m, window);
-    b.body = announced ? closing_text(m, announced->body) : m->body;
+    if (!announced || strcmp(m->body, announced->body) != 0)
+        b.body = m->body;
     if (wf_bulletin_is_same(last, &b))
         return;
     if (b.starts_ms != last->starts_ms || b.ends_ms != last->ends_ms)

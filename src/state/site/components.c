@@ -14,6 +14,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
 #include "state/core/resources/update.h"
+#include "state/site/added_components.h"
 #include "state/site/shown.h"
 #include "state/site/site.h"
 #include "state/site/status.h"
@@ -203,7 +204,8 @@ static struct state_lists lists_of(const Wf__ComponentStates *s)
                                  {"states.operational", s->operational, s->n_operational}}};
 }
 
-static bool is_listed(const Wf__Site *site, const char *const *names, size_t n, const char *name)
+bool wf_component_is_listed(const Wf__Site *site, const char *const *names, size_t n,
+                            const char *name)
 {
     const char *current = wf_site_current_name(site, name);
 
@@ -225,7 +227,8 @@ void wf_components_check_states(struct wf_op *op, const Wf__Site *site,
             wf_need_names(op, lists.of[k].field, lists.of[k].names, lists.of[k].n);
         for (size_t i = 0; i < lists.of[k].n && wf_fits(op); i++)
             for (size_t other = 0; other < k; other++)
-                if (is_listed(site, lists.of[other].names, lists.of[other].n, lists.of[k].names[i]))
+                if (wf_component_is_listed(site, lists.of[other].names, lists.of[other].n,
+                                           lists.of[k].names[i]))
                     wf_refuse_field(op, WF_WHY_TWICE, lists.of[k].field, 0,
                                     "the component \"%s\" has two states: choose one",
                                     lists.of[k].names[i]);
@@ -244,14 +247,14 @@ void wf_components_add_states(const Wf__Site *site, struct wf_arena *a,
 
     for (size_t k = 0; k < AFFECTED_STATES; k++)
         for (size_t i = 0; i < lists.of[k].n; i++)
-            if (!is_listed(site, *names, *n, lists.of[k].names[i]))
+            if (!wf_component_is_listed(site, *names, *n, lists.of[k].names[i]))
                 append(a, names, n, lists.of[k].names[i]);
     if (!states || states->n_operational == 0)
         return;
     const char **affected = (const char **)wf_arena_calloc(a, *n + 1, sizeof(char *));
     size_t kept = 0;
     for (size_t i = 0; i < *n; i++)
-        if (!is_listed(site, states->operational, states->n_operational, (*names)[i]))
+        if (!wf_component_is_listed(site, states->operational, states->n_operational, (*names)[i]))
             affected[kept++] = (*names)[i];
     *names = affected;
     *n = kept;
@@ -270,6 +273,19 @@ bool wf_components_are_kept(int schema, int client_schema)
     return schema >= WF_SCHEMA_6 ? !older_client : schema == WF_SCHEMA_5;
 }
 
+// Returns the previous post's components, and those that were added to the incident since.
+static const char **with_added(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
+                               const char **previous, size_t n_previous, size_t *n)
+{
+    size_t n_added;
+    const char **added = wf_added_components(db, a, inc, previous, n_previous, &n_added);
+
+    *n = n_previous;
+    for (size_t i = 0; i < n_added; i++)
+        append(a, &previous, n, added[i]);
+    return previous;
+}
+
 const char **wf_components_kept(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
                                 size_t *n)
 {
@@ -278,18 +294,16 @@ const char **wf_components_kept(struct wf_db *db, struct wf_arena *a, const Wf__
     *n = wf_is_private(inc) ? 0 : inc->n_component_groups;
     if (inc->drill) { // a drill has posts, but no story
         const Wf__StatusPost *last = wf_status_newest(db, a, wf_incident_number(inc->id));
-        *n = last ? last->n_component_groups : *n;
-        return last ? last->component_groups : names;
+        return last ? with_added(db, a, inc, last->component_groups, last->n_component_groups, n)
+                    : names;
     }
     const Wf__Bulletin *own = wf_bulletin_with_components(db, a, wf_story_newest(db, a, inc->id));
-    if (own && (*n == 0 || (own->level != 0 && has_named_components(db, own)))) {
-        *n = own->n_groups;
-        return own->groups;
-    }
+    if (own && (*n == 0 || (own->level != 0 && has_named_components(db, own))))
+        return with_added(db, a, inc, own->groups, own->n_groups, n);
     const Wf__Bulletin *automatic = own ? NULL : wf_story_to_take_over(db, a, inc, names, *n);
     const Wf__Site *site = automatic ? wf_site_read(db, a) : NULL;
     for (size_t i = 0; automatic && i < automatic->n_groups && *n < WF_LIST_MAX; i++)
-        if (!is_listed(site, names, *n, automatic->groups[i]))
+        if (!wf_component_is_listed(site, names, *n, automatic->groups[i]))
             append(a, &names, n, automatic->groups[i]);
     return names;
 }

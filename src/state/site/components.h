@@ -18,11 +18,15 @@ void wf_components_track_added(struct wf_op *op, const Wf__Site *before, const W
 // Returns those times in the order of site->groups. Components from before schema 5 are as old as the cluster.
 const wf_unix_ms *wf_components_added(struct wf_db *db, struct wf_arena *a, const Wf__Site *site);
 
+// True if the list has the component under any of its names. site may be NULL.
+bool wf_component_is_listed(const Wf__Site *site, const char *const *names, size_t n,
+                            const char *name);
 // Checks that a post's states name components of the site, each only once. site and states may be NULL.
 void wf_components_check_states(struct wf_op *op, const Wf__Site *site,
                                 const Wf__ComponentStates *states);
 // Returns the components of a post that names none, from schema 5: those that the incident's story shows as
-// affected. A first post gets the incident's, and those of the automatic post that it takes over.
+// affected, and those that were added to the incident since. A first post gets the incident's, and those of the
+// automatic post that it takes over.
 const char **wf_components_kept(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
                                 size_t *n);
 // False if such a post gets the incident's components instead, as before 0.4.0. client_schema is 0 for a current client.

@@ -7,6 +7,7 @@
 #include "state/core/refuse.h"
 #include "state/site/post_edit.h"
 #include "state/site/shown.h"
+#include "state/site/site.h"
 #include "state/site/stories.h"
 
 #define START_FIELD "outage.started_at"
@@ -118,6 +119,19 @@ static bool need_fit(struct wf_op *op, const Wf__Incident *inc, const struct cor
            need_order(op, END_FIELD, first && c->start != 0 ? c->start : own->from, c->end);
 }
 
+// outage is the one that the entry would add to the history (wf_story.unposted), or NULL.
+static bool need_component(struct wf_op *op, const Wf__Bulletin *outage)
+{
+    const Wf__Site *site = wf_site_read(&op->s->db, op->arena);
+
+    if (!outage || outage->n_groups > 0 || !site || site->n_groups == 0)
+        return true;
+    return wf_refuse_field(op, WF_WHY_REQUIRED, "component_groups", 0,
+                           "the outage names no component of the status page, so it would count "
+                           "for no uptime: choose the affected components, such as \"%s\"",
+                           site->groups[0]);
+}
+
 // draft is a bulletin that is not stored yet, or NULL.
 static struct correction read_correction(struct wf_op *op, const Wf__OutageTimes *times,
                                          uint64_t story, const Wf__Bulletin *draft)
@@ -158,8 +172,31 @@ static void revise_old_month(struct wf_op *op, uint64_t story, const struct corr
 
 // --- posts --------------------------------------------------------------------------------------
 
+static const Wf__Bulletin *draft_of(struct wf_op *op, const Wf__Incident *inc,
+                                    const Wf__StatusPost *post)
+{
+    Wf__Bulletin *draft = wf_story_draft(&op->s->db, op->arena, inc, post);
+
+    draft->number = UINT64_MAX;
+    draft->at_ms = op->time;
+    return draft;
+}
+
+// A post with states replaces the components of an outage that was added afterwards.
+static bool post_keeps_component(struct wf_op *op, const Wf__Incident *inc,
+                                 const Wf__StatusPost *post)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_9) || inc->drill || !inc->resolved_at || op->spooled ||
+        (!post->outage && !post->states))
+        return true;
+    const Wf__Bulletin *draft = draft_of(op, inc, post);
+    return need_component(op, wf_story_whole(&op->s->db, op->arena, draft->story, draft).unposted);
+}
+
 bool wf_correction_check_post(struct wf_op *op, const Wf__Incident *inc, Wf__StatusPost *post)
 {
+    if (!post->outage)
+        return post_keeps_component(op, inc, post);
     if (op->spooled) // not NO_QUORUM, after which clients retry and show a message of their own
         return wf_refuse_field(
             op, WF_WHY_OUT_OF_RANGE, "outage", 0,
@@ -171,11 +208,9 @@ bool wf_correction_check_post(struct wf_op *op, const Wf__Incident *inc, Wf__Sta
         return true;
     Wf__StatusPost plain = *post;
     plain.outage = NULL;
-    Wf__Bulletin *draft = wf_story_draft(&op->s->db, op->arena, inc, &plain);
-    draft->number = UINT64_MAX;
-    draft->at_ms = op->time;
+    const Wf__Bulletin *draft = draft_of(op, inc, &plain);
     const struct correction c = read_correction(op, post->outage, draft->story, draft);
-    if (!need_fit(op, inc, &c))
+    if (!need_fit(op, inc, &c) || !post_keeps_component(op, inc, post))
         return false;
     post->previous_outage = replaced_times(op, &c, draft);
     revise_old_month(op, draft->story, &c);
@@ -239,6 +274,35 @@ static bool correct_entry(struct wf_op *op, const Wf__Incident *inc, Wf__StatusP
     revise_old_month(op, edited->story, &c);
     store_times(op, &c, edited, post->previous_outage != NULL);
     return true;
+}
+
+bool wf_correction_keeps_component(struct wf_op *op, const Wf__Incident *inc,
+                                   const Wf__StatusPost *post,
+                                   const Wf__EditStatusPostRequest *edit)
+{
+    const Wf__OutageTimes *times = wf_outage_given(edit->outage);
+    bool regroups = edit->n_component_groups > 0 || edit->states;
+    const Wf__Bulletin *edited = wf_bulletin_of_post(op, inc, post);
+
+    if (!wf_has_schema(op, WF_SCHEMA_9) || !edited || (!times && !regroups))
+        return true;
+    const struct wf_story shown = wf_story_whole(&op->s->db, op->arena, edited->story, NULL);
+    Wf__Bulletin **posts = (Wf__Bulletin **)wf_arena_calloc(op->arena, shown.n + 1, sizeof(void *));
+    for (size_t i = 0; i < shown.n; i++) {
+        Wf__Bulletin *b = posts[i] = wf_arena_alloc(op->arena, sizeof *b);
+        *b = *shown.posts[i];
+        if (b->number != edited->number)
+            continue;
+        if (times && times->started_at)
+            b->outage_start_ms = wf_timestamp_ms(times->started_at);
+        if (!regroups)
+            continue;
+        b->states = edit->states ? edit->states : b->states;
+        b->groups = edit->component_groups;
+        b->n_groups = edit->n_component_groups;
+        wf_site_own_groups(wf_site_read(&op->s->db, op->arena), op->arena, b);
+    }
+    return need_component(op, wf_outage_apply_times(op->arena, posts, shown.n));
 }
 
 bool wf_correction_edit(struct wf_op *op, const Wf__Incident *inc, Wf__StatusPost *post,

@@ -4,6 +4,7 @@
 //
 // - A post's times are stored in its bulletin, so withdrawing the post undoes them.
 // - An edit's end belongs to the period of the edited post, and is stored in a bulletin that has closed that period.
+// - From schema 9, an outage that is added afterwards must name a component, if the site has any.
 // - Times need a quorum: a server that is cut off cannot check them against the other side's posts.
 #ifndef WF_STATE_SITE_CORRECTIONS_H
 #define WF_STATE_SITE_CORRECTIONS_H
@@ -16,8 +17,12 @@ static inline Wf__OutageTimes *wf_outage_given(Wf__OutageTimes *times)
     return times && (times->started_at || times->ended_at) ? times : NULL;
 }
 
-// Checks post->outage before the post is published, and sets post->previous_outage. False after refusing.
+// Checks what the post does to the outage before it is published, and sets post->previous_outage. False after refusing.
 bool wf_correction_check_post(struct wf_op *op, const Wf__Incident *inc, Wf__StatusPost *post);
+// False after refusing an edit that would leave an added outage without components. edit has the post's whole new list.
+bool wf_correction_keeps_component(struct wf_op *op, const Wf__Incident *inc,
+                                   const Wf__StatusPost *post,
+                                   const Wf__EditStatusPostRequest *edit);
 // Stores an edit's times, and sets the post's outage and previous_outage. False after refusing, with nothing changed.
 bool wf_correction_edit(struct wf_op *op, const Wf__Incident *inc, Wf__StatusPost *post,
                         const Wf__OutageTimes *times);

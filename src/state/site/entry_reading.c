@@ -8,6 +8,7 @@
 #include "state/core/queries/reader.h"
 #include "state/incident/incident.h"
 #include "state/paging/alerts/merge_plan.h"
+#include "state/site/added_components.h"
 #include "state/site/shown.h"
 #include "state/site/site.h"
 #include "state/site/stories.h"
@@ -59,6 +60,11 @@ void wf_entry_brief(struct wf_db *db, struct wf_arena *a, Wf__GetBriefResponse *
     const Wf__Incident *twin = wf_incident_twin(db, a, brief->incident);
 
     brief->status_entry = entry_of(a, open_state(db, a, brief->incident));
+    Wf__StatusEntry *entry = brief->status_entry;
+    if (entry)
+        entry->added_groups =
+            wf_added_components(db, a, brief->incident, entry->component_groups,
+                                entry->n_component_groups, &entry->n_added_groups);
     add_outage_times(db, a, brief);
     brief->possible_duplicate_of = twin ? twin->id : "";
     brief->possible_duplicate_commander = twin ? twin->commander : "";

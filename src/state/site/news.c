@@ -18,6 +18,7 @@
 #include "state/site/shown.h"
 #include "state/site/site.h"
 #include "state/site/stories.h"
+#include "state/site/story_audience.h"
 #include "state/site/subscribers.h"
 
 #define ALERT_KEY  "site/mail"
@@ -40,47 +41,6 @@ void wf_news_look(struct wf_op *op)
 {
     if (wf_db_int(&op->s->db, 0, "SELECT 1 FROM subscribers", ""))
         wf_due_by(op, WF_DUE_NEWS, "", op->time + PAUSE_MS);
-}
-
-// An incident whose posts were all withdrawn goes on in a new story, and the old story's subscribers follow it.
-static bool has_named(struct wf_db *db, const Wf__Bulletin *b, const char *name)
-{
-    return wf_db_int(db, 0,
-                     "SELECT 1 FROM story_groups WHERE story IN (SELECT ?1 UNION ALL SELECT old.id"
-                     " FROM stories s CROSS JOIN stories old USING(owner)"
-                     " WHERE ?4 AND s.id = ?1 AND old.newest = 0)"
-                     " AND name IN (?2, '') AND since <= ?3",
-                     "isii", (int64_t)b->story, name, (int64_t)b->number,
-                     (int64_t)(wf_schema_version(db) >= WF_SCHEMA_7));
-}
-
-// True if the story has named the component by this bulletin, under any of its names.
-static bool has_named_component(struct wf_db *db, const Wf__Site *site, const Wf__Bulletin *b,
-                                const char *name)
-{
-    const char *current = wf_site_current_name(site, name);
-
-    for (size_t i = 0; i < site->n_renamed_groups; i++) {
-        const char *former = site->renamed_groups[i]->from;
-        if (wf_site_component(site, former) == current && has_named(db, b, former))
-            return true;
-    }
-    return has_named(db, b, current);
-}
-
-// True if the story has named one of the subscriber's groups by this bulletin, or none of the site's.
-static bool concerns(struct wf_op *op, const Wf__Site *site, const Wf__Bulletin *b,
-                     const Wf__Subscriber *s)
-{
-    Wf__Bulletin shown = *b;
-
-    wf_site_own_groups(site, op->arena, &shown);
-    if (wf_bulletin_meets(site, &shown, s->groups, s->n_groups))
-        return true;
-    for (size_t i = 0; i < s->n_groups; i++)
-        if (has_named_component(&op->s->db, site, b, s->groups[i]))
-            return true;
-    return false;
 }
 
 // Returns when the message was first due. After a restore, that shows whether it may be a repeat.
@@ -228,7 +188,7 @@ static bool step(struct wf_op *op, const Wf__Site *site, Wf__Channel channel)
     wf_db_run(db, "UPDATE subscribers SET sent = ? WHERE id = ?", "ii",
               s->confirmed ? next : INT64_MAX, id);
     if (!s->confirmed ||
-        (b && !b->same && b->at_ms > op->time - DAY_MS && concerns(op, site, b, s)))
+        (b && !b->same && b->at_ms > op->time - DAY_MS && wf_story_concerns(op, site, b, s)))
         send_page(op, site, channel, id, next, b, due_since(s, b));
     return true;
 }
@@ -471,4 +431,5 @@ void wf_news_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d)
         return;
     *b = *wf_bulletin_with_components(db, a, b);
     wf_site_own_groups(site, a, b);
+    wf_bulletin_say_new_times(a, b);
 }

@@ -14,7 +14,7 @@
 // - Subscribers whose last page has failed come last, and get half of the flights at most.
 // - The owners get an alert when an update's mail has failed, and none has arrived for ten minutes.
 //   It is urgent if it has failed for three subscribers: one bad mailbox wakes nobody.
-// - A subscriber to some groups gets the stories that name one of them, or none at all, to their end.
+// - A subscriber to some groups gets the stories that concern them (state/site/story_audience.h).
 // - Nobody gets a bulletin that says nothing new, or is older than a day.
 // - A stranger's webhook that has failed for 30 days is forgotten.
 #ifndef WF_STATE_NEWS_H

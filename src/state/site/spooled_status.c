@@ -13,6 +13,7 @@
 #include "state/site/shown.h"
 #include "state/site/stories.h"
 #include "state/paging/spool/updates.h"
+#include "state/site/story_audience.h"
 
 #define LINK_OWNER "link" // of a story that only leads to another
 

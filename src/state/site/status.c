@@ -15,6 +15,7 @@
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
 #include "state/incident/spooled_post.h"
+#include "state/site/added_components.h"
 #include "state/site/components.h"
 #include "state/site/corrections.h"
 #include "state/site/post_edit.h"
@@ -235,7 +236,7 @@ void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c)
     Wf__StatusPost *post = WF_NEW(op->arena, Wf__StatusPost, wf__status_post__init);
     fill(op, inc, r, post);
     if (!add_states(op, r->states, &post->component_groups, &post->n_component_groups) ||
-        (post->outage && !wf_correction_check_post(op, inc, post)))
+        !wf_correction_check_post(op, inc, post))
         return;
     post->overridden = c->findings;
     post->n_overridden = c->n_findings;
@@ -253,6 +254,7 @@ void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c)
     wf_db_run(&op->s->db, "INSERT INTO status_posts VALUES(?, ?, ?)", "iii", (int64_t)incident, row,
               (int64_t)wf_event_append(op, incident, e));
     wf_post_record(op, incident, e->seq);
+    wf_added_components_posted(op, inc, post);
     op->s->hooks->customers_look(op, inc);
     answer(op, post);
 }
@@ -322,6 +324,7 @@ void wf_status_edit(struct wf_op *op, const Wf__EditStatusPostCommand *c)
         edit.n_component_groups = post->n_component_groups;
     }
     if (!add_states(op, r->states, &edit.component_groups, &edit.n_component_groups) ||
+        !wf_correction_keeps_component(op, inc, post, &edit) ||
         (times && !wf_correction_edit(op, inc, post, times)))
         return;
     wf_story_edit_post(op, inc, post, &edit);

@@ -11,10 +11,12 @@
 #include "state/core/db/rows.h"
 #include "state/core/events/events.h"
 #include "state/incident/incident.h"
+#include "state/site/added_components.h"
 #include "state/site/news.h"
 #include "state/site/returned.h"
 #include "state/site/shown.h"
 #include "state/site/site.h"
+#include "state/site/story_audience.h"
 
 Wf__Bulletin *wf_bulletin_read(struct wf_db *db, struct wf_arena *a, int64_t number)
 {
@@ -81,14 +83,6 @@ bool wf_bulletin_is_same(const Wf__Bulletin *a, const Wf__Bulletin *b)
                (state == WF_IMPACT_NONE || state == wf_states_impact(a->states, a->groups[i]));
     }
     return same;
-}
-
-void wf_story_add_groups(struct wf_db *db, const Wf__Bulletin *b, const char *const *groups,
-                         size_t n)
-{
-    for (size_t i = 0; i == 0 || i < n; i++)
-        wf_db_run(db, "INSERT OR IGNORE INTO story_groups VALUES(?, ?, ?)", "isi",
-                  (int64_t)b->story, n > 0 ? groups[i] : "", (int64_t)b->number);
 }
 
 void wf_story_add(struct wf_op *op, const char *owner, Wf__Bulletin *b)
@@ -306,10 +300,13 @@ void wf_story_merge(struct wf_op *op, const char *duplicate, const char *into)
 {
     struct wf_db *db = &op->s->db;
     const Wf__Incident *kept = wf_incident_read(db, op->arena, wf_incident_number(into), false);
+    const Wf__Incident *inc = wf_incident_read(db, op->arena, wf_incident_number(duplicate), false);
+    const Wf__Bulletin *last = wf_story_newest(db, op->arena, duplicate);
 
-    if (kept)
-        pass_on(op, duplicate, wf_story_newest(db, op->arena, duplicate), kept,
-                wf_story_newest(db, op->arena, into));
+    if (kept && inc && !last)
+        wf_added_components_merge(op, inc, kept);
+    else if (kept)
+        pass_on(op, duplicate, last, kept, wf_story_newest(db, op->arena, into));
 }
 
 void wf_story_follow_merges(struct wf_op *op, uint64_t story)

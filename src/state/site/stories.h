@@ -49,9 +49,6 @@ void wf_story_resolve(struct wf_op *op, const char *owner, Wf__Bulletin *b);
 Wf__Bulletin *wf_bulletin_of_merge(struct wf_arena *a, const Wf__Bulletin *last, uint64_t merged);
 // Makes b a bulletin without text that follows `last`, and that subscribers are not sent.
 void wf_bulletin_drop_text(Wf__Bulletin *b, const Wf__Bulletin *last);
-// Has the subscribers of these groups get the story from that bulletin on.
-void wf_story_add_groups(struct wf_db *db, const Wf__Bulletin *b, const char *const *groups,
-                         size_t n);
 // Returns where customers read it; "": the site is off.
 const char *wf_story_url(struct wf_op *op, const Wf__Bulletin *b);
 

@@ -67,6 +67,15 @@ static const char *folded(struct wf_arena *a, const char *address)
     return s;
 }
 
+static const char *wanted_address(const Wf__Site *site, bool trusted)
+{
+    if (!trusted && !site->webhooks)
+        return "an email address, such as you@example.com";
+    if (!trusted && site->mail_provider[0] == '\0')
+        return "a URL that begins with https://";
+    return "an email address, or a URL that begins with https://";
+}
+
 static int check_address(const Wf__Site *site, const char *address, bool trusted,
                          struct wf_err *err)
 {
@@ -76,8 +85,8 @@ static int check_address(const Wf__Site *site, const char *address, bool trusted
         return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME, "there is no status page");
     if (!channel ||
         (channel == WF__CHANNEL__WEBHOOK && !trusted && strncmp(address, "https://", 8) != 0))
-        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_BAD_URL,
-                              "enter an email address, or a URL that begins with https://");
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_BAD_URL, "enter %s",
+                              wanted_address(site, trusted));
     if (channel == WF__CHANNEL__EMAIL ? site->mail_provider[0] == '\0'
                                       : !site->webhooks && !trusted)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,

@@ -165,7 +165,8 @@ static void days_before_a_component_have_no_data(void **state)
     outage();
     recovery();
     render(DAY + 8 * HOUR);
-    HAS("/", "Development", "75.00% uptime", "1 of 2 days", "<p class=nodata><p class=down");
+    // In its first week, the eight hours count against all the time since 1 June.
+    HAS("/", "Development", "98.90% uptime", "1 of 2 days", "<p class=nodata><p class=down");
     render(89 * DAY);
     assert_null(strstr(file("/"), "class=nodata"));
 }
@@ -187,7 +188,8 @@ static void each_group_was_affected_for_its_own_time(void **state)
     recovery();
     render(2 * DAY);
     HAS("/", "All systems operational", "Production", "Major outage, 4 h 53 min", "Past incidents",
-        "Major outage for 8 h", "Resolved");
+        "Major outage for 4 h 53 min, partial outage for 3 h, degraded performance for 7 min<",
+        "Resolved");
     HAS("/", "99.76% uptime", "99.62% uptime"); // of 89 days and a few hours
     HAS("/incidents/1", "Resolved", "30 Jun 2012, 11:18 UTC", "for 5 h", "for 8 h");
     HAS("/history/2012-06", "/incidents/1", "/history/2012-07");
@@ -260,8 +262,10 @@ static void each_component_has_its_own_state_and_bars(void **state)
     states.degraded = both + 1;
     states.n_degraded = 1;
     begin_story();
-    POST(-3 * DAY, BEGUN, MAINTENANCE, "Work.")->ends_ms = JUNE_30 - 2 * DAY;
-    POST(-2 * DAY, COMPLETED, UNSPECIFIED, "Done.")->ends_ms = JUNE_30 - 2 * DAY;
+    Wf__Bulletin *begun = POST(-3 * DAY, BEGUN, MAINTENANCE, "Work.");
+    Wf__Bulletin *done = POST(-2 * DAY, COMPLETED, UNSPECIFIED, "Done.");
+    begun->starts_ms = done->starts_ms = begun->at_ms;
+    begun->ends_ms = done->ends_ms = done->at_ms;
     begin_story();
     POST(-HOUR, INVESTIGATING, INVESTIGATING, "Slow.");
     POST(HOUR, ISSUE, CONFIRMED, "Down.")->states = &states;
@@ -498,9 +502,10 @@ static void uptime_is_given_by_month(void **state)
     facts.added = added;
     begin_story(); // four hours of maintenance; an outage takes the last, and goes on into July
     Wf__Bulletin *b = POST(19 * HOUR, BEGUN, MAINTENANCE, "Work.");
-    b->n_groups = 1;
-    b->starts_ms = b->at_ms;
-    b->ends_ms = POST(23 * HOUR, COMPLETED, UNSPECIFIED, "Done.")->ends_ms = JUNE_30 + 23 * HOUR;
+    Wf__Bulletin *done = POST(23 * HOUR, COMPLETED, UNSPECIFIED, "Done.");
+    b->n_groups = done->n_groups = 1;
+    b->starts_ms = done->starts_ms = b->at_ms;
+    b->ends_ms = done->ends_ms = done->at_ms;
     begin_story();
     POST(22 * HOUR, ISSUE, MAJOR, "Down.")->n_groups = 1;
     POST(25 * HOUR, UPDATE, INVESTIGATING, "Slow.")->n_groups = 1;
@@ -523,6 +528,12 @@ static void uptime_is_given_by_month(void **state)
     facts.complete_since = JUNE_30 + DAY; // the page has lost older incidents
     render(21 * DAY);
     assert_null(strstr(file("/uptime.csv"), "2012-06"));
+
+    facts.complete_since =
+        JUNE_30 + 22 * HOUR; // the two hours that are left of June were an outage
+    render(21 * DAY);
+    assert_null(strstr(file("/uptime.csv"), "2012-06"));
+    HAS("/", "of 22 days; no data for earlier days");
 
     site.hide_uptime = true;
     render(21 * DAY);

@@ -1,74 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // An outage's real start and end, the real end of maintenance, and what the status page makes of them.
-#include "site_rig.h"
+#include "page_rig.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "base/clock.h"
 #include "domain/pager/outage_times.h"
-#include "html/site/render.h"
 #include "state/core/db/schema.h"
-
-enum { MINUTE = 60, HOUR = 3600, DAY = 86400, NONE = -1000000000, TEXTS = 8, TEXT_SIZE = 256 };
-
-#define EDIT(n, fields)                                                                            \
-    ask("ricardo", "edit_status_post", "'request':{'incident_id':'INC-1','number':%d%s}", n, fields)
-#define TRY_POST(kind, fields)                                                                     \
-    ask("ricardo", "post_status",                                                                  \
-        "'request':{'incident_id':'INC-1','kind':'STATUS_KIND_" kind "','body':'B.'%s}", fields)
-
-// Returns a second of the test in RFC 3339.
-static const char *at(int64_t second)
-{
-    static char texts[TEXTS][WF_RFC3339_SIZE];
-    static unsigned next;
-
-    return wf_rfc3339(rig.began + second * 1000, texts[next++ % TEXTS]);
-}
-
-// Returns the field of a request. Either time may be NONE.
-static const char *times(int64_t start, int64_t end)
-{
-    static char text[TEXT_SIZE];
-    WF_SCOPED_BUF(b, TEXT_SIZE);
-
-    if (start != NONE)
-        wf_buf_printf(&b, "'started_at':'%s'%s", at(start), end != NONE ? "," : "");
-    if (end != NONE)
-        wf_buf_printf(&b, "'ended_at':'%s'", at(end));
-    (void)snprintf(text, sizeof text, ",'outage':{%s}", wf_buf_text(&b));
-    return text;
-}
-
-static struct wf_edition *render(void)
-{
-    assert_int_equal(wf_state_site(rig.w.r, &facts, NULL), WF_OK);
-    facts.now = facts.as_of = rig.w.now;
-    struct wf_edition *e = wf_site_render(&facts);
-    assert_non_null(e);
-    return e;
-}
-
-static const char *file_of(const struct wf_edition *e, const char *path)
-{
-    const struct wf_site_file *f = wf_edition_find(e, path);
-
-    assert_non_null(f);
-    return (const char *)f->body.data;
-}
-
-static void expect_passage(const char *path, const char *passage, bool wanted)
-{
-    struct wf_edition *e = render();
-    const char *text = file_of(e, path), *main = strstr(text, "<main>");
-
-    if ((strstr(text, passage) != NULL) != wanted)
-        fail_msg("%s %s \"%s\":\n%s", path, wanted ? "lacks" : "has", passage, main ? main : text);
-    wf_edition_unref(e);
-}
-#define has(path, passage)   expect_passage(path, passage, true)
-#define lacks(path, passage) expect_passage(path, passage, false)
 
 // Asserts the times of the newest entry, in seconds of the test.
 static void lasted(int64_t start, int64_t end)
@@ -114,8 +52,8 @@ static void an_edit_corrects_both_times(void **state)
     has("/feed.atom", "UTC (corrected)");
     has("/feed.rss", "UTC (corrected)");
     has("/api/v2/incidents.json", "\"corrected_at\"");
-    has("/uptime.csv", ",Prod,96.44,1920,0,0,54000\n");
-    has("/api/v2/uptime.json", "\"uptime_percent\":96.44,\"outage_seconds\":1920");
+    has("/uptime.csv", ",Prod,99.92,1920,0,0,2571480\n");
+    has("/api/v2/uptime.json", "\"uptime_percent\":99.92,\"outage_seconds\":1920");
     assert_int_equal(recorded("edited status post 1, setting the outage's start"), 1);
     assert_int_equal(recorded(" UTC (was "), 1);
     until(16 * HOUR); // the rig fails if anything more was sent
@@ -179,9 +117,9 @@ static void states_count_only_between_the_start_and_the_end(void **state)
     TURN(1, "RESOLVED");
     until(10 * HOUR);
     POST(1, "RESOLVED", "Over.", times(30 * MINUTE, 2 * HOUR));
-    has("/uptime.csv", ",Prod,85.00,3600,1800,0,36000\n");
+    has("/uptime.csv", ",Prod,99.78,3600,1800,0,2553480\n");
     assert_int_equal(EDIT(4, times(90 * MINUTE, NONE)), WF_OK);
-    has("/uptime.csv", ",Prod,95.00,1800,0,0,36000\n");
+    has("/uptime.csv", ",Prod,99.92,1800,0,0,2553480\n");
 }
 
 static void an_outage_is_added_afterwards(void **state)
@@ -203,7 +141,7 @@ static void an_outage_is_added_afterwards(void **state)
     has("/", "<h1>All systems operational");
     has("/", "Major outage for 1 h<");
     has("/incidents/1", "This incident was added after it had ended");
-    has("/uptime.csv", ",Dev,90.00,3600,0,0,36000\n");
+    has("/uptime.csv", ",Dev,99.85,3600,0,0,2553480\n");
     assert_int_equal(EDIT(1, times(NONE, 3 * HOUR)), WF_OK);
     has("/", "Major outage for 2 h (corrected)");
     until(11 * HOUR); // the subscriber gets nothing
@@ -296,7 +234,7 @@ static void each_period_of_a_reopened_outage_has_its_own_end(void **state)
     refused(&rig.w, "OUT_OF_RANGE", "was posted again");
     assert_int_equal(EDIT(2, times(NONE, 40 * MINUTE)), WF_OK);
     lasted(10 * MINUTE, 16 * HOUR);
-    has("/uptime.csv", ",Prod,92.50,5400,0,0,72000\n");
+    has("/uptime.csv", ",Prod,99.79,5400,0,0,2589480\n");
 }
 
 // Prod is down from 00:00 to 00:20, and again from 08:00 on.
@@ -324,7 +262,7 @@ static void the_duration_leaves_out_the_time_before_a_relapse(void **state)
     POST(1, "RESOLVED", "Over again.", "");
     until(10 * HOUR);
     has("/history", "Major outage for 30 min<");
-    has("/history", "Outage: 30 min ·");
+    has("/history", "Outage: 30 min<");
     has("/incidents/1", "<dt>Duration<dd>30 min<");
     has("/incidents/1", "leaves out 7 h 40 min in which no component was affected");
 }
@@ -341,7 +279,7 @@ static void the_duration_ends_when_all_components_have_recovered(void **state)
     TURN(1, "RESOLVED");
     POST(1, "RESOLVED", "Over.", "");
     has("/history", "Major outage for 20 min<");
-    has("/history", "Outage: 20 min ·");
+    has("/history", "Outage: 20 min<");
 }
 
 static void the_mirror_loses_the_month_that_an_outage_has_left(void **state)

@@ -11,9 +11,10 @@
     incident: Incident;
     shown: OutageTimes;
     interrupted: boolean; // so the status page's duration is less than the time from its start to its end
+    unnamed: boolean; // no post names a component
     post?: StatusPost; // the correction is an edit of it; absent if the reader cannot correct the times
   }
-  const { brief, incident, shown, interrupted, post }: Props = $props();
+  const { brief, incident, shown, interrupted, unnamed, post }: Props = $props();
   const start = $derived(moment(shown.startedAt)),
     end = $derived(moment(shown.endedAt));
   let correcting = $state(false);
@@ -21,7 +22,10 @@
 
 <li>
   <p class="grow">
-    {#if end && interrupted}
+    {#if end && unnamed}
+      Customers see an incident from {wallClock(start)} to {wallClock(end)}. No post names a component, so it lowers no
+      uptime. To change that, edit the first post.
+    {:else if end && interrupted}
       Customers see an incident from {wallClock(start)} to {wallClock(end)}. Its components were affected for only part
       of that time.
     {:else if end}

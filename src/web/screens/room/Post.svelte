@@ -84,12 +84,14 @@
   const continued = $derived(!!entry || (!!last && last.kind !== RESOLVED));
   const affected = $derived((fields.componentGroups.length || continued ? fields : incident).componentGroups);
   const named = $derived(affected.map((name) => name.toLowerCase()));
+  const addsOutage = $derived(setsTimes && !brief.statusOutage);
   const unnamed = $derived(
-    isOpen(incident) && components.length > 0 && !components.some((name) => named.includes(name.toLowerCase())),
+    (isOpen(incident) || addsOutage) && components.length > 0 && !components.some((name) => named.includes(name.toLowerCase())),
   );
   // A post without components would keep those of the previous post.
-  const recovered = $derived(unnamed && noComponent ? { operational: components } : undefined);
-  const lacksComponent = () => (asked = unnamed && !noComponent);
+  const noneChosen = $derived(isOpen(incident) && noComponent);
+  const recovered = $derived(unnamed && noneChosen ? { operational: components } : undefined);
+  const lacksComponent = () => (asked = unnamed && !noneChosen);
   const earlier = query(
     () => status.listStatusPosts({ incidentId: incident.id, pageSize: 1000 }),
     ({ incidentId, what }) => incidentId === incident.id && (what.case === 'status' || what.case === 'statusChanged'),
@@ -97,7 +99,7 @@
   const posts = $derived([...(last ? [last] : []), ...($earlier.data?.posts ?? [])]);
   const choice = untrack(() => draft(`states ${incident.id}`, { states: [] as [string, State][] }));
   const stateOf = (name: string) => new Map(choice.fields.states).get(name) ?? proposedState(incident, posts, name, entry);
-  const stated = $derived(isOpen(incident) || (setsTimes && !brief.statusOutage) ? affected.filter((name) => hasComponent(components, name)) : []);
+  const stated = $derived(isOpen(incident) || addsOutage ? affected.filter((name) => hasComponent(components, name)) : []);
   const states = $derived(stated.length ? statesOf(stated, stateOf) : undefined);
   let overriding = $state(false);
   let field: HTMLTextAreaElement;
@@ -160,7 +162,7 @@
   {:catch}
     <p><bdi>{fields.componentGroups.join(', ')}</bdi></p>
   {/await}
-  {#if unnamed}
+  {#if unnamed && isOpen(incident)}
     <label class="tick">
       <input type="checkbox" bind:checked={noComponent} /> None: show all components as operational
     </label>
@@ -227,7 +229,7 @@
     <p class="dim">The status page’s settings could not be loaded.</p>
   {/await}
   <Problem
-    text={(asked && unnamed && !noComponent ? 'Select the affected components.' : '') || sending.error || looking.error}
+    text={(asked && unnamed && !noneChosen ? 'Select the affected components.' : '') || sending.error || looking.error}
   />
   <WithoutQuorum {sending} {planned} />
   <footer class="actions">

@@ -50,6 +50,7 @@
         {incident}
         shown={brief.statusOutage}
         interrupted={wasInterrupted($list.data?.posts ?? [])}
+        unnamed={!!$list.data?.posts.every(({ componentGroups }) => !componentGroups.length)}
         post={onpost && newest}
       />
     {/if}

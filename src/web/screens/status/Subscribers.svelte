@@ -10,15 +10,30 @@
   import { me } from '../../shell/who.svelte';
 
   const { total }: { total: number } = $props();
+  const FIRST = 10,
+    MORE = 100;
   let containing = $state(''),
+    wanted = $state(FIRST),
     asked = $state.raw<Questionnaire>();
   const api = client(SiteService);
+
+  async function read(): Promise<{ subscribers: Subscriber[]; more: boolean }> {
+    const subscribers: Subscriber[] = [];
+    let pageToken = '';
+    do {
+      const pageSize = Math.min(wanted - subscribers.length, 1000);
+      const page = await api.listSubscribers({ containing, pageSize, pageToken });
+      subscribers.push(...page.subscribers);
+      pageToken = page.nextPageToken;
+    } while (pageToken && subscribers.length < wanted);
+    return { subscribers, more: pageToken !== '' };
+  }
   const list = query(
-    async () => (me.admin ? api.listSubscribers({ containing, pageSize: 10 }) : undefined),
+    async () => (me.admin ? read() : undefined),
     ({ what }) => what.case === 'site',
   );
   $effect(() => {
-    void containing;
+    void [containing, wanted];
     if (me.admin) list.reload();
   });
 
@@ -47,7 +62,7 @@
         Add subscriber
       </button>{/if}
   </header>
-  {#if containing || $list.data?.nextPageToken}
+  {#if containing || $list.data?.more || wanted > FIRST}
     <label class="body field">Search all subscribers<input type="search" bind:value={containing} /></label>
   {/if}
   <ul class="list">
@@ -65,15 +80,14 @@
         <button class="compact" aria-label="Remove {one.address}" onclick={() => remove(one)}>Remove</button>
       </li>
     {:else}
-      <li class="dim">
-        {!me.admin
-          ? 'Only admins can see the addresses.'
-          : containing
-            ? 'No subscriber matches.'
-            : 'Nobody has subscribed yet.'}
-      </li>
+      {#if !me.admin}<li class="dim">Only admins can see the addresses.</li>
+      {:else if $list.data}<li class="dim">{containing ? 'No subscriber matches.' : 'Nobody has subscribed yet.'}</li>
+      {:else if !$list.error}<li class="dim">Loading…</li>{/if}
     {/each}
   </ul>
+  {#if $list.data?.more}
+    <footer><button class="compact" onclick={() => (wanted += MORE)}>Show more subscribers</button></footer>
+  {/if}
   <Problem text={$list.error} />
 </section>
 {#if asked}<Questions ask={asked} onclose={() => (asked = undefined)} />{/if}
