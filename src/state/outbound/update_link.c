@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "proto/time.h"
 #include "state/auth/grants.h"
 #include "state/core/db/schema.h"
 #include "state/core/resources/display_names.h"
@@ -62,13 +63,27 @@ int wf_state_update_link(struct wf_state_reader *r, uint64_t holder, uint64_t se
     return wf_reader_end(r, begun, WF_OK, err);
 }
 
-// After a merge, the page shows the incident that was kept, if the stakeholder gets its updates anyway.
+// True if the stakeholder gets links to the incident that was kept, or has got them. A merge adds the stakeholder to
+// its followers, but that counts only if it was still open, so that another update follows.
+static bool may_show_kept(struct wf_db *db, const Wf__Stakeholder *s, const Wf__Incident *duplicate,
+                          Wf__Incident kept)
+{
+    if (kept.resolved_at &&
+        wf_timestamp_ms(kept.resolved_at) < wf_timestamp_ms(duplicate->resolved_at))
+        kept.id = ""; // has no followers, so only the stakeholder's filters decide
+    return wf_stakeholder_wants(db, s, &kept);
+}
+
 static const Wf__Incident *follow_merges(struct wf_state_reader *r, struct wf_incident_updates *u)
 {
-    const Wf__Incident *kept = wf_incident_survivor(r->db, &r->arena, u->incident);
+    enum { MERGES_FOLLOWED = 64 };
 
-    if (kept != u->incident && wf_stakeholder_wants(r->db, u->stakeholder, kept)) {
-        u->merged = u->incident;
+    for (int i = 0; i < MERGES_FOLLOWED && *u->incident->duplicate_of; i++) {
+        const Wf__Incident *kept = wf_incident_read(
+            r->db, &r->arena, wf_incident_number(u->incident->duplicate_of), false);
+        if (!kept || !may_show_kept(r->db, u->stakeholder, u->incident, *kept))
+            break;
+        u->merged = u->merged ? u->merged : u->incident;
         u->incident = kept;
     }
     return u->incident;

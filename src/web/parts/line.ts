@@ -37,6 +37,7 @@ export function lineOf(event: Event): Line {
   switch (what.case) {
     case 'note': {
       const attached = attachedAlert(what.value.text);
+      if (/^Moved [\w, ]+ from INC-\d+ to INC-\d+$/.test(what.value.text)) return { who, did: done }; // by a merge
       return attached ? { who, did: `attached ${attached[1]}: ${attached[2]}` } : { who, wrote: what.value.text };
     }
     case 'status':

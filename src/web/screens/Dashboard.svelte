@@ -58,6 +58,13 @@
     <div class="stack">
       <Alerts />
       {#if $overview.data}<OpenIncidents overview={$overview.data} />{/if}
+      {#if me.responds}
+        {#await import('./dashboard/MyTasks.svelte') then { default: MyTasks }}
+          <MyTasks />
+        {:catch}
+          <Problem text="Your tasks could not be loaded. Check your connection and reload." />
+        {/await}
+      {/if}
       <CoverRequests />
       {#if unfinished}
         <section class="card">

@@ -116,7 +116,21 @@ static void a_merged_incidents_link_shows_the_one_that_was_kept(void **state)
     outside_call(w, "IncidentService/DeclareIncident", "{'title':'Database down'}");
     outside_call(w, "IncidentService/MergeIncident", "{" ONE ",'into':'INC-2'}");
     visit(w, "", "do=ack");
-    assert_true(shows("Database down") && shows("INC-1 was merged") && shows("/i/INC-2\">Open"));
+    assert_true(shows("Database down") && shows("join INC-2") && shows("/i/INC-2\">Open"));
+}
+
+static void a_link_shows_the_readers_own_open_tasks(void **state)
+{
+    struct world *w = *state;
+    ask_ricardo_to_join(w, "IncidentService/DeclareIncident", "");
+    assert_false(shows("Your task"));
+    outside_call(w, "IncidentService/AddTask", "{" ONE ",'title':'Drain <eu>','owner':'ricardo'}");
+    outside_call(w, "IncidentService/AddTask", "{" ONE ",'title':'For anybody'}");
+    visit(w, "", NULL);
+    assert_true(shows("Your task<") && shows("Drain &lt;eu&gt;") && !shows("For anybody"));
+    outside_call(w, "IncidentService/UpdateTask", "{" ONE ",'task':{'number':1,'closed':true}}");
+    visit(w, "", NULL);
+    assert_false(shows("Your task"));
 }
 
 static void a_private_incident_needs_a_login_until_it_is_opened(void **state)
@@ -124,6 +138,7 @@ static void a_private_incident_needs_a_login_until_it_is_opened(void **state)
     struct world *w = *state;
     ask_ricardo_to_join(w, "IncidentService/DeclareRestrictedIncident",
                         ",'visibility':'INCIDENT_VISIBILITY_PRIVATE'");
+    outside_call(w, "IncidentService/AddTask", "{" ONE ",'title':'Cards','owner':'ricardo'}");
     const char *const requests[][2] = {{"", NULL}, {"?sitrep", NULL}, {"", "do=ack"}};
     for (size_t i = 0; i < 3; i++) {
         assert_int_equal(visit(w, requests[i][0], requests[i][1]), 200);
@@ -465,6 +480,7 @@ int main(void)
         TEST(a_request_shows_the_incident_and_accepting_leads_to_the_call),
         TEST(a_call_link_of_its_own_wins),
         TEST(a_merged_incidents_link_shows_the_one_that_was_kept),
+        TEST(a_link_shows_the_readers_own_open_tasks),
         TEST(a_private_incident_needs_a_login_until_it_is_opened),
         TEST(an_expired_link_shows_no_sitrep),
         TEST(an_alert_shows_what_fixed_it_last_time),

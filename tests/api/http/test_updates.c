@@ -103,6 +103,37 @@ static void the_page_shows_one_incidents_state_and_sitreps(void **state)
     assert_int_equal(w->proposed, 0);
 }
 
+static void after_a_merge_the_page_shows_the_incident_that_was_kept(void **state)
+{
+    (void)state;
+    UPDATE("{'stakeholder':{'name':'company','minSeverity':'SEVERITY_SEV1'}}");
+    CALL("IncidentService/DeclareIncident", "{'title':'Database down'}");
+    CALL("IncidentService/PostSitrep", "{'incidentId':'INC-2','whatIsBroken':'The primary',"
+                                       "'impact':'-','beingDone':'-','who':'-'}");
+    CALL("IncidentService/MergeIncident", "{'incidentId':'INC-1','into':'INC-2'}");
+    expect(200, "INC-1 was merged into this incident: <bdi>Checkout &lt;fails&gt;");
+    expect(200, "The primary");
+    CALL("IncidentService/ChangeIncidentState",
+         "{'incidentId':'INC-2','to':'INCIDENT_STATE_RESOLVED'}");
+    expect(200, ">Resolved<");
+    CALL("IncidentService/ChangeIncidentState",
+         "{'incidentId':'INC-1','to':'INCIDENT_STATE_INVESTIGATING'}");
+    expect(200, ">Checkout &lt;fails&gt;</h1>");
+}
+
+static void a_merge_shows_no_incident_that_the_stakeholder_never_hears_from(void **state)
+{
+    (void)state;
+    UPDATE("{'stakeholder':{'name':'company','minSeverity':'SEVERITY_SEV1'}}");
+    CALL("IncidentService/DeclareIncident", "{'title':'Database down'}");
+    CALL("IncidentService/ChangeIncidentState",
+         "{'incidentId':'INC-2','to':'INCIDENT_STATE_RESOLVED'}");
+    world_pass(w, 1000);
+    CALL("IncidentService/MergeIncident", "{'incidentId':'INC-1','into':'INC-2'}");
+    expect(200, "This incident was merged into INC-2.");
+    expect(200, ">Checkout &lt;fails&gt;</h1>");
+}
+
 static void older_sitreps_are_left_out(void **state)
 {
     (void)state;
@@ -259,6 +290,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(the_page_shows_one_incidents_state_and_sitreps),
+        TEST(a_merge_shows_no_incident_that_the_stakeholder_never_hears_from),
+        TEST(after_a_merge_the_page_shows_the_incident_that_was_kept),
         TEST(older_sitreps_are_left_out),
         TEST(a_link_cannot_be_moved_to_another_event_or_stakeholder),
         TEST(a_link_expires),

@@ -108,7 +108,8 @@
       run: () => ask((q) => q.changeState(incident, to, isPublic)),
     });
     if (!isOpen(incident)) {
-      if (posts && (isPublic || (status && status.kind !== StatusKind.RESOLVED)) && !incident.duplicateOf)
+      const unfinished = !incident.drill && status && status.kind !== StatusKind.RESOLVED; // a drill publishes nothing
+      if (posts && (isPublic || unfinished) && !incident.duplicateOf)
         yield post('The status page still shows this incident as open');
       if (comms === me.name && summary.unansweredTickets)
         yield customers(

@@ -158,6 +158,7 @@
         works &&
         others(incident).length > 0 &&
         asks('Merge', `incident merge ${n} INTO`, (q) => q.merge(incident)),
+      incident.drill && { label: 'Drill report', cli: `drill report ${n}`, run: () => go(`/drills/${id}`) },
       { label: 'Read the brief', key: 'b', cli: `brief ${n}`, run: () => go(`${roomOf(n)}/brief`) },
     ),
   );
@@ -232,7 +233,8 @@
     {#if incident.callUrl && isOpen(incident)}
       <a class="button" href={incident.callUrl} target="_blank" rel="noreferrer"><Icon name="video" />Join call</a>
     {/if}
-    {#if !isOpen(incident) && !isPrivate(incident)}<a class="button" href="{roomOf(n)}/review">
+    {#if !isOpen(incident) && incident.drill}<a class="button" href="/drills/{id}"><Icon name="doc" />Drill report</a>
+    {:else if !isOpen(incident) && !isPrivate(incident)}<a class="button" href="{roomOf(n)}/review">
         <Icon name="doc" />Post-mortem
       </a>
     {:else if leads && works}

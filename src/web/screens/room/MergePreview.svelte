@@ -1,5 +1,5 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
-<!-- The end of the dialog that merges an incident: what customers will see, and the recipients. -->
+<!-- The end of the dialog that merges an incident: what moves, what customers will see, and the recipients. -->
 <script lang="ts">
   import { IncidentService, type Incident } from '$proto/incident_pb';
   import { client } from '../../api/client';
@@ -12,13 +12,27 @@
   const preview = $derived(kept ? client(IncidentService).previewMerge({ incidentId, into: kept }) : undefined);
 </script>
 
-<div role="status">
+<div class="stack tight" role="status">
   {#await preview then answer}
+    {#if answer?.moves.length}
+      <ul aria-label="What moves">
+        {#each answer.moves as line, i (i)}<li><bdi>{line}</bdi></li>{/each}
+      </ul>
+    {/if}
     {#if answer?.effects.length}
       <p class="notice"><bdi>{answer.effects.join(' ')}</bdi></p>
     {/if}
   {:catch}
-    <p class="dim">What customers will see could not be loaded.</p>
+    <p class="dim">What moves, and what customers will see, could not be loaded.</p>
   {/await}
 </div>
 <Recipients incidentId={incident.id} drill={incident.drill} visibility={incident.visibility} />
+
+<style>
+  ul {
+    padding-left: 1.25rem;
+    list-style: disc;
+    font-size: var(--small);
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -44,7 +44,9 @@
         {#each incident.roles as post (roleTitle(post))}
           {#if post.holder === user}
             <small>
-              <bdi>{roleTitle(post)}</bdi>{post.acting ? ' (acting)' : ''} since {wallClock(moment(post.takenAt))}
+              <bdi>{roleTitle(post)}</bdi>{post.acting ? ' (acting)' : ''}
+              {incident.resolvedAt ? 'from' : 'since'}
+              {wallClock(moment(post.takenAt))}
               {@render change(user === me.name && post.role !== IncidentRole.COMMANDER, 'Release', () =>
                 incidents.releaseRole(which(post)),
               )}

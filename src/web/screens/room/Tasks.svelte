@@ -11,6 +11,7 @@
   import { Sending } from '../../parts/sending.svelte';
   import { nameOf } from '../../shell/who.svelte';
   import type { Ask } from './command';
+  import { noteAssignment, unnotified } from './unnotified.svelte';
 
   interface Props {
     brief: GetBriefResponse;
@@ -22,22 +23,23 @@
   }
   const { brief, incident, events, ask, add, rows }: Props = $props();
   const sending = new Sending();
-  const done = $derived(events.flatMap(({ what }) => (what.case === 'task' && what.value.closed ? [what.value] : [])));
-  const tasks = $derived(
-    [...new Map([...brief.tasks, ...done].map((task) => [task.number, task])).values()].sort(
-      (a, b) => +a.closed - +b.closed,
-    ),
+  // A task's newest event counts, because a closed task can be reopened.
+  const newest = $derived(
+    new Map(events.flatMap(({ what }) => (what.case === 'task' ? [[what.value.number, what.value] as const] : []))),
   );
+  const tasks = $derived([
+    ...brief.tasks,
+    ...[...newest.values()].filter(({ closed, number }) => closed && !brief.tasks.some((t) => t.number === number)),
+  ]);
+  const untold = $derived(unnotified.incidentId === incident.id ? unnotified.task : undefined);
 
-  // The box is ticked when the cluster has closed the task.
-  function close(click: MouseEvent, { number }: Task) {
+  // The box changes when the cluster has closed or reopened the task.
+  function toggle(click: MouseEvent, { number, closed }: Task) {
     click.preventDefault();
     void sending.run(() =>
-      incidents.updateTask({
-        incidentId: incident.id,
-        task: { number, closed: true },
-        updateMask: { paths: ['closed'] },
-      }),
+      incidents
+        .updateTask({ incidentId: incident.id, task: { number, closed: !closed }, updateMask: { paths: ['closed'] } })
+        .then(noteAssignment(incident.id)),
     );
   }
 </script>
@@ -50,19 +52,36 @@
     {@render add?.()}
   </header>
   <Problem text={sending.error} />
+  {#if untold}
+    <p class="notice warn" role="status">
+      <span><bdi>{nameOf(untold.owner)}</bdi> could not be notified of task {untold.number}. Tell them yourself.</span>
+    </p>
+  {/if}
   <ul class="list top">
     {#each tasks as task (task.number)}
       <li>
-        <label class={['check grow', { dim: task.closed }]}>
-          <input
-            type="checkbox"
-            aria-label="Done: {task.title}"
-            checked={task.closed}
-            disabled={task.closed || !ask}
-            onclick={(click) => close(click, task)}
-          />
-          <span class="grow"><bdi class={{ done: task.closed }}>{task.title}</bdi><small>Task</small></span>
-        </label>
+        <div class={['check grow', { dim: task.closed }]}>
+          <label class="box">
+            <input
+              type="checkbox"
+              aria-label="Done: {task.title}"
+              checked={task.closed}
+              disabled={!ask}
+              onclick={(click) => toggle(click, task)}
+            />
+          </label>
+          <span class="grow">
+            <bdi class={{ done: task.closed }}>{task.title}</bdi>
+            <small>
+              Task {task.number}
+              {#if task.closed && ask}·
+                <button class="link" aria-label="Reopen: {task.title}" onclick={(click) => toggle(click, task)}>
+                  Reopen
+                </button>
+              {/if}
+            </small>
+          </span>
+        </div>
         {#if ask && !task.closed}
           <button
             class={['compact', task.owner ? 'plain' : 'add']}
@@ -122,6 +141,15 @@
   }
   .check {
     gap: 0.75rem;
+  }
+  .box {
+    display: grid;
+    flex: none;
+    margin: -0.75rem;
+    padding: 0.75rem;
+  }
+  .notice {
+    margin: var(--s3);
   }
   .done {
     text-decoration: line-through;

@@ -59,14 +59,16 @@
     {const closed = $derived(action.state !== ActionState.OPEN)}
     {const { text, tone } = $derived(actionStatus(action))}
     <li>
-      <label class={['check grow', { dim: closed }]}>
-        <input
-          type="checkbox"
-          aria-label="Done: {action.title}"
-          checked={action.state === ActionState.DONE}
-          disabled={closed || !ask}
-          onclick={(click) => finish(click, action)}
-        />
+      <div class={['check grow', { dim: closed }]}>
+        <label class="box">
+          <input
+            type="checkbox"
+            aria-label="Done: {action.title}"
+            checked={action.state === ActionState.DONE}
+            disabled={closed || !ask}
+            onclick={(click) => finish(click, action)}
+          />
+        </label>
         <span class="grow">
           <bdi class={{ closed }}>{action.title}</bdi>
           {#if action.overdue}<span class={['badge', tone]}>{text}</span>{/if}
@@ -75,7 +77,7 @@
             {localDate(moment(closed ? action.closedAt : action.dueAt))}
           </small>
         </span>
-      </label>
+      </div>
       {#if ask}<div>
           <button class="compact" aria-label="Edit: {action.title}" onclick={() => ask(() => editAction(action))}>
             Edit
@@ -91,6 +93,12 @@
 <style>
   .check {
     gap: 0.75rem;
+  }
+  .box {
+    display: grid;
+    flex: none;
+    margin: -0.75rem;
+    padding: 0.75rem;
   }
   .closed {
     text-decoration: line-through;

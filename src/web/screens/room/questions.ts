@@ -23,6 +23,7 @@ import { go } from '../../shell/router.svelte';
 import { me, nameOf, people } from '../../shell/who.svelte';
 import { asCommander, edges, others } from './command';
 import { commandersFirst } from './commanders';
+import { noteAssignment } from './unnotified.svelte';
 
 export { default as Questions } from '../../parts/Questions.svelte';
 
@@ -154,9 +155,10 @@ const owner = (value = ''): Field => ({
 
 export const addTask = ({ id }: Incident): Questionnaire => ({
   title: 'Add a task',
+  text: 'The assignee gets a quiet message, not a page.',
   verb: 'Add task',
   fields: [{ label: 'Task' }, owner()],
-  submit: (title, owner) => incidents.addTask({ incidentId: id, title, owner }),
+  submit: (title, owner) => incidents.addTask({ incidentId: id, title, owner }).then(noteAssignment(id)),
 });
 
 export const assignTask = ({ id }: Incident, task: Task): Questionnaire => ({
@@ -166,7 +168,8 @@ export const assignTask = ({ id }: Incident, task: Task): Questionnaire => ({
   fields: [owner(task.owner || me.name)],
   edits: {
     ...versions(task, async () => (await readBrief(id)).tasks.find(({ number }) => number === task.number), ({ owner }) => [owner]),
-    save: (change, owner) => incidents.updateTask({ ...change, incidentId: id, task: { number: task.number, owner } }),
+    save: (change, owner) =>
+      incidents.updateTask({ ...change, incidentId: id, task: { number: task.number, owner } }).then(noteAssignment(id)),
   },
 });
 
@@ -269,7 +272,7 @@ function mergeChoices(incident: Incident, suggested?: string): Choices {
 
 export const merge = (incident: Incident, suggested?: string): Questionnaire => ({
   title: `Merge ${incident.id}`,
-  text: 'This incident is closed as a duplicate. The other incident takes over its components and recipients.',
+  text: 'This incident is closed as a duplicate. The other incident takes over its work, components and recipients.',
   verb: 'Merge',
   fields: [{ label: 'Into', value: suggested, choices: mergeChoices(incident, suggested) }, typeNumber(numberOf(incident.id))],
   extra: { load: () => import('./MergePreview.svelte'), props: (into) => ({ incident, into }) },

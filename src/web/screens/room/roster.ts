@@ -5,7 +5,7 @@ import { Channel } from '$proto/contact_pb';
 import type { GetBriefResponse, RoleAssignment } from '$proto/incident_pb';
 import { whyNotNotified } from '../../api/alert';
 import { moment, wallClock } from '../../api/time';
-import { word } from '../../api/words';
+import { count, word } from '../../api/words';
 import type { IconName } from '../../parts/icons';
 import { people } from '../../shell/who.svelte';
 
@@ -47,7 +47,7 @@ function progress(
 // People who have not been reached come first.
 export function rosterOf(brief: GetBriefResponse): Responder[] {
   const all = new Map<string, Responder>(),
-    { roles } = brief.incident!;
+    { roles, resolvedAt } = brief.incident!;
   const add = (user = '', how: Omit<Responder, 'user'>) => user && !all.has(user) && all.set(user, { user, ...how });
   for (const { holder, awaited } of roles) if (!awaited) add(holder, present);
   for (const person of brief.called) add(person.user, progress(person, brief));
@@ -57,7 +57,16 @@ export function rosterOf(brief: GetBriefResponse): Responder[] {
     add(claim?.by, present);
   }
   const users = new Set(brief.alerts.length ? people().map(({ name }) => name) : []); // an integration can acknowledge too
-  for (const { id, acknowledgedBy } of brief.alerts)
-    if (users.has(acknowledgedBy)) add(acknowledgedBy, { ...present, detail: `Working on ${id}` });
+  for (const { id, acknowledgedBy, resolvedAt: ended } of brief.alerts)
+    if (users.has(acknowledgedBy))
+      add(acknowledgedBy, { ...present, detail: `${resolvedAt || ended ? 'Worked' : 'Working'} on ${id}` });
+  for (const { user, role, incidentId } of brief.mergedResponders)
+    add(user, { ...present, status: 'Joined', detail: `Was ${role === 'IC' ? 'the commander' : role} of ${incidentId}` });
+  for (const { owner } of brief.tasks) add(owner, { tone: 'dim', icon: 'list', status: 'Assigned' });
+  for (const one of all.values()) {
+    if (resolvedAt && one.tone === 'ok') Object.assign(one, { tone: 'dim', status: 'Took part' });
+    const tasks = brief.tasks.filter(({ owner }) => owner === one.user).length;
+    if (tasks) one.detail = [one.detail, count(tasks, 'open task')].filter(Boolean).join(' · ');
+  }
   return [...all.values()].sort((a, b) => ORDER.indexOf(a.tone) - ORDER.indexOf(b.tone));
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "company/generator.h"
+#include "history.h"
 #include "incidents.h"
 
 enum { EVENTS = 20, DRAWN_INCIDENTS_MAX = 8, SERVERS = 2 };
@@ -38,7 +39,7 @@ struct drawn_incident {
 static struct {
     unsigned topics;
     struct drawn_incident incidents[DRAWN_INCIDENTS_MAX];
-    int n_incidents, markers, alert;
+    int n_incidents, markers, alert, requests, attached;
     bool cut[SERVERS], removed[SERVERS];
     struct drawn_incident saved[DRAWN_INCIDENTS_MAX]; // in the last backup
     // The event that is being drawn.
@@ -492,6 +493,58 @@ static void declare_duplicate(void)
     merge();
 }
 
+// --- an incident's work ---
+
+static void ask_helper(void)
+{
+    drawn.requests++;
+    TELL("r%d=commander calls AlertService/CallPeople {'incidentId':'$i%d','targets':['%s'],"
+         "'why':'%s'}",
+         drawn.requests, drawn.incident->label, HELPER, marker(drawn.incident->is_private));
+    if (below(5) == 0)
+        TELL(HELPER " calls AlertService/AcknowledgeAlert {'alertId':'$r%d'}", drawn.requests);
+}
+
+static void attach_alert(void)
+{
+    drawn.attached++;
+    TELL("s%d=ricardo calls AlertService/TriggerAlert {'service':'shop','signal':{'key':'s%d',"
+         "'summary':'%s'}}",
+         drawn.attached, drawn.attached, marker(false));
+    if (below(2))
+        TELL(HELPER " calls AlertService/AcknowledgeAlert {'alertId':'$s%d'}", drawn.attached);
+    call("commander", "AlertService/AttachAlert", drawn_text(",'alertId':'$s%d'", drawn.attached));
+}
+
+static void add_task(void)
+{
+    const char *owner = one_of("|bo|" HELPER);
+
+    call("commander", "IncidentService/AddTask",
+         drawn_text(",'title':'%s','owner':'%s'", marker(drawn.incident->is_private), owner));
+    for (int closed = 1; below(4) == 0; closed = !closed)
+        call("commander", "IncidentService/UpdateTask",
+             drawn_text(",'task':{'number':1,'closed':%s},'updateMask':'closed'",
+                        closed ? "true" : "false"));
+}
+
+static void add_work(void)
+{
+    static void (*const kinds[])(void) = {ask_helper, attach_alert, add_task};
+
+    for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++)
+        if (below(5))
+            kinds[i]();
+}
+
+static void merge_busy_incident(void)
+{
+    add_work();
+    if (below(2))
+        pass_seconds();
+    merge();
+}
+
 // --- the story ---
 
 enum needs {
@@ -524,7 +577,9 @@ static const struct event {
     {HANDOFFS, OPEN | QUORUM, 3, command_on_both_sides},
     {MERGES, QUORUM, 3, declare_duplicate},
     {PRIVATE, OPEN | ONLY_PRIVATE | QUORUM, 12, page_during_removal},
-    {MERGES, OPEN | QUORUM, 6, merge},
+    {MERGES, OPEN | QUORUM, 4, merge},
+    {MERGES, OPEN | QUORUM, 4, merge_busy_incident},
+    {MERGES, OPEN | QUORUM, 2, add_work},
     {HANDOFFS, OPEN, 5, hand_over},
     {EDITS, INCIDENT | QUORUM, 4, edit_post},
     {CORRECTIONS, INCIDENT, 10, correct_times},

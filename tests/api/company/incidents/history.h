@@ -14,6 +14,7 @@
 enum { CLUSTER, SIDES = 3, COMPONENTS = 3, INCIDENTS_MAX = 32, MARKER_DIGITS = 3 };
 extern const char *const side_names[SIDES], *const component_names[COMPONENTS];
 #define OPERATOR "ricardo"
+#define HELPER   "eve" // is paged for the service shop, and again every two minutes
 #define BIT(n)   (1u << (n))
 typedef unsigned incident_set;
 
@@ -146,6 +147,15 @@ void forget_statements(int64_t since);
 void check_endings(void);
 // True if the receiver got a message about the incident with that severity, or a higher one.
 bool was_told_severity(const char *to, int incident, Wf__Severity severity);
+
+// --- check_duplicates.c: a merge makes one incident, and nothing of it pages after the end ---
+
+// The briefs of the duplicate and of the other incident, before and after their merge. True if the duplicate had a
+// request that was still paging, an open alert and an open task.
+bool check_moved_work(const Wf__GetBriefResponse *const before[2],
+                      const Wf__GetBriefResponse *const after[2]);
+// Call a while after all incidents were resolved with their alerts, at that time. alerts: all of the cluster.
+void check_pages_after_the_end(int64_t ended_at, const Wf__ListAlertsResponse *alerts);
 
 // --- check_privacy.c: a private incident's text reaches its members, and only them ---
 

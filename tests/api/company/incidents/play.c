@@ -295,6 +295,23 @@ static const char *with_confirmation(const char *json, const ProtobufCMessageDes
                : json;
 }
 
+static void read_briefs(const Wf__MergeIncidentRequest *r, const Wf__GetBriefResponse *out[2])
+{
+    out[0] = READ_ON(CLUSTER, &stage.lasting, get_brief, "{'incidentId':'%s'}", r->incident_id);
+    out[1] = READ_ON(CLUSTER, &stage.lasting, get_brief, "{'incidentId':'%s'}", r->into);
+}
+
+// The ordinary seeds fail unless one of their merges has had all kinds of work to move.
+static void observe_merge(const Wf__MergeIncidentRequest *r,
+                          const Wf__GetBriefResponse *const before[2])
+{
+    const Wf__GetBriefResponse *after[2];
+
+    read_briefs(r, after);
+    note_played_method("MergeIncident with a request, an alert and a task",
+                       check_moved_work(before, after));
+}
+
 static bool call(const struct story_command *c)
 {
     const char *at = strchr(c->actor, '@');
@@ -316,6 +333,10 @@ static bool call(const struct story_command *c)
     for (int i = 0; i < COMPONENTS; i++)
         a->affected_before |=
             !history.pages[side].available || history.pages[side].impact[i] ? BIT(i) : 0;
+    const Wf__MergeIncidentRequest *merging = AS(a, MergeIncident, merge_incident);
+    const Wf__GetBriefResponse *briefs[2] = {0};
+    if (merging)
+        read_briefs(merging, briefs);
     use_server(side);
     const ProtobufCMessage *response =
         call_api(a->author, c->method,
@@ -325,7 +346,9 @@ static bool call(const struct story_command *c)
                        response != NULL);
     if (response)
         note_response(c, a, response);
-    player.cause = AS(a, MergeIncident, merge_incident) ? "merge" : "command";
+    if (response && merging)
+        observe_merge(merging, briefs);
+    player.cause = merging ? "merge" : "command";
     return response != NULL;
 }
 
@@ -456,6 +479,20 @@ static void grant_roles(void)
                         users[i], g_str_equal(users[i], "vic") ? "VIEWER" : "COMMANDER"));
 }
 
+static void set_up_helper(void)
+{
+    SET_UP(OPERATOR " calls AccessService/GrantRole {'name':'" HELPER "','role':'ROLE_RESPONDER'}");
+    add_contact(HELPER, "NTFY", "topic-of-" HELPER);
+    SET_UP(HELPER " calls ContactService/UpdateContact {'contact':{'id':'$c','rules':[%s]},"
+                  "'updateMask':'rules'}",
+           "{'urgency':'URGENCY_HIGH'},{'urgency':'URGENCY_HIGH','after':'120s'},"
+           "{'urgency':'URGENCY_HIGH','after':'240s'},{'urgency':'URGENCY_HIGH','after':'360s'}");
+    SET_UP(OPERATOR " calls PolicyService/CreatePolicy {'policy':{'name':'shop','steps':[{'users':"
+                    "['" HELPER "'],'wait':'1800s'}]}}");
+    SET_UP(OPERATOR " calls ServiceService/CreateService {'service':{'name':'shop','policy':"
+                    "'shop','ackTimeout':'60s'}}");
+}
+
 static void set_up(void)
 {
     static const char *const writes[] = {
@@ -476,6 +513,7 @@ static void set_up(void)
     for (size_t i = 0; i < G_N_ELEMENTS(users) - 1; i++)
         add_contact(users[i], "NTFY", SCRATCH("topic-of-%s", users[i]));
     add_contact("bo", "SLACK", "U0B");
+    set_up_helper();
 }
 
 static void read_as_each_user(void)
@@ -507,6 +545,20 @@ static bool needs_resolved_post(int incident)
     return incidents_posted_in(history.pages[CLUSTER].open_entries) & family;
 }
 
+// As the console does it: nobody opens a duplicate to resolve its alerts.
+static void resolve_alerts_of(const struct incident *inc)
+{
+    const Wf__ListAlertsResponse *r =
+        inc->now && !*inc->now->duplicate_of
+            ? READ_ON(CLUSTER, &stage.lasting, list_alerts,
+                      "{'open':true,'incidentId':'%s','service':'shop'}", inc->now->id)
+            : NULL;
+
+    for (size_t i = 0; r && i < r->n_alerts; i++)
+        perform(SCRATCH(OPERATOR " calls AlertService/ResolveAlert {'alertId':'%s'}",
+                        r->alerts[i]->id));
+}
+
 static void end_all_incidents(void)
 {
     for (int i = 0; i < history.n_incidents; i++)
@@ -514,6 +566,8 @@ static void end_all_incidents(void)
             perform(SCRATCH("commander calls IncidentService/ChangeIncidentState {'incidentId':"
                             "'%s','to':'INCIDENT_STATE_RESOLVED'}",
                             history.incidents[i].first_id));
+    for (int i = 0; i < history.n_incidents; i++)
+        resolve_alerts_of(&history.incidents[i]);
     for (int i = 0; i < history.n_incidents; i++)
         if (history.incidents[i].now && !*history.incidents[i].now->duplicate_of &&
             needs_resolved_post(i))
@@ -531,9 +585,12 @@ static void wind_up(void)
     grant_roles();
     read_as_each_user();
     end_all_incidents();
+    int64_t ended_at = stage.now;
     perform("time passes 150");
     if (is_over())
         return;
+    check_pages_after_the_end(ended_at,
+                              READ_ON(CLUSTER, &stage.lasting, list_alerts, "{'pageSize':1000}"));
     REQUIRE(!*history.pages[CLUSTER].open_entries, "D/cannot-be-ended", "still open:%s",
             history.pages[CLUSTER].open_entries);
     read_urgent_alerts();
