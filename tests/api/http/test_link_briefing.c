@@ -116,7 +116,7 @@ static void a_merged_incidents_link_shows_the_one_that_was_kept(void **state)
     outside_call(w, "IncidentService/DeclareIncident", "{'title':'Database down'}");
     outside_call(w, "IncidentService/MergeIncident", "{" ONE ",'into':'INC-2'}");
     visit(w, "", "do=ack");
-    assert_true(shows("Database down") && shows("join INC-2") && shows("/i/INC-2\">Open"));
+    assert_true(shows("Database down") && !shows("INC-1") && shows("/i/INC-2\">Open"));
 }
 
 static void a_link_shows_the_readers_own_open_tasks(void **state)

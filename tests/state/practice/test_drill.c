@@ -58,7 +58,8 @@ static void it_pages_nobody_else(void **state)
     ask("chris", "call_people", ONE ",'targets':['tia'],'why':'come'");
     refused(&rig.w, "IS_A_DRILL", "tia takes no part");
     ok("chris", "call_people", ONE ",'targets':['tia','sam'],'why':'come'");
-    assert_int_equal(offer(&rig.w, "ricardo", IC, "", "tia"), WF_OK);
+    assert_int_equal(offer(&rig.w, "ricardo", IC, "", "tia"), WF_FAILED_PRECONDITION);
+    refused(&rig.w, "IS_A_DRILL", "tia takes no part");
     until(100);
     got("0 sam SMS ALT-1");
     assert_string_equal(alert(1)->signal->summary, "[DRILL] come");

@@ -123,7 +123,7 @@ static void everything_moves_as_the_preview_says(void **state)
     (void)state;
     declare_two();
     contact("chris", "NTFY", "");
-    steps(STEP("chris", 600));
+    steps(STEP("chris", 3600));
     fire("a");
     fire("b");
     ok("sam", "attach_alert", DUPLICATE ",'alert_id':'ALT-1'");
@@ -139,10 +139,10 @@ static void everything_moves_as_the_preview_says(void **state)
     skip_messages(10);
     assert_string_equal(preview(),
                         "Open alerts that move to INC-1: ALT-1 (web).\n"
-                        "Open tasks that move to INC-1: \"Restart the indexer\" (chris).\n"
-                        "Responders that move to INC-1: sam and chris.\n"
+                        "Open tasks that move to INC-1: \"Restart the indexer\" (Chris Stolt).\n"
+                        "Responders that move to INC-1: sam and Chris Stolt.\n"
                         "Still paged, now to join INC-1: tia.\n"
-                        "Offers of roles that are withdrawn: Scribe to chris.\n"
+                        "Offers of roles that are withdrawn: Scribe to Chris Stolt.\n"
                         "The roles of INC-2 end. Ricardo commands INC-1.\n");
     merge(2, 1);
     skip_messages(20);
@@ -176,7 +176,8 @@ static void whoever_has_joined_the_other_incident_is_no_longer_paged(void **stat
     skip_messages(100);
     act("tia", "acknowledge", 2);
     act("chris", "acknowledge", 1);
-    assert_has(preview(), "No longer paged, because they have already joined: tia and chris.");
+    assert_non_null(
+        strstr(preview(), "No longer paged, because they have already joined: tia and Chris Stolt."));
     merge(2, 1);
     skip_messages(110);
     assert_non_null(alert(3)->resolved_at);
@@ -224,11 +225,12 @@ static void a_merge_into_a_resolved_incident_ends_requests_and_keeps_tasks(void 
 {
     (void)state;
     declare_two();
+    ok("tia", "update_contact", "'contact':{'id':'con-1'},'update_mask':'noUpdates'");
     resolve(1);
     ask_tia(DUPLICATE);
     ok("sam", "add_task", DUPLICATE ",'title':'Restart it'");
     skip_messages(10);
-    assert_has(preview(), "No longer paged, because INC-1 is resolved: tia.");
+    assert_non_null(strstr(preview(), "No longer paged, because INC-1 is resolved: tia."));
     merge(2, 1);
     until(1000);
     got("10 tia NTFY INC-2 is resolved, and you can stand down: Search fails");
@@ -255,7 +257,7 @@ static void more_requests_and_alerts_than_an_incident_shows_end_with_it(void **s
     (void)state;
     declare_two();
     contact("chris", "NTFY", "");
-    steps(STEP("chris", 600));
+    steps(STEP("chris", 3600));
     for (int i = 1; i <= EACH; i++) {
         snprintf(key, sizeof key, "k%d", i);
         fire(key);
@@ -282,7 +284,7 @@ static void tasks_that_find_no_room_stay(void **state)
         ok(people[i / WF_ADDED_BY_ONE_MAX], "add_task", KEPT ",'title':'x'");
     ok("sam", "add_task", DUPLICATE ",'title':'First'");
     ok("sam", "add_task", DUPLICATE ",'title':'Second'");
-    assert_has(preview(), "Open tasks that stay in INC-2, because INC-1 is full: 1.");
+    assert_non_null(strstr(preview(), "Open tasks that stay in INC-2, because INC-1 is full: 1."));
     merge(2, 1);
     assert_int_equal(brief_of("INC-1")->n_tasks, WF_TASKS_MAX);
     assert_string_equal(brief_of("INC-2")->tasks[0]->title, "Second");

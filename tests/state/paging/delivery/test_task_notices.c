@@ -52,7 +52,7 @@ static void assignees_hear_of_each_change_that_is_not_their_own(void **state)
     got("0 tia NTFY sam assigned you task 1 of INC-1: Roll back");
     ok("sam", "update_task", ONE ",'task':{'number':1,'owner':'chris'}");
     until(200);
-    got("100 tia NTFY sam gave your task 1 of INC-1 to chris: Roll back");
+    got("100 tia NTFY sam gave your task 1 of INC-1 to Chris Stolt: Roll back");
     got("100 chris NTFY sam assigned you task 1 of INC-1: Roll back");
     set_closed("sam", true);
     assert_int_equal(tasks_of("chris", "")->n_tasks, 0);
