@@ -27,7 +27,7 @@ await withCluster(async (cluster) => {
   await chris.getByRole('link', { name: 'Re-enable the search indexer' }).click();
   const box = chris.getByRole('checkbox', { name: 'Done: Re-enable' });
   await box.waitFor();
-  await chris.getByText('Re-enable the search indexer').click();
+  await chris.getByText('Re-enable the search indexer', { exact: true }).click();
   assert.equal(await openTasks('INC-2'), 1);
   await box.click();
   const reopen = chris.getByRole('button', { name: 'Reopen: Re-enable' });

@@ -482,17 +482,6 @@ static void declare_on_both_sides(void)
         resolve_or_reopen();
 }
 
-// The duplicate has an audience that the other incident may lack.
-static void declare_duplicate(void)
-{
-    if (drawn.n_incidents == DRAWN_INCIDENTS_MAX)
-        return;
-    declare_as(false, false, "1|2");
-    if (below(4))
-        post_outage();
-    merge();
-}
-
 // --- an incident's work ---
 
 static void ask_helper(void)
@@ -545,6 +534,17 @@ static void merge_busy_incident(void)
     merge();
 }
 
+// The duplicate has work, and an audience that the other incident may lack.
+static void declare_duplicate(void)
+{
+    if (drawn.n_incidents == DRAWN_INCIDENTS_MAX)
+        return;
+    declare_as(false, false, "1|2");
+    if (below(4))
+        post_outage();
+    merge_busy_incident();
+}
+
 // --- the story ---
 
 enum needs {
@@ -575,7 +575,7 @@ static const struct event {
     {COMMON, OPEN | QUORUM, 1, raise_on_both_sides},
     {HANDOFFS, OPEN | QUORUM, 3, post_during_handoff},
     {HANDOFFS, OPEN | QUORUM, 3, command_on_both_sides},
-    {MERGES, QUORUM, 3, declare_duplicate},
+    {MERGES, QUORUM, 6, declare_duplicate},
     {PRIVATE, OPEN | ONLY_PRIVATE | QUORUM, 12, page_during_removal},
     {MERGES, OPEN | QUORUM, 4, merge},
     {MERGES, OPEN | QUORUM, 4, merge_busy_incident},

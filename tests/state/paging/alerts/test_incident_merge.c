@@ -35,7 +35,8 @@ static int pages_until(int64_t s, const char *user)
 // ricardo commands INC-1, and sam INC-2. tia is paged at once, and again after ten minutes.
 static void declare_two(void)
 {
-    contact("tia", "NTFY", SLOW);
+    ok("tia", "update_contact", "'contact':{'id':'con-%d'},'update_mask':'noUpdates'",
+       contact("tia", "NTFY", SLOW));
     assert_int_equal(declare(&rig.w, "ricardo", "Checkout fails"), WF_OK);
     assert_int_equal(declare(&rig.w, "sam", "Search fails"), WF_OK);
 }
@@ -225,7 +226,6 @@ static void a_merge_into_a_resolved_incident_ends_requests_and_keeps_tasks(void 
 {
     (void)state;
     declare_two();
-    ok("tia", "update_contact", "'contact':{'id':'con-1'},'update_mask':'noUpdates'");
     resolve(1);
     ask_tia(DUPLICATE);
     ok("sam", "add_task", DUPLICATE ",'title':'Restart it'");
