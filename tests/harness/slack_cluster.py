@@ -10,6 +10,7 @@ import subprocess
 
 from harness.lib import RESPONDER, InitCluster, check, wait_for, watchfire
 from harness.slack import APP_TOKEN, BOT_TOKEN, SIGNING_SECRET, Slack
+from harness.slack_types import type_errors
 from harness.pager_cluster import PUBLIC, Pager
 
 
@@ -29,6 +30,11 @@ class SlackCluster(Pager):
         if self.slack.problems:
             print("Slack would refuse: %s" % self.slack.problems)
         check(kind or not self.slack.problems, "the app breaks Slack's rules")
+
+    def check_types(self):
+        """Checks everything that Slack was sent so far against its own types."""
+        errors = type_errors(self.slack.shown)
+        check(not errors, errors)
 
     def start_node(self, node, prefix=()):
         InitCluster.start_node(self, node, [*self.slack.environment(node.name), *prefix])

@@ -195,12 +195,14 @@ async function handoff({ server, mail, dana, call }) {
   await dana.getByLabel('What should the next person know?').fill('The failover is done.');
   await press(dana, 'Save note');
   await sees(card, 'The failover is done.');
+  await server.cli('dana', 'incident', 'declare', 'Refunds fail');
+  await sees(card, /Refunds fail/);
   await look(dana, 'handoff');
   const text = await server.cli('tomas', 'oncall', 'handoff', 'first');
   console.log(text);
   assert.match(
     text,
-    /for this shift\s+maria +The failover is pending[^]*next shift\s+dana +The failover is done[^]*ALT-2[^]*ALT-1[^]*Deploy/,
+    /for this shift\s+maria +The failover is pending[^]*next shift\s+dana +The failover is done[^]*Refunds fail[^]*ALT-2[^]*ALT-1[^]*Deploy/,
   );
   await server.cli('dana', 'oncall', 'delete-note', 'first');
   await card.getByRole('button', { name: 'Leave a note' }).waitFor();

@@ -42,6 +42,8 @@ static void carry_out(struct wf_typed *t)
         wf_chat_help(t);
         return;
     }
+    if (t->verb->needs_quorum && wf_has_schema(t->op, WF_SCHEMA_9) && !wf_typed_need_quorum(t))
+        return;
     wf_typed_word(t);
     t->verb->run(t);
 }

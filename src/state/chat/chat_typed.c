@@ -56,7 +56,7 @@ static bool may_post(const struct wf_typed *t)
     return t->op->spooled && t->op->spooled->post;
 }
 
-static bool need_quorum(struct wf_typed *t)
+bool wf_typed_need_quorum(struct wf_typed *t)
 {
     return !t->op->spooled ||
            wf_refuse(t->op, WF_UNAVAILABLE, WF_WHY_NO_QUORUM, "this command needs a quorum");
@@ -74,7 +74,7 @@ bool wf_typed_brief_instead(struct wf_typed *t, const Wf__Incident *inc)
 Wf__ChatForm *wf_typed_form(struct wf_typed *t, const char *name, const Wf__Incident *inc,
                             const char *usage)
 {
-    if (!wf_need_role(t->op, WF__ROLE__RESPONDER) || (!may_post(t) && !need_quorum(t)))
+    if (!wf_need_role(t->op, WF__ROLE__RESPONDER) || (!may_post(t) && !wf_typed_need_quorum(t)))
         return NULL;
     if (t->chat != WF__CHANNEL__SLACK || t->command->from_form) {
         wf_typed_refuse(t, usage);
@@ -198,7 +198,7 @@ const void *wf_typed_ask(struct wf_typed *t, Wf__Command__RequestCase which, con
     bool spoolable = wf_spooled_takes((int)which) && wf_has_schema(t->op, WF_SCHEMA_5);
     bool posts = may_post(t) && wf_is_post_at((int)which, t->op->s->schema);
 
-    if (!spoolable && !posts && !need_quorum(t))
+    if (!spoolable && !posts && !wf_typed_need_quorum(t))
         return NULL;
     t->cmd->request_case = which;
     t->cmd->add_note = wf_arena_clone(t->op->arena, m); // any member of the oneof

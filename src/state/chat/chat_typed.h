@@ -27,6 +27,8 @@ void wf_typed_say(struct wf_typed *t, const char *fmt, ...) __attribute__((forma
 Wf__ChatCard *wf_typed_card(struct wf_typed *t);
 // Refuses a command that lacks something. usage says what to type.
 void wf_typed_refuse(struct wf_typed *t, const char *usage);
+// False after refusing, in degraded mode.
+bool wf_typed_need_quorum(struct wf_typed *t);
 // The copy of degraded mode lacks sitreps and tasks. There, this replies with the brief, which the API
 // worker reads from the real state, and returns true.
 bool wf_typed_brief_instead(struct wf_typed *t, const Wf__Incident *inc);

@@ -23,6 +23,8 @@ struct wf_verb {
     const char *usage, *summary;
     int since; // the schema version that introduced it, or 0
     enum wf_verb_access access;
+    // The copy of degraded mode lacks what it reads, so it would answer wrongly, or open a form in vain.
+    bool needs_quorum;
     const char *synonyms; // words for which the help suggests it, with spaces; or NULL
     // Of two rows with one name, the first is meant if the next word begins with one of these prefixes. Or NULL.
     const char *about;

@@ -35,6 +35,33 @@ static void ack_keeps_its_alert_when_the_cluster_has_another(void **state)
     assert_int_equal(alert(2)->state, WF__ALERT_STATE__TRIGGERED);
 }
 
+// Returns the code of the command's result.
+static int judge_in_sydney(struct wf_bytes command)
+{
+    struct wf_bytes packed;
+    assert_int_equal(wf_gasp_take(nodes[SYD].g, command, &packed, &(struct wf_err){0}), WF_OK);
+    Wf__Result *result = wf__result__unpack(NULL, packed.len, packed.data);
+    int code = (int)result->code;
+    wf__result__free_unpacked(result, NULL);
+    return code;
+}
+
+static void snoozing_works_without_a_quorum_and_cover_does_not(void **state)
+{
+    (void)state;
+    sam_is_paged_and_the_quorum_is_lost();
+    rig.elsewhere = judge_in_sydney;
+    assert_int_equal(
+        ask(NULL, "chat", "'provider':'slack','member':'Us','id':'1','text':'accept ovr-7'"),
+        WF_UNAVAILABLE);
+    type("snooze 20m");
+    fire("b");
+    heal();
+    run(10);
+    assert_true(alert(1)->snoozed);
+    assert_int_equal(alert(2)->state, WF__ALERT_STATE__TRIGGERED);
+}
+
 // Gossip still reaches a majority.
 static void an_election_is_no_loss_of_the_quorum(void **state)
 {
@@ -67,6 +94,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         CASE(an_election_is_no_loss_of_the_quorum),
+        CASE(snoozing_works_without_a_quorum_and_cover_does_not),
         CASE(ack_keeps_its_alert_when_the_cluster_has_another),
         cmocka_unit_test_setup_teardown(nothing_is_spooled_before_the_migration, set_up_schema_4,
                                         tear_down),

@@ -126,6 +126,8 @@ static void envelopes_are_read_and_acknowledged(void **state)
 
     m = wf_slack_message_read(
         &a, BYTES("{\"type\":\"events_api\",\"envelope_id\":\"2\",\"payload\":{}}"));
+    assert_true(m.type == WF_SLACK_ENVELOPE && m.payload);
+    m = wf_slack_message_read(&a, BYTES("{\"type\":\"new\",\"envelope_id\":\"3\",\"payload\":{}}"));
     assert_true(m.type == WF_SLACK_ENVELOPE && !m.payload);
     m = wf_slack_message_read(&a, BYTES("{\"type\":\"disconnect\",\"reason\":\"warning\"}"));
     assert_true(m.type == WF_SLACK_DISCONNECT && !m.problem);

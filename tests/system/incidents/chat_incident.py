@@ -118,7 +118,7 @@ def in_slack():
     says(slack.command(ada, "declare Slow checkout"), "INC-3 is declared")
     slack.message("#pages", "did not create a channel for INC-3.*restricted_action.*#inc-a")
     check(("conversations.create", dict(name="sev-3-slow-checkout")) in slack.calls, "the prefix")
-    slack.message("#inc-a", "IC -&gt; Ada Lovelace")
+    slack.message("#inc-a", "Ada Lovelace is now the incident commander")
     says(slack.command(ada, "resolve", "#inc-a"), "INC-3 is resolved")
 
 
@@ -194,3 +194,4 @@ with SlackCluster(socket_mode=False) as c:
     c.wf("site create status https://status.example.net --group API,Dashboard")
     in_slack()
     in_mattermost()
+    c.check_types()

@@ -60,7 +60,8 @@ def attachment(m):
 def buttons_of(m):
     """Slack's are blocks in an attachment of their own."""
     last = m.fields.get("props", m.fields)["attachments"][-1]
-    return last["blocks"][0]["elements"] if "blocks" in last else last.get("actions", [])
+    actions = last["blocks"][0]["elements"] if "blocks" in last else last.get("actions", [])
+    return [action for action in actions if action["type"] == "button"]
 
 
 def behaviour_27():

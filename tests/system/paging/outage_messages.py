@@ -122,3 +122,4 @@ with SlackCluster(socket_mode=False) as c:
     every_medium()
     silent_notice(alert)
     without_quorum()
+    c.check_types()

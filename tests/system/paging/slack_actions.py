@@ -163,7 +163,6 @@ with SlackCluster(socket_mode=False) as c:
     in_mattermost()
 
     step("Slack's types accept everything that was sent, and reject a misspelt field")
-    errors = type_errors(slack.shown)
-    check(not errors, errors)
+    c.check_types()
     check("emojis" in type_errors([dict(blocks=[dict(type="header", text=dict(type="plain_text", text="a", emojis=True))])]),
           "the check finds nothing")

@@ -133,3 +133,4 @@ with SlackCluster() as c:
     for node in c.nodes[1:]:
         c.start_node(node)
     wait_for("the merged report", lambda: "nothing loads" in json.dumps(c.call("AlertService/ListAlerts")), 90)
+    c.check_types()

@@ -9,7 +9,6 @@ import time
 from harness import block_kit
 from harness.lib import check, step, wait_for
 from harness.slack_cluster import SlackCluster
-from harness.slack_types import type_errors
 
 KEY, MENU = "checkout".ljust(32, "0"), "More actions"
 
@@ -129,5 +128,4 @@ with SlackCluster() as c:
     cover()
     handoff()
     evening(channel)
-    errors = type_errors(slack.shown)
-    check(not errors, errors)
+    c.check_types()

@@ -150,3 +150,4 @@ with SlackCluster(socket_mode=False) as c:
     step("a retry has repaired the group")
     wait_for("the group", lambda: slack.groups["S0ONCALL"] == [ada, bob] and not finding("CHAT_GROUP_FAILING"), 120)
     check(not slack.limits.exceeded, "the app has exceeded %s" % slack.limits.exceeded)
+    c.check_types()
