@@ -281,6 +281,15 @@ static void open_view(const struct answer *a)
                        a->in.response_url, wf_buf_text(&fallback));
 }
 
+// Whoever opens the Home tab has asked for no change.
+static const char *as_reason(const struct answer *a)
+{
+    static const char refusal[] = "Nothing was done: ";
+    return strncmp(a->text, refusal, strlen(refusal)) == 0
+               ? wf_arena_printf(a->v->arena, "This tab is empty: %s", a->text + strlen(refusal))
+               : a->text;
+}
+
 // The Home tab has no place for a message, so it shows the reply at its top.
 static void update_home(const struct answer *a)
 {
@@ -288,7 +297,7 @@ static void update_home(const struct answer *a)
     if (a->home)
         wf_chat_home_publish(a->v, a->letter, member, a->home, a->in.notice);
     else if (a->in.source == WF_CHAT_HOME)
-        wf_chat_home_publish(a->v, a->letter, member, NULL, a->text);
+        wf_chat_home_publish(a->v, a->letter, member, NULL, as_reason(a));
     else if (a->in.from_home && !a->form && !(a->failed && a->in.source == WF_CHAT_FORM))
         wf_chat_home_refresh(a->v, a->letter->provider->name, member, a->text);
 }

@@ -7,6 +7,7 @@
 #include "base/hash.h"
 #include "documents/markdown/markdown.h"
 #include "delivery/notify/chat_message.h"
+#include "domain/pager/delivery/chat_command.h"
 #include "domain/wording/times.h"
 
 // Slack sends the whole message back with each press of a button.
@@ -65,10 +66,10 @@ static json_t *options_of(const struct wf_letter *l, const Wf__ChatCard *card, c
     for (size_t i = 0; i < card->n_choices; i++) {
         const char *label = wf_arena_cut(l->arena, card->choices[i]->label, LABEL_MAX);
         const char *value = card->choices[i]->value;
-        json_array_append_new(options, is_slack(l)
-                                           ? json_pack("{so ss++}", "text", plain(label), "value",
-                                                       command, *command ? " " : "", value)
-                                           : json_pack("{ss ss}", "text", label, "value", value));
+        json_array_append_new(
+            options, is_slack(l) ? json_pack("{so ss}", "text", plain(label), "value",
+                                             wf_chat_menu_command(l->arena, command, value))
+                                 : json_pack("{ss ss}", "text", label, "value", value));
     }
     return options;
 }

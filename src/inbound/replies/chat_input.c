@@ -150,9 +150,9 @@ static bool read_mattermost_button(struct wf_chat_input *in, struct wf_arena *a,
     c->id = wf_slash_id(a, in->trigger);
     c->channel_id = name_in(a, root, "channel_id");
     c->channel_name = name_in(a, root, "channel_name");
-    c->text = wf_arena_printf(a, "%s%s%s", in->command_in_proof, *choice ? " " : "", choice);
+    c->text = wf_chat_menu_command(a, in->command_in_proof, choice);
     c->pressed = true;
-    return *c->text && *in->trigger;
+    return *in->command_in_proof && *c->text && *in->trigger;
 }
 
 // Messages from before schema 4 have legacy buttons, with a name instead of an action_id.

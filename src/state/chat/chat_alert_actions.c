@@ -18,6 +18,7 @@
 #include "state/chat/chat_fields.h"
 #include "state/chat/chat_incident.h"
 #include "state/chat/chat_merge.h"
+#include "state/chat/chat_outage.h"
 #include "state/chat/chat_overview.h"
 #include "state/chat/chat_warnings.h"
 #include "state/core/actors.h"
@@ -457,4 +458,10 @@ void wf_verb_attach(struct wf_typed *t)
     r.incident_id = wf_typed_incident_id(t, wf_typed_value(t, "into"));
     if (wf_typed_ask(t, WF__COMMAND__REQUEST_ATTACH_ALERT, &r))
         wf_typed_say(t, "%s is attached to %s.", r.alert_id, r.incident_id);
+}
+
+void wf_verb_cause(struct wf_typed *t)
+{
+    t->rest = wf_arena_printf(t->op->arena, "behind %s", t->rest);
+    wf_verb_hold(t);
 }

@@ -14,6 +14,7 @@ void wf_verb_silence(struct wf_typed *t);
 void wf_verb_unsilence(struct wf_typed *t);
 void wf_verb_alert_declare(struct wf_typed *t);
 void wf_verb_attach(struct wf_typed *t);
+void wf_verb_cause(struct wf_typed *t);
 
 // The conditions of the menu's entries.
 bool wf_alert_lacks_incident(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m);

@@ -22,10 +22,10 @@ void wf_chat_alert_menu(struct wf_db *db, struct wf_arena *a, Wf__ChatCard *card
             continue;
         Wf__ChatChoice *choice = WF_NEW(a, Wf__ChatChoice, wf__chat_choice__init);
         choice->label = v->label;
-        choice->value = wf_arena_printf(a, "%s %s%s", v->name, v->lead ? v->lead : "", m->id);
+        choice->value = v->name;
         card->choices = wf_arena_grow(a, card->choices, card->n_choices++, choice);
     }
-    wf_chat_button(a, card, "More actions", "%s", "")->menu = true;
+    wf_chat_button(a, card, "More actions", "%s", m->id)->menu = true;
 }
 
 void wf_chat_cover_buttons(struct wf_arena *a, Wf__ChatCard *card, const char *request)

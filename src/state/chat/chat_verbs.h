@@ -29,8 +29,8 @@ struct wf_verb {
     // Of two rows with one name, the first is meant if the next word begins with one of these prefixes. Or NULL.
     const char *about;
     const struct wf_chat_form *form; // or NULL
-    // Its entry in an alert's menu, or NULL. That runs the name and the alert's ID, with `lead` between them.
-    const char *label, *lead;
+    // Its entry in an alert's menu, or NULL. That runs the name with the alert's ID.
+    const char *label;
     // False if the menu omits the entry for this open alert. NULL: it never does.
     bool (*applies)(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m);
 };

@@ -142,8 +142,7 @@ static void every_entry_of_the_menu_opens_its_form_or_acts(void **state)
     for (size_t i = 0; (v = wf_verb_at(i)); i++) {
         if (!v->label)
             continue;
-        const char *command =
-            wf_arena_printf(&arena, "%s %sALT-1", v->name, v->lead ? v->lead : "");
+        const char *command = wf_arena_printf(&arena, "%s ALT-1", v->name);
         entries++;
         assert_ptr_equal(wf_verb_find(command, WF_SCHEMA_9), v);
         press("sam", command);
@@ -152,7 +151,8 @@ static void every_entry_of_the_menu_opens_its_form_or_acts(void **state)
     assert_int_equal(entries, 10);
     act("sam", "resolve", 1);
     for (size_t i = 0; (v = wf_verb_at(i)); i++)
-        if (v->label && !v->lead && v->run != wf_verb_find("note ALT-1", WF_SCHEMA_9)->run)
+        if (v->label && strcmp(v->name, "cause") != 0 &&
+            v->run != wf_verb_find("note ALT-1", WF_SCHEMA_9)->run)
             assert_has(press("tia", wf_arena_printf(&arena, "%s ALT-1", v->name)),
                        "already resolved by sam");
 }

@@ -134,11 +134,14 @@ def in_mattermost():
     actions = card.fields["props"]["attachments"][0]["actions"]
     check([a["name"] for a in actions] == ["Acknowledge", "Resolve", MENU], str(actions))
 
+    def select(value):
+        return c.post_from_slack(actions[2]["integration"]["url"].removeprefix(PUBLIC), json.dumps(dict(
+            user_name="mia", channel_id="room1", trigger_id=uuid.uuid4().hex,
+            context=dict(actions[2]["integration"]["context"], selected_option=value))), {})
+
     def choose(label):
-        context = dict(actions[2]["integration"]["context"],
-                       selected_option=next(o["value"] for o in actions[2]["options"] if o["text"] == label))
-        return json.loads(c.post_from_slack(actions[2]["integration"]["url"].removeprefix(PUBLIC), json.dumps(dict(
-            user_name="mia", channel_id="room1", trigger_id=uuid.uuid4().hex, context=context)), {})[1])["ephemeral_text"]
+        return json.loads(select(next(o["value"] for o in actions[2]["options"] if o["text"] == label))[1])["ephemeral_text"]
+    check(select("resolve INC-5")[0] == 403, "the menu's proof allows a command about something else")
     shows(choose("Snooze…"), alert + " is snoozed until")
     shows(choose("Reassign…"), "type: reassign %s WHO" % alert)
     shows(choose("Declare an incident…"), "type: declare %s sev2" % alert)

@@ -74,6 +74,15 @@ char *wf_mentions_replace(struct wf_arena *a, const char *text, wf_mention_name 
     return wf_arena_printf(a, "%s%s", done, rest);
 }
 
+const char *wf_chat_menu_command(struct wf_arena *a, const char *command, const char *choice)
+{
+    if (strncmp(command, "ALT-", strlen("ALT-")) != 0)
+        return wf_arena_printf(a, "%s%s%s", command, *choice ? " " : "", choice);
+    return *choice && !choice[strspn(choice, "abcdefghijklmnopqrstuvwxyz")]
+               ? wf_arena_printf(a, "%s %s", choice, command)
+               : "";
+}
+
 const char *wf_chat_time(struct wf_arena *a, wf_unix_ms at)
 {
     return wf_arena_printf(a, TIME_OPEN "%lld" TIME_CLOSE, (long long)(at / MINUTE_MS));

@@ -28,7 +28,13 @@ const char *wf_mention_member(struct wf_arena *a, const char *word);
 // Returns the member's name, or NULL if the member is unknown.
 typedef const char *wf_mention_name(void *ctx, const char *member);
 // Replaces each mention with the member's name, or else with its label. name_of may be NULL.
-char *wf_mentions_replace(struct wf_arena *a, const char *text, wf_mention_name *name_of, void *ctx);
+char *wf_mentions_replace(struct wf_arena *a, const char *text, wf_mention_name *name_of,
+                          void *ctx);
+
+// Returns the command for a choice in a button's menu. Usually the choice follows the button's command. In an alert's menu,
+// that is the alert's ID, and the choice is the verb. Mattermost's proof covers only the ID, so any other choice than one
+// word gives "".
+const char *wf_chat_menu_command(struct wf_arena *a, const char *command, const char *choice);
 
 // The state machine knows no reader's time zone. So a reply has this placeholder for a time, to the minute.
 const char *wf_chat_time(struct wf_arena *a, wf_unix_ms at);
