@@ -70,6 +70,7 @@ await withCluster(async (cluster) => {
   const report = desk.getByRole('link', { name: 'Drill report' });
   await report.waitFor();
   assert.equal(await desk.getByText('The status page still shows').count(), 0);
+  await sees(desk, 'Not published in a drill');
   await look(desk, 'resolved-drill');
   await report.click();
   await desk.waitForURL('/drills/INC-3');

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Redacts one message or event.
 #include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "domain/pager/match/signal.h"
 #include "state/core/events/events.h"
 #include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/hotlines/calls.h"
 #include "state/redaction/batch.h"
@@ -35,19 +37,34 @@ bool wf_sweep_report(struct wf_sweep_batch *b, const char *place)
     return true;
 }
 
+// From schema 9, a merge moves alerts and tasks, so that both incidents have copies of their texts.
+static bool covers_incident(struct wf_sweep_batch *b, int64_t incident)
+{
+    char own[32], other[32];
+
+    if (incident == 0 || b->sweep->incident == 0)
+        return false;
+    if (incident == b->sweep->incident)
+        return true;
+    (void)snprintf(own, sizeof own, "INC-%" PRId64, b->sweep->incident);
+    (void)snprintf(other, sizeof other, "INC-%" PRId64, incident);
+    return (wf_mark(b->db, WF_MARK_DUPLICATES, own, other) != 0 ||
+            wf_mark(b->db, WF_MARK_DUPLICATES, other, own) != 0) &&
+           wf_schema_version(b->db) >= WF_SCHEMA_9;
+}
+
 // Calls for responders quote the alert or incident that they are about, and belong to no service.
 bool wf_sweep_covers(struct wf_sweep_batch *b, int64_t incident, int64_t alert)
 {
     const Wf__Sweep *w = b->sweep;
 
-    if (b->job->everywhere || (incident != 0 && incident == w->incident) ||
-        (alert != 0 && alert == w->alert))
+    if (b->job->everywhere || covers_incident(b, incident) || (alert != 0 && alert == w->alert))
         return true;
     const Wf__Alert *m = alert != 0 ? wf_alert_read(b->db, b->arena, alert) : NULL;
     if (!m)
         return false;
     b->redactor.steps += WF_SWEEP_READ + wf__alert__get_packed_size(m);
-    return (w->incident != 0 && (int64_t)wf_incident_number(m->incident_id) == w->incident) ||
+    return covers_incident(b, (int64_t)wf_incident_number(m->incident_id)) ||
            (w->alert != 0 && m->for_commander);
 }
 

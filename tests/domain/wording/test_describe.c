@@ -305,6 +305,10 @@ static void a_timeline_gets_the_text_without_its_actor(void **state)
     assert_string_equal(
         described(ADA "'text':'x','announcement':'@all: IC -> Ada','role':{}")->short_description,
         "IC → Ada");
+    assert_string_equal(described("'actor':{'name':'fra-1','kind':'ACTOR_KIND_NODE'},"
+                                  "'text':'Watchfire offered IC to Ada','role':{}")
+                            ->short_description,
+                        "offered IC to Ada");
 }
 
 static void a_long_field_is_cut_between_characters(void **state)

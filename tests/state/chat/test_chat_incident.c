@@ -209,6 +209,25 @@ static void the_verbs_wait_for_the_migration(void **state)
 
 // --- a channel for each incident ----------------------------------------------------------------
 
+static void a_duplicates_responders_are_invited_to_the_kept_channel(void **state)
+{
+    static const char *const outcomes[] = {"SENT','message':'C9", "SENT','message':'C9 1.5", NULL};
+    bool invited = false;
+    (void)state;
+    assert_int_equal(declare(&rig.w, "sam", "Search fails"), WF_OK);
+    slack(CREATES);
+    script = outcomes;
+    reply("ricardo", "declare Checkout fails");
+    until(20);
+    while (next_message())
+        continue;
+    ok("sam", "merge_incident", "'incident_id':'INC-1','into':'INC-2'");
+    until(40);
+    for (const struct message *m; (m = next_message());)
+        invited |= strstr(m->line, "C9 invite Us") != NULL;
+    assert_true(invited);
+}
+
 static void a_created_channel_has_its_responders_and_a_pinned_brief(void **state)
 {
     static const char *const outcomes[] = {"BUSY", "SENT','message':'C9", "SENT','message':'C9 1.5",
@@ -318,6 +337,7 @@ int main(void)
         PAGING_TEST(a_status_update_passes_the_wording_check_and_is_posted_once),
         PAGING_TEST(a_form_counts_once_but_can_follow_its_refusal),
         cmocka_unit_test(the_verbs_wait_for_the_migration),
+        PAGING_TEST(a_duplicates_responders_are_invited_to_the_kept_channel),
         PAGING_TEST(a_created_channel_has_its_responders_and_a_pinned_brief),
         PAGING_TEST(a_prepared_channel_serves_if_slack_refuses),
         PAGING_TEST(a_prepared_channel_never_guesses_between_incidents),

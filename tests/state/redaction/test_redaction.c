@@ -265,6 +265,23 @@ static void whole_text_leaves_other_incidents_and_alerts_alone(void **state)
     drain();
 }
 
+static void copies_on_both_sides_of_a_merge_go_too(void **state)
+{
+    (void)state;
+    set_up_paging();
+    trigger("'key':'a','summary':'" SECRET "'");
+    ok("ricardo", "declare_incident", "'alert_id':'ALT-1'");
+    ok("ricardo", "add_task", INCIDENT "'title':'Call Jo Example'");
+    int task = last_seq();
+    assert_int_equal(declare(&rig.w, "ricardo", "Database down"), WF_OK);
+    ok("ricardo", "merge_incident", INCIDENT "'into':'INC-2'");
+    ok("ada", "redact_text", "'seq':%d", task);
+    assert_gone("Jo Example");
+    ok("ada", "redact_text", "'alert_id':'ALT-1'");
+    assert_gone(SECRET);
+    drain();
+}
+
 static void truncated_copies_go_too(void **state)
 {
     (void)state;
@@ -686,6 +703,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_secret_leaves_every_table),
         PAGING_TEST(whole_text_leaves_other_incidents_and_alerts_alone),
+        PAGING_TEST(copies_on_both_sides_of_a_merge_go_too),
         PAGING_TEST(truncated_copies_go_too),
         PAGING_TEST(an_open_alert_pages_deduplicates_and_resolves),
         PAGING_TEST(a_long_history_takes_batches_and_pages_go_out_meanwhile),

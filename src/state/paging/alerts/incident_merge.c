@@ -10,6 +10,7 @@
 #include "state/paging/alerts/merge_plan.h"
 #include "state/paging/alerts/muster.h"
 #include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/chat_incidents.h"
 #include "state/paging/delivery/stand_down.h"
 
 static void move_mark(struct wf_db *db, enum wf_pager_mark kind, const struct wf_merge_plan *plan,
@@ -63,11 +64,30 @@ static void record(struct wf_op *op, const struct wf_merge_plan *plan)
     wf_chat_refresh_brief(op, wf_incident_number(plan->kept->id));
 }
 
+static void invite_responders(struct wf_op *op, const struct wf_merge_plan *plan)
+{
+    struct wf_chosen c = {0};
+
+    if (!op->s->chat || plan->kept->resolved_at)
+        return;
+    for (size_t i = 0; i < plan->duplicate->n_roles; i++)
+        if (*plan->duplicate->roles[i]->holder)
+            wf_choose(op->arena, &c, &plan->duplicate->roles[i]->holder, 1, NULL);
+    for (size_t i = 0; i < plan->n_requests; i++)
+        for (size_t k = 0; k < plan->requests[i]->n_people; k++) {
+            const Wf__PagedPerson *p = plan->requests[i]->people[k];
+            if (!p->relieved && p->answer != WF__ANSWER__ESCALATE)
+                wf_choose(op->arena, &c, &p->user, 1, NULL);
+        }
+    wf_chat_invite(op, wf_incident_number(plan->kept->id), c.user, c.n);
+}
+
 static void carry_out(struct wf_op *op, const struct wf_merge_plan *plan)
 {
     const char *kept = plan->kept->id;
 
     record(op, plan);
+    invite_responders(op, plan);
     for (size_t i = 0; i < plan->n_alerts; i++)
         move_open(op, plan, plan->alerts[i]->id);
     for (size_t i = 0; i < plan->n_requests; i++)

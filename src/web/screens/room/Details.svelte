@@ -35,7 +35,8 @@
   {/if}
   <dt>Status page</dt>
   <dd>
-    {#if told}{@render outside(brief.status!.url, `${postKinds[brief.status!.kind]}, ${wallClock(told)}`)}{:else}Not
+    {#if incident.drill}Not published in a drill
+    {:else if told}{@render outside(brief.status!.url, `${postKinds[brief.status!.kind]}, ${wallClock(told)}`)}{:else}Not
       updated{/if}
   </dd>
   {#if incident.impact?.customersAffected}
