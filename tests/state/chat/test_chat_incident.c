@@ -75,7 +75,8 @@ static void an_incident_goes_from_its_declaration_to_its_end(void **state)
     assert_int_equal(incident(&rig.w, INC)->severity, WF__SEVERITY__SEV1);
     assert_int_equal(incident(&rig.w, INC)->state, WF__INCIDENT_STATE__MAJOR);
     assert_string_equal(reply("sam", "task <@Ur> Restart it"),
-                        "Task 1 of INC-1 is added for Ricardo: Restart it");
+                        "Task 1 of INC-1 is added for Ricardo: Restart it\n"
+                        "Ricardo could not be notified: tell them yourself.");
     assert_string_equal(reply("sam", "task"), "Open tasks of INC-1:\n1: Restart it (Ricardo)");
     reply("sam", "task done 1");
     assert_string_equal(reply("sam", "task"), "INC-1 has no open tasks.");
