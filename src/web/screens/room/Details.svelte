@@ -36,8 +36,10 @@
   <dt>Status page</dt>
   <dd>
     {#if incident.drill}Not published in a drill
-    {:else if told}{@render outside(brief.status!.url, `${postKinds[brief.status!.kind]}, ${wallClock(told)}`)}{:else}Not
-      updated{/if}
+    {:else if told}{@render outside(
+        brief.status!.url,
+        `${postKinds[brief.status!.kind]}, ${wallClock(told)}`,
+      )}{:else}Not updated{/if}
   </dd>
   {#if incident.impact?.customersAffected}
     <dt>Impact</dt>

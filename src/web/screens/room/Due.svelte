@@ -207,7 +207,10 @@
   <div class="row calm dim">
     <Icon name="check" class="ok" />
     <span class="grow">Nothing is due.</span>
-    <button class="compact narrow" onclick={() => ask((q) => q.changeState(incident, IncidentState.RESOLVED, isPublic))}>
+    <button
+      class="compact narrow"
+      onclick={() => ask((q) => q.changeState(incident, IncidentState.RESOLVED, isPublic))}
+    >
       Resolve
     </button>
   </div>

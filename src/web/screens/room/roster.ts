@@ -61,7 +61,11 @@ export function rosterOf(brief: GetBriefResponse): Responder[] {
     if (users.has(acknowledgedBy))
       add(acknowledgedBy, { ...present, detail: `${resolvedAt || ended ? 'Worked' : 'Working'} on ${id}` });
   for (const { user, role, incidentId } of brief.mergedResponders)
-    add(user, { ...present, status: 'Joined', detail: `Was ${role === 'IC' ? 'the commander' : role} of ${incidentId}` });
+    add(user, {
+      ...present,
+      status: 'Joined',
+      detail: `Was ${role === 'IC' ? 'the commander' : role} of ${incidentId}`,
+    });
   for (const { owner } of brief.tasks) add(owner, { tone: 'dim', icon: 'list', status: 'Assigned' });
   for (const one of all.values()) {
     if (resolvedAt && one.tone === 'ok') Object.assign(one, { tone: 'dim', status: 'Took part' });
