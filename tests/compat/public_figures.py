@@ -45,11 +45,12 @@ def write_history(server):
     run(server, """
         retention set 8
         alert trigger web "Orders fail"
-        incident declare "Orders fail" --group Shop --alert ALT-1
+        incident declare "Orders fail" --group Shop
         status post INC-1 issue "Orders are failing." --start 2024-06-14T08:00Z
         incident resolve INC-1
         alert resolve ALT-1
         status post INC-1 resolved "Orders work again." --end 2024-06-14T09:00Z
+        alert trigger web "Retention keeps the newest alert"
         site rename-component Shop Store
         incident declare "No component"
         incident resolve INC-2

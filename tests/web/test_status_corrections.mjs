@@ -104,14 +104,17 @@ await withServer(async (server) => {
   const backdrop = await customer.locator('.brand img').evaluate((logo) => getComputedStyle(logo).backgroundColor);
   assert.equal(backdrop, 'rgb(255, 255, 255)');
   await customer.evaluate(() => (document.documentElement.style.fontSize = '200%'));
-  for (const heading of [customer.locator('.brand bdi'), customer.getByRole('heading', { name: 'Components' })]) {
-    const lines = await heading.evaluate((element) => {
-      const word = document.createRange();
-      word.selectNode(element.firstChild);
-      return word.getClientRects().length;
-    });
-    assert.equal(lines, 1);
-  }
+  const broken = await customer.locator('.brand bdi, h1, h2, .list b[dir]').evaluateAll((headings) =>
+    headings.flatMap(({ firstChild }) =>
+      [...firstChild.data.matchAll(/\S+/g)].flatMap(({ 0: word, index }) => {
+        const range = document.createRange();
+        range.setStart(firstChild, index);
+        range.setEnd(firstChild, index + word.length);
+        return range.getClientRects().length > 1 ? [word] : [];
+      }),
+    ),
+  );
+  assert.deepEqual(broken, []);
   if (process.env.WF_PICTURES)
     await customer.screenshot({ path: `${process.env.WF_PICTURES}/large-text.png`, fullPage: true });
 });

@@ -33,7 +33,7 @@
       key: 'logo',
       label: 'Logo',
       component: LogoInput,
-      hint: 'Shown 32 pixels high, on light and dark backgrounds.',
+      hint: 'Shown 32 pixels high, on a white background.',
     },
     {
       kind: 'list',
