@@ -16,6 +16,7 @@ const NO_OVERWRITE = {
     'Take command',
   ],
   'adds to a list, or removes from it': [
+    'Add a note for an earlier time',
     'Add a support ticket',
     'Add responders',
     'Attach an alert',
@@ -29,7 +30,7 @@ const NO_OVERWRITE = {
   ],
   'creates an incident': ['Declare an incident from ${alert.id}'],
   'sends the form of a status update, which is tested below': ['Post despite the wording advice'],
-  "sends the post-mortem's revision": ["Publish the {isPublic ? 'public' : 'internal'} version"],
+  "sends the post-mortem's revision": ['History', "Publish the {isPublic ? 'public' : 'internal'} version"],
 };
 
 function dialogsInSource() {
@@ -72,7 +73,10 @@ await withServer(async (server) => {
     action: { title: 'Add a probe', owner: 'sam', dueAt: new Date(Date.now() + 9 * DAY).toISOString() },
   });
   await call('IncidentService/AddTask', { incidentId, title: 'Roll back' });
-  await call('IncidentService/AddVendorTicket', { incidentId, ticket: { vendor: 'Acme', ticket: 'T1', state: 'open' } });
+  await call('IncidentService/AddVendorTicket', {
+    incidentId,
+    ticket: { vendor: 'Acme', ticket: 'T1', state: 'open' },
+  });
   await call('StatusService/PostStatus', { incidentId, kind: 'STATUS_KIND_ISSUE', body: 'Logins fail.' });
 
   // Ricardo always saves second, or has the bad connection.
@@ -163,7 +167,11 @@ await withServer(async (server) => {
       open: inMenu('Edit incident'),
       fields: [
         typed('Title', async () => (await incident()).title),
-        typed('Conference call URL', async () => (await incident()).callUrl, (n) => `https://meet.example.net/${n}`),
+        typed(
+          'Conference call URL',
+          async () => (await incident()).callUrl,
+          (n) => `https://meet.example.net/${n}`,
+        ),
       ],
     },
     'Impact on customers': {
@@ -196,7 +204,8 @@ await withServer(async (server) => {
     },
     'Contact with ${row.displayName}': {
       open: opener('/i/1?tab=customers', /: alder$/),
-      before: () => call('CustomerService/RecordOutreach', { incidentId, customer: 'alder', outreach: 'OUTREACH_CALLED' }),
+      before: () =>
+        call('CustomerService/RecordOutreach', { incidentId, customer: 'alder', outreach: 'OUTREACH_CALLED' }),
       fields: [
         typed('Note', async () => (await alder()).note),
         chosen(
@@ -360,8 +369,29 @@ await withServer(async (server) => {
   assert.deepEqual((await incident()).componentGroups.sort(), ['API', 'Search', 'Web']);
   await call('IncidentService/UpdateIncident', { incident: { id: incidentId, componentGroups: ['Web'] } });
 
+  step("a dialog's draft survives an outage, and meets what was saved meanwhile");
+  const details = EDITS['Edit ${incident.id}'],
+    [titleField, callField] = details.fields;
+  await begin(details, [ricardo, titleField, 'Written offline']);
+  await ricardo.route('**/UpdateIncident', (route) => route.abort());
+  await submit(ricardo);
+  await press(ricardo, 'Close');
+  await closed(ricardo);
+  const meanwhile = { id: incidentId, title: 'Saved meanwhile', callUrl: 'https://meet.example.net/new' };
+  await server.call('blake', 'IncidentService/UpdateIncident', { incident: meanwhile });
+  await ricardo.unrouteAll({ behavior: 'ignoreErrors' });
+  await begin(details, [ricardo, { enter() {} }]);
+  await seesBoth('Saved meanwhile', 'Written offline');
+  await save(ricardo);
+  assert.deepEqual([await titleField.read(), await callField.read()], ['Written offline', meanwhile.callUrl]);
+
+  step('a retry may be based on a newer read');
+  const retried = { requestId: 'once', incidentId, impact: { supportTickets: 9000 } };
+  for (let tries = 0; tries < 2; tries++)
+    await call('IncidentService/UpdateImpact', { ...retried, readSeq: (await brief()).read.seq });
+
   step('adding a customer keeps a contact that somebody has just recorded');
-  await call('CustomerService/CreateCustomer', { customer: { name: 'elm', displayName: 'elm', componentGroups: ['API'] } });
+  await call('CustomerService/CreateCustomer', { customer: { name: 'elm', displayName: 'elm', components: ['API'] } });
   await begin({ open: opener('/i/1?tab=customers', 'Add customer') }, [ricardo, chosen('Customer'), 'elm']);
   await connected(() => call('CustomerService/RecordOutreach', { incidentId, customer: 'elm', note: 'Told Eve' }));
   await closed(ricardo);
@@ -444,7 +474,9 @@ await withServer(async (server) => {
 
   step('a post that has just been corrected is not withdrawn unseen');
   await begin({ open: opener('/i/1?tab=customers', 'Withdraw post 2') }, [ricardo, { enter() {} }]);
-  await connected(() => server.call('blake', 'StatusService/EditStatusPost', { incidentId, number: 2, body: 'Right.' }));
+  await connected(() =>
+    server.call('blake', 'StatusService/EditStatusPost', { incidentId, number: 2, body: 'Right.' }),
+  );
   await sees(dialogOf(ricardo), 'Blake has changed this status post');
   await press(ricardo, 'Cancel');
 

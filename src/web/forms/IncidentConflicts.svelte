@@ -15,8 +15,8 @@
     {const label = $derived(edit.shown(key)?.label)}
     {#if clashes}
       <p><b>{label}</b></p>
-      <p class="value">Theirs: <bdi>{textOf(key, theirs)}</bdi></p>
-      <p class="value">Yours: <bdi>{textOf(key, (edit.value as Values)[key])}</bdi></p>
+      <p class="value"><b>Theirs:</b> <bdi>{textOf(key, theirs)}</bdi></p>
+      <p class="value"><b>Yours:</b> <bdi>{textOf(key, (edit.value as Values)[key])}</bdi></p>
     {:else}
       <p class="value"><b>{label}</b> is now: <bdi>{textOf(key, theirs)}</bdi></p>
     {/if}

@@ -31,7 +31,8 @@ export function editOf({ title, fields }: Questionnaire, edits: Edits, answers: 
     shown(key) {
       const field = fields[+key],
         choice = (answer: string): string | undefined => field.choices?.find(([value]) => value === answer)?.[1];
-      const text = (answer: string): string => choice(answer) ?? (isList(field) ? lines(answer).join(', ') : `${answer ?? ''}`);
+      const text = (answer: string): string =>
+        choice(answer) ?? (isList(field) ? lines(answer).join(', ') : `${answer ?? ''}`);
       return { label: field.label, text };
     },
     sets: fields.flatMap((field, i) => (isList(field) ? `${i}` : [])),

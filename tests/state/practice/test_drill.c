@@ -247,11 +247,23 @@ static void a_thiefs_drill_plays_no_more_cues(void **state)
     assert_int_equal(ask("ada", "adopt_grants", "'ids':['drill/INC-1']"), WF_NOT_FOUND);
 }
 
+static void the_form_proposes_the_drills_interval_of_sitreps(void **state)
+{
+    Wf__GetBriefRequest q = WF__GET_BRIEF_REQUEST__INIT;
+
+    (void)state;
+    assert_int_equal(start("{'fact':'x'}"), WF_OK);
+    q.incident_id = INC;
+    const Wf__GetBriefResponse *brief = query(&rig.w, &q.base);
+    assert_int_equal(brief->sitrep_interval->seconds, 3600 / 10);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(cues_are_played_at_their_times_and_page_who_takes_part),
         PAGING_TEST(it_pages_nobody_else),
+        PAGING_TEST(the_form_proposes_the_drills_interval_of_sitreps),
         PAGING_TEST(it_is_never_taken_for_a_real_one),
         cmocka_unit_test(its_mark_outlives_a_restart),
         PAGING_TEST(the_report_says_how_it_went),

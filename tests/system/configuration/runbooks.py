@@ -65,26 +65,6 @@ with Cluster(1) as c:
     (files / "runbooks/forgotten.md").write_text("Text")
     apply("-y", shows="forgotten.md is not applied")
     check(body() == "# Disk\n\n1. Run `df`.", body())
-
-    step("an edit keeps somebody else's change of another field, and never replaces their text")
-
-    def edit_during(*change):
-        editor = pathlib.Path(c.home, "editor")
-        update = shlex.join([*cli.argv, "runbook", "update", "db-disk-full", *change])
-        editor.write_text(f'#!/bin/sh\n{update} </dev/null >/dev/null && echo mine >>"$1"\n')
-        editor.chmod(0o700)
-        keys, terminal = pty.openpty()
-        done = subprocess.run([*cli.argv, "runbook", "edit", "db-disk-full"], timeout=60, stdin=terminal, stdout=terminal,
-                              stderr=terminal, env=dict(cli.env, VISUAL=str(editor), TMPDIR=c.home))
-        os.close(keys)
-        return done.returncode
-
-    check(edit_during("--display-name", "Full disk") == 0 and body().endswith("mine"), body())
-    run("runbook", "show", "db-disk-full", shows="Full disk")
-    theirs = pathlib.Path(c.home, "theirs.md")
-    theirs.write_text("# Disk\n\n1. Run `df`.\n")
-    check(edit_during("--file", str(theirs)) == 6 and "mine" not in body(), body())
-    check([file for file in pathlib.Path(c.home).glob("runbook-*.md") if "mine" in file.read_text()], "my text is lost")
     apply(shows="Nothing to change")
     check("NO_RUNBOOK" not in cli("doctor", "--json")[1], "the doctor still complains")
     run("service", "checklist", "db", shows="It has 1 runbook")
@@ -117,6 +97,27 @@ with Cluster(1) as c:
         refusal = answer_to(c, c.nodes[0], c.admin, "RunbookService/UpdateRunbook",
                             runbook=dict(name="db-disk-full", body="x" * size))
         check("has %d bytes, and the limit is 32768" % size in refusal, refusal)
+
+    step("an edit keeps somebody else's change of another field, and never replaces their text")
+
+    def edit_during(*change):
+        editor = pathlib.Path(c.home, "editor")
+        update = shlex.join([*cli.argv, "runbook", "update", "db-disk-full", *change])
+        editor.write_text(f'#!/bin/sh\n{update} </dev/null >/dev/null && echo mine >>"$1"\n')
+        editor.chmod(0o700)
+        keys, terminal = pty.openpty()
+        done = subprocess.run([*cli.argv, "runbook", "edit", "db-disk-full"], timeout=60, stdin=terminal, stdout=terminal,
+                              stderr=terminal, env=dict(cli.env, VISUAL=str(editor), TMPDIR=c.home))
+        os.close(keys)
+        return done.returncode
+
+    check(edit_during("--display-name", "Full disk") == 0 and body().endswith("mine"), body())
+    run("runbook", "show", "db-disk-full", shows="Full disk")
+    theirs = pathlib.Path(c.home, "theirs.md")
+    theirs.write_text("# Disk\n\n1. Run `df`.\n")
+    check(edit_during("--file", str(theirs)) == 6 and "mine" not in body(), body())
+    check([file for file in pathlib.Path(c.home).glob("runbook-*.md") if "mine" in file.read_text()], "my text is lost")
+    run("runbook", "update", "db-disk-full", "--file", str(markdown), "--display-name", "Disk is full")
 
     step("deploys from the command line and from CI stand beside the alert and the incident")
     run("change", "db", "4811: Add an index", "--url", "https://ci.example.org/4811", shows="Recorded")

@@ -49,7 +49,11 @@ export function editAction(action: Action): Questionnaire {
         ({ title, owner, dueAt, state }) => [title, owner, isoDate(moment(dueAt)), `${state}`],
       ),
       save: (change, title, owner, day, state) =>
-        service.updateAction({ ...change, incidentId, action: { number, title, owner, dueAt: endOf(day), state: +state } }),
+        service.updateAction({
+          ...change,
+          incidentId,
+          action: { number, title, owner, dueAt: endOf(day), state: +state },
+        }),
     },
   };
 }
@@ -65,7 +69,8 @@ export function changeOwner(postmortem: Postmortem): Questionnaire {
     edits: {
       stored: versionOf(postmortem),
       reload: () => read(incidentId).then(versionOf),
-      save: ({ readSeq: revision, updateMask }, owner) => service.updatePostmortem({ postmortem: { incidentId, owner, revision }, updateMask }),
+      save: ({ readSeq: revision, updateMask }, owner) =>
+        service.updatePostmortem({ postmortem: { incidentId, owner, revision }, updateMask }),
     },
   };
 }

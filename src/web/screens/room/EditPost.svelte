@@ -85,11 +85,21 @@
   <label>Text <textarea class="field" dir="auto" rows="5" required bind:value={fields.body}></textarea></label>
   <label>
     Heading
-    <input class="field" dir="auto" required={edit.base.title !== ''} placeholder="Unchanged" bind:value={fields.title} />
+    <input
+      class="field"
+      dir="auto"
+      required={edit.base.title !== ''}
+      placeholder="Unchanged"
+      bind:value={fields.title}
+    />
   </label>
   {#key edit.merges}<Groups chosen={fields.components} onchange={(names) => (fields.components = names)} />{/key}
   {#if hasStates}
-    <ComponentStates components={fields.components} {stateOf} onchange={(name, state) => (fields[keyOf(name)] = state)} />
+    <ComponentStates
+      components={fields.components}
+      {stateOf}
+      onchange={(name, state) => (fields[keyOf(name)] = state)}
+    />
   {/if}
   {#if advised}<label class="tick">
       <input type="checkbox" bind:checked={overrideFindings} /> Save despite the wording advice

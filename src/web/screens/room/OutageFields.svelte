@@ -19,8 +19,20 @@
 </script>
 
 <div>
-  <OutageTimeField label="Started" time={outageStart(brief)} {keepShown} initial={initial?.start} onchange={(ms) => (start = ms)} />
-  {#if ended}<OutageTimeField label="Ended" time={outageEnd(brief)} {keepShown} initial={initial?.end} onchange={(ms) => (end = ms)} />{/if}
+  <OutageTimeField
+    label="Started"
+    time={outageStart(brief)}
+    {keepShown}
+    initial={initial?.start}
+    onchange={(ms) => (start = ms)}
+  />
+  {#if ended}<OutageTimeField
+      label="Ended"
+      time={outageEnd(brief)}
+      {keepShown}
+      initial={initial?.end}
+      onchange={(ms) => (end = ms)}
+    />{/if}
 </div>
 
 <style>

@@ -34,7 +34,11 @@
   let editing = $state.raw<StatusPost>(),
     withdrawing = $state.raw<StatusPost>();
   const withdraw = () =>
-    api.withdrawStatusPost({ ...asCommander(incident), number: withdrawing!.number, readSeq: revisionOf(withdrawing!) });
+    api.withdrawStatusPost({
+      ...asCommander(incident),
+      number: withdrawing!.number,
+      readSeq: revisionOf(withdrawing!),
+    });
 </script>
 
 <section class="card">
