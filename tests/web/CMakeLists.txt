@@ -8,6 +8,7 @@ foreach(test ${tests})
   set_tests_properties(web.${name} PROPERTIES LABELS "web;real" TIMEOUT 600 PROCESSORS 2
     ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR}")
 endforeach()
+set_tests_properties(web.concurrent_edits PROPERTIES TIMEOUT 1500) # it has about 60 scenarios with two browsers
 
 # web.shell limits the console's size, so it runs a server with the console of packages, in the folder "packaged".
 # That takes a minute to build, so only the pool builds it, when a selected test's command names it.
