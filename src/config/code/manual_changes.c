@@ -65,6 +65,24 @@ static void check_maintenance(const struct wf_manual_options *o, struct wf_item 
     report_window(o, "the maintenance of ", item, end);
 }
 
+// Extending, ending or correcting a window is no drift from a file that still has its planned times. Nor is a
+// different past: that would rewrite the status page's history.
+static void keep_actual_times(const struct wf_manual_options *o, Wf__Maintenance *wanted,
+                              const Wf__Maintenance *stored)
+{
+    const Wf__TimeSpan *planned = stored->n_exceptions > 0 ? stored->exceptions[0]->planned : NULL;
+    bool as_planned = planned && time_of(wanted, "starts_at") == time_of(planned, "starts_at") &&
+                      time_of(wanted, "ends_at") == time_of(planned, "ends_at");
+    bool past = wanted->ends_at && time_of(wanted, "ends_at") <= o->now &&
+                time_of(stored, "ends_at") <= o->now;
+
+    if (*stored->monthly || stored->n_hours > 0 || *wanted->monthly || wanted->n_hours > 0 ||
+        !(as_planned || past))
+        return;
+    wanted->starts_at = stored->starts_at;
+    wanted->ends_at = stored->ends_at;
+}
+
 static void check_temporary(const struct wf_manual_options *o, struct wf_item *item,
                             const Wf__Schedule *stored)
 {
@@ -112,6 +130,8 @@ static void check_item(const struct wf_manual_options *o, struct wf_setup *files
         check_switch(o, wanted, stored, "paused", "resumes");
         if (type == &wf__service__descriptor)
             check_maintenance(o, wanted, (const void *)stored->m);
+        if (type == &wf__maintenance__descriptor)
+            keep_actual_times(o, (void *)wanted->m, (const void *)stored->m);
         if (type == &wf__schedule__descriptor)
             check_temporary(o, wanted, (const void *)stored->m);
     } else if (o->prune && time_of(stored->m, "ends_at") > o->now) {

@@ -168,6 +168,8 @@ static void add_named(struct wf_tf_catalog *c, const struct wf_section *s)
     if (s->type == &wf__service__descriptor) {
         t->driver = &wf_tf_service_driver;
         add_list(c, s);
+    } else if (s->type == &wf__maintenance__descriptor) {
+        t->driver = &wf_tf_maintenance_driver;
     } else if (s->type == &wf__user__descriptor) {
         t->driver = &wf_tf_user_driver;
         add_attribute(c, &t->attributes, "successor", WF_TF_LOCAL,

@@ -164,6 +164,29 @@ const struct wf_tf_driver wf_tf_service_driver = {.read = read_service,
                                                   .plan = plan_service,
                                                   .import_id = "name"};
 
+// --- maintenance ---
+
+// Extending, ending or correcting a single window is no drift, so the state keeps its planned times.
+static json_t *read_maintenance(struct wf_tf_op *op, json_t *state)
+{
+    json_t *stored = read_named(op, state);
+    const json_t *planned =
+        json_object_get(json_array_get(json_object_get(stored, "exceptions"), 0), "planned");
+    if (!planned || *wf_tf_text(stored, "monthly") ||
+        json_array_size(json_object_get(stored, "hours")) > 0 ||
+        wf_tf_time(state, "ends_at") != wf_tf_time(planned, "ends_at"))
+        return stored;
+    wf_tf_set(stored, "starts_at", json_object_get(planned, "starts_at"));
+    wf_tf_set(stored, "ends_at", json_object_get(planned, "ends_at"));
+    return stored;
+}
+
+const struct wf_tf_driver wf_tf_maintenance_driver = {.read = read_maintenance,
+                                                      .create = create_named,
+                                                      .update = update_named,
+                                                      .remove = remove_named,
+                                                      .import_id = "name"};
+
 // --- users, whom AccessService creates and removes ---
 
 static int role_of(const json_t *user)

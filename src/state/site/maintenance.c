@@ -178,9 +178,14 @@ static void derive_fields(struct wf_op *op, const Wf__Maintenance *old, Wf__Main
     m->began_at = repeats || m->starts_at ? NULL : wf_arena_time(op->arena, MIN(began, op->time));
     m->from_service =
         old && old->from_service && wf_maintenance_is_simple(m) && !differs(old, m, "services");
-    if (!repeats)
+    if (!old)
+        return;
+    if (repeats != wf_maintenance_repeats(old) ||
+        (!repeats && (differs(old, m, "starts_at") || differs(old, m, "ends_at"))))
         m->n_exceptions = 0;
-    else if (old && m->ends_at && differs(old, m, "ends_at"))
+    else if (!repeats && m->n_exceptions > 0 && differs(old, m, "body"))
+        m->exceptions[0]->closing_text = ""; // after the end, the new text takes its place
+    else if (repeats && m->ends_at && differs(old, m, "ends_at"))
         limit_exceptions(op, m);
 }
 
@@ -234,6 +239,17 @@ int wf_maintenance_role(const struct wf_op *op, int role)
 
 // --- the status page ---
 
+// The page takes a text that has changed as the closing text.
+static wf_unix_ms announce(struct wf_op *op, const Wf__Maintenance *m,
+                           const Wf__MaintenanceException *e, struct wf_work_window window)
+{
+    Wf__Maintenance shown = *m;
+
+    if (e && *e->closing_text && window.ends <= op->time)
+        shown.body = e->closing_text;
+    return wf_announcement_follow(op, &shown, window);
+}
+
 // Tells customers how it stands now, and sets when that changes or the maintenance may be deleted.
 static void follow(struct wf_op *op, const Wf__Maintenance *m)
 {
@@ -246,7 +262,7 @@ static void follow(struct wf_op *op, const Wf__Maintenance *m)
         window = (struct wf_work_window){w.starts, w.ends, repeats};
     wf_unix_ms next = ahead ? w.ends : 0;
     if (*m->body)
-        next = wf_announcement_follow(op, m, window);
+        next = announce(op, m, repeats ? NULL : w.exception, window);
     wf_due_set(op, WF_DUE_WORKS, m->name, next != 0 ? next : op->time + WF_MAINTENANCE_KEPT_MS);
 }
 
@@ -271,12 +287,10 @@ static void follow_exceptions(struct wf_op *op, const Wf__Maintenance *old,
         struct wf_window w = wf_window_of_span(e->actual);
         if (w.ends > op->time || has_exception(old, e))
             continue;
-        Wf__Maintenance closing = *m;
-        closing.body = *e->closing_text ? e->closing_text : m->body;
         const struct wf_window planned =
             due.exception ? wf_window_of_span(due.exception->planned) : due;
         if (e->actual)
-            wf_announcement_follow(op, &closing, (struct wf_work_window){w.starts, w.ends, true});
+            announce(op, m, e, (struct wf_work_window){w.starts, w.ends, true});
         else if (had_window && wf_windows_overlap(planned, wf_window_of_span(e->planned)))
             wf_announcement_end(op, m);
     }
@@ -292,7 +306,7 @@ static void changed(struct wf_op *op, const void *before, const void *after)
         wf_clock_keep(op, m->time_zone);
     if (old && *old->body && (!m || !*m->body))
         wf_announcement_end(op, old);
-    else if (old && *old->body && m->n_exceptions > 0)
+    else if (old && *old->body && wf_maintenance_repeats(m))
         follow_exceptions(op, old, m);
     if (m)
         follow(op, m);
@@ -304,6 +318,17 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     wf_service_maintenance_follow(op, old, m);
     if (old && (!m || m->n_services == 0))
         wf_grant_forget(op, WF_GRANT_MAINTENANCE, old->name);
+}
+
+// Work that has ended early stays until its planned end, or else a file would create it again.
+static wf_unix_ms kept_until(struct wf_op *op, const Wf__Maintenance *m)
+{
+    struct wf_window w;
+
+    if (!wf_window_previous(&op->s->db, op->arena, m, op->time, &w))
+        return 0;
+    return MAX(w.ends + WF_MAINTENANCE_KEPT_MS,
+               w.exception ? wf_window_of_span(w.exception->planned).ends : 0);
 }
 
 void wf_maintenance_fall_due(struct wf_op *op, const char *name)
@@ -321,9 +346,8 @@ void wf_maintenance_fall_due(struct wf_op *op, const char *name)
         follow(op, m);
         return;
     }
-    if (wf_has_schema(op, WF_SCHEMA_9) && wf_window_previous(db, op->arena, m, op->time, &w) &&
-        w.ends + WF_MAINTENANCE_KEPT_MS > op->time) {
-        wf_due_set(op, WF_DUE_WORKS, name, w.ends + WF_MAINTENANCE_KEPT_MS);
+    if (wf_has_schema(op, WF_SCHEMA_9) && kept_until(op, m) > op->time) {
+        wf_due_set(op, WF_DUE_WORKS, name, kept_until(op, m));
         return;
     }
     op->actor = &wf_the_pager;

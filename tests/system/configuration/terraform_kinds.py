@@ -52,6 +52,7 @@ ROWS = {
     "provider_secret": (dict(name=ref("provider", "id"), secret="hunter1"), dict(secret="hunter2")),
     "site": (dict(name="status", url="https://status.example.test", groups=["Web", "API"]), TITLE),
     "maintenance": (dict(name="db", display_name="Upgrade", body="We upgrade.", groups=[ref("site", "groups[0]")],
+                         services=[ref("service")], include_open_alerts=True,
                          starts_at=in_days(1), ends_at=in_days(2)), TITLE),
     "stakeholder": (dict(name="board", emails=["z@example.test", "a@example.test"]), dict(min_severity="sev2")),
     "webhook": (dict(name="jira", url=URL, events=["incident.*"]), dict(url=OTHER_URL)),

@@ -107,6 +107,16 @@ def test_new_service(tf: Workspace, pager: Pager) -> None:
     tf.write(GUIDE.replace('= "checkout"\n', '= "checkout"\n' + IGNORE_MAINTENANCE))
     tf.check_empty_plan()
 
+    step("extending or ending a maintenance is no drift")
+    tf.write(f'resource "watchfire_maintenance" "work" {{\n name = "work"\n ends_at = "{ends}"\n'
+             ' services = [watchfire_service.checkout.id]\n}\n', "work")
+    tf.apply()
+    for action in dict(action="MAINTENANCE_ACTION_EXTEND", extendBy="60s"), dict(action="MAINTENANCE_ACTION_END"):
+        pager.call("MaintenanceService/AdjustMaintenance", name="work", **action)
+        tf.check_empty_plan()
+    tf.write("", "work")
+    tf.apply()
+
 
 def test_errors(tf: Workspace) -> None:
     step("errors name the attribute and show its line")

@@ -78,6 +78,9 @@ def files():
     file.write_text(f"maintenances:\n  - {{name: move, services: [db], ends_at: '{ends}', include_open_alerts: true}}\n")
     wf(f"apply {file} -y")
     wf(f"apply {file} --dry-run --exit-code")
+    for action in "extend move --by 1h", "end move":
+        wf("maintenance " + action)
+        wf(f"apply {file} --dry-run --exit-code")
     wf("maintenance delete move -y", "move is deleted")
 
 

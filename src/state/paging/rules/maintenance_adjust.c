@@ -216,13 +216,8 @@ static bool suppresses_more(const struct wf_op *op, struct wf_window was, struct
 static bool change_window(struct wf_op *op, Wf__Maintenance *m, struct wf_window was,
                           struct wf_window is, const char *closing_text)
 {
-    if (!wf_maintenance_repeats(m)) {
-        wf_window_move(op, m, was, is.starts, is.ends);
-        m->body = *closing_text ? closing_text : m->body;
-        return true;
-    }
-    Wf__MaintenanceException *e = wf_window_except(op, m, was);
-    e->actual = is.ends != 0 ? wf_window_span(op->arena, is) : NULL;
+    Wf__MaintenanceException *e = wf_window_move(op, m, was, is);
+
     e->closing_text = *closing_text || is.ends > op->time ? closing_text : e->closing_text;
     return m->n_exceptions <= EXCEPTIONS_MAX ||
            wf_refuse_field(op, WF_WHY_TOO_MANY, "window", EXCEPTIONS_MAX,

@@ -182,7 +182,7 @@ static wf_unix_ms last_end(const Wf__Maintenance *m)
 {
     wf_unix_ms end = m->ends_at ? wf_timestamp_ms(m->ends_at) : INT64_MAX;
 
-    for (size_t i = 0; i < m->n_exceptions; i++)
+    for (size_t i = 0; i < m->n_exceptions && wf_maintenance_repeats(m); i++)
         end = MAX(end, wf_window_of_span(m->exceptions[i]->actual).ends);
     return end;
 }

@@ -35,7 +35,8 @@ struct wf_window wf_window_of_span(const Wf__TimeSpan *span)
 struct wf_window wf_window_only(const Wf__Maintenance *m)
 {
     return (struct wf_window){.starts = wf_timestamp_ms(m->starts_at ? m->starts_at : m->began_at),
-                              .ends = wf_timestamp_ms(m->ends_at)};
+                              .ends = wf_timestamp_ms(m->ends_at),
+                              .exception = m->n_exceptions > 0 ? m->exceptions[0] : NULL};
 }
 
 // --- the rule ---
@@ -179,23 +180,26 @@ Wf__MaintenanceException *wf_window_except(struct wf_op *op, Wf__Maintenance *m,
     }
     kept[n] = wf_arena_message(op->arena, &wf__maintenance_exception__descriptor);
     kept[n]->planned = wf_window_span(op->arena, w);
+    if (!wf_maintenance_repeats(m))
+        kept[n]->planned->starts_at = m->starts_at; // as a file has it
     kept[n]->actual = wf_window_span(op->arena, w);
     m->exceptions = kept;
     m->n_exceptions = n + 1;
     return kept[n];
 }
 
-void wf_window_move(struct wf_op *op, Wf__Maintenance *m, struct wf_window w, wf_unix_ms starts,
-                    wf_unix_ms ends)
+Wf__MaintenanceException *wf_window_move(struct wf_op *op, Wf__Maintenance *m, struct wf_window w,
+                                         struct wf_window to)
 {
-    if (wf_maintenance_repeats(m)) {
-        wf_window_except(op, m, w)->actual =
-            wf_window_span(op->arena, (struct wf_window){.starts = starts, .ends = ends});
-        return;
-    }
-    if (starts != w.starts) {
-        m->starts_at = wf_arena_time(op->arena, starts);
+    Wf__MaintenanceException *e = wf_window_except(op, m, w);
+
+    e->actual = to.ends != 0 ? wf_window_span(op->arena, to) : NULL;
+    if (wf_maintenance_repeats(m))
+        return e;
+    if (to.starts != w.starts) {
+        m->starts_at = wf_arena_time(op->arena, to.starts);
         m->began_at = NULL;
     }
-    m->ends_at = wf_arena_time(op->arena, ends);
+    m->ends_at = wf_arena_time(op->arena, to.ends);
+    return e;
 }

@@ -50,10 +50,10 @@ bool wf_window_skips(const struct wf_window *w, const char *service);
 bool wf_maintenance_has_service(const Wf__Maintenance *m, const char *service);
 
 // These change m, and store nothing. w is one of its windows.
-// Gives the window other times.
-void wf_window_move(struct wf_op *op, Wf__Maintenance *m, struct wf_window w, wf_unix_ms starts,
-                    wf_unix_ms ends);
-// For repeating maintenance: returns the window's exception, which has its present times if it is new.
+// Gives the window other times, and returns its exception. Times of 0 cancel a window of repeating maintenance.
+Wf__MaintenanceException *wf_window_move(struct wf_op *op, Wf__Maintenance *m, struct wf_window w,
+                                         struct wf_window to);
+// Returns the window's exception, which has its present times if it is new.
 Wf__MaintenanceException *wf_window_except(struct wf_op *op, Wf__Maintenance *m,
                                            struct wf_window w);
 

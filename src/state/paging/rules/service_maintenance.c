@@ -15,10 +15,17 @@
 
 enum { BOOKED_MAX = 100 }; // windows of one service that its fields create
 
+// True if the request has keep_booked_maintenance, and concerns the fields.
 static bool keeps_booked(const struct wf_op *op)
 {
-    return op->cmd->request_case == WF__COMMAND__REQUEST_UPDATE_SERVICE &&
-           op->cmd->update_service->keep_booked_maintenance;
+    if (op->cmd->request_case != WF__COMMAND__REQUEST_UPDATE_SERVICE)
+        return false;
+    const Wf__UpdateServiceRequest *r = op->cmd->update_service;
+    size_t n = r->update_mask ? r->update_mask->n_paths : 0;
+    bool concerns = n == 0 && r->service->maintenance_ends_at;
+    for (size_t i = 0; i < n; i++)
+        concerns |= strcmp(r->update_mask->paths[i], "maintenance_ends_at") == 0;
+    return concerns && r->keep_booked_maintenance;
 }
 
 // The start is the present time if the fields have none.
@@ -115,6 +122,7 @@ static void take_times(struct wf_op *op, Wf__Maintenance *m, const Wf__Service *
     m->starts_at = s->maintenance_starts_at;
     m->began_at = m->starts_at ? NULL : wf_arena_time(op->arena, began);
     m->ends_at = s->maintenance_ends_at;
+    m->n_exceptions = 0;
     wf_thing_replace(op, &wf_kind_maintenance, &m->base, say(op, "changed", m));
 }
 
@@ -193,7 +201,7 @@ static void resume_in(struct wf_op *op, Wf__Maintenance *m, struct wf_window w, 
         return;
     }
     if (ends) {
-        wf_window_move(op, m, w, w.starts, op->time);
+        wf_window_move(op, m, w, (struct wf_window){.starts = w.starts, .ends = op->time});
     } else if (wf_maintenance_repeats(m)) {
         Wf__MaintenanceException *e = wf_window_except(op, m, w);
         const char **resumed =
