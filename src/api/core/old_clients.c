@@ -55,17 +55,21 @@ int wf_permit_client(const struct wf_api *api, struct wf_call *call, const struc
                           "alerts: upgrade the client to Watchfire " WF_VERSION);
 }
 
-void wf_fit_maintenance_list(struct wf_api *api, struct wf_call *call)
+bool wf_lists_only_announcements(struct wf_call *call)
 {
-    const ProtobufCMessageDescriptor *type = &wf__list_maintenances_response__descriptor;
+    return wf_call_method(call)->response == &wf__list_maintenances_response__descriptor &&
+           schema_of(call) == WF_SCHEMA_8;
+}
+
+void wf_keep_announcements(struct wf_buf *response)
+{
     struct wf_arena a;
     size_t n = 0;
 
-    if (wf_call_method(call)->response != type || schema_of(call) != WF_SCHEMA_8 ||
-        !wf_arena_try_sure(&a))
+    if (!wf_arena_try_sure(&a))
         return;
-    Wf__ListMaintenancesResponse *r =
-        wf_arena_unpack(&a, type, api->scratch.len, api->scratch.data);
+    Wf__ListMaintenancesResponse *r = wf_arena_unpack(
+        &a, &wf__list_maintenances_response__descriptor, response->len, response->data);
     for (size_t i = 0; r && i < r->n_maintenances; i++) {
         r->maintenances[i]->status = NULL;
         if (*r->maintenances[i]->body)
@@ -73,8 +77,8 @@ void wf_fit_maintenance_list(struct wf_api *api, struct wf_call *call)
     }
     if (r) {
         r->n_maintenances = n;
-        wf_buf_reset(&api->scratch);
-        (void)wf_wire_pack(&api->scratch, &r->base); // it has only shrunk
+        wf_buf_reset(response);
+        (void)wf_wire_pack(response, &r->base); // it has only shrunk
     }
     wf_arena_free(&a);
 }

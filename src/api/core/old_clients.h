@@ -14,8 +14,9 @@ bool wf_client_is_too_old(const struct wf_api *api, struct wf_call *call);
 int wf_permit_client(const struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
                      struct wf_err *err);
 
-// Release 0.7.0 knows maintenance only as announcements, and its `export` and `apply` refuse unknown fields. For its
-// clients, this reduces a ListMaintenances response in the scratch buffer to announcements without their status.
-void wf_fit_maintenance_list(struct wf_api *api, struct wf_call *call);
+// Release 0.7.0 knows maintenance only as announcements, and its `export` and `apply` refuse unknown fields. True for
+// its ListMaintenances, whose packed response wf_keep_announcements() then reduces, on any thread.
+bool wf_lists_only_announcements(struct wf_call *call);
+void wf_keep_announcements(struct wf_buf *response);
 
 #endif

@@ -85,9 +85,9 @@ static const char *window_text(struct output *o, const Wf__MaintenanceWindow *w,
 
 // --- what the forecast says of services ---
 
-// Returns NULL if the server does not answer. The command's own result is then shown alone.
+// Returns NULL if the server does not answer, or is of release 0.7.0. The command's own result is then shown alone.
 static Wf__GetServiceActivityResponse *ask_activity(struct output *o, const char **services,
-                                                    size_t n, bool details)
+                                                    size_t n)
 {
     Wf__GetServiceActivityRequest q = WF__GET_SERVICE_ACTIVITY_REQUEST__INIT;
     Wf__ReadOptions read = WF__READ_OPTIONS__INIT;
@@ -95,12 +95,11 @@ static Wf__GetServiceActivityResponse *ask_activity(struct output *o, const char
 
     q.services = services;
     q.n_services = MIN(n, WF_PAGE_SIZE_MAX);
-    q.list_routed = q.list_windows = details;
+    q.list_routed = q.list_windows = true;
     read.stale = wf_cli_args_get(&o->cli->args, "stale") != NULL;
     q.read = &read;
-    if (n > 0)
-        (void)wf_cli_look(o->cli, "/watchfire.v1.ServiceService/GetServiceActivity", &q.base,
-                          &response, NULL);
+    (void)wf_cli_look(o->cli, "/watchfire.v1.ServiceService/GetServiceActivity", &q.base, &response,
+                      NULL);
     Wf__GetServiceActivityResponse *copy = response ? wf_arena_clone(&o->arena, response) : NULL;
     protobuf_c_message_free_unpacked(response, NULL);
     return copy;
@@ -109,7 +108,7 @@ static Wf__GetServiceActivityResponse *ask_activity(struct output *o, const char
 static const Wf__ServiceActivity *activity_of(struct output *o, const char *service)
 {
     static const Wf__ServiceActivity unknown = WF__SERVICE_ACTIVITY__INIT;
-    const Wf__GetServiceActivityResponse *r = ask_activity(o, &service, 1, true);
+    const Wf__GetServiceActivityResponse *r = ask_activity(o, &service, 1);
 
     return r && r->n_activities > 0 ? r->activities[0] : &unknown;
 }
@@ -170,7 +169,7 @@ static void tell_effects(struct output *o, const Wf__Maintenance *m)
     }
     say(o, TEXT(o, "It silences %s alerts of %s. %s", m->include_open_alerts ? "all" : "new",
                 services, customers));
-    const Wf__GetServiceActivityResponse *r = ask_activity(o, m->services, m->n_services, true);
+    const Wf__GetServiceActivityResponse *r = ask_activity(o, m->services, m->n_services);
     for (size_t i = 0; r && i < r->n_activities; i++) {
         Wf__ServiceActivity a = *r->activities[i];
         a.n_routed_to = 0; // a booked window will also cover its other services
@@ -285,6 +284,22 @@ static int show_resumed(struct wf_cli *cli, const ProtobufCMessage *response)
     return WF_CLI_EXIT_OK;
 }
 
+// Such a server refuses the fields that it does not know. People need maintenance during its upgrade, too.
+static bool is_release_0_7(struct wf_cli *cli)
+{
+    Wf__GetServiceActivityRequest q = WF__GET_SERVICE_ACTIVITY_REQUEST__INIT;
+    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
+    ProtobufCMessage *response = NULL;
+
+    q.list_windows = true;
+    bool refused = wf_cli_look(cli, "/watchfire.v1.ServiceService/GetServiceActivity", &q.base,
+                               &response, &err) != WF_CLIENT_OK &&
+                   wf_reason_is(err.reason, WF_WHY_UNKNOWN_FIELD);
+    protobuf_c_message_free_unpacked(response, NULL);
+    wf_client_error_clear(&err);
+    return refused;
+}
+
 int wf_cli_send_service_maintenance(struct wf_cli *cli, ProtobufCMessage *request)
 {
     Wf__UpdateServiceRequest *r = (Wf__UpdateServiceRequest *)request;
@@ -292,9 +307,13 @@ int wf_cli_send_service_maintenance(struct wf_cli *cli, ProtobufCMessage *reques
                               ? show_window
                               : show_resumed;
     ProtobufCMessage *response = NULL;
-    int code = wf_cli_call_unless(cli, "/watchfire.v1.ServiceService/UpdateService", request,
-                                  &response, WF_WHY_UPGRADE_PENDING);
+    int code = WF_CLI_EXIT_OK;
 
+    if (!wf_cli_client(cli, &code))
+        return code;
+    if (!is_release_0_7(cli))
+        code = wf_cli_call_unless(cli, "/watchfire.v1.ServiceService/UpdateService", request,
+                                  &response, WF_WHY_UPGRADE_PENDING);
     if (code == WF_CLI_EXIT_OK && !response) { // until the migration, a service has one window
         r->keep_booked_maintenance = false;
         return wf_cli_send(cli, request, show);
@@ -326,7 +345,7 @@ int wf_cli_show_service_list(struct wf_cli *cli, const ProtobufCMessage *respons
         services[i] = list->services[i]->name;
     for (size_t from = 0; from < list->n_services; from += WF_PAGE_SIZE_MAX) {
         const Wf__GetServiceActivityResponse *r =
-            ask_activity(&o, services + from, list->n_services - from, false);
+            ask_activity(&o, services + from, list->n_services - from);
         for (size_t i = 0, k = from; r && i < r->n_activities; i++) {
             const Wf__ServiceActivity *a = r->activities[i];
             while (k + 1 < list->n_services && strcmp(services[k], a->service) != 0)

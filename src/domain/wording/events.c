@@ -100,7 +100,13 @@ static const struct wf_phrase config[] = {
     {"The $ $ has ended, and is deleted", "The {1:noun} {resource} has expired and was deleted"},
     {"The $ $ is over, and is deleted", "The {1:noun} {resource} has ended and was deleted"},
     {"The silence $ is over and deleted, *", "The silence {resource} was deleted, {2}"},
+    {"@ $ the maintenance $", "{actor} {1} the maintenance {resource}"},
+    {"@ $ a window of the maintenance $", "{actor} {1} a window of the maintenance {resource}"},
+    {"@ resumed the service $", "{actor} resumed the service {resource}"},
+    {"The maintenance $ was created from the window of the service $",
+     "The maintenance {resource} was created from the window of the service {2:service}"},
     {"The maintenance of $ *", "The maintenance of {resource} {2}"},
+    {"The maintenance $ *", "The maintenance {resource} {2}"},
     {0}};
 
 #define CONTACT "a contact method ({channel:channel}) of {user:user}"

@@ -42,7 +42,7 @@ def one_command():
     wf("maintenance extend work --by 1h", r"\(in [23] h")
     wf("maintenance list", "work +in.progress .* Upgrade +web")
     wf("maintenance end work --text Done.", "work is over", "no longer silences web")
-    wf("maintenance end work", "already over", code=6)
+    wf("maintenance end work", "already over", code=1)
     check("pages nobody" not in wf("service list"), "web is still in maintenance")
     wf("maintenance create long --service web --until 30d --dry-run", "will wake nobody")
 
@@ -95,7 +95,6 @@ def link():
     url = re.search(re.escape(PUBLIC) + r"/a/[\w-]+", notice)[0]
     status, page = visit(url)
     check(status == 200 and "Extend by 1 hour" in page and "Deploy &lt;v2&gt;" in page, page)
-    pathlib.Path(c.home, "link.html").write_text(page)
     check(visit(url, dict(do="9999"))[0] == 400, "a link extends it for days")
     for _ in range(2):
         status, page = visit(url, dict(do="60"))

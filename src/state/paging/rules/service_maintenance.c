@@ -341,9 +341,10 @@ static void migrate(struct wf_op *op, ProtobufCMessage *thing, int64_t now)
         return;
     Wf__Maintenance *m = new_maintenance(op, s);
     wf_due_set(op, WF_DUE_RESUME, s->name, 0);
-    wf_thing_add(
-        op, &wf_kind_maintenance, &m->base,
-        wf_arena_printf(op->arena, "The maintenance of %s is now listed as %s", s->name, m->name));
+    wf_thing_add(op, &wf_kind_maintenance, &m->base,
+                 wf_arena_printf(op->arena,
+                                 "The maintenance %s was created from the window of the service %s",
+                                 m->name, s->name));
 }
 
 void wf_service_maintenance_migrated(struct wf_op *op)
