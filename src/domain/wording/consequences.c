@@ -31,6 +31,7 @@ static const struct wf_phrase phrases[] = {
     {"*", "{?kind=URGENCY_LOST}{?resource_kind=mailbox}Alerts of {1}" LOW_URGENCY},
     {"*", "{?kind=URGENCY_LOST}Critical alerts of {1}" LOW_URGENCY},
     {"*", "{?kind=LONG_SUPPRESSION}{?resource_kind=silence}Critical alerts of whole services< ({services:service})> will wake nobody" PERIOD ": the {1} suppresses them" LONG},
+    {"*", "{?kind=LONG_SUPPRESSION}{?resource_kind=maintenance}Critical alerts of {services:service} will wake nobody" PERIOD ": the {1} suppresses them" LONG},
     {"*", "{?kind=LONG_SUPPRESSION}Critical alerts of {1} will wake nobody" PERIOD ": maintenance or a silence suppresses them" LONG},
     {NULL, "{?cause=ONLY_EMAIL}{?resource_kind=settings}Alerts about Watchfire itself will wake nobody: the admins get them only by email."},
     {"*", "{?cause=ONLY_EMAIL}{?kind=SERVICE_UNPAGEABLE}Alerts of {1} will wake nobody" PERIOD ": they arrive only by email or chat."},

@@ -5,6 +5,7 @@ import http.client
 import pathlib
 import re
 import shlex
+import time
 import urllib.parse
 
 from harness.lib import Cli, check, step, wait_for
@@ -74,7 +75,7 @@ def files():
 
     step("a file's maintenance has no drift either")
     file = pathlib.Path(c.home, "work.yaml")
-    ends = c.call("ServiceService/GetService", name="web")["service"]["maintenanceEndsAt"]
+    ends = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() + 7200))
     file.write_text(f"maintenances:\n  - {{name: move, services: [db], ends_at: '{ends}', include_open_alerts: true}}\n")
     wf(f"apply {file} -y")
     wf(f"apply {file} --dry-run --exit-code")
@@ -99,7 +100,7 @@ def link():
     for _ in range(2):
         status, page = visit(url, dict(do="60"))
         check(status == 200 and "Extended until" in page and "Extend by" not in page, page)
-    wf("maintenance show deploy", r"Ends.*\(in (59 min|1 h)")
+    wf("maintenance show deploy", r"Ends.*\(in (59|60|61) min")
     c.nothing_else_was_sent()
 
 
