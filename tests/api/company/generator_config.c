@@ -609,17 +609,17 @@ static void edit_maintenance(void)
                                    : drawn_text(ZONE ",'hours':[%s]", some_hours()));
     if (action == DELETE)
         WRITE("MaintenanceService/DeleteMaintenance", "'name':'m%d'", number);
-    else if (action == UPDATE && below(2))
-        WRITE("MaintenanceService/AdjustMaintenance",
-              "'name':'m%d','action':'MAINTENANCE_ACTION_%s", number,
-              one_of("EXTEND','extendBy':'300s'|END'|CANCEL','window':'@0'|"
-                     "CORRECT','startsAt':'@0','endsAt':'@400'"));
     else if (action == UPDATE)
         update("Maintenance", drawn_text("m%d", number),
                "services,includeOpenAlerts,startsAt,endsAt,monthly,hours,timeZone", fields);
     else
         WRITE("MaintenanceService/CreateMaintenance", "'maintenance':{'name':'m%d',%s}", number,
               fields);
+    if (action != DELETE && below(3))
+        WRITE("MaintenanceService/AdjustMaintenance",
+              "'name':'m%d','action':'MAINTENANCE_ACTION_%s", number,
+              below(2) ? "CORRECT','window':'@0','startsAt':'@0','endsAt':'@400'"
+                       : one_of("EXTEND','extendBy':'300s'|END'|CANCEL'"));
 }
 
 // A schedule or team is nearly always in use, and then cannot be deleted.
