@@ -171,12 +171,12 @@
     X(SECOND_ADDRESS, 4220, "<node>", "<address>", ALL, "1 for the second address of a member or an invited node") \
     X(NEEDLESS_PAGE, 4221, "<user>", "<number> <number>", NONE, "1 for a resolved or acknowledged alert, and the " \
       "page that a cut-off node has sent for it, until the user is told") \
-    X(POSTMORTEM_SAVED, 4270, "<incident>", "<field>", NONE, "the event that last changed that part of its post-mortem") \
-    X(DATED_NOTE, 4271, "<incident>", "<number>", NONE, "that event, a note with happened_at, until the " \
-      "post-mortem's timeline is drafted") \
     X(CHAT_MATCH, 4222, "<ID>", "ambiguous|missing scope|restricted", ALL, "1 for a Slack member who fits the same " \
       "user as another; for a provider that cannot read members; for an email contact method that a restricted " \
       "credential has verified") \
+    X(POSTMORTEM_SAVED, 4270, "<incident>", "<field>", NONE, "the event that last changed that part of its post-mortem") \
+    X(DATED_NOTE, 4271, "<incident>", "<number>", NONE, "that event, a note with happened_at, until the " \
+      "post-mortem's timeline is drafted") \
     X(EXPIRING, 4300, "<credential>", "told|issued|used", NONE, "when the expiry of that token or client certificate " \
       "was announced; when the certificate was issued, and last used") \
     X(CHAT_EDITS, 4436, "<chat>", "", NONE, "until when the workspace's edits have used up its rate limit") \
