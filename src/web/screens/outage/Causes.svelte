@@ -6,8 +6,6 @@
   import { query } from '../../api/live';
   import Problem from '../../parts/Problem.svelte';
   import { alerts, concernsAlerts } from '../alerts/alerts';
-  import NameCause from './NameCause.svelte';
-  import Symptoms from './Symptoms.svelte';
 
   interface Props {
     incident?: Incident; // absent on an alert's screen
@@ -21,13 +19,24 @@
     15_000,
   );
   const outages = $derived($answer.data?.outages ?? []);
+  // Most alerts have no outage, so the rest stays out of their first load. It remains once it is there, with its report.
+  let needed = $state(false);
+  $effect(() => {
+    if (outages.length || $answer.data?.alerting.length) needed = true;
+  });
 </script>
 
 {#if $link.state === 'live' && $answer.error}
   <Problem text="Related alerts could not be loaded. {$answer.error}" />
 {/if}
-<NameCause rows={$answer.data?.alerting ?? []} {outages} {incident} {shown} onchange={answer.reload}>
-  {#each outages as outage (outage.cause!.id)}
-    <Symptoms {outage} current={incident ? undefined : shown[0].id} card={!!incident} onchange={answer.reload} />
-  {/each}
-</NameCause>
+{#if needed}
+  {#await Promise.all([import('./NameCause.svelte'), import('./Symptoms.svelte')]) then [{ default: NameCause }, { default: Symptoms }]}
+    <NameCause rows={$answer.data?.alerting ?? []} {outages} {incident} {shown} onchange={answer.reload}>
+      {#each outages as outage (outage.cause!.id)}
+        <Symptoms {outage} current={incident ? undefined : shown[0].id} card={!!incident} onchange={answer.reload} />
+      {/each}
+    </NameCause>
+  {:catch}
+    <Problem text="Related alerts could not be loaded. Check your connection and reload." />
+  {/await}
+{/if}
