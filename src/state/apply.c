@@ -175,6 +175,24 @@ static const ProtobufCMessage *request_of(const struct wf_op *op)
     return (const ProtobufCMessage *)op->cmd->add_note; // any member of the oneof
 }
 
+// Some commands needed a higher role before schema 9.
+static int least_role(const struct wf_op *op, const struct rule *rule)
+{
+    switch (wf_has_schema(op, WF_SCHEMA_9) ? WF__COMMAND__REQUEST__NOT_SET
+                                           : op->cmd->request_case) {
+    case WF__COMMAND__REQUEST_CREATE_MAINTENANCE:
+    case WF__COMMAND__REQUEST_UPDATE_MAINTENANCE:
+    case WF__COMMAND__REQUEST_DELETE_MAINTENANCE:
+        return WF__ROLE__COMMANDER;
+    case WF__COMMAND__REQUEST_CREATE_CONTACT:
+    case WF__COMMAND__REQUEST_VERIFY_CONTACT:
+    case WF__COMMAND__REQUEST_DELETE_CONTACT:
+        return WF__ROLE__RESPONDER;
+    default:
+        return rule->role;
+    }
+}
+
 static bool may_ask(struct wf_op *op, const struct rule *rule)
 {
     bool node = op->actor->kind == WF__ACTOR_KIND__NODE;
@@ -190,8 +208,7 @@ static bool may_ask(struct wf_op *op, const struct rule *rule)
                          op->actor->name);
     if (!wf_need_certificate(op))
         return false;
-    return wf_check_call(op->who, rule->method, wf_maintenance_role(op, rule->role), &why) ==
-               WF_OK ||
+    return wf_check_call(op->who, rule->method, least_role(op, rule), &why) == WF_OK ||
            wf_refuse_err(op, &why);
 }
 

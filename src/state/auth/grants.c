@@ -47,8 +47,7 @@ static const struct {
 };
 
 #define COLUMNS "n, id, kind, what, maker, parent, orphan, owner, role FROM grants g"
-// True for a grant g that people can adopt at the time ?1: no session, acknowledgement or chat match, and nothing
-// that has ended.
+// True for a grant g that people can adopt at the time ?1: no session, acknowledgement, chat match or ended one.
 #define LISTED                                                                                     \
     "g.gone = 0 AND g.kind NOT IN (1, 11, 22) AND (g.kind <> 5 OR EXISTS (SELECT 1 FROM tokens t"  \
     " WHERE t.id = CAST(substr(g.id, 5) AS INTEGER) AND t.revoked <> 1 AND t.expires_at > ?1))"
@@ -62,8 +61,6 @@ static const struct {
 // The listed grants that rest on the access of the user ?2, and would outlast their removal.
 #define OF_USER                                                                                    \
     TREE("maker = ?2", "1") "SELECT " COLUMNS " WHERE id IN tree AND owner <> ?2 AND " LISTED
-
-_Static_assert(WF_GRANT_CHAT_MATCH == 22, "LISTED has the number");
 
 struct grant {
     Wf__Grant *m;

@@ -227,16 +227,6 @@ static bool may_go(struct wf_op *op, const char *name)
            wf_need_announcer(op, wf_maintenance_find(&op->s->db, op->arena, name));
 }
 
-int wf_maintenance_role(const struct wf_op *op, int role)
-{
-    Wf__Command__RequestCase request = op->cmd->request_case;
-    bool is_maintenance = request == WF__COMMAND__REQUEST_CREATE_MAINTENANCE ||
-                          request == WF__COMMAND__REQUEST_UPDATE_MAINTENANCE ||
-                          request == WF__COMMAND__REQUEST_DELETE_MAINTENANCE;
-
-    return is_maintenance && !wf_has_schema(op, WF_SCHEMA_9) ? WF__ROLE__COMMANDER : role;
-}
-
 // --- the status page ---
 
 // The page takes a text that has changed as the closing text.

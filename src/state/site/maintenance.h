@@ -7,9 +7,6 @@
 
 #include "state/core/machine.h"
 
-// Returns the least role for op's command, whose method needs `role`. Before schema 9, all maintenance was announced.
-int wf_maintenance_role(const struct wf_op *op, int role);
-
 // The timer WF_DUE_WORKS.
 void wf_maintenance_fall_due(struct wf_op *op, const char *name);
 

@@ -171,9 +171,7 @@
     X(SECOND_ADDRESS, 4220, "<node>", "<address>", ALL, "1 for the second address of a member or an invited node") \
     X(NEEDLESS_PAGE, 4221, "<user>", "<number> <number>", NONE, "1 for a resolved or acknowledged alert, and the " \
       "page that a cut-off node has sent for it, until the user is told") \
-    X(CHAT_MATCH, 4222, "<ID>", "ambiguous|missing scope|restricted", ALL, "1 for a Slack member who fits the same " \
-      "user as another; for a provider that cannot read members; for an email contact method that a restricted " \
-      "credential has verified") \
+    WF_MARK_ROW_CHAT_MATCH(X) \
     X(POSTMORTEM_SAVED, 4270, "<incident>", "<field>", NONE, "the event that last changed that part of its post-mortem") \
     X(DATED_NOTE, 4271, "<incident>", "<number>", NONE, "that event, a note with happened_at, until the " \
       "post-mortem's timeline is drafted") \
@@ -186,6 +184,9 @@
 // A row with its own macro can be used in WF_MARK_SQL().
 #define WF_MARK_ROW_HELD(X) X(HELD, 35, "<number>", "", ALL, "the event that says that this contact method's pages are delayed")
 #define WF_MARK_ROW_PUBLISHED(X) X(PUBLISHED, 76, "|failure", "|<node>: <output>", ALL, "when the mirror was last written; 1 for why not since")
+#define WF_MARK_ROW_CHAT_MATCH(X) X(CHAT_MATCH, 4222, "<ID>", "ambiguous|missing scope|restricted", ALL, "1 for a Slack member who fits the same " \
+      "user as another; for a provider that cannot read members; for an email contact method that a restricted " \
+      "credential has verified")
 #define WF_MARK_ROW_ACME(X) X(ACME, 170, "<record key>", "<hex>", ALL, "when that packed ACME record was written")
 
 // A kind's number as a string literal, for a statement that cannot bind it.

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "state/core/db/marks.h"
 #include "state/core/db/migration.h"
 
 // Step i brings a file of version i to version i + 1. A step that was released is never edited.
@@ -570,12 +571,14 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE outage_alerts(alert INTEGER NOT NULL, service TEXT NOT NULL,"
         " PRIMARY KEY(alert, service)) STRICT, WITHOUT ROWID",
         "CREATE INDEX outage_alerts_of ON outage_alerts(service, alert)",
-        // state/paging/delivery/chat_matches.h. The mark is WF_MARK_CHAT_MATCH, and channel 1 is email.
+        // state/paging/delivery/chat_matches.h. Channel 1 is email.
         "CREATE INDEX contacts_at_any_case ON contacts(address COLLATE NOCASE)",
-        "INSERT INTO marks SELECT 4222, g.id, 'restricted', 1 FROM contacts c"
-        " JOIN grants g ON g.id = 'con-' || c.id JOIN tokens t ON g.parent = 'tok-' || t.id"
-        " JOIN users u ON u.name = t.owner WHERE c.channel = 1"
-        " AND (t.scopes <> '' OR t.role <> u.role) ORDER BY c.id",
+        "INSERT INTO marks SELECT " WF_MARK_SQL(
+            CHAT_MATCH) ", g.id, 'restricted', 1 FROM contacts c"
+                        " JOIN grants g ON g.id = 'con-' || c.id JOIN tokens t ON g.parent = "
+                        "'tok-' || t.id"
+                        " JOIN users u ON u.name = t.owner WHERE c.channel = 1"
+                        " AND (t.scopes <> '' OR t.role <> u.role) ORDER BY c.id",
         // state/incident/tasks.h. A task that a merge has moved is closed, and names its new incident and number.
         "ALTER TABLE tasks ADD moved_to INTEGER NOT NULL DEFAULT 0",
         "ALTER TABLE tasks ADD moved_as INTEGER NOT NULL DEFAULT 0",
