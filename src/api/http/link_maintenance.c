@@ -81,13 +81,13 @@ static void put_state(struct wf_buf *out, const struct view *view,
 {
     bool running = view->ends > clock->now;
     bool extended = running && view->ends > wf_timestamp_ms(view->facts->ends_at);
-    unsigned held = running ? view->m->status->held_alerts : 0;
 
     wf_standalone_notice(out, extended ? "ok" : "warn", extended ? WF_ICON_CHECK : WF_ICON_CLOCK);
-    if (view->ends == 0) {
+    if (!view->m || view->ends == 0) {
         wf_buf_puts(out, "<b>This maintenance is over.</b>" WF_NOTICE_END);
         return;
     }
+    unsigned held = running ? view->m->status->held_alerts : 0;
     wf_reader_time_and_distance(out,
                                 extended  ? "<b>Extended until "
                                 : running ? "<b>It ends at "

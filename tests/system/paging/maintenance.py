@@ -56,12 +56,14 @@ def short_ways():
     wf("maintenance create notice --title Notice --text Soon. --until 1h", "Alerts still page", "overlaps.* of web")
     wf("maintenance cancel notice", "notice is cancelled", "overlaps.* of web")
     wf("silence create hush --service web --until 1h")
-    wf("service resume web", "still pages nobody: it is suppressed by the silence hush", "web still has the maintenance")
+    wf("service resume web", "still pages nobody: it is suppressed by the silence hush",
+       "web still has the maintenance")
     wf("silence delete hush -y")
     wf("service resume web", "web pages again")
 
     step("one window of a series is cancelled")
-    wf("maintenance create patches --service db --hours 'sat 02:00-04:00' -z Europe/Prague --from 2h", "scheduled, next")
+    wf("maintenance create patches --service db --hours 'sat 02:00-04:00' -z Europe/Prague --from 2h",
+       "scheduled, next")
     wf("maintenance cancel patches", "The window from .* is cancelled", "scheduled, next")
 
 
@@ -76,7 +78,8 @@ def files():
     step("a file's maintenance has no drift either")
     file = pathlib.Path(c.home, "work.yaml")
     ends = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() + 7200))
-    file.write_text(f"maintenances:\n  - {{name: move, services: [db], ends_at: '{ends}', include_open_alerts: true}}\n")
+    file.write_text("maintenances:\n"
+                    f"  - {{name: move, services: [db], ends_at: '{ends}', include_open_alerts: true}}\n")
     wf(f"apply {file} -y")
     wf(f"apply {file} --dry-run --exit-code")
     for action in "extend move --by 1h", "end move":
