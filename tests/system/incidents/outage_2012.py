@@ -115,9 +115,9 @@ with SlackCluster() as c:
          dict(kind="investigating", body=UPDATES[0], components=["Production", "Development"]))
 
     step("command, communications and operations are offered and accepted by button")
-    hand_over(oncall, "ic", "ricardo", first_ic, r"IC -(>|&gt;) Ricardo")
-    hand_over(first_ic, "comms", "chris", comms, r"Comms -(>|&gt;) Chris")
-    hand_over(first_ic, "ops", "omar", ops, r"Ops.* -(>|&gt;) Omar")
+    hand_over(oncall, "ic", "ricardo", first_ic, "Ricardo.* is now the incident commander")
+    hand_over(first_ic, "comms", "chris", comms, "Chris.* is now the communications lead")
+    hand_over(first_ic, "ops", "omar", ops, "Omar.* is now the operations lead")
     typed(first_ic, "confirm", "(?i)confirmed")
     slack.message(room, "Incident Confirmed")
     typed(ops, "note Block storage and compute are lost in one cloud region", "(?i)note")
@@ -155,7 +155,7 @@ with SlackCluster() as c:
     typed(comms, "update progress next 1h: " + UPDATES[2], "is posted")
 
     step("after eight hours a fresh commander takes over, and resolves the incident")
-    hand_over(first_ic, "ic", "ines", second_ic, r"IC -(>|&gt;) Ines")
+    hand_over(first_ic, "ic", "ines", second_ic, "Ines.* is now the incident commander")
     typed(ops, "task done 1", "(?i)done")
     typed(second_ic, "resolve " + inc, "(?i)resolved")
     slack.message(room, "Incident Resolved")
