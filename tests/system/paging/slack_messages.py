@@ -127,7 +127,7 @@ def test_incident():
     question = show(wait_for("the question", lambda: [m for m in slack.channel(ada).messages if "Yes" in m.buttons],
                              120)[0])
     check("Answered in " + incident in slack.press(ada, question, "No").text, "the answer")
-    check(show(slack.message(ada, "Closed: Does anybody need support")) is question and not question.buttons, "the edit")
+    check(show(slack.message(ada, "Closed: Does anybody need support")) is question and not question.buttons, "no edit")
     check(not any("need support" in m.content for m in slack.channel("#pages").messages), "the channel is asked")
 
     slack.command(ada, "resolve " + incident)
