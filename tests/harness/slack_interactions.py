@@ -81,8 +81,8 @@ class Home:
 
 
 class Interactions:
-    """Slack's trigger IDs expire after 3 seconds. Tests assert no timings, so trigger_seconds is far longer, unless a test
-    sets it. shown has every message and view that the app has sent, for slack_types.py."""
+    """Slack's trigger IDs expire after 3 seconds. Tests assert no timings, so trigger_seconds is far longer, unless a
+    test sets it. shown has every message and view that the app has sent, for slack_types.py."""
 
     def __init__(self):
         self.views, self.homes, self.shown, self.trigger_seconds = {}, {}, [], 120

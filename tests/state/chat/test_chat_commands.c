@@ -114,7 +114,7 @@ static void a_command_has_its_callers_rights_at_its_index(void **state)
     type("sam", "answer no");
     refused(&rig.w, "NOT_COMMANDER", "");
     type("nobody", "status");
-    refused(&rig.w, "UNKNOWN_CONTACT", "contact add slack Un");
+    refused(&rig.w, "UNKNOWN_CONTACT", "add Un under Profile");
     assert_int_equal(set_user(&rig.w, "ada", "sam", WF__ACTOR_KIND__USER, WF__ROLE__VIEWER), WF_OK);
     assert_int_equal(type("sam", "status"), WF_OK);
     type("sam", "page ricardo wake up");
@@ -147,7 +147,7 @@ static void a_replaced_secret_and_a_disabled_account_command_nothing(void **stat
     ok("sam", "update_contact", "'contact':{'id':'con-%d','disabled':true}",
        (int)wf_db_int(&rig.w.s->db, 0, "SELECT id FROM contacts WHERE user = 'sam'", ""));
     type("sam", "status");
-    refused(&rig.w, "UNKNOWN_CONTACT", "that is on");
+    refused(&rig.w, "UNKNOWN_CONTACT", "is disabled");
 }
 
 static void a_request_counts_once_also_if_it_was_refused(void **state)

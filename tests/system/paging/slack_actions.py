@@ -42,7 +42,8 @@ def menu():
     shows(slack.choose(ada, card, MENU, "Escalate").text, "is escalated.\nBob is paged")
     shows(slack.choose(ada, card, MENU, "Escalate").text, "you have already escalated .*\nBob is paged")
     check(not fill(bob, card, "Add a note…", Note="It is the log volume").payload, "the form stays open")
-    check(c.call("AlertService/ListAlertNotes", alertId=alert)["notes"][0]["text"] == "It is the log volume", "the note")
+    check(c.call("AlertService/ListAlertNotes", alertId=alert)["notes"][0]["text"] == "It is the log volume",
+          "the note")
     shows(slack.choose(bob, card, MENU, "Page a commander").text, "Ada is paged as incident commander")
     shows(slack.choose(bob, card, MENU, "Page a commander").text, "Ada is already being paged")
     shows(str(fill(bob, card, "Reassign…").errors), "choose a person, a team or a schedule")
@@ -95,14 +96,14 @@ def incidents(card):
 
 def home_tab():
     step("Slack checks the request URL; other tabs and unknown members get no list")
-    check(slack.post("/chat/event", json.dumps(dict(type="url_verification", challenge="3eZb"))) == dict(challenge="3eZb"),
-          "the challenge")
-    check(c.post_from_slack("/chat/event", json.dumps(dict(type="url_verification", challenge="x")), {})[0] == 403,
-          "an unsigned request is answered")
+    challenge = json.dumps(dict(type="url_verification", challenge="3eZb"))
+    check(slack.post("/chat/event", challenge) == dict(challenge="3eZb"), "the challenge")
+    check(c.post_from_slack("/chat/event", challenge, {})[0] == 403, "an unsigned request is answered")
     slack.open_tab(stranger, "messages")
     unknown = slack.home(stranger)
     check("INC-" not in unknown.content and not block_kit.buttons(unknown.fields), unknown.content)
-    check([a["user_id"] for method, a in slack.calls if method == "views.publish"].count(stranger) == 1, "the tab Messages")
+    check([a["user_id"] for method, a in slack.calls if method == "views.publish"].count(stranger) == 1,
+          "the tab Messages")
 
     step("a full tab of awkward texts still fits into the request of a press")
     c.wf("service create cache --policy web")
@@ -114,7 +115,8 @@ def home_tab():
         c.call("AlertService/CallPeople", targets=["ada"], why="%d %s" % (i, awkward))
     home = slack.home(ada)
     check(home.content.count("There are more") == 4 and "<!channel>" not in home.content, home.content)
-    shows(slack.home(ada, lambda: slack.press(ada, home.item("Triggered"), "Acknowledge")).content, "acknowledged by Ada")
+    shows(slack.home(ada, lambda: slack.press(ada, home.item("Triggered"), "Acknowledge")).content,
+          "acknowledged by Ada")
 
     step("a takeover warns as the CLI does")
     c.wf("schedule create backup -u bob --every week --start '%s' --timezone UTC" % start)
@@ -140,7 +142,8 @@ def in_mattermost():
             context=dict(actions[2]["integration"]["context"], selected_option=value))), {})
 
     def choose(label):
-        return json.loads(select(next(o["value"] for o in actions[2]["options"] if o["text"] == label))[1])["ephemeral_text"]
+        value = next(o["value"] for o in actions[2]["options"] if o["text"] == label)
+        return json.loads(select(value)[1])["ephemeral_text"]
     check(select("resolve INC-5")[0] == 403, "the menu's proof allows a command about something else")
     shows(choose("Snooze…"), alert + " is snoozed until")
     shows(choose("Reassign…"), "type: reassign %s WHO" % alert)
@@ -167,5 +170,5 @@ with SlackCluster(socket_mode=False) as c:
 
     step("Slack's types accept everything that was sent, and reject a misspelt field")
     c.check_types()
-    check("emojis" in type_errors([dict(blocks=[dict(type="header", text=dict(type="plain_text", text="a", emojis=True))])]),
-          "the check finds nothing")
+    misspelt = dict(type="header", text=dict(type="plain_text", text="a", emojis=True))
+    check("emojis" in type_errors([dict(blocks=[misspelt])]), "the check finds nothing")

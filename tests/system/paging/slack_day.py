@@ -47,7 +47,8 @@ def morning():
     page = slack.message(ada, "Card payments are slow", button="Acknowledge")
     check(list(page.buttons) == ["Acknowledge", "Resolve"], str(page.buttons))
     form = slack.choose(ada, page, MENU, "Snooze…").view
-    shows(slack.submit(ada, form, {"For how long": "30 minutes"}).text, r"ALT-\d+ is snoozed until \w+ \d+ \w+, \d\d:\d\d")
+    shows(slack.submit(ada, form, {"For how long": "30 minutes"}).text,
+          r"ALT-\d+ is snoozed until \w+ \d+ \w+, \d\d:\d\d")
     wait_for("the edit of the page", lambda: "Acknowledge" not in page.buttons, 60)
     check(MENU in page.content, "the edit has removed the menu")
     home = slack.home(ada)

@@ -17,7 +17,11 @@
   const { schedule, named = false }: { schedule: string; named?: boolean } = $props();
   const answer = query(
     () => shiftService.getHandoff({ schedule }),
-    (event) => event.what.case === 'pager' || !!event.incidentId || concernsShifts(event) || changes('silence', 'policy', 'service')(event),
+    (event) =>
+      event.what.case === 'pager' ||
+      !!event.incidentId ||
+      concernsShifts(event) ||
+      changes('silence', 'policy', 'service')(event),
     MINUTE,
   );
   const title = $derived(named ? `Handoff of ${resourceName('schedule', schedule)}` : 'Handoff');
