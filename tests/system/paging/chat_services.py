@@ -59,9 +59,12 @@ def posts():
 
     step("an announcement notifies the whole channel, and an incident gets its own")
     cli.ok("provider", "update", "discord", "--incident-chat", "team-3")
-    c.call("IncidentService/DeclareIncident", title="Down", severity=1)
+    incident = c.call("IncidentService/DeclareIncident", title="Down", severity=1)["incident"]["id"]
+    c.call("IncidentService/ChangeIncidentState", incidentId=incident, to="INCIDENT_STATE_CONFIRMED")
     for room, mention in ("team-3", "@everyone"), (ROOMS["google_chat"], "<users/all>"), (ROOMS["matrix"], "@room"):
-        check("Down" in c.take(room).text and c.take(room).text.startswith(mention), room)
+        declared, role, confirmed = (c.take(room).text for _ in range(3))
+        check("Down" in declared and confirmed.startswith(mention), room)
+        check("is now the incident commander" in role and role.startswith(mention) == (room == "team-3"), role)
     check(not c.unread("team-0"), "another team's channel got a post")
 
 
