@@ -211,9 +211,9 @@ int wf_cli_show_maintenance_change(struct wf_cli *cli, const ProtobufCMessage *r
 
     if (!wf_cli_for_people(cli))
         return wf_cli_show(cli, response);
-    if (response->descriptor == &wf__adjust_maintenance_response__descriptor)
+    if (wf_field_message(response, "window"))
         tell_window(&o, (const void *)response);
-    else if (!m)
+    else if (!m && cli->args.command->done)
         wf_cli_line(cli, cli->args.command->done, response);
     if (m) {
         tell_state(&o, m);
@@ -233,7 +233,7 @@ static int show_window(struct wf_cli *cli, const ProtobufCMessage *response)
     const Wf__Service *s = r->service;
     SCOPED_OUTPUT(o, cli);
 
-    if (!wf_cli_for_people(cli))
+    if (!wf_cli_for_people(cli) || !s)
         return wf_cli_show(cli, response);
     bool later = wf_timestamp_ms(s->maintenance_starts_at) > wf_clock_unix_ms();
     say(&o,
@@ -259,11 +259,11 @@ static int show_window(struct wf_cli *cli, const ProtobufCMessage *response)
 static int show_resumed(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__UpdateServiceResponse *r = (const void *)response;
-    const char *service = r->service->name;
     SCOPED_OUTPUT(o, cli);
 
-    if (!wf_cli_for_people(cli))
+    if (!wf_cli_for_people(cli) || !r->service)
         return wf_cli_show(cli, response);
+    const char *service = r->service->name;
     const Wf__Hold *hold = activity_of(&o, service)->hold;
     if (hold)
         warn(&o, TEXT(&o, "%s still pages nobody: it is %s", service, hold_text(&o, hold)));
@@ -367,7 +367,7 @@ int wf_cli_show_service_card(struct wf_cli *cli, const ProtobufCMessage *respons
 {
     SCOPED_OUTPUT(o, cli);
 
-    if (!wf_cli_for_people(cli))
+    if (!wf_cli_for_people(cli) || !wf_field_message(response, "service"))
         return wf_cli_show(cli, response);
     Wf__GetServiceResponse *r = wf_arena_clone(&o.arena, response);
     const Wf__ServiceActivity *a = activity_of(&o, r->service->name);

@@ -71,7 +71,7 @@ def as_code():
     wf("silence list", "second tuesday")
     wf("maintenance create m --title Patches --text Slow. --monthly 15th --hours 22:00-23:00 --timezone Asia/Tokyo")
     wf("maintenance list", "day 15")
-    wf("maintenance create once --title Patches --text Slow.", "--from is missing", code=1)
+    wf("maintenance create once --title Patches --text Slow.", "--until is missing", code=1)
     text = wf("export", "team_holidays: true")
     check("condition" not in text, "the export has what the cluster computes")
     wf(f"apply -y {write('all.yaml', text.replace('second tuesday', 'Second Tuesday'))}", "Nothing to change")
