@@ -14,6 +14,13 @@ from baseline import BUF, HERE, RELEASE, ROOT
 
 # Properties that may become more generous. All others must stay as they are.
 MAY_RELAX = {"max": operator.ge, "min": operator.le, "required": operator.le, "confirms": operator.le}
+# Methods whose least role was lowered on purpose since the release.
+LOWERED_ROLES = {
+    # A team silences its own services. The state machine still requires a commander for announcements.
+    "method Maintenance.CreateMaintenance": "RESPONDER",
+    "method Maintenance.UpdateMaintenance": "RESPONDER",
+    "method Maintenance.DeleteMaintenance": "RESPONDER",
+}
 
 
 def parse(text):
@@ -44,7 +51,10 @@ class Interfaces(unittest.TestCase):
 
     def test_nothing_was_removed_or_changed(self):
         current = parse(baseline.interfaces())
-        self.assertEqual(list(breaks(parse((RELEASE / "interfaces.tsv").read_text()), current)), [])
+        released = parse((RELEASE / "interfaces.tsv").read_text())
+        for name, role in LOWERED_ROLES.items():
+            released[name]["role"] = role
+        self.assertEqual(list(breaks(released, current)), [])
 
     def test_each_kind_of_break_is_found(self):
         released = parse((RELEASE / "interfaces.tsv").read_text())
