@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""An upgrade from 0.7.0 changes no entry on the status page, and only those figures that disagreed with their entries."""
+"""An upgrade from 0.7.0 changes no entry on the status page, and only the figures that disagreed with their entries."""
 import datetime
 import http.client
 import json
