@@ -20,6 +20,10 @@ LOWERED_ROLES = {
     "method Maintenance.CreateMaintenance": "RESPONDER",
     "method Maintenance.UpdateMaintenance": "RESPONDER",
     "method Maintenance.DeleteMaintenance": "RESPONDER",
+    # A viewer adds a chat account. The state machine still requires a responder for other channels.
+    "method Contact.CreateContact": "VIEWER",
+    "method Contact.VerifyContact": "VIEWER",
+    "method Contact.DeleteContact": "VIEWER",
 }
 
 

@@ -25,7 +25,8 @@ def matched(name):
 
 
 def says(member, command, pattern, where="#pages"):
-    text = slack.command(member, command, where).text
+    """Goes to the leader, because a follower may not have applied the last change when it decides to ask Slack."""
+    text = slack.command(member, command, where, via=c.leader().name).text
     print("%s in %s: /watchfire %s\n%s\n" % (member, where, command, text), flush=True)
     check(re.search(pattern, text, re.S), "%s: %s" % (command, text))
     return text
