@@ -101,7 +101,10 @@ static void a_merged_incident_passes_its_alerts_on(void **state)
     until(3100);
     incident_becomes("chris", 1, "RESOLVED");
     until(3200);
-    got("3160 sam NTFY ALT-1");
+    assert_null(next_message()); // reopening the duplicate has taken nothing back
+    incident_becomes("ricardo", 2, "RESOLVED");
+    until(3300);
+    got("3260 sam NTFY ALT-1");
 }
 
 static void a_revoked_acknowledgement_is_not_held(void **state)
