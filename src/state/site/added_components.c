@@ -6,6 +6,8 @@
 
 #include "base/hash.h"
 #include "base/limits/state.h"
+#include "state/core/db/marks.h"
+#include "state/core/db/rows.h"
 #include "state/core/private_texts.h"
 #include "state/incident/incident.h"
 #include "state/site/components.h"

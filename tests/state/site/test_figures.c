@@ -104,6 +104,24 @@ static void work_that_is_booked_again_keeps_its_history(void **state)
           "1 level 0 'M' Prod: Completed In progress");
 }
 
+static void a_weekly_window_that_overruns_stays_one_entry(void **state)
+{
+    (void)state;
+    SITE("");
+    ok("ada", "create_maintenance",
+       "'maintenance':{'name':'m','display_name':'M','body':'Slow.','groups':['Prod'],"
+       "'time_zone':'UTC','hours':[{'weekdays':['WEEKDAY_SATURDAY'],'starts':'04:00','ends':'05:00'"
+       "}]}},"
+       "'clock':{'name':'UTC','time_zones':'2012b','starts':[0],'offsets':[0]");
+    until(2 * HOUR);
+    ok("ada", "adjust_maintenance",
+       "'name':'m','action':'MAINTENANCE_ACTION_EXTEND','ends_at':'%s'", at(162 * MINUTE));
+    until(DAY);
+    shown("2 level 1 'M' Prod: Scheduled | "
+          "1 level 0 'M' Prod: Completed Extended Completed In progress Scheduled");
+    has("/uptime.csv", "2012-06,Prod,100.00,0,0,7200,");
+}
+
 static void the_upgrade_repairs_a_total_and_changes_no_entry(void **state)
 {
     open_at_schema_8(state);
@@ -315,6 +333,7 @@ int main(void)
         PAGING_TEST(work_that_overruns_stays_one_entry),
         PAGING_TEST(finished_work_is_corrected_without_a_message),
         PAGING_TEST(work_that_is_booked_again_keeps_its_history),
+        PAGING_TEST(a_weekly_window_that_overruns_stays_one_entry),
         cmocka_unit_test(the_upgrade_repairs_a_total_and_changes_no_entry),
         PAGING_TEST(an_added_outage_needs_a_component),
         PAGING_TEST(an_incident_without_components_is_not_called_an_outage),

@@ -25,6 +25,7 @@ static const char *const keys[SERVICES] = {KEY, "'AgICAgICAgICAgICAgICAgICAgICAg
 enum stage { PLANNED, RUNNING, DONE, CANCELLED };
 struct work {
     int name, starts, ends;
+    int completed; // the slot in which it last ended by itself
     unsigned components, services, audience;
     bool announced;
     bool replaced; // its maintenance was deleted or booked again, so only its entry is left
@@ -135,6 +136,7 @@ static void follow_the_clock(void)
     for (struct work *w = model.works; w < model.works + model.n_works; w++)
         if (w->stage < DONE && stage_now(w) != w->stage) {
             w->stage = stage_now(w);
+            w->completed = w->stage == DONE ? model.now : w->completed;
             tell(w, w->stage == DONE ? OVER : ANNOUNCEMENT);
         }
 }
@@ -239,8 +241,12 @@ static void change_components(struct work *w)
     ok("ada", "update_maintenance", "'maintenance':{'name':'m%d','groups':[%s]}", w->name,
        list(components, chosen));
     w->components = chosen;
-    if (w->stage != DONE)
+    if (w->stage != DONE) {
         tell(w, ANNOUNCEMENT);
+    } else if (w->completed == model.now) { // the closing email has not left yet
+        for (int i = 0; i < COMPONENTS; i++)
+            model.emails[i][OVER] += (chosen & ~w->audience & 1U << i) != 0;
+    }
 }
 
 // --- outages ---
