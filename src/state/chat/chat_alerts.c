@@ -13,6 +13,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/queries/audience.h"
 #include "state/core/refuse.h"
+#include "state/incident/incident.h"
 #include "state/paging/alerts/command_handover.h"
 #include "state/paging/alerts/escalation.h"
 #include "state/paging/ingest/late.h"
@@ -59,6 +60,8 @@ void wf_verb_page(struct wf_typed *t)
     wf_typed_say(t, "%s%s%s: %s", done->alert->id, inc ? " calls to " : "", r.incident_id,
                  done->alert->signal->summary);
     say_who_is_paged(t, done->alert);
+    if (done->commander_request)
+        say_who_is_paged(t, done->commander_request);
 }
 
 const char *wf_typed_only_alert(struct wf_typed *t)
@@ -104,6 +107,17 @@ static void suggest_declaration(struct wf_typed *t, const Wf__Alert *request)
         wf_typed_say(t, "To take command: declare %s", id);
 }
 
+// The offer follows a moment after the acceptance, and sends no message of its own.
+static void suggest_acceptance(struct wf_typed *t, const Wf__Alert *request)
+{
+    struct wf_op *op = t->op;
+    const Wf__Incident *inc =
+        wf_incident_read(&op->s->db, op->arena, wf_incident_number(request->incident_id), false);
+
+    if (inc && !wf_is(op, inc->commander) && wf_commander_request_offers(op, request, inc))
+        wf_typed_say(t, "To take command: accept %s ic", inc->id);
+}
+
 void wf_verb_ack(struct wf_typed *t)
 {
     Wf__AcknowledgeAlertRequest r = WF__ACKNOWLEDGE_ALERT_REQUEST__INIT;
@@ -120,6 +134,8 @@ void wf_verb_ack(struct wf_typed *t)
     if (done->alert->for_commander && *done->alert->requested_by && done->alert->worded_from &&
         !*done->alert->incident_id)
         suggest_declaration(t, done->alert);
+    else if (done->alert->for_commander && wf_has_schema(t->op, WF_SCHEMA_9))
+        suggest_acceptance(t, done->alert);
 }
 
 static void say_commander(struct wf_typed *t, const Wf__Alert *request)
@@ -136,12 +152,34 @@ static void say_commander(struct wf_typed *t, const Wf__Alert *request)
         wf_typed_say(t, "%s is already being paged as incident commander.", paged);
 }
 
+static void page_incident_commander(struct wf_typed *t)
+{
+    Wf__CallPeopleRequest r = WF__CALL_PEOPLE_REQUEST__INIT;
+    const Wf__Incident *inc = wf_typed_incident(t);
+    const char *rotation = "oncall:ic";
+
+    if (!inc)
+        return;
+    r.targets = &rotation;
+    r.n_targets = 1;
+    r.why = *t->rest ? wf_typed_prose(t, t->rest) : inc->title;
+    r.incident_id = inc->id;
+    const Wf__CallPeopleResponse *done = wf_typed_ask(t, WF__COMMAND__REQUEST_CALL_PEOPLE, &r);
+    if (done)
+        say_commander(t, done->alert);
+}
+
 void wf_verb_commander(struct wf_typed *t)
 {
     Wf__CallCommanderRequest r = WF__CALL_COMMANDER_REQUEST__INIT;
-    const char *id = wf_typed_word(t);
     const Wf__CallCommanderResponse *done;
 
+    if (wf_has_schema(t->op, WF_SCHEMA_9) &&
+        (wf_typed_names_incident(t) || (!*t->rest && wf_typed_incident_here(t)))) {
+        page_incident_commander(t);
+        return;
+    }
+    const char *id = wf_typed_word(t);
     r.alert_id = wf_typed_alert_id(t, id);
     if (!*id)
         wf_refuse(t->op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,

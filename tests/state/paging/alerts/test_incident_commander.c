@@ -229,6 +229,31 @@ static void whoever_asks_in_an_incident_is_invited(void **state)
     assert_true(is_invited("Us"));
 }
 
+static const char *typed(const char *user, const char *text)
+{
+    static unsigned id;
+
+    ok(NULL, "chat", "'provider':'slack','member':'U%c','id':'%u','text':'%s','channel_id':'C9'",
+       *user, ++id, text);
+    return answered();
+}
+
+static void the_incidents_channel_leads_to_command(void **state)
+{
+    (void)state;
+    slack();
+    contact("chris", "SLACK", AFTER(3000));
+    declared_by("sam");
+    until(20);
+    assert_non_null(strstr(typed("sam", "commander"), "Chris Stolt is paged"));
+    assert_non_null(strstr(typed("chris", "ack 1"), "To take command: accept INC-1 ic"));
+    until(40);
+    typed("chris", "accept INC-1 ic");
+    until(60);
+    assert_string_equal(incident(&rig.w, "INC-1")->commander, "chris");
+    assert_true(is_invited("Uc"));
+}
+
 static void nobody_is_invited_into_a_private_incident(void **state)
 {
     (void)state;
@@ -265,6 +290,7 @@ int main(void)
         PAGING_TEST(a_drill_pages_only_its_participants),
         PAGING_TEST(whoever_asked_is_invited_when_the_commander_declares),
         PAGING_TEST(whoever_asks_in_an_incident_is_invited),
+        PAGING_TEST(the_incidents_channel_leads_to_command),
         PAGING_TEST(nobody_is_invited_into_a_private_incident),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
