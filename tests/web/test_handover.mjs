@@ -29,7 +29,10 @@ async function setUp(server, hook) {
 }
 
 async function handOver(server, hook, phone) {
-  await server.call('ricardo', 'AlertService/TriggerAlert', { service: 'shop', signal: { summary: 'Checkout is slow' } });
+  await server.call('ricardo', 'AlertService/TriggerAlert', {
+    service: 'shop',
+    signal: { summary: 'Checkout is slow' },
+  });
   const adas = await takeLink(hook, 'ada');
   await phone.goto(adas);
   await phone.getByText('Add a note').click();

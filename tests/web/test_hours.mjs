@@ -229,6 +229,20 @@ async function repeatMonthly(server, page) {
   await look(page, 'monthly-maintenance');
   await formSteps(page).confirm('Schedule maintenance');
   await sees(page, 'Second Tuesday of each month');
+
+  await press('Schedule maintenance');
+  await field('Title').fill('Backups');
+  await field('Message').fill('Search may be slow.');
+  await field('Repeat weekly').selectOption('On these days');
+  await look(page, 'weekly-maintenance');
+  await formSteps(page).confirm('Schedule maintenance');
+  await sees(page, 'Every Sat');
+  await page.getByRole('link', { name: 'Backups' }).click();
+  const next = await page.getByRole('region', { name: 'Window' }).locator('b').innerText();
+  await press('Cancel');
+  await formSteps(page).confirm('Cancel this window');
+  await page.getByText(next).first().waitFor({ state: 'detached' });
+  await sees(page, 'Every Sat');
 }
 
 setClock(FIRST - DAY);

@@ -79,12 +79,14 @@ async function serviceAndIntegration({ server, page, call, field, press, confirm
   await sees(page, 'Replace YOUR_INTEGRATION_KEY');
 }
 
-async function servicePage({ page, press, confirm }) {
+async function servicePage({ page, call, press, confirm }) {
   await goTo(page, '/services/checkout');
   await press('Schedule maintenance');
   await confirm('Schedule maintenance');
-  await press('End maintenance');
-  await page.getByRole('button', { name: 'End maintenance' }).waitFor({ state: 'detached' });
+  await press('End now');
+  await confirm('End now');
+  await page.getByText('In maintenance').waitFor({ state: 'detached' });
+  await call('MaintenanceService/DeleteMaintenance', { name: 'maintenance-of-checkout' });
   for (const [name, text] of [
     [/^Activity/, '5xx rate'],
     ['Alert rules', 'Deploy'],

@@ -75,8 +75,9 @@ async function secondMemberChangesIt({ eli: page, call }) {
   await goTo(page, '/services/checkout');
   await press('Schedule maintenance');
   await confirm(page, 'Schedule maintenance');
-  await press('End maintenance');
-  await gone(page, 'End maintenance');
+  await press('End now');
+  await confirm(page, 'End now');
+  await gone(page, 'In maintenance');
 
   await goTo(page, '/heartbeats/new');
   await sees(page, 'Team Billing');

@@ -9,19 +9,18 @@ interface Period {
   endsAt?: Timestamp;
   hours?: object[];
   monthly?: string;
-  condition?: object; // of monthly maintenance: its current or next window
 }
 
 const hasEnded = ({ endsAt }: Period) => !!endsAt && moment(endsAt) <= clock();
 
 // "Second Tuesday of each month"
-const monthlyText = (monthly: string) =>
-  `${monthly.replace(/^\w|\b\w(?=\w+day)/g, (letter) => letter.toUpperCase())} of each month`;
+export const monthlyText = (monthly: string) =>
+  monthly && `${monthly.replace(/^\w|\b\w(?=\w+day)/g, (letter) => letter.toUpperCase())} of each month`;
 
 function status(period: Period): Cell {
   if (hasEnded(period)) return { text: 'Ended', tone: 'dim' };
   if (period.monthly) {
-    const next = moment((period.condition as Period | undefined)?.startsAt ?? period.startsAt);
+    const next = moment(period.startsAt);
     return {
       text: 'Recurring',
       tone: 'warn',

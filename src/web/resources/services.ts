@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 import { ServiceSchema, ServiceService, type Service } from '$proto/service_pb';
-import { clock, MINUTE } from '../api/time';
+import { MINUTE } from '../api/time';
 import { crud, linkTo } from '../forms/resource';
 import { screen } from '../forms/screen';
-import { alertingFirst, alertsCell, onCallCell } from '../screens/services/activity.svelte';
+import { alertingFirst, alertsCell, onCallCell, pagingCell } from '../screens/services/activity.svelte';
 import LazyDetail from '../screens/services/LazyDetail.svelte';
 import { stageName } from '../screens/services/stages';
-import { pagingStatus } from '../screens/services/status';
 import { ownerOf, teamTitle } from '../shell/teams.svelte';
 
 function ownerCell(service: Service) {
@@ -27,7 +26,7 @@ export default screen<Service>({
   columns: [
     { label: 'Open alerts', cell: alertsCell },
     { label: 'On call', cell: onCallCell },
-    { label: 'Paging', cell: (service) => pagingStatus(service, clock()) },
+    { label: 'Paging', cell: pagingCell },
     { label: 'Escalation policy', wide: true, cell: ({ policy }) => linkTo('/policies', policy) },
     { label: 'Owner', wide: true, cell: ownerCell },
     { label: 'Stage', wide: true, cell: ({ stage }) => (stage ? stageName(stage) : '') },

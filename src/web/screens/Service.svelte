@@ -4,13 +4,11 @@
   import { client } from '../api/client';
   import { link, noAlertsText } from '../api/link';
   import { query } from '../api/live';
-  import { local, moment, now } from '../api/time';
   import { changes, count } from '../api/words';
   import Address from '../parts/Address.svelte';
   import Icon from '../parts/Icon.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import Problem from '../parts/Problem.svelte';
-  import { Sending } from '../parts/sending.svelte';
   import { integrations, monitors } from '../resources/families';
   import { offer } from '../shell/actions.svelte';
   import { resourceName } from '../shell/names.svelte';
@@ -19,6 +17,8 @@
   import { rowsOf } from './alerts/folding';
   import Table from './alerts/Table.svelte';
   import Backup from './backup/OfService.svelte';
+  import { maySilence } from './maintenance/maintenance';
+  import Planned from './maintenance/OfService.svelte';
   import Escalation from './services/Escalation.svelte';
   import LowUrgency from './services/LowUrgency.svelte';
   import Simulation from './services/Simulation.svelte';
@@ -38,14 +38,14 @@
   const facts = $derived(service && [ownerOf(service) && `Owner: ${ownerOf(service)}`,
     service.team && service.team !== service.ownerTeam && `For team ${teamTitle(service.team)}`, service.stage && stageName(service.stage)]);
 
-  const view = param('view'), ending = new Sending();
+  const view = param('view');
   const tabs = { overview: 'Overview', alerts: 'Activity', runbooks: 'Runbooks', rules: 'Alert rules' };
   const formerTabs: Record<string, string> = { deploys: 'alerts' }; // of 0.2.0 and 0.3.0
   const tab = $derived(view.value in tabs ? view.value : (formerTabs[view.value] ?? 'overview'));
   $effect(() => void (view.value === 'readiness' && go(lifecyclePath(name), true)));
   let planning = $state(false), renaming = $state(false);
 
-  offer(() => [manages && { label: 'Schedule maintenance', cli: `service maintenance ${name} --until 1h`, run: () => (planning = true) },
+  offer(() => [maySilence(service) && { label: 'Schedule maintenance', cli: `service maintenance ${name} --until 1h`, run: () => (planning = true) },
     manages && { label: 'Rename service', cli: `service rename ${name} NAME`, run: () => (renaming = true) }]);
 </script>
 
@@ -53,7 +53,7 @@
   <PageHead title={service ? service.displayName || name : resourceName('service', name)} text={facts?.filter(Boolean).join(' · ')} parent={['Services', '/services']}>
     {#if service?.stage}<a class="button" href={lifecyclePath(name)}>View lifecycle</a>{/if}
     {#if service && manages}<button onclick={() => (renaming = true)}>Rename</button>{/if}
-    {#if service && manages}<button onclick={() => (planning = true)}>Schedule maintenance</button>{/if}
+    {#if service && maySilence(service)}<button onclick={() => (planning = true)}>Schedule maintenance</button>{/if}
     {#if service}<TestAlert service={name} />{/if}
   </PageHead>
   {#if service}
@@ -69,16 +69,9 @@
       <div class="notice fire"><Icon name="bell" /><p><a class="link" href="/alerts?service={name}">{count(triggered, 'triggered alert')}</a></p></div>
     {/if}
     {#if service.shadow}<div class="notice warn"><Icon name="warning" /><p><b>Shadow mode.</b> Alerts escalate but page nobody.</p></div>{:else}<Backup service={name} />{/if}
-    {#if moment(service.maintenanceEndsAt) > $now}
-      {const starts = $derived(moment(service.maintenanceStartsAt))}
-      <div class="notice warn">
-        <Icon name="mute" />
-        <p><b>Maintenance {starts > $now ? `from ${local(starts)} ` : ''}until {local(moment(service.maintenanceEndsAt))}.</b> New alerts page nobody during that time.</p>
-        {#if manages}<button class="compact" onclick={() => ending.run(async () => (await import('./services/tabs')).windowStep(name).send())}>End maintenance</button>{/if}
-      </div>
-    {/if}
+    <Planned {service} />
   {/if}
-  <Problem text={$answer.error || ending.error} />
+  <Problem text={$answer.error} />
   {#if service && tab === 'overview'}
     <LowUrgency service={name} {manages} />
     <div class="columns level"><Escalation {service} {manages} /><Simulation service={name} /></div>

@@ -3,14 +3,15 @@
 
 #include <string.h>
 
+#include "proto/time.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
 #include "state/paging/forecast/forecast.h"
 #include "state/paging/rules/route.h"
 #include "state/paging/rules/silence.h"
 
-Wf__Hold *wf_forecast_planned_hold(struct wf_db *db, struct wf_arena *a, const Wf__Service *service,
-                                   wf_unix_ms at)
+static Wf__Hold *hold_at(struct wf_db *db, struct wf_arena *a, const Wf__Service *service,
+                         wf_unix_ms at)
 {
     struct wf_case c = {
         db, a, service, wf_any_critical_alert(a, service), .at = at, .steps = WF_SILENCE_STEPS};
@@ -19,6 +20,20 @@ Wf__Hold *wf_forecast_planned_hold(struct wf_db *db, struct wf_arena *a, const W
     if (!h)
         h = wf_holds_early(&c, 0, at, WF__URGENCY__HIGH);
     return h && wf_hold_is_planned(h) ? h : NULL;
+}
+
+Wf__Hold *wf_forecast_planned_hold(struct wf_db *db, struct wf_arena *a, const Wf__Service *service,
+                                   wf_unix_ms at)
+{
+    Wf__Hold *first = hold_at(db, a, service, at);
+
+    for (int i = 1; first && first->ends_at && i < WF_FORECAST_HOLDS; i++) {
+        const Wf__Hold *next = hold_at(db, a, service, wf_timestamp_ms(first->ends_at));
+        if (!next)
+            break;
+        first->ends_at = next->ends_at;
+    }
+    return first;
 }
 
 static bool is_listed(const Wf__ServiceActivity *activity, const char *service)
@@ -48,7 +63,7 @@ void wf_forecast_routed_away(struct wf_db *db, struct wf_arena *a, const Wf__Ser
     wf_db_done(q);
     for (size_t i = 0; i < out->n_routed_to; i++) {
         const Wf__Service *to = (void *)wf_thing_find(db, a, &wf_kind_service, out->routed_to[i]);
-        if (to && !wf_forecast_planned_hold(db, a, to, at))
+        if (to && !hold_at(db, a, to, at))
             out->routed_to[kept++] = out->routed_to[i];
     }
     out->n_routed_to = kept;

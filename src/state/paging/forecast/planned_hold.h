@@ -6,6 +6,7 @@
 #include "state/paging/rules/holds.h"
 
 // Returns the maintenance or silence that suppresses every new critical alert of the service at that time, or NULL.
+// If others follow without a gap, it has the end of the last.
 Wf__Hold *wf_forecast_planned_hold(struct wf_db *db, struct wf_arena *a, const Wf__Service *service,
                                    wf_unix_ms at);
 

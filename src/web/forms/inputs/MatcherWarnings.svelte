@@ -18,7 +18,10 @@
   const matchers = $derived(
     conditions
       .filter(({ label, text }) => /^[\w./-]+$/.test(label) && text)
-      .map(({ label, operator, text }) => label + operator + (/^[\s=~]|["'`,{}\\\n]/.test(text) ? JSON.stringify(text) : text)),
+      .map(
+        ({ label, operator, text }) =>
+          label + operator + (/^[\s=~]|["'`,{}\\\n]/.test(text) ? JSON.stringify(text) : text),
+      ),
   );
   const check = (matchers: string[]): Promise<string[]> =>
     client(AlertService)

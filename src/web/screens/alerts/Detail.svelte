@@ -202,7 +202,9 @@
   {#if alert}<div class={['notice', { fire: burns(alert) }]}>
       <Icon name="clock" />
       {const planned = $derived(alert.resolvedAt ? undefined : plannedHoldOf(alert))}
-      <p>{standing(alert, $now)}{#if planned}. <a class="link" href={planned.href}>View {planned.noun}</a>{/if}</p>
+      <p>
+        {standing(alert, $now)}{#if planned}. <a class="link" href={planned.href}>View {planned.noun}</a>{/if}
+      </p>
     </div>{/if}
   {#if alert?.symptoms}
     <div class="notice warn">

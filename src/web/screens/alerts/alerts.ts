@@ -78,7 +78,7 @@ export function nextEvent(alert: Alert, now: number) {
 // The silence or maintenance that suppresses the alert, or will.
 export function plannedHoldOf({ hold, ackHold, silence }: Alert) {
   const held = [hold, silence, ackHold].find((one) => one?.kind === HoldKind.SILENCE || one?.maintenance);
-  return held && (held.maintenance ? { noun: 'maintenance', href: `/maintenance/${held.maintenance}?view` } : { noun: 'silence', href: `/silences/${held.name}?view` });
+  return held && (held.maintenance ? { noun: 'maintenance', href: `/maintenance/${held.maintenance}` } : { noun: 'silence', href: `/silences/${held.name}` });
 }
 
 const suppressedBy = (hold: Hold) => `Suppressed by ${causeOf(hold)}${hold.endsAt ? ` until ${stamp(moment(hold.endsAt))}` : ''}`;

@@ -26,7 +26,9 @@
         <p><b>These keep paging until you delete them:</b></p>
         {#each sources.slice(0, SHOWN) as { kind, name } (`${kind}/${name}`)}
           {const of = $derived(kind as ResourceKind)}
-          <p>{word(nouns[of].toUpperCase())} <a class="link" href={kindPath(of, name)}><Name kind={of} id={name} /></a></p>
+          <p>
+            {word(nouns[of].toUpperCase())} <a class="link" href={kindPath(of, name)}><Name kind={of} id={name} /></a>
+          </p>
         {/each}
         {#if sources.length > SHOWN}<p>And {sources.length - SHOWN} more.</p>{/if}
       </div>

@@ -2,11 +2,13 @@
 <script lang="ts">
   import { AlertService, AlertSeverity } from '$proto/alert_pb';
   import { client, explain } from '../../api/client';
+  import { local, moment } from '../../api/time';
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { resourceName } from '../../shell/names.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
+  import { causeOf } from '../alerts/alerts';
 
   const { service, subject }: { service: string; subject?: string } = $props();
   const title = $derived(resourceName('service', service));
@@ -28,8 +30,14 @@
 {#if asking}
   <Dialog title="Send a test alert?" verb="Send test alert" {submit} onclose={() => (asking = false)}>
     <p>This opens a critical alert on <bdi>{title}</bdi>, which escalates until someone acknowledges or resolves it.</p>
-    {#await alerts.simulateAlert(request) then { people, shadow }}
-      <p><b>It pages {(!shadow && [...new Set(people.map(({ user }) => nameOf(user)))].join(', ')) || 'nobody'}.</b></p>
+    {#await alerts.simulateAlert(request) then { people, shadow, holds, service: target }}
+      {const paged = (!shadow && [...new Set(people.map(({ user }) => nameOf(user)))].join(', ')) || 'nobody'}
+      {const last = holds.at(-1)}
+      {#if target !== service}<p>A route sends it to <bdi>{resourceName('service', target)}</bdi>.</p>{/if}
+      {#if last}
+        <p><b>It pages nobody now,</b> because of {causeOf(holds[0])}.</p>
+        {#if last.endsAt}<p>If it is still open at {local(moment(last.endsAt))}, it pages <bdi>{paged}</bdi>.</p>{/if}
+      {:else}<p><b>It pages {paged}.</b></p>{/if}
     {:catch error}<Problem text={explain(error)} />{/await}
   </Dialog>
 {/if}

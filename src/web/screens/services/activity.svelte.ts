@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// The open alerts and on-call people in the list of services. They are read only for the rows that are shown.
+// The open alerts, on-call people and paging status in the list of services. They are read only for the rows that are shown.
+import { HoldKind } from '$proto/alert_pb';
 import type { Service, ServiceActivity } from '$proto/service_pb';
 import { fromStore } from 'svelte/store';
 import { query } from '../../api/live';
-import { MINUTE } from '../../api/time';
+import { local, MINUTE, moment } from '../../api/time';
 import { isolate } from '../../api/words';
 import type { Api, Cell } from '../../forms/resource';
 import { nameOf } from '../../shell/who.svelte';
@@ -63,6 +64,18 @@ export function onCallCell(service: Service): Cell | string {
   const names =
     onCall.slice(0, PEOPLE_SHOWN).map(nameOf).map(isolate).join(', ') + (others > 0 ? ` and ${others} more` : '');
   return unreachable ? { text: 'Cannot be paged', tone: 'fire', note: names } : names;
+}
+
+// Whether a new alert of the service would page.
+export function pagingCell(service: Service): Cell | string {
+  if (!service.policy) return { text: 'No policy', tone: 'warn' };
+  if (service.shadow) return { text: 'Shadow mode', tone: 'warn' };
+  const activity = activityOf(service);
+  if (!activity) return '';
+  const { hold } = activity;
+  if (!hold) return { text: 'Enabled', tone: 'ok' };
+  const note = hold.endsAt && `Until ${local(moment(hold.endsAt))}`;
+  return { text: hold.kind === HoldKind.MAINTENANCE ? 'In maintenance' : 'Silenced', tone: 'warn', note };
 }
 
 // Lists the services with open alerts first, also if their names would put them on a later page.

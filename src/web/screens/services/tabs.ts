@@ -5,5 +5,4 @@ export { default as Rules } from './Rules.svelte';
 export { default as Runbooks } from '../runbooks/OfService.svelte';
 export { default as Deploys } from '../deploys/OfService.svelte';
 export { default as Maintenance } from '../maintenance/Schedule.svelte';
-export { windowStep } from '../maintenance/steps';
 export { default as Rename } from './Rename.svelte';

@@ -47,7 +47,7 @@
     <Icon name="arrow" class="dim wide" />
   {/each}
   <div>
-    <small>Pages now</small>
+    <small>{$answer.data?.holds.length ? 'Pages later' : 'Pages now'}</small>
     {#each people as { user } (user)}
       <b class="person"><Avatar {user} mini /><span><Person {user} quiet /></span></b>
     {:else}{#if $answer.data}<b class="fire">Nobody</b>{/if}{/each}
