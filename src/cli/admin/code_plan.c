@@ -139,6 +139,23 @@ static int keep_logins(struct wf_apply_plan *p, struct wf_cli *cli)
     return code;
 }
 
+// The cluster's setup omits the windows of services. A token that cannot read them compares the fields alone.
+static void keep_adjusted_windows(struct wf_apply_plan *p, struct wf_cli *cli)
+{
+    Wf__ListMaintenancesRequest q = WF__LIST_MAINTENANCES_REQUEST__INIT;
+    q.page_size = WF_PAGE_SIZE_MAX;
+    do {
+        Wf__ListMaintenancesResponse *page = NULL;
+        if (wf_cli_look(cli, "/watchfire.v1.MaintenanceService/ListMaintenances", &q.base,
+                        (ProtobufCMessage **)&page, NULL) != WF_CLIENT_OK)
+            return;
+        for (size_t i = 0; i < page->n_maintenances; i++)
+            wf_keep_adjusted_window(p->files, p->cluster, page->maintenances[i]);
+        q.page_token = wf_arena_text(&p->files->arena, page->next_page_token);
+        wf__list_maintenances_response__free_unpacked(page, NULL);
+    } while (*q.page_token);
+}
+
 int wf_apply_plan_make(struct wf_apply_plan *p, struct wf_cli *cli, struct wf_setup *files,
                        struct wf_setup *cluster)
 {
@@ -147,12 +164,15 @@ int wf_apply_plan_make(struct wf_apply_plan *p, struct wf_cli *cli, struct wf_se
                                         .keep = keep,
                                         .now = cli->printer.now,
                                         .report = keep ? note_kept : note_undone,
+                                        .report_kept = note_kept,
                                         .ctx = p};
     *p = (struct wf_apply_plan){
         .files = files, .cluster = cluster, .warnings = json_array(), .kept = json_array()};
     int code = keep && creates_users(p) ? keep_removals(p, cli, &o) : WF_CLI_EXIT_OK;
     if (code == WF_CLI_EXIT_OK)
         code = keep_logins(p, cli);
+    if (code == WF_CLI_EXIT_OK && wf_service_windows_differ(files, cluster))
+        keep_adjusted_windows(p, cli);
     wf_manual_changes(files, cluster, &o);
     wf_diff_make(&p->diff, files, cluster, o.prune, o.now);
     warn_of_losses(p);

@@ -83,6 +83,91 @@ static void keep_actual_times(const struct wf_manual_options *o, Wf__Maintenance
     wanted->ends_at = stored->ends_at;
 }
 
+bool wf_service_windows_differ(struct wf_setup *files, struct wf_setup *cluster)
+{
+    const GPtrArray *items = wf_setup_section(files, &wf__service__descriptor)->items;
+
+    for (unsigned i = 0; i < items->len; i++) {
+        const struct wf_item *item = items->pdata[i];
+        const void *stored = wf_setup_find(cluster, &wf__service__descriptor, item->name);
+        wf_unix_ms end = time_of(item->m, "maintenance_ends_at");
+        if (stored && end != 0 &&
+            (end != time_of(stored, "maintenance_ends_at") ||
+             time_of(item->m, "maintenance_starts_at") != time_of(stored, "maintenance_starts_at")))
+            return true;
+    }
+    return false;
+}
+
+void wf_keep_adjusted_window(struct wf_setup *files, struct wf_setup *cluster,
+                             const Wf__Maintenance *m)
+{
+    if (!m->from_service || m->n_services != 1 || m->n_exceptions == 0)
+        return;
+    const Wf__TimeSpan *planned = m->exceptions[0]->planned;
+    Wf__Service *wanted = wf_setup_find(files, &wf__service__descriptor, m->services[0]);
+    const Wf__Service *stored = wf_setup_find(cluster, &wf__service__descriptor, m->services[0]);
+
+    if (!wanted || !stored ||
+        time_of(wanted, "maintenance_starts_at") != time_of(planned, "starts_at") ||
+        time_of(wanted, "maintenance_ends_at") != time_of(planned, "ends_at"))
+        return;
+    wanted->maintenance_starts_at = stored->maintenance_starts_at;
+    wanted->maintenance_ends_at = stored->maintenance_ends_at;
+}
+
+// False if the files manage only announcements, as a status page's files may.
+static bool manages_silencing(struct wf_setup *files)
+{
+    const GPtrArray *items = wf_setup_section(files, &wf__maintenance__descriptor)->items;
+
+    for (unsigned i = 0; i < items->len; i++)
+        if (mentions(items->pdata[i], "services"))
+            return true;
+    return wf_setup_section(files, &wf__service__descriptor)->given;
+}
+
+// wanted does not mention the services that stored silences.
+static void check_silenced_services(const struct wf_manual_options *o, struct wf_item *wanted,
+                                    const Wf__Maintenance *stored, bool keep)
+{
+    Wf__Maintenance *m = (Wf__Maintenance *)wanted->m;
+    g_autofree char *phrase = g_strdup_printf(keep ? "maintenance %s keeps silencing its services"
+                                                   : "stops maintenance %s silencing its services",
+                                              stored->name);
+
+    (keep ? o->report_kept : o->report)(o->ctx, phrase);
+    if (!keep)
+        return;
+    m->services = stored->services;
+    m->n_services = stored->n_services;
+    if (!mentions(wanted, "include_open_alerts"))
+        m->include_open_alerts = stored->include_open_alerts;
+}
+
+static void check_silencing(const struct wf_manual_options *o, struct wf_setup *files,
+                            const GPtrArray *maintenances)
+{
+    GHashTable *named = wf_setup_section(files, &wf__maintenance__descriptor)->named;
+    bool managed = manages_silencing(files);
+
+    for (unsigned i = 0; i < maintenances->len; i++) {
+        const Wf__Maintenance *stored = (void *)((struct wf_item *)maintenances->pdata[i])->m;
+        struct wf_item *wanted = g_hash_table_lookup(named, stored->name);
+        if (stored->n_services == 0)
+            continue;
+        if (wanted && !mentions(wanted, "services")) {
+            check_silenced_services(o, wanted, stored, o->keep || !managed);
+        } else if (!wanted && o->prune && !managed) {
+            g_autofree char *phrase = g_strdup_printf(
+                "maintenance %s stays, because it silences services and the files have none",
+                stored->name);
+            wf_setup_add(files, wf_arena_clone(&files->arena, &stored->base));
+            o->report_kept(o->ctx, phrase);
+        }
+    }
+}
+
 static void check_temporary(const struct wf_manual_options *o, struct wf_item *item,
                             const Wf__Schedule *stored)
 {
@@ -148,6 +233,8 @@ void wf_manual_changes(struct wf_setup *files, const struct wf_setup *cluster,
         const GPtrArray *items = cluster->sections[i].items;
         if (!files->sections[i].given || !files->sections[i].list_method)
             continue;
+        if (files->sections[i].type == &wf__maintenance__descriptor)
+            check_silencing(o, files, items);
         for (unsigned k = 0; k < items->len; k++)
             check_item(o, files, items->pdata[k]);
     }

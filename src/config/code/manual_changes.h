@@ -4,7 +4,7 @@
 // The cluster does not record whether a value came from a file. So a manual change is one of these,
 // if the files do not mention it:
 // - a resource of any kind that is "disabled" or "paused";
-// - a service's maintenance, or a schedule's temporary rules;
+// - a service's maintenance, the services of a maintenance, or a schedule's temporary rules;
 // - with pruning, a resource whose "ends_at" is in the future, such as a silence.
 #ifndef WF_CODE_MANUAL_CHANGES_H
 #define WF_CODE_MANUAL_CHANGES_H
@@ -17,12 +17,22 @@ struct wf_manual_options {
     wf_unix_ms now;
     // Receives a phrase such as "re-enables provider sms" or "provider sms stays disabled".
     void (*report)(void *ctx, const char *phrase);
+    // Receives a phrase about what stays even without `keep`.
+    void (*report_kept)(void *ctx, const char *phrase);
     void *ctx;
 };
 
 // Call it before wf_diff_make(). Afterwards files can point into cluster.
 void wf_manual_changes(struct wf_setup *files, const struct wf_setup *cluster,
                        const struct wf_manual_options *o);
+
+// True if the files give a service a window, and the cluster has other times.
+bool wf_service_windows_differ(struct wf_setup *files, struct wf_setup *cluster);
+
+// If m is a service's own window that was extended, ended or corrected, and the files still have its planned times,
+// they get the cluster's times. Call it before wf_manual_changes().
+void wf_keep_adjusted_window(struct wf_setup *files, struct wf_setup *cluster,
+                             const Wf__Maintenance *m);
 
 // Takes the users in the set of names `removed` out of the files' setup, with their contacts and overrides. A field
 // that would name such a user again keeps the cluster's value. Call it before wf_manual_changes().

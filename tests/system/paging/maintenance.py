@@ -87,6 +87,35 @@ def files():
         wf(f"apply {file} --dry-run --exit-code")
     wf("maintenance delete move -y", "move is deleted")
 
+    step("a window in a service's fields has no drift either")
+    wf("service create cache --policy p")
+    service = "services:\n  - {name: cache, policy: p%s}\n"
+    file.write_text(service % f", maintenance_ends_at: '{ends}'")
+    wf(f"apply {file} -y")
+    name = re.search(r"cache-\d+", wf("maintenance list"))[0]
+    for action in f"extend {name} --by 1h", f"end {name}":
+        wf("maintenance " + action)
+        wf(f"apply {file} --dry-run --exit-code")
+    later = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() + 9000))
+    file.write_text(service % f", maintenance_ends_at: '{later}'")
+    wf(f"apply {file} --dry-run --exit-code", code=10)
+
+    step("files with only announcements leave what silences services")
+    notice = f"maintenances:\n  - {{name: news, display_name: News, body: Slow., ends_at: '{ends}'%s}}\n"
+    file.write_text(notice % "")
+    wf(f"apply {file} -y")
+    wf("maintenance update news --service cache --include-open")
+    wf(f"apply {file} --prune --dry-run --exit-code", "patches stays", "news keeps silencing")
+
+    step("files with services take them out, unless manual changes are kept")
+    file.write_text(notice % "" + service % "")
+    wf(f"apply {file} --keep-manual --dry-run --exit-code", "news keeps silencing")
+    wf(f"apply {file} --dry-run", "Warning: this stops maintenance news silencing")
+    file.write_text(notice % ", services: []")
+    wf(f"apply {file} --prune --dry-run", "- maintenance patches")
+    wf(f"apply {file} --keep-manual -y", r"- +services: \[cache\]")
+    wf("maintenance delete news -y")
+
 
 def link():
     step("its owner is told before the end, and extends it with one tap")
