@@ -235,17 +235,17 @@ static void timeline_text(const struct writer *w, const Wf__TimelineLine *l)
 {
     const char *s = *l->description ? l->description : l->text;
     WF_SCOPED_BUF(plain, WF_MARKDOWN_OUTPUT_MAX(strlen(s)));
+    const char *unannounced = s + (strncmp(s, ALL, strlen(ALL)) == 0 ? strlen(ALL) : 0);
 
     if ((*l->alert_id && !*l->note) || l->alert_action == WF__PAGER_ACTION__CHANGE) {
         put(w, w->f->cell, s);
     } else if (w->f == &html) {
         wf_buf_puts(w->out, "<td>");
-        put_rendered(w, *l->note ? l->note
-                                 : s + (strncmp(s, ALL, strlen(ALL)) == 0 ? strlen(ALL) : 0));
+        put_rendered(w, *l->note ? l->note : unannounced);
         wf_buf_puts(w->out, "</td>");
     } else {
-        wf_markdown_plain(&plain, s);
-        put(w, w->f->cell, wf_buf_cstr(&plain) ? wf_buf_text(&plain) : s);
+        wf_markdown_plain(&plain, unannounced);
+        put(w, w->f->cell, wf_buf_cstr(&plain) ? wf_buf_text(&plain) : unannounced);
     }
 }
 

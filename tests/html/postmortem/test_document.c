@@ -120,6 +120,24 @@ static void each_version_has_only_its_own_text(void **state)
     }
 }
 
+static void announcements_mention_nobody(void **state)
+{
+    Wf__Postmortem p = WF__POSTMORTEM__INIT;
+    Wf__TimelineLine line = WF__TIMELINE_LINE__INIT, *lines = &line;
+    (void)state;
+    line.text = "@all: Incident Resolved";
+    p.timeline = &lines;
+    p.n_timeline = 1;
+    for (int i = 0; i < 2; i++) {
+        WF_SCOPED_BUF(out, 30000);
+        struct wf_document_options options = {.format = i == 0 ? WF__DOCUMENT_FORMAT__MARKDOWN
+                                                               : WF__DOCUMENT_FORMAT__HTML};
+        wf_document_write(&out, &p, &options);
+        assert_non_null(strstr(wf_buf_text(&out), "Incident Resolved"));
+        assert_null(strstr(wf_buf_text(&out), "@all"));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -128,6 +146,7 @@ int main(void)
         cmocka_unit_test(html_titles_and_timelines_are_escaped),
         cmocka_unit_test(html_renders_the_parts_in_the_readers_zone),
         cmocka_unit_test(each_version_has_only_its_own_text),
+        cmocka_unit_test(announcements_mention_nobody),
     };
     wf_markdown_render_with(wf_commonmark_render);
     return cmocka_run_group_tests(tests, NULL, NULL);
