@@ -81,7 +81,9 @@ def show():
     step("show finds an entry of a list")
     for title in "First", "Second":
         incident = c.declare(title)
-        run(f"task add {incident} {title}")
+        run(f"task add {incident} {title}", err=f"task assign {incident} 1 NAME")
+        code, _, said = cli("task", "add", incident, "Assigned", "--owner", "cy")
+        check(code == 0 and "task assign" not in said, f"an assigned task needs no assignee: {said}")
         run(f"task show {incident} 1", out=title)
         run(f"incident resolve {incident}")
         run(f"action add {incident} {title} --owner cy --by 7d")
