@@ -272,7 +272,8 @@ const Wf__Incident *wf_typed_incident(struct wf_typed *t)
                    : NULL;
     if (n == 0 && wf_has_schema(op, WF_SCHEMA_4) && (inc = incident_at(t, t->channel)))
         return inc;
-    wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED, "%s: name one behind the verb, like INC-42",
+    wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
+              "%s: put an ID like INC-42 after the first word",
               n == 0 ? "no real incident is open" : "several incidents are open");
     return NULL;
 }

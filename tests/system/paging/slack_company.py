@@ -3,6 +3,7 @@
 """Slack's members are matched to users by email address, and the rest of the company follows an incident."""
 import json
 import re
+import time
 
 from harness.lib import check, step, wait_for
 from harness.slack_cluster import SlackCluster
@@ -81,10 +82,31 @@ with SlackCluster() as c:
     slack.fail("users.list", "", 0)
 
     step("the matched account becomes a contact method without an ID or a code")
-    check("U0EVE" in c.wf("contact add slack --user eve") and contacts("eve")["contacts"][0]["verified"], "eve's contact")
+    check("U0EVE" in c.wf("contact add slack --user eve") and contacts("eve")["contacts"][0]["verified"],
+          "eve's contact")
+
+    step("matched people get cover requests and the loose ends in Slack, with or without another contact method")
+    c.provider("ntfy", "ntfy")
+    fay, gil, hal = user("fay"), user("gil"), user("hal")
+    c.person("fay", updates=["ntfy"], ntfy="fay-topic")
+    c.person("gil", updates=["ntfy"], ntfy="gil-topic")
+    wait_for("the matches", lambda: all(map(matched, ("fay", "gil", "hal"))), 90)
+    c.wf("schedule create primary -u fay,gil,hal --every week --timezone UTC --start " +
+         time.strftime("%Y-%m-%dT%H:%M", time.gmtime(time.time() - 86400)))
+    form = slack.press(fay, slack.home(fay).item("On call now"), "Ask for cover").view
+    starts = int(time.time()) + 30 * 60 + 20  # the loose ends are then due in 20 seconds
+    slack.submit(fay, form, dict(From=starts, Until=starts + 3600))
+    request = slack.message(gil, "fay asks someone to cover", button="Accept")
+    check("You cover for fay" in slack.press(gil, request, "Accept").text, "gil's press")
+    slack.message(hal, "fay asks someone to cover", button="Decline")
+    check("fay asks someone to cover" in c.take("gil-topic").text, "gil's contact method gets no request")
+    ending = slack.message(fay, "Your shift in primary ends", button="Leave a note")
+    form = slack.press(fay, ending, "Leave a note").view
+    check("saved for gil" in slack.submit(fay, form, dict(Note="Mind the disk.")).text, "fay's note")
 
     step("a stakeholder's channel gets the customer updates, and anybody there can ask for them")
-    c.wf("stakeholder create support --chat-provider slack --chat-channel '#support' --min-severity sev2 --customer-updates")
+    c.wf("stakeholder create support --chat-provider slack --chat-channel '#support' --min-severity sev2 "
+         "--customer-updates")
     says(bo, "declare sev1 Card payments are declined", "INC-2")
     says(bo, "declare sev3 Slow builds", "INC-3")
     says(bo, "sitrep INC-2 broken: the gateway impact: 62% of payments doing: failing over who: bo", "Sitrep 1")

@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""A day on call, lived in Slack alone over Socket Mode: a page, a snooze, a reassignment, cover, an incident, and a
-handoff with a note. After the set-up, nobody uses the console, the CLI or the API."""
+"""A day on call, lived in Slack alone over Socket Mode: a page, a snooze, a reassignment, cover, an incident,
+questions from a viewer and from support, and a handoff with a note. After the set-up, nobody uses the console, the
+CLI or the API."""
 import json
 import re
 import time
@@ -29,6 +30,9 @@ def monitor(summary):
 def set_up():
     c.wf("incident resolve INC-1")  # the harness has declared it
     slack.add_channel("payments")
+    slack.add_channel("support")
+    c.wf("user set cto viewer")
+    c.wf("user email cto cto@example.org")
     c.connect_slack(chatChannel="#pages", createIncidentChannels=True)
     members = [c.responder(name.lower(), name) for name in ("Ada", "Bob", "Cy")]
     c.wf("team create payments --member ada,bob,cy")
@@ -37,6 +41,7 @@ def set_up():
     c.wf("policy create payments --step 'schedule:primary 1h' --owner team:payments")
     c.wf("service create checkout --policy payments --owner team:payments")
     c.call("ServiceService/CreateRoutingKey", service="checkout", secret=KEY)
+    c.wf("stakeholder create support --chat-provider slack --chat-channel '#support' --customer-updates")
     return members
 
 
@@ -76,6 +81,16 @@ def incident(card):
     shows(home.content, "Task 1 of INC-2 is done")
     check("Your tasks" not in home.content, "the task is still listed")
     return room
+
+
+def questions(room):
+    step("a viewer asks for the status, and support, without an account, asks what customers were told")
+    cto, support = slack.add_user("U0CTO", email="cto@example.org"), slack.add_user("U0SUPPORT")
+    shows(slack.command(bob, "update investigating: Some payments take longer than usual.", room).text, "is posted")
+    shows(slack.command(cto, "status").text, "INC-2 .*SEV2: Card payments are slow")
+    shows(slack.command(cto, "resolve INC-2").text, "Nothing was done")
+    slack.message("#support", "Tell customers.*\n+Some payments take longer")
+    shows(slack.command(support, "customers", "#support").text, "about INC-2.*Some payments take longer")
 
 
 def cover():
@@ -126,6 +141,7 @@ with SlackCluster() as c:
     ada, bob, cy = set_up()
     alert_card = morning()
     channel = incident(alert_card)
+    questions(channel)
     cover()
     handoff()
     evening(channel)

@@ -9,6 +9,7 @@
 #include "state/core/due.h"
 #include "state/oncall/shifts.h"
 #include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/chat_matches.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/notices.h"
 #include "state/paging/delivery/outbox.h"
@@ -19,7 +20,8 @@
 // A handoff within the lead time is among the first few shifts, even with short overrides.
 enum { LEAD_MS = 30 * 60000, SHIFTS_READ = 12 };
 
-// Returns the user's first contact method in Slack or Mattermost that takes updates, or NULL.
+// Returns the user's first contact method in Slack or Mattermost that takes updates, or else their
+// matched Slack account, or NULL.
 static const Wf__Contact *chat_contact(struct wf_op *op, const char *user)
 {
     Wf__Contact *all[WF_CONTACTS_MAX];
@@ -28,7 +30,8 @@ static const Wf__Contact *chat_contact(struct wf_op *op, const char *user)
     for (size_t i = 0; i < n; i++)
         if (wf_is_chat(all[i]->channel) && !all[i]->no_updates)
             return all[i];
-    return NULL;
+    const Wf__Contact *account = wf_slack_account_of(&op->s->db, op->arena, user);
+    return account && account->matched ? account : NULL;
 }
 
 // --- the end of a shift -------------------------------------------------------------------------
@@ -86,7 +89,7 @@ void wf_cover_request_to_chat(struct wf_op *op, const char *user, const char *sc
                                             notice->kind != WF__NOTICE_KIND__COVER_REMINDER))
         return;
     const Wf__Contact *chat = chat_contact(op, user), *told = wf_notices_contact(op, user);
-    if (chat && told && strcmp(chat->id, told->id) != 0)
+    if (chat && (!told || strcmp(chat->id, told->id) != 0))
         wf_outbox_notice(op, chat, WF__PAGE_KIND__ON_CALL, schedule, notice);
 }
 

@@ -5,6 +5,7 @@
 //   method does, so it wakes nobody. A gap after which they return is no handoff.
 // - Each schedule has one timer for that. It sends what fell due between its time and now, and stores nothing else.
 // - A cover request also goes to the recipient's chat contact method, where it has buttons.
+// - A matched Slack account (chat_matches.h) gets both messages if no chat contact method does.
 #ifndef WF_STATE_SHIFT_CHAT_H
 #define WF_STATE_SHIFT_CHAT_H
 
