@@ -68,6 +68,11 @@
   let queue = Promise.resolve();
   const enqueue = (read: () => Promise<void>) => (queue = queue.then(read));
 
+  // Saving reads the lines itself. Reading them now would move the button away from under the pointer.
+  function onblur({ relatedTarget }: FocusEvent): void {
+    if (!(relatedTarget instanceof HTMLButtonElement && relatedTarget.type === 'submit')) void enqueue(addTyped);
+  }
+
   // Saving waits for the lines or the file, and stops if reading them brings up a message.
   async function finish() {
     if (!reading.busy && !typed.trim()) return;
@@ -97,7 +102,7 @@
     aria-describedby={id}
     placeholder={`${+thisYear + 1}-05-07 Company day\n${+thisYear + 1}-12-27..${+thisYear + 1}-12-31 Winter break\n12-25 Christmas Day`}
     bind:value={typed}
-    onblur={() => enqueue(addTyped)}></textarea>
+    {onblur}></textarea>
   <button type="button" aria-disabled={reading.busy} onclick={() => enqueue(addTyped)}>Add</button>
 </div>
 <small {id}>A date without a year, such as 12-25, repeats every year.</small>
