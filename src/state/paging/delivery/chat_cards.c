@@ -177,8 +177,9 @@ static void follow_cards(struct wf_op *op, int64_t alert, const Wf__Alert *m, bo
 
 void wf_chat_follow(struct wf_op *op, const struct wf_alert *a)
 {
-    if (op->s->chat)
-        follow_cards(op, a->number, a->m, false);
+    if (!op->s->chat)
+        return;
+    follow_cards(op, a->number, a->m, false);
     wf_chat_pages_follow(op, a->number, a->m);
 }
 

@@ -134,6 +134,7 @@ void wf_chat_page_arrived(struct wf_op *op, const Wf__Page *p, const char *provi
                                            "= ? AND alert <> ? ORDER BY alert DESC",
                                            "ii", r.page, (int64_t)p->alert),
                                alerts, ALERTS_FOLLOWED);
+    op->s->chat = true; // also if the provider was deleted while the page was on its way
     watch(op, (int64_t)p->alert, &r);
     for (size_t i = 0; i < n; i++)
         watch(op, alerts[i], &r);

@@ -5,6 +5,7 @@
 
 #include "domain/pager/delivery/channel.h"
 #include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/core/private_texts.h"
 #include "state/paging/delivery/chat.h"
 #include "state/paging/delivery/provider.h"
@@ -30,10 +31,12 @@ static bool is_served(struct wf_db *db, Wf__Channel c)
            wf_db_int(db, 0, "SELECT 1 FROM providers WHERE channel = ?", "i", (int64_t)c);
 }
 
-// Cards outlive their providers, and a node that has just started must follow them as the others do.
+// Cards and pages outlive their providers, and a node that has just started must follow them as the others do.
 void wf_chat_load(struct wf_state *s)
 {
-    s->chat = wf_db_int(&s->db, 0, "SELECT 1 FROM chat_cards", "");
+    s->chat = wf_db_int(&s->db, 0, "SELECT 1 FROM chat_cards", "") ||
+              (wf_schema_version(&s->db) >= WF_SCHEMA_9 &&
+               wf_db_int(&s->db, 0, "SELECT 1 FROM chat_pages", ""));
     for (int i = 0; i < CHANNELS; i++)
         s->chat = s->chat || is_served(&s->db, channels[i]);
 }
