@@ -31,6 +31,8 @@ def differences(old, new, path, ignored):
     elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
         for position, pair in enumerate(zip(old, new)):
             yield from differences(*pair, f"{path}[{position}]", ignored)
+    elif path.endswith(".shortDescription") and old == f"Watchfire {new}":
+        return  # worded when it is read: a timeline names the actor beside it, and 0.7.0 said "Watchfire" twice
     elif old != new:
         yield f"{path} was {old!r:.300} and is {new!r:.300}"
 

@@ -66,7 +66,9 @@ class Pager(InitCluster):
         return self.call("AlertService/CallPeople", targets=users, why="come")["alert"]["id"]
 
     def unread(self, to=None):
-        return [m for m in self.world.messages() if not m.taken and to in (None, m.to)]
+        """Leaves out the edits of pages in Slack, which notify nobody."""
+        return [m for m in self.world.messages()
+                if not m.taken and to in (None, m.to) and not (m.to.startswith("U") and (m.fields or {}).get("edits"))]
 
     def take(self, to):
         m = wait_for("a message to " + to, lambda: self.unread(to), 60, 0.01)[0]

@@ -100,7 +100,6 @@ static const struct wf_cli_command commands[] = {
      .params =
          PARAMS(INCIDENT_ARG, VERSION_ARG,
                 FLAG("part", 0, NULL, STRING, "only this part, such as happened or public-remedy")),
-     .id = "postmortem.revision",
      .send = wf_cli_send_postmortem_restore,
      .done = "Restored version {NUMBER} in the post-mortem of {INCIDENT}",
      .next = "watchfire postmortem show {INCIDENT}"},

@@ -40,6 +40,8 @@ def every_provider(c):
     c.call("AlertService/ResolveAlert", alertId=alert)
     thread = c.take(ADA["email"]).fields["References"]
     check(thread and thread == got["email"].fields["References"], "one thread")
+    wait_for("the edit of the page in Slack",
+             lambda: any((m.fields or {}).get("edits") is got["slack"] for m in c.world.messages()))
     c.nothing_else_was_sent()
 
 

@@ -207,8 +207,11 @@ void ringing_see_alert(const Wf__Alert *m)
         return;
     if (g_str_equal(m->signal->source, "Watchfire") && m->urgency == WF__URGENCY__HIGH)
         check_own_page(m);
-    if (m->kind == WF__ALERT_KIND__HANDOFF && m->urgency == WF__URGENCY__LOW && !m->resolved_at &&
-        !m->people[0]->answer && seen.now > time_of(m->triggered_at) + QUIET_OFFER + SLACK)
+    // Watchfire's own offer follows a request that the commander has accepted, and gets no second page.
+    bool by_person = time_in(w.offered, key_of(m->incident_id, m->people[0]->user)) != 0;
+    if (by_person && m->kind == WF__ALERT_KIND__HANDOFF && m->urgency == WF__URGENCY__LOW &&
+        !m->resolved_at && !m->people[0]->answer &&
+        seen.now > time_of(m->triggered_at) + QUIET_OFFER + SLACK)
         report("T/offer-silent", m->id, m->people[0]->user, "is not paged for a missed offer");
     for (guint i = 0; i < w.requests->len; i++) {
         struct team_request *r = &g_array_index(w.requests, struct team_request, i);
