@@ -216,10 +216,14 @@ static void read_subject(struct wf_chat_input *in, struct wf_arena *a, const cha
 {
     const char *subject = wf_arena_copy(a, metadata, strcspn(metadata, " "));
     in->from_home = strcmp(metadata + strlen(subject), WF_SLACK_FROM_HOME) == 0;
-    if (strncmp(subject, "INC-", strlen("INC-")) == 0)
-        add_value(a, &in->command, "incident", subject);
-    else if (*subject)
+    if (strncmp(subject, "INC-", strlen("INC-")) == 0) {
+        size_t len = strcspn(subject, WF_SLACK_READ_SEQ);
+        add_value(a, &in->command, "incident", wf_arena_copy(a, subject, len));
+        if (subject[len])
+            add_value(a, &in->command, "read_seq", subject + len + 1);
+    } else if (*subject) {
         in->command.text = wf_arena_printf(a, "%s %s", in->command.text, subject);
+    }
 }
 
 static void read_field(Wf__ChatCommand *c, struct wf_arena *a, const char *name,

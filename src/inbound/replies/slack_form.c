@@ -109,9 +109,13 @@ json_t *wf_slack_form(struct wf_arena *a, const struct wf_chat_form *layout,
                                                     "element", element, "optional", f->optional,
                                                     "hint", f->hint ? plain(f->hint) : NULL));
     }
+    const char *read_seq = wf_chat_value(form->values, form->n_values, "read_seq");
+    const char *subject =
+        *read_seq ? wf_arena_printf(a, "%s" WF_SLACK_READ_SEQ "%s", form->subject, read_seq)
+                  : form->subject;
     return json_pack("{ss ss ss+ so so so so}", "type", "modal", "callback_id", form->name,
-                     "private_metadata", form->subject, from_home ? WF_SLACK_FROM_HOME : "",
-                     "title", plain(layout->title), "submit", plain(layout->submit), "close",
+                     "private_metadata", subject, from_home ? WF_SLACK_FROM_HOME : "", "title",
+                     plain(layout->title), "submit", plain(layout->submit), "close",
                      plain("Cancel"), "blocks", blocks);
 }
 

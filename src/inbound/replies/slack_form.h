@@ -11,6 +11,8 @@
 #include "domain/pager/delivery/chat_form.h"
 #include "watchfire/internal/v1/chat.pb-c.h"
 
+// In private_metadata, separates an incident from the form's hidden value "read_seq": "INC-7@1234".
+#define WF_SLACK_READ_SEQ "@"
 // Follows the subject in the private_metadata of a form that was opened from the Home tab.
 #define WF_SLACK_FROM_HOME " home"
 

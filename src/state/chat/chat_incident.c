@@ -12,6 +12,7 @@
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/chat/chat_brief.h"
+#include "state/chat/chat_stale.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
@@ -204,8 +205,10 @@ void wf_verb_sitrep_form(struct wf_typed *t, const Wf__Incident *inc)
         wf_sitrep_read(&t->op->s->db, t->op->arena, wf_incident_number(inc->id), 0);
 
     if (!wf_typed_form(t, "sitrep", inc,
-                       "give all four parts: sitrep broken: ... impact: ... doing: ... who: ...") ||
-        !s)
+                       "give all four parts: sitrep broken: ... impact: ... doing: ... who: ..."))
+        return;
+    wf_typed_prefill_read_seq(t);
+    if (!s)
         return;
     const char *const parts[] = {s->what_is_broken, s->impact, s->being_done, s->who};
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
@@ -448,6 +451,7 @@ static void open_update(struct wf_typed *t, const Wf__Incident *inc, const Wf__S
 
     if (!form)
         return;
+    wf_typed_prefill_read_seq(t);
     wf_typed_prefill(t, "kind", kind_words[kind ? kind : likely_kind(t->op, inc, last)]);
     wf_typed_prefill(t, "body", wf_typed_value(t, "body"));
     for (size_t i = 0; site && i < site->n_groups; i++)
@@ -553,6 +557,6 @@ void wf_verb_update(struct wf_typed *t)
                      wf_numbered(op->arena, "status update", last->number), inc->id);
     else if (t->command->n_findings > 0 && !r.override_findings)
         show_findings(t, &r);
-    else
+    else if (wf_typed_need_current_form(t, inc, &r.base))
         post_update(t, inc, &r);
 }

@@ -8,6 +8,7 @@
 #include "proto/time.h"
 #include "state/chat/chat_incident.h"
 #include "state/chat/chat_overview.h"
+#include "state/chat/chat_stale.h"
 #include "state/core/db/rows.h"
 #include "state/core/refuse.h"
 #include "state/incident/acting.h"
@@ -110,7 +111,8 @@ void wf_verb_sitrep(struct wf_typed *t)
     r.who = parts[3];
     if (was_just_confirmed(t, &r))
         wf_typed_say(t, "This sitrep of %s is already posted.", inc->id);
-    else if ((done = wf_typed_ask(t, WF__COMMAND__REQUEST_POST_SITREP, &r)))
+    else if (wf_typed_need_current_form(t, inc, &r.base) &&
+             (done = wf_typed_ask(t, WF__COMMAND__REQUEST_POST_SITREP, &r)))
         wf_typed_say_sitrep(t, inc, done->sitrep);
 }
 

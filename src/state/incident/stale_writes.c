@@ -187,6 +187,15 @@ static const Wf__Incident *find_incident(struct wf_op *op, const struct write_ru
     return inc && rule->follows_merge ? wf_incident_survivor(db, op->arena, inc) : inc;
 }
 
+const Wf__Event *wf_change_since(struct wf_op *op, const ProtobufCMessage *request,
+                                 const Wf__Incident *inc, int64_t read_seq)
+{
+    const struct write_rule *rule = find_rule(request);
+    const Wf__Event *e = rule ? find_change(op, rule, request, inc, read_seq) : NULL;
+
+    return !e && rule && rule->changed_by_merge ? find_merge(op, inc, read_seq) : e;
+}
+
 bool wf_need_current_read(struct wf_op *op)
 {
     const ProtobufCMessage *command = &op->cmd->add_note->base; // any member of the oneof
@@ -204,9 +213,7 @@ bool wf_need_current_read(struct wf_op *op)
                             "the event log has no event %" PRIu64
                             ", as after a restore: read %s again, and repeat your change",
                             read_seq, inc->id);
-    const Wf__Event *e = find_change(op, rule, request, inc, (int64_t)read_seq);
-    if (!e && rule->changed_by_merge)
-        e = find_merge(op, inc, (int64_t)read_seq);
+    const Wf__Event *e = wf_change_since(op, request, inc, (int64_t)read_seq);
     if (!e)
         return true;
     const char *author =

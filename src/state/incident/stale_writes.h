@@ -12,5 +12,8 @@
 // False after refusing with STALE_REVISION. True for any command without a read_seq. In a private incident, call it
 // after the request's texts have been replaced by their placeholders.
 bool wf_need_current_read(struct wf_op *op);
+// Returns the event after read_seq that makes the request stale, or NULL.
+const Wf__Event *wf_change_since(struct wf_op *op, const ProtobufCMessage *request,
+                                 const Wf__Incident *inc, int64_t read_seq);
 
 #endif

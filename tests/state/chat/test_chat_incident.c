@@ -2,8 +2,10 @@
 // An incident that is run from a chat, and the channel that Slack creates for it.
 #include "paging_rig.h"
 
+#include <stdio.h>
 #include <string.h>
 
+#include "domain/pager/delivery/chat_command.h"
 #include "state/core/machine.h"
 
 #define CREATES ",'create_incident_channels':true"
@@ -197,6 +199,81 @@ static void a_form_counts_once_but_can_follow_its_refusal(void **state)
     assert_string_equal(incident(&rig.w, INC)->services[0], "web");
 }
 
+static char read_seq[24]; // the hidden value of the last form
+static bool rejected;
+
+static int keep_answer(struct wf_bytes command)
+{
+    int rc = world_apply(&rig.w, command.data, command.len);
+    const ProtobufCBinaryData *response = &rig.w.result->response;
+    Wf__AnswerResult *answer = wf__answer_result__unpack(NULL, response->len, response->data);
+
+    rejected = answer->rejected;
+    if (answer->form)
+        (void)snprintf(read_seq, sizeof read_seq, "%s",
+                       wf_chat_value(answer->form->values, answer->form->n_values, "read_seq"));
+    wf__answer_result__free_unpacked(answer, NULL);
+    return rc;
+}
+
+static void open_form(const char *text)
+{
+    *read_seq = '\0';
+    rig.elsewhere = keep_answer;
+    reply("ricardo", text);
+    assert_string_not_equal(read_seq, "");
+}
+
+static const char *submit_post(const char *verb, const char *text)
+{
+    rig.elsewhere = keep_answer;
+    ok(NULL, "chat",
+       "'provider':'slack','member':'Ur','id':'%s','text':'%s','from_form':true,'values':["
+       "{'name':'incident','value':'INC-1'},{'name':'read_seq','value':'%s'},"
+       "{'name':'broken','value':'%s'},{'name':'impact','value':'b'},{'name':'doing','value':'c'},"
+       "{'name':'who','value':'d'},{'name':'kind','value':'progress'},{'name':'body','value':'%s'}"
+       "]",
+       text, verb, read_seq, text, text);
+    return answered();
+}
+
+static void a_stale_sitrep_form_is_rejected_once_for_each_newer_sitrep(void **state)
+{
+    (void)state;
+    slack("");
+    reply("ricardo", "declare Down");
+    open_form("sitrep new");
+    reply("sam", "note A note changes no sitrep");
+    assert_non_null(strstr(submit_post("sitrep", "First"), "Sitrep 1 of INC-1"));
+
+    reply("ricardo", "offer ic @sam");
+    reply("sam", "accept");
+    open_form("sitrep new");
+    reply("sam", "sitrep broken: Newer impact: b doing: c who: d");
+    assert_non_null(strstr(submit_post("sitrep", "Old"), "sam posted a sitrep after you opened"));
+    assert_non_null(strstr(answered(), "\"Newer\""));
+    assert_true(rejected);
+    reply("sam", "sitrep broken: Newest impact: b doing: c who: d");
+    reply("sam", "offer ic @ricardo");
+    reply("ricardo", "accept");
+    assert_non_null(strstr(submit_post("sitrep", "Old"), "\"Newest\""));
+    assert_non_null(strstr(submit_post("sitrep", "Rewritten"), "Sitrep 4 of INC-1"));
+}
+
+static void a_stale_status_form_is_posted_when_it_is_submitted_again(void **state)
+{
+    (void)state;
+    slack("");
+    reply("ricardo", "declare Down");
+    reply("sam", "take comms");
+    open_form("update");
+    reply_to("sam", "update", UPDATE("identified", "It is the database."));
+    assert_non_null(strstr(submit_post("update", "We are looking."), "sam posted a status update"));
+    assert_int_equal(newest_event(&rig.w)->status->number, 1);
+    assert_non_null(
+        strstr(submit_post("update", "We are looking."), "Status update 2 of INC-1 is posted"));
+}
+
 static void the_verbs_wait_for_the_migration(void **state)
 {
     world_schema = 3;
@@ -337,6 +414,8 @@ int main(void)
         PAGING_TEST(a_restricted_team_keeps_its_alerts),
         PAGING_TEST(a_status_update_passes_the_wording_check_and_is_posted_once),
         PAGING_TEST(a_form_counts_once_but_can_follow_its_refusal),
+        PAGING_TEST(a_stale_sitrep_form_is_rejected_once_for_each_newer_sitrep),
+        PAGING_TEST(a_stale_status_form_is_posted_when_it_is_submitted_again),
         cmocka_unit_test(the_verbs_wait_for_the_migration),
         PAGING_TEST(a_duplicates_responders_are_invited_to_the_kept_channel),
         PAGING_TEST(a_created_channel_has_its_responders_and_a_pinned_brief),

@@ -87,6 +87,15 @@ def in_slack():
     slack.fail("views.open", "expired_trigger_id")
     says(slack.command(ada, "note"), "did not open the form")
 
+    step("a form that is older than the newest sitrep stays open once")
+    stale = slack.press(ada, brief, "Post sitrep").view
+    says(slack.command(ada, "sitrep broken: The cache impact: Few doing: A restart who: Ada"), "Sitrep 2 of INC-2")
+    error = slack.submit(ada, stale, parts).errors["broken"]
+    check("Ada Lovelace posted a sitrep after you opened this form" in error and "The cache" in error, error)
+    says(slack.command(ada, "sitrep"), "Sitrep 2 of INC-2")
+    check(not slack.submit(ada, stale, parts).errors, "the stale form's second submission")
+    says(slack.command(ada, "sitrep"), "Sitrep 3 of INC-2")
+
     step("a page has its buttons in the direct message")
     c.wf("alert trigger web 'The disk is full'")
     page = slack.message(ada, "The disk is full", button="Acknowledge")
@@ -101,7 +110,8 @@ def in_slack():
     check(not any("<!channel> @all" in m.content for m in room.messages), "a title mentions everybody")
 
     step("a redaction edits the brief")
-    sitrep = next(e for e in c.call("LogService/ListEvents", incidentId="INC-2")["events"] if "sitrep" in e)
+    events = c.call("LogService/ListEvents", incidentId="INC-2")["events"]
+    sitrep = next(e for e in events if e.get("sitrep", {}).get("number") == 3)
     c.call("RedactionService/RedactText", seq=sitrep["seq"], reason="A test")
     wait_for("the redacted brief", lambda: "A rollback" not in brief.content, 60)
 
