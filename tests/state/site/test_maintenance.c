@@ -397,6 +397,28 @@ CASE(an_outsider_does_not_extend_it_for_a_restricted_service)
     DONE(ADJUST("sam", "END", ""));
 }
 
+CASE(a_services_team_uses_the_short_ways_and_changes_nothing_else)
+{
+    begin();
+    ok("ada", "create_team", "'team':{'name':'ops','members':['sam']}");
+    ok("ada", "update_service", "'service':{'name':'web','team':'ops'}");
+    set_fields("sam", true, 0, HOUR);
+    windows_are("web", "0-3600");
+    set_fields("sam", true, 0, 0);
+    windows_are("web", "");
+    ok("sam", "update_service", "'service':{'name':'web','maintenance_ends_at':'%s'}", at(HOUR));
+    ask("sam", "update_service",
+        "'service':{'name':'web','display_name':'x','maintenance_ends_at':'%s'}", at(DAY));
+    refused(&rig.w, "NOT_MANAGER", "");
+    ask("sam", "update_service",
+        "'service':{'name':'web'},'update_mask':'maintenanceEndsAt,policy'");
+    refused(&rig.w, "NOT_MANAGER", "");
+    ask("sam", "update_service", "'service':{'name':'db','maintenance_ends_at':'%s'}", at(DAY));
+    refused(&rig.w, "NOT_MANAGER", "");
+    ask("sam", "delete_service", "'name':'web'");
+    refused(&rig.w, "NOT_MANAGER", "");
+}
+
 // --- the notice before the end ---
 
 #define FIRING ". 1 alert is still firing, and will page then."
@@ -473,6 +495,19 @@ CASE(the_upgrade_keeps_windows_and_announcements_and_pages_nobody)
     assert_int_equal(facts.stories[0].n, 2);
 }
 
+CASE(a_refusal_says_who_may_change_a_migrated_window)
+{
+    begin();
+    ok("ada", "update_service",
+       "'service':{'name':'web','team':'shop','owner_team':''},'update_mask':'team,ownerTeam'");
+    ask("tia", "update_service", "'service':{'name':'web','maintenance_ends_at':'%s'}", at(HOUR));
+    refused(&rig.w, "NOT_MANAGER", "only they"); // as in the logs of schema 8
+    ok("ada", "update_service", "'service':{'name':'web','maintenance_ends_at':'%s'}", at(HOUR));
+    ok(NULL, "migrate", "'schema':9");
+    ask("sam", "delete_maintenance", "'name':'%s'", all()->maintenances[0]->name);
+    refused(&rig.w, "NOT_MANAGER", "only the owners and the team of its services, or an admin");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -489,6 +524,7 @@ int main(void)
         PAGING_TEST(the_fields_follow_their_maintenance),
         PAGING_TEST(services_can_be_renamed_and_deleted),
         PAGING_TEST(a_team_silences_only_its_own_services),
+        PAGING_TEST(a_services_team_uses_the_short_ways_and_changes_nothing_else),
         PAGING_TEST(only_commanders_change_what_customers_read),
         PAGING_TEST(an_outsider_does_not_extend_it_for_a_restricted_service),
         PAGING_TEST(its_owner_is_told_once_and_extends_it_by_link),
@@ -496,6 +532,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(
             the_upgrade_keeps_windows_and_announcements_and_pages_nobody, open_at_schema_8,
             rig_close),
+        cmocka_unit_test_setup_teardown(a_refusal_says_who_may_change_a_migrated_window,
+                                        open_at_schema_8, rig_close),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -16,6 +16,7 @@
 #include "state/core/hooks.h"
 #include "state/core/queries/list_search.h"
 #include "state/core/near.h"
+#include "state/core/resources/change_refusal.h"
 #include "state/core/resources/ownership.h"
 #include "state/core/queries/page.h"
 #include "state/core/queries/reader.h"
@@ -380,18 +381,12 @@ ProtobufCMessage *wf_need_own_thing(struct wf_op *op, const struct wf_kind *k, c
         const struct wf_kind *services = wf_kind_of_type(op->s, &wf__service__descriptor);
         return wf_need_own_thing(op, services, field, service) ? thing : NULL;
     }
-    const char *manager = wf_field_text(thing, "manager");
     if (wf_caller_owns(op, thing) || (k->is_shared && k->is_shared(op, thing)) || wf_as_admin(op))
         return thing;
-    if (*wf_field_text(thing, "owner_team")) {
+    if (*wf_field_text(thing, "owner_team"))
         wf_refuse_outsider(op, thing, word_of(k), "change it");
-        return NULL;
-    }
-    wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_MANAGER, manager, 0,
-                     "%s %s %s %s: only they, or an admin, can change it",
-                     manager[0] != '\0' ? wf_display_name(op, manager) : "nobody",
-                     wf_has_schema(op, WF_SCHEMA_4) ? "owns" : "manages", word_of(k),
-                     wf_named(op, word_of(k), name));
+    else
+        wf_refuse_change(op, thing, word_of(k), name);
     return NULL;
 }
 

@@ -169,6 +169,7 @@ const struct wf_kind wf_kind_service = {
               {.field = "policy", .kind = &wf_kind_policy}},
     .check = check,
     .updating = updating,
+    .is_shared = wf_service_maintenance_is_shared,
     .finish = wf_service_maintenance_finish,
     .may_go = may_go,
     .changed = changed,

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "proto/fields.h"
 #include "proto/time.h"
 #include "state/core/due.h"
 #include "state/core/refuse.h"
@@ -51,6 +52,40 @@ static const char *say(struct wf_op *op, const char *did, const Wf__Maintenance 
 }
 
 // --- checks ---
+
+static bool is_window_field(const char *name)
+{
+    return strcmp(name, "maintenance_starts_at") == 0 || strcmp(name, "maintenance_ends_at") == 0;
+}
+
+static bool sets_only_window(const Wf__UpdateServiceRequest *r)
+{
+    const ProtobufCMessageDescriptor *d = &wf__service__descriptor;
+    size_t n = r->update_mask ? r->update_mask->n_paths : 0;
+
+    for (size_t i = 0; i < n; i++)
+        if (!is_window_field(r->update_mask->paths[i]))
+            return false;
+    for (unsigned i = 0; n == 0 && i < d->n_fields; i++) {
+        const char *name = d->fields[i].name;
+        if (wf_field_is_set(&d->fields[i], &r->service->base) && !is_window_field(name) &&
+            strcmp(name, "name") != 0 && strcmp(name, "revision") != 0)
+            return false;
+    }
+    return true;
+}
+
+bool wf_service_maintenance_is_shared(struct wf_op *op, const ProtobufCMessage *thing)
+{
+    const Wf__Service *s = (const Wf__Service *)thing;
+
+    if (!wf_has_schema(op, WF_SCHEMA_9) ||
+        op->cmd->request_case != WF__COMMAND__REQUEST_UPDATE_SERVICE)
+        return false;
+    const Wf__UpdateServiceRequest *r = op->cmd->update_service;
+    return r->service && strcmp(r->service->name, s->name) == 0 && sets_only_window(r) &&
+           wf_may_maintain(op, s);
+}
 
 void wf_service_maintenance_check(struct wf_op *op, Wf__Service *s)
 {

@@ -8,6 +8,8 @@
 #include "state/core/machine.h"
 
 // Parts of the service's struct wf_kind.
+// The service's team may send an update that sets nothing but these fields.
+bool wf_service_maintenance_is_shared(struct wf_op *op, const ProtobufCMessage *thing);
 void wf_service_maintenance_check(struct wf_op *op, Wf__Service *s);
 const char *wf_service_maintenance_updating(struct wf_op *op, const Wf__Service *s);
 void wf_service_maintenance_finish(struct wf_op *op, const ProtobufCMessage *request,
