@@ -49,7 +49,7 @@ export function lineOf(event: Event): Line {
     case 'prompt':
       return { who, did: what.value.later ? `postponed “${what.value.question}”` : `answered “${what.value.question}”`, wrote: what.value.answer };
     case 'updated':
-      return { who, did: done.replace(/^corrected INC-\d+:/, 'changed the') };
+      return { who, did: done.replace(/^updated INC-\d+:/, 'changed the') };
     case 'correction':
       return { who, did: 'corrected an earlier line', wrote: what.value.text };
     case 'role':

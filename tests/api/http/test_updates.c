@@ -12,6 +12,7 @@
 #include "outside.h"
 #include "html/standalone/updates_page.h"
 #include "../../state/outbound/next_job.h"
+#include "delivery/notify/outbound/request.h"
 
 #define CALL(...)      outside_call(w, __VA_ARGS__)
 #define UPDATE(fields) CALL("StakeholderService/UpdateStakeholder", fields)
@@ -132,6 +133,39 @@ static void a_merge_shows_no_incident_that_the_stakeholder_never_hears_from(void
     CALL("IncidentService/MergeIncident", "{'incidentId':'INC-1','into':'INC-2'}");
     expect(200, "This incident was merged into INC-2.");
     expect(200, ">Checkout &lt;fails&gt;</h1>");
+}
+
+static void a_sitrep_that_is_sent_after_the_resolution_promises_no_next_one(void **state)
+{
+    Wf__Provider slack = WF__PROVIDER__INIT;
+    Wf__Sitrep sitrep = WF__SITREP__INIT;
+    struct wf_outbound_job job;
+    struct wf_arena a;
+
+    (void)state;
+    wf_unix_ms now = wf_clock_unix_ms() + w->ahead_ms + WF_OUTBOUND_PAUSE_MAX_MS;
+    assert_true(outbound_next_job(w->api->reader, WF_LANE_EMAIL, now, &job));
+    wf_arena_init_sure(&a);
+    Wf__Incident inc = *job.about.incident;
+    Wf__Event event = *job.about.event;
+    sitrep.number = sitrep.version = 1;
+    sitrep.posted_at = sitrep.next_due_at = inc.declared_at;
+    event.what_case = WF__EVENT__WHAT_SITREP;
+    event.sitrep = &sitrep;
+    slack.channel = WF__CHANNEL__SLACK;
+    job.about.incident = &inc;
+    job.about.event = &event;
+    job.provider = &slack;
+    for (int resolved = 0; resolved <= 1; resolved++) {
+        struct wf_letter letter = {.arena = &a, .provider = &slack, .secret = "token"};
+        struct wf_dispatch request = {0};
+        struct wf_fate fate = {0};
+        inc.state = resolved ? WF__INCIDENT_STATE__RESOLVED : WF__INCIDENT_STATE__CONFIRMED;
+        wf_stakeholder_request(letter, &job, &request, &fate);
+        assert_has(request.body, resolved ? "State: Resolved" : "State: Confirmed");
+        assert_int_equal(strstr(request.body, "Next sitrep by") == NULL, resolved);
+    }
+    wf_arena_free(&a);
 }
 
 static void older_sitreps_are_left_out(void **state)
@@ -293,6 +327,7 @@ int main(void)
         TEST(a_merge_shows_no_incident_that_the_stakeholder_never_hears_from),
         TEST(after_a_merge_the_page_shows_the_incident_that_was_kept),
         TEST(older_sitreps_are_left_out),
+        TEST(a_sitrep_that_is_sent_after_the_resolution_promises_no_next_one),
         TEST(a_link_cannot_be_moved_to_another_event_or_stakeholder),
         TEST(a_link_expires),
         TEST(links_that_were_turned_off_stay_ended),

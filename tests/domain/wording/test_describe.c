@@ -97,6 +97,10 @@ static void events_are_worded_from_their_fields(void **state)
          "Ada King reopened INC-4: back"},
         {ADA "'text':'x','sitrep':{'number':2,'version':1,'whatIsBroken':'DNS'}",
          "Ada King posted sitrep 2: DNS"},
+        {ADA "'text':'Ada L corrected INC-4: severity: SEV1','updated':{'id':'INC-4'}",
+         "Ada King changed the severity of INC-4 to SEV1"},
+        {ADA "'text':'Ada L corrected INC-4: severity: SEV1, services','updated':{'id':'INC-4'}",
+         "Ada King updated INC-4: severity: SEV1, services"},
         {ADA "'note':{'text':'Rolled back'}", "Ada King added a note: Rolled back"},
         {"'actor':{'name':'ada','kind':1,'role':4},'text':'Ada (admin) resolved INC-4',"
          "'incidentId':'INC-4','stateChanged':{'from':1,'to':4}",

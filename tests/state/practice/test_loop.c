@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "base/version.h"
+
 #define ONE  "'incident_id':'INC-1'"
 #define HOUR 3600
 
@@ -157,7 +159,7 @@ static void before_schema_9_the_channel_is_told_each_prompt_once(void **state)
     said("0 #a New: ");
     said("1 #a @all: Ricardo is now");
     said("300 #a To Ricardo: Does anybody need support? (/watchfire answer INC-1 TEXT");
-    said("400 #a Ricardo corrected INC-1: title: Still down");
+    said("400 #a Ricardo updated INC-1: title: Still down");
     said("1300 #a To Ricardo: Does anybody need a break");
     said("3360 #a To Ricardo: Sitrep 1 is due in 4 min");
     rig_close(state);

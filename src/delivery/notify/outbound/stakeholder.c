@@ -63,7 +63,7 @@ static const char *time_of(struct update *u, const Google__Protobuf__Timestamp *
     return wf_describe_time(&u->to, wf_timestamp_ms(t), WF_TIME_FULL);
 }
 
-static void add_sitrep(struct update *u, const Wf__Sitrep *s)
+static void add_sitrep(struct update *u, const Wf__Sitrep *s, bool resolved)
 {
     const struct wf_email_section sections[WF_EMAIL_SECTIONS] = {
         {"What is broken", s->what_is_broken, WF_EMAIL_MARKDOWN},
@@ -77,7 +77,7 @@ static void add_sitrep(struct update *u, const Wf__Sitrep *s)
                                     time_of(u, s->posted_at));
     if (*s->support_tickets)
         wf_email_fact(&u->email, "Support tickets", s->support_tickets);
-    if (s->next_due_at && s->version == 1)
+    if (s->next_due_at && s->version == 1 && !resolved)
         wf_email_fact(&u->email, "Next sitrep by", time_of(u, s->next_due_at));
 }
 
@@ -116,7 +116,7 @@ static void add_incident(struct update *u, const Wf__Incident *inc, const Wf__Ev
     wf_email_fact(e, "Services", job->services);
     wf_email_fact(e, "Declared", time_of(u, inc->declared_at));
     if (event->what_case == WF__EVENT__WHAT_SITREP)
-        add_sitrep(u, event->sitrep);
+        add_sitrep(u, event->sitrep, resolved);
     e->button = (struct wf_email_link){resolved ? "View this incident" : "Follow this incident",
                                        job->about.url};
     if (job->link_holder != 0)
