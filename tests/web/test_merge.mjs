@@ -51,6 +51,19 @@ await withCluster(async (cluster) => {
   await responders.getByText('1 open task').waitFor();
   await sees(desk, 'moved 1 task from INC-2 to INC-1');
   await look(desk, 'merged-room');
+  await goTo(blake, '/i/2?tab=tasks');
+  const moved = blake.getByText('Its open tasks moved to');
+  await moved.waitFor();
+  await look(blake, 'merged-tasks');
+  await moved.getByRole('link', { name: 'INC-1' }).click();
+  await blake.getByRole('checkbox', { name: 'Done: Re-enable' }).waitFor();
+
+  step('Add responders offers the commander before anything is typed');
+  await desk.getByRole('button', { name: 'Add responders' }).first().click();
+  await desk.getByRole('combobox', { name: 'People, teams, schedules or services' }).click();
+  await sees(desk.getByRole('listbox').getByRole('option').first(), 'Incident commander on call');
+  await look(desk, 'add-responders');
+  await desk.reload();
 
   step('after the resolution nobody is active, and the task stays on the dashboard');
   await cli('incident', 'resolve', '1');

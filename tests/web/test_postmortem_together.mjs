@@ -36,6 +36,10 @@ await withServer(async (server) => {
     });
   await click(cora, 'Edit');
 
+  step('the timeline begins with its date');
+  const firstLine = cora.getByRole('region', { name: 'Timeline' }).getByRole('listitem').first();
+  assert.match(await firstLine.innerText(), /^[A-Z][a-z]{2} \d+ [A-Z][a-z]+/);
+
   step('both leave the field at the same moment');
   await type(carl, 'Impact.', 'Impact by Carl.');
   await type(cora, 'Cause.', 'Cause by Cora.');
@@ -79,6 +83,8 @@ await withServer(async (server) => {
   await cora.reload();
   await sees(conflict, 'Impact: 40 minutes.');
   await sees(conflict, 'Impact: 48 minutes.');
+  await sees(cora, 'Settle the conflict in “What happened” before you publish.');
+  assert.equal(await cora.getByText('Ready to publish').count(), 0);
   await look(cora, 'postmortem-conflict');
   assert.doesNotMatch((await read()).whatHappened, /40 minutes/);
   await click(cora, 'Keep both');

@@ -11,6 +11,7 @@
     source?: Source;
     values: string[];
     onchange: (values: string[]) => void;
+    pinned?: Option; // comes first until something is typed
     many?: boolean;
     free?: boolean; // Enter adds the typed text instead of the first match
   }
@@ -18,6 +19,7 @@
     source,
     values,
     onchange,
+    pinned,
     many = false,
     free = false,
     required,
@@ -66,7 +68,8 @@
       search && found.more
         ? (await pages.find(isTyped, 1, { search: `"${search}"` })).items
         : found.items.filter(isTyped);
-    options = [...new Map([...exact, ...found.items].map((option) => [option.name, option])).values()];
+    const top = pinned && !search && !chosen.has(pinned.name) ? [pinned] : [];
+    options = [...new Map([...top, ...exact, ...found.items].map((option) => [option.name, option])).values()];
     active = text && !free ? 0 : -1;
     if (found.more) note = 'Type to find more';
     else note = options.length || free ? '' : `No matching ${plural}`;

@@ -35,6 +35,7 @@
   const missing = $derived(parts.filter((part) => part !== publicTitle && !texts.text(part).trim()));
   const written = $derived(parts.some(texts.text));
   const unsaved = $derived(parts.some(texts.unsaved));
+  const conflicted = $derived(parts.filter((part) => texts.conflicts(part).length));
   const status = $derived((isPublic ? publicStatus : internalStatus)(postmortem));
   const due = $derived(!isPublic && postmortem.state === PostmortemState.DRAFT);
   const published = $derived(isPublic ? postmortem.onStatusSite : postmortem.state === PostmortemState.PUBLISHED);
@@ -42,7 +43,7 @@
   const changed = $derived(published && (status.tone === 'warn' || unsaved));
   // A post-mortem from 0.7.0 or earlier may have one text for both versions.
   const shared = $derived(!postmortem.separateVersions && !!(postmortem.whatHappened || postmortem.remedy));
-  const publishable = $derived(decides && !missing.length && !isOpen(incident) && (!published || changed));
+  const publishable = $derived(decides && !missing.length && !conflicted.length && !isOpen(incident) && (!published || changed));
 
   // The editor opens by itself for the owner of an unfinished draft, and for text that this browser has kept.
   let editing = $derived.by(() => {
@@ -141,11 +142,12 @@
       {:else if !isPublic && !due}
         <b>Skipped:</b> <bdi>{postmortem.waivedBecause}</bdi>
       {:else}
-        <b>{missing.length ? 'Draft.' : 'Ready to publish.'}</b>
+        <b>{missing.length || conflicted.length ? 'Draft.' : 'Ready to publish.'}</b>
         {isPublic ? 'Customers see this version once it is published.' : shared && postmortem.onStatusSite ? '' : 'This version never goes to the status page.'}
       {/if}
       {#if shared && !isPublic && postmortem.onStatusSite}The status page has the same text, but edits here stay internal.{/if}
-      {#if missing.length && (published || due || isPublic)}Still to write: {missing.map(({ label }) => `“${label}”`).join(', ')}.
+      {#if conflicted.length}Settle the conflict in {conflicted.map(({ label }) => `“${label}”`).join(', ')} before you publish.
+      {:else if missing.length && (published || due || isPublic)}Still to write: {missing.map(({ label }) => `“${label}”`).join(', ')}.
       {:else if isOpen(incident)}The incident is open again. Resolve it before you publish.
       {:else if !decides && me.responds && (due || changed || (isPublic && !published))}The owner, the commander or an admin can publish it.{/if}
     </p>

@@ -5,7 +5,7 @@
   import { IncidentRole } from '$proto/incident_pb';
   import { PostmortemService, type Postmortem } from '$proto/postmortem_pb';
   import { client, explain, reasonOf } from '../../api/client';
-  import { moment, timeOfDay, zoneName } from '../../api/time';
+  import { isoDate, localDate, moment, timeOfDay, zoneName } from '../../api/time';
   import { Timeline, correctedAmong, happenedAt } from '../../api/timeline';
   import { lineOf } from '../../parts/line';
   import Markdown from '../../parts/Markdown.svelte';
@@ -89,6 +89,9 @@
     </p>{/if}
   <ul>
     {#each rows as row, i (row.seq || row)}
+      {#if i === 0 || isoDate(happenedAt(rows[i - 1])) !== isoDate(happenedAt(row))}
+        <li class="day"><b>{localDate(happenedAt(row))}</b></li>
+      {/if}
       <li class={{ corrected: corrected.has(row.seq) }}>
         {#if 'what' in row}
           {const { who, did, wrote, all } = $derived(lineOf(row))}
@@ -128,6 +131,9 @@
     grid-template-columns: auto auto minmax(0, 1fr);
     gap: var(--s3);
     padding: 0.625rem var(--pad);
+  }
+  .day {
+    display: block;
   }
   li + li {
     border-top: 1px solid var(--line);

@@ -92,6 +92,7 @@
       .join(' · ');
   }
 
+  const commander = { name: '!ic', displayName: 'Incident commander on call', note: 'Commander rotation' };
   async function page(token: string, search = '') {
     if (token) return { items: [], next: '' }; // the rest is found by typing more
     const [duty, ...pages] = await Promise.all([
@@ -118,7 +119,7 @@
       ...of(0, '+', () => 'Team'),
       ...of(1, '~', aboutSchedule),
       ...of(2, '#', () => 'Service · whoever it pages first'),
-      { name: '!ic', displayName: 'Incident commander on call', note: 'Commander rotation' },
+      commander,
     ];
     for (const option of items) known[option.name] = option;
     return { items, next: pages.some(({ next }) => next) ? 'more' : '', searchable: true };
@@ -160,6 +161,7 @@
     <Picker
       {id}
       {source}
+      pinned={commander}
       {values}
       onchange={(chosen) => (values = [...new Set(chosen.map(resolve))])}
       placeholder="Search by name"

@@ -4,6 +4,7 @@
   import type { Event } from '$proto/log_pb';
   import { ActionState, PostmortemService, type Action } from '$proto/postmortem_pb';
   import { client, reasonOf, revisionOf } from '../../api/client';
+  import { roomOf } from '../../api/incident';
   import { query } from '../../api/live';
   import { localDate, moment } from '../../api/time';
   import Icon from '../../parts/Icon.svelte';
@@ -55,6 +56,14 @@
 {/snippet}
 
 {#snippet rows()}
+  {#if incident.duplicateOf}
+    <li>
+      <span>
+        This incident was merged. Its open tasks moved to
+        <a class="link" href="{roomOf(incident.duplicateOf)}?tab=tasks">{incident.duplicateOf}</a>.
+      </span>
+    </li>
+  {/if}
   {#each postmortem?.actions ?? [] as action (action.number)}
     {const closed = $derived(action.state !== ActionState.OPEN)}
     {const { text, tone } = $derived(actionStatus(action))}
@@ -88,7 +97,14 @@
 {/snippet}
 
 <Problem text={sending.error || $answer.error} />
-<Tasks {brief} {incident} {events} {ask} {add} rows={postmortem?.actions.length ? rows : undefined} />
+<Tasks
+  {brief}
+  {incident}
+  {events}
+  {ask}
+  {add}
+  rows={incident.duplicateOf || postmortem?.actions.length ? rows : undefined}
+/>
 
 <style>
   .check {
