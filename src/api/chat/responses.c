@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/chat/responses.h"
 
+#include <glib.h>
 #include <openssl/crypto.h>
 #include <string.h>
 #include <strings.h>
@@ -86,10 +87,12 @@ bool wf_chat_respond_to_press(struct wf_visit *v, const char *provider)
 
 // --- the text ---
 
-// Below its first line, a sitrep is Markdown.
+// Below its first line, a sitrep is Markdown. In a duplicate's channel, a line about the merge comes before it.
 static const char *without_markdown(struct wf_visit *v, const char *text)
 {
-    const char *body = strncmp(text, "Sitrep ", strlen("Sitrep ")) == 0 ? strchr(text, '\n') : NULL;
+    const char *end = g_str_has_prefix(text, "This channel's ") ? strchr(text, '\n') : NULL;
+    const char *sitrep = end ? end + 1 : text;
+    const char *body = g_str_has_prefix(sitrep, "Sitrep ") ? strchr(sitrep, '\n') : NULL;
     WF_SCOPED_BUF(plain, WF_MARKDOWN_OUTPUT_MAX(strlen(text)));
     if (!body)
         return text;
@@ -206,7 +209,8 @@ static const Wf__ChatCard *brief_card(const struct answer *a, uint64_t incident)
     wf_spool_unview(v->api, real);
     if (!card)
         return NULL;
-    return wf_state_chat_responders(v->api->reader, v->arena, card, brief);
+    card = wf_state_chat_responders(v->api->reader, v->arena, card, brief);
+    return wf_state_chat_card_for(v->api->reader, v->arena, card, a->chat, a->in.command.member);
 }
 
 static void read_result(struct answer *a)

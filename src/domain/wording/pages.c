@@ -77,6 +77,8 @@ static const struct wf_phrase replies[] = {
      "{1} is already taking over the {2:duty} role of INC-{3}, at {4:time}"},
     {"only the communications lead or the commander can post status updates: ask $",
      "only the communications lead or the commander can post status updates: ask {1:user}"},
+    {"* has the role $; this needs $: ask an admin for it",
+     "{1} has the {2:lower} role, but this needs the {3:lower} role. Ask an admin for it"},
     {"*: an admin * with watchfire user set", "{1}: ask an admin"},
     {"*: see watchfire *", "{1}"},
     {"*: watchfire brief $", "{1}"},
@@ -89,6 +91,7 @@ static const struct wf_phrase chat_lines[] = {
     {"ALT-$ $, acknowledged by $: *", "ALT-{1} {2:service}, acknowledged by {3:user}: {4:summary}"},
     {"ALT-$ $, held back: *", "ALT-{1} {2:service}, suppressed: {3:summary}"},
     {"ALT-$ $, NOT acknowledged: *", "ALT-{1} {2:service}, NOT acknowledged: {3:summary}"},
+    {"ALT-$ calls to INC-$: *", "ALT-{1} pages responders for INC-{2}: {3}"},
     {"Sitrep $ of INC-$, $: *", "Sitrep {1} of INC-{2}, {3:time}: {4}"},
     {"Customers were told this about INC-$ on $:",
      "Customers were told this about INC-{1} on {2:time}:"},
@@ -100,7 +103,12 @@ static const struct wf_phrase chat_lines[] = {
     {0}};
 
 // A chat channel has only the sentence of the event.
-static const struct wf_phrase notices[] = {{"*", "{1:notice}"}, {0}};
+static const struct wf_phrase notices[] = {
+    {"*INC-$ Is a Duplicate of INC-$, Which Is Resolved (INC-$)",
+     "<{1}>INC-{2} was merged into INC-{3}, which is resolved"},
+    {"*INC-$ Is a Duplicate of INC-$ (INC-$)", "<{1}>INC-{2} was merged into INC-{3}"},
+    {"*", "{1:notice}"},
+    {0}};
 
 // Releases before 0.3.0 end a report with shell commands.
 static const struct wf_phrase reports[] = {{"*\nAll of it: watchfire report *", "{1}"}, {0}};

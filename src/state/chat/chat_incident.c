@@ -306,11 +306,19 @@ static void remind_of_customers(struct wf_typed *t, const Wf__Incident *inc)
             true;
 }
 
-// Outside the incident's channel, the user may mean an alert.
+static bool in_channel_of_duplicate(struct wf_typed *t)
+{
+    const Wf__Incident *inc = wf_incident_read(&t->op->s->db, t->op->arena, t->channel, false);
+
+    return inc && *inc->duplicate_of && wf_has_schema(t->op, WF_SCHEMA_9);
+}
+
+// Outside the incident's channel, the user may mean an alert. In a duplicate's channel, they may mean the duplicate.
 void wf_verb_resolve(struct wf_typed *t)
 {
     struct wf_arena *a = t->op->arena;
-    bool certain = wf_typed_names_incident(t) || t->own_channel || wf_typed_incident_here(t);
+    bool certain = wf_typed_names_incident(t) ||
+                   (!in_channel_of_duplicate(t) && (t->own_channel || wf_typed_incident_here(t)));
 
     if (names_alert(t->rest)) {
         resolve_alert(t);

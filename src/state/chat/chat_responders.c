@@ -3,6 +3,7 @@
 
 #include "state/core/resources/display_names.h"
 #include "state/core/queries/reader.h"
+#include "state/paging/delivery/contacts.h"
 
 enum { SHOWN = 12 };
 
@@ -38,4 +39,18 @@ const Wf__ChatCard *wf_state_chat_responders(struct wf_state_reader *r, struct w
         fact->value = wf_arena_printf(a, "%s\nand %zu more", fact->value, brief->n_called - SHOWN);
     whole->facts = wf_arena_grow(a, whole->facts, whole->n_facts++, fact);
     return wf_reader_finish(r, WF_OK, NULL) == WF_OK ? whole : card;
+}
+
+const Wf__ChatCard *wf_state_chat_card_for(struct wf_state_reader *r, struct wf_arena *a,
+                                           const Wf__ChatCard *card, Wf__Channel chat,
+                                           const char *member)
+{
+    const Wf__Contact *c = member ? wf_contact_find(r->db, a, chat, member) : NULL;
+    bool only_reads = c && !wf_user_responds(r->db, c->user);
+
+    if (wf_reader_finish(r, WF_OK, NULL) != WF_OK || !only_reads)
+        return card;
+    Wf__ChatCard *plain = wf_arena_clone(a, &card->base);
+    plain->n_buttons = plain->n_choices = 0;
+    return plain;
 }

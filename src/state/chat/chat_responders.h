@@ -10,5 +10,9 @@
 const Wf__ChatCard *wf_state_chat_responders(struct wf_state_reader *r, struct wf_arena *a,
                                              const Wf__ChatCard *card,
                                              const Wf__GetBriefResponse *brief);
+// Returns the card as that member of the chat sees it: only responders get its buttons.
+const Wf__ChatCard *wf_state_chat_card_for(struct wf_state_reader *r, struct wf_arena *a,
+                                           const Wf__ChatCard *card, Wf__Channel chat,
+                                           const char *member);
 
 #endif

@@ -20,6 +20,7 @@
 #include "state/core/resources/things.h"
 #include "state/oncall/shifts.h"
 #include "state/oncall/user_shifts.h"
+#include "state/paging/delivery/contacts.h"
 
 static const int64_t DAY = 86400000;
 enum {
@@ -390,6 +391,8 @@ void wf_verb_handoff(struct wf_typed *t)
         return;
     }
     t->reply->handoff = schedule;
+    if (only_shows && !wf_user_responds(&op->s->db, op->actor->name))
+        return; // a viewer cannot leave a note
     if (only_shows) {
         wf_typed_say(t, "To leave a note for the next shift, type: handoff %s note TEXT", schedule);
         if (t->chat == WF__CHANNEL__SLACK)

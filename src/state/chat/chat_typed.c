@@ -11,6 +11,7 @@
 #include "state/core/allowance.h"
 #include "state/core/hooks.h"
 #include "state/core/incident_ids.h"
+#include "state/core/private_texts.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/incident/incident.h"
@@ -221,11 +222,27 @@ bool wf_typed_names_incident(const struct wf_typed *t)
     return strncasecmp(t->rest, "INC-", 4) == 0;
 }
 
+// Returns the channel's incident, or NULL. From schema 9, the channel of a duplicate serves the incident that was
+// kept, unless that is private, and the reply begins by saying so.
+static const Wf__Incident *incident_of_channel(struct wf_typed *t, bool only_open)
+{
+    const Wf__Incident *own = incident_at(t, t->channel), *inc = own;
+
+    if (own && wf_has_schema(t->op, WF_SCHEMA_9))
+        inc = wf_incident_survivor(&t->op->s->db, t->op->arena, own);
+    if (inc != own && wf_is_private(inc))
+        inc = own;
+    if (!inc || (only_open && inc->resolved_at))
+        return NULL;
+    if (inc != own && !*t->reply->text)
+        wf_typed_say(t, "This channel's %s was merged into %s, so commands here apply to %s.",
+                     own->id, inc->id, inc->id);
+    return inc;
+}
+
 const Wf__Incident *wf_typed_incident_here(struct wf_typed *t)
 {
-    const Wf__Incident *inc = incident_at(t, t->channel);
-
-    return inc && !inc->resolved_at ? inc : NULL;
+    return incident_of_channel(t, true);
 }
 
 const Wf__Incident *wf_typed_incident(struct wf_typed *t)
@@ -243,7 +260,7 @@ const Wf__Incident *wf_typed_incident(struct wf_typed *t)
             t, wf_need_incident(op, wf_arena_printf(op->arena, "INC-%s", wf_typed_word(t) + 4)));
     if (wf_accepted_post(op)) // by the merge, the channel may belong to another incident
         return incident_at(t, wf_incident_resolve(&op->s->db, op->spooled->post->incident));
-    inc = t->own_channel ? incident_at(t, t->channel) : wf_typed_incident_here(t);
+    inc = incident_of_channel(t, !t->own_channel);
     if (inc && prepared && wf_chat_is_shared(op, t->chat, t->channel)) {
         wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
                   "%s shares this channel with another incident: name the incident after the "
@@ -270,7 +287,7 @@ const Wf__Incident *wf_typed_incident(struct wf_typed *t)
         return wf_need_not_private(op, "incident_id", (uint64_t)open[0])
                    ? incident_at(t, (uint64_t)open[0])
                    : NULL;
-    if (n == 0 && wf_has_schema(op, WF_SCHEMA_4) && (inc = incident_at(t, t->channel)))
+    if (n == 0 && wf_has_schema(op, WF_SCHEMA_4) && (inc = incident_of_channel(t, false)))
         return inc;
     wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
               "%s: put an ID like INC-42 after the first word",

@@ -87,7 +87,8 @@ void wf_state_complete_chat_reply(struct wf_state_reader *r, struct wf_arena *a,
         if (reply->form)
             reply->form->text = loose_ends;
         else
-            g_string_prepend(text, wf_arena_printf(a, "%s\n\n", loose_ends));
+            g_string_prepend(text,
+                             wf_arena_printf(a, "%s%s", loose_ends, text->len > 0 ? "\n\n" : ""));
     }
     reply->text = wf_arena_text(a, text->str);
     (void)wf_reader_finish(r, WF_OK, NULL);

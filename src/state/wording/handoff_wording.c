@@ -5,6 +5,8 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/text/date.h"
+#include "domain/pager/time/dates.h"
 #include "base/text/words.h"
 #include "proto/names.h"
 #include "proto/time.h"
@@ -276,6 +278,27 @@ static void word_ending(const struct wording *w, const Wf__MessageFacts *f)
                     wf_arena_printf(w->a, "/watchfire handoff %s note TEXT", f->id));
 }
 
+// A channel gets the stored sentence of a cover request. This turns its "2027-01-05 18:02" into "Tue 5 Jan, 18:02",
+// as in a personal message. The reason, which follows the sentence, stays as it was typed.
+static void word_cover_dates(const struct wording *w)
+{
+    const size_t length = strlen("2027-01-05");
+    const char *text = w->page->text, *end = strstr(text, "Accept or decline "), *done = "";
+    int64_t day;
+
+    if (!w->page->post || !end || !strstr(end, "under On-call in the console."))
+        return;
+    for (const char *p = text; p + length < end; p++) {
+        if (*p != '2' || p[length] != ' ' || !wf_date_parse(wf_arena_copy(w->a, p, length), &day))
+            continue;
+        done = wf_arena_printf(w->a, "%s%.*s%s,", done, (int)(p - text), text,
+                               WF_UTC_TEXT(day * WF_DAY_MS, "%a %-d %b"));
+        text = p + length;
+        p = text;
+    }
+    w->page->text = wf_arena_printf(w->a, "%s%s", done, text);
+}
+
 // In a chat, nobody has to open the console for a cover request. Mattermost's direct messages have no buttons.
 static void word_cover_request(const struct wording *w, const Wf__ChatCard *card)
 {
@@ -328,6 +351,7 @@ void wf_word_handoff(struct wf_db *db, struct wf_audience *to, wf_unix_ms now,
     now = MAX(now, wf_db_int(db, 0, "SELECT time FROM meta", ""));
     const struct wording w = {
         db, to->arena, to, now, page, n, d->provider && d->provider->summary_only};
+    word_cover_dates(&w);
     if (d->provider && !d->provider->one_way)
         word_cover_request(&w, d->card);
     if (page->kind == WF__PAGE_KIND__CHAT) {

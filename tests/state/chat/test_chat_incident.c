@@ -379,6 +379,75 @@ static void a_prepared_channel_never_guesses_between_incidents(void **state)
     assert_string_equal(reply_to("ricardo", "brief", IN("b")), "INC-2: Two");
 }
 
+#define MERGED "This channel's INC-1 was merged into INC-2, so commands here apply to INC-2.\n"
+
+// INC-1 is merged into INC-2. in: the field that names the channel of INC-1.
+static void commands_follow_the_merge(const char *in)
+{
+    ok("ricardo", "merge_incident", "'incident_id':'INC-1','into':'INC-2'");
+    assert_string_equal(reply_to("sam", "note late", in),
+                        MERGED "The note is added to the timeline of INC-2.");
+    assert_string_equal(newest_event(&rig.w)->incident_id, "INC-2");
+    assert_string_equal(reply_to("sam", "brief INC-1", in), "INC-1: One");
+    assert_non_null(strstr(reply_to("sam", "page ricardo come", in), "calls to INC-2"));
+    assert_non_null(strstr(reply_to("ricardo", "resolve", in),
+                           MERGED "Nothing was done yet. Do you mean INC-2"));
+    assert_null(incident(&rig.w, "INC-2")->resolved_at);
+    reply("ricardo", "reopen INC-1");
+    assert_string_equal(reply_to("sam", "brief", in), "INC-1: One");
+}
+
+static void a_duplicates_channel_serves_the_kept_incident(void **state)
+{
+    static const char *const first[] = {"SENT','message':'C1", "SENT','message':'C2", NULL};
+    (void)state;
+    slack(CREATES);
+    script = first;
+    reply("ricardo", "declare One");
+    until(20);
+    reply("ricardo", "declare Two");
+    until(40);
+    commands_follow_the_merge(",'channel_id':'C1'");
+    while (next_message())
+        continue;
+}
+
+static void a_duplicates_prepared_channel_serves_the_kept_incident(void **state)
+{
+    (void)state;
+    slack(",'incident_channels':['#a','#b']");
+    reply("ricardo", "declare One");
+    reply("ricardo", "declare Two");
+    commands_follow_the_merge(IN("a"));
+    while (next_message())
+        continue;
+}
+
+static void the_kept_incident_has_its_duplicates_customer_update(void **state)
+{
+    (void)state;
+    slack("");
+    ok("ada", "create_stakeholder",
+       "'stakeholder':{'name':'support','chat_provider':'slack','chat_channel':'#support','"
+       "customer_updates':true}");
+    reply("ricardo", "declare sev1 One");
+    reply("ricardo", "declare sev1 Two");
+    reply_to("ricardo", "update INC-1", UPDATE("investigating", "Payments fail."));
+    until(10); // the stakeholder hears of both
+    ok("ricardo", "merge_incident", "'incident_id':'INC-1','into':'INC-2'");
+    assert_non_null(strstr(reply("sam", "customers INC-1"),
+                           "INC-1 continues as INC-2.\nCustomers were told this"));
+    assert_non_null(strstr(reply("sam", "customers INC-2"), "Payments fail."));
+    assert_non_null(strstr(reply_to("x", "customers INC-1", IN("support")), "Payments fail."));
+    reply("ricardo", "reopen INC-1");
+    assert_non_null(strstr(reply("sam", "customers INC-2"), "have not been told"));
+    ok("ricardo", "merge_incident", "'incident_id':'INC-1','into':'INC-2'");
+    reply_to("ricardo", "update INC-2", UPDATE("progress", "Most payments work."));
+    assert_non_null(strstr(reply("sam", "customers INC-1"), "Most payments work."));
+    while (next_message())
+        continue;
+}
+
 static void a_busy_slack_delays_the_channel_only_by_seconds(void **state)
 {
     static const char *const outcomes[] = {"BUSY','retry_after_seconds':60,'detail':'limit", "SENT",
@@ -421,6 +490,9 @@ int main(void)
         PAGING_TEST(a_created_channel_has_its_responders_and_a_pinned_brief),
         PAGING_TEST(a_prepared_channel_serves_if_slack_refuses),
         PAGING_TEST(a_prepared_channel_never_guesses_between_incidents),
+        PAGING_TEST(a_duplicates_channel_serves_the_kept_incident),
+        PAGING_TEST(a_duplicates_prepared_channel_serves_the_kept_incident),
+        PAGING_TEST(the_kept_incident_has_its_duplicates_customer_update),
         PAGING_TEST(a_busy_slack_delays_the_channel_only_by_seconds),
         PAGING_TEST(only_slack_creates_channels_and_with_a_valid_prefix),
     };

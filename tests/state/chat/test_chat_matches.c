@@ -57,6 +57,20 @@ static void a_match_acts_for_its_user_and_is_not_paged(void **state)
     assert_int_equal(recorded("Slack account of sam"), 1);
 }
 
+static void a_match_gets_its_users_tasks(void **state)
+{
+    (void)state;
+    setup();
+    report(MEMBER("US", "sam@example.org"));
+    contact("ricardo", "SLACK", AFTER(3000));
+    assert_int_equal(type("Ur", "declare Down", ""), WF_OK);
+    assert_int_equal(type("Ur", "task @sam Restart it", ""), WF_OK);
+    assert_string_equal(answered(), "Task 1 of INC-1 is added for sam: Restart it");
+    until(1);
+    const char *line = next_message()->line;
+    assert_true(strstr(line, "sam SLACK") && strstr(line, "Restart it"));
+}
+
 static void a_match_ends_with_its_address_or_its_user(void **state)
 {
     (void)state;
@@ -165,6 +179,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_match_acts_for_its_user_and_is_not_paged),
+        PAGING_TEST(a_match_gets_its_users_tasks),
         PAGING_TEST(a_match_ends_with_its_address_or_its_user),
         PAGING_TEST(a_match_ends_when_the_credential_behind_its_address_is_revoked),
         PAGING_TEST(guests_and_shared_addresses_are_not_matched),

@@ -121,7 +121,7 @@ static void the_channel_of_a_duplicate_hears_the_end(void **state)
     declared(2, "#b");
     ok("ricardo", "merge_incident", "'incident_id':'INC-2','into':'INC-1'");
     until(30);
-    got("20 #b @all: INC-2 Is a Duplicate of INC-1 (INC-2)");
+    got("20 #b @all: INC-2 was merged into INC-1");
     ok("ricardo", "change_incident_state", "'incident_id':'INC-1','to':4");
     until(40);
     got("30 #a @all: Incident Resolved (INC-1)");

@@ -91,7 +91,8 @@ with SlackCluster() as c:
     c.person("fay", updates=["ntfy"], ntfy="fay-topic")
     c.person("gil", updates=["ntfy"], ntfy="gil-topic")
     wait_for("the matches", lambda: all(map(matched, ("fay", "gil", "hal"))), 90)
-    c.wf("schedule create primary -u fay,gil,hal --every week --timezone UTC --start " +
+    c.wf("schedule create primary -u fay,gil,hal --every week --timezone UTC --chat-channel '#pages' "
+         "--start " +
          time.strftime("%Y-%m-%dT%H:%M", time.gmtime(time.time() - 86400)))
     form = slack.press(fay, slack.home(fay).item("On call now"), "Ask for cover").view
     starts = int(time.time()) + 30 * 60 + 20  # the loose ends are then due in 20 seconds
@@ -100,6 +101,9 @@ with SlackCluster() as c:
     check("You cover for fay" in slack.press(gil, request, "Accept").text, "gil's press")
     slack.message(hal, "fay asks someone to cover", button="Decline")
     check("fay asks someone to cover" in c.take("gil-topic").text, "gil's contact method gets no request")
+    slack.message(fay, "gil accepted your cover request")
+    request = slack.message("#pages", "fay asks someone to cover").content
+    check(re.search(r"primary, \w{3} \d+ \w{3}, \d\d:\d\d to \w{3} \d+ \w{3}, \d\d:\d\d \(UTC\)", request), request)
     ending = slack.message(fay, "Your shift in primary ends", button="Leave a note")
     form = slack.press(fay, ending, "Leave a note").view
     check("saved for gil" in slack.submit(fay, form, dict(Note="Mind the disk.")).text, "fay's note")
@@ -126,7 +130,17 @@ with SlackCluster() as c:
     says(cto, "status", "INC-3.*INC-2")
     says(cto, "customers INC-2", "Some card payments fail")
     says(cto, "sitrep INC-2", "62% of payments")
-    says(cto, "note INC-2 hello", "Nothing was done")
+    says(cto, "note INC-2 hello", "Nothing was done.*has the viewer role, but this needs the responder role")
+    for command, label in ("brief INC-2", "Add note"), ("handoff primary", "Leave a note"):
+        for member in cto, bo:
+            answer = slack.command(member, command, "#pages", via=c.leader().name)
+            shown = json.dumps(answer.response)
+            check("Nothing was done" not in shown and (label in shown) == (member == bo),
+                  "%s for %s: %s" % (command, member, shown))
+
+    step("a matched assignee gets their task in Slack")
+    check("could not be notified" not in says(bo, "task INC-2 @hal Call the bank", "is added"), "hal was not told")
+    slack.message(hal, "Call the bank")
 
     step("a full member reports a problem, once an admin has named the service")
     says(support, "report the shop is down", "no service takes reports")

@@ -156,6 +156,10 @@ static const Wf__Contact *answer_contact(struct wf_op *op, const char *user, Wf_
 
 void wf_notices_pass_on(struct wf_op *op, const Wf__Page *p)
 {
+    const Wf__Contact *tried = wf_contact_read(&op->s->db, op->arena, (int64_t)p->contact);
+
+    if (tried && tried->matched) // the contact methods have had their own copy
+        return;
     const Wf__Contact *c = wf_is_stand_down(p->notice_kind)
                                ? wf_next_quiet_contact(op, p)
                                : answer_contact(op, p->user, p->kind, (int64_t)p->contact);
@@ -185,7 +189,14 @@ bool wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind,
 void wf_notices_tell_of_shifts(struct wf_op *op, const char *user, const char *schedule,
                                const struct wf_notice *notice)
 {
+    const Wf__Contact *match =
+        wf_has_schema(op, WF_SCHEMA_9) && wf_notice_is_answer(op, notice->kind)
+            ? wf_matched_contact(op, user)
+            : NULL;
+
     tell_user(op, user, WF__PAGE_KIND__ON_CALL, schedule, notice);
+    if (match)
+        wf_outbox_notice(op, match, WF__PAGE_KIND__ON_CALL, schedule, notice);
     wf_cover_request_to_chat(op, user, schedule, notice);
 }
 

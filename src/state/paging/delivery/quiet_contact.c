@@ -3,6 +3,7 @@
 
 #include "domain/pager/delivery/channel.h"
 #include "state/auth/grants.h"
+#include "state/paging/delivery/chat_matches.h"
 #include "state/paging/delivery/contacts.h"
 
 static bool is_only_for_low_urgency(const Wf__Contact *c)
@@ -80,4 +81,11 @@ const Wf__Contact *wf_next_quiet_contact(struct wf_op *op, const Wf__Page *faile
     const Wf__Contact *next = first_after(op, failed->user, tried);
 
     return next && quietness(next) > WF_LOW_UNFIT ? next : NULL;
+}
+
+const Wf__Contact *wf_matched_contact(struct wf_op *op, const char *user)
+{
+    const Wf__Contact *account = wf_slack_account_of(&op->s->db, op->arena, user);
+
+    return account && account->matched ? account : NULL;
 }

@@ -9,10 +9,10 @@
 #include "state/core/due.h"
 #include "state/oncall/shifts.h"
 #include "state/paging/delivery/chat.h"
-#include "state/paging/delivery/chat_matches.h"
 #include "state/paging/delivery/contacts.h"
 #include "state/paging/delivery/notices.h"
 #include "state/paging/delivery/outbox.h"
+#include "state/paging/delivery/quiet_contact.h"
 
 #define ANSWER  "Accept or decline "
 #define SEVERAL " and others"
@@ -30,8 +30,7 @@ static const Wf__Contact *chat_contact(struct wf_op *op, const char *user)
     for (size_t i = 0; i < n; i++)
         if (wf_is_chat(all[i]->channel) && !all[i]->no_updates)
             return all[i];
-    const Wf__Contact *account = wf_slack_account_of(&op->s->db, op->arena, user);
-    return account && account->matched ? account : NULL;
+    return wf_matched_contact(op, user);
 }
 
 // --- the end of a shift -------------------------------------------------------------------------

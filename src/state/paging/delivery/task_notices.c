@@ -16,8 +16,9 @@ static bool send_to(struct wf_op *op, const Wf__Incident *inc, const char *user,
 {
     if (!*user || wf_is(op, user))
         return true;
-    const Wf__Contact *c =
-        op->s->hooks->drill_may_call(op, inc, user) ? wf_quiet_contact(op, user) : NULL;
+    if (!op->s->hooks->drill_may_call(op, inc, user))
+        return false;
+    const Wf__Contact *c = wf_quiet_contact(op, user), *match = wf_matched_contact(op, user);
     const char *owner = task->owner;
     const struct wf_notice notice = {
         .kind = kind,
@@ -30,8 +31,9 @@ static bool send_to(struct wf_op *op, const Wf__Incident *inc, const char *user,
                   .n_to_users = *owner && kind == WF__NOTICE_KIND__TASK_REASSIGNED,
                   .drill = inc->drill},
     };
+    bool sent = c && wf_outbox_notice(op, c, WF__PAGE_KIND__REMINDER, "", &notice);
 
-    return c && wf_outbox_notice(op, c, WF__PAGE_KIND__REMINDER, "", &notice);
+    return (match && wf_outbox_notice(op, match, WF__PAGE_KIND__REMINDER, "", &notice)) || sent;
 }
 
 bool wf_task_notices_send(struct wf_op *op, uint64_t incident, const Wf__Task *before,
