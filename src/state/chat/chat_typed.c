@@ -289,8 +289,7 @@ const Wf__Incident *wf_typed_incident(struct wf_typed *t)
                    : NULL;
     if (n == 0 && wf_has_schema(op, WF_SCHEMA_4) && (inc = incident_of_channel(t, false)))
         return inc;
-    wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
-              "%s: put an ID like INC-42 after the first word",
+    wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED, "%s: name one behind the verb, like INC-42",
               n == 0 ? "no real incident is open" : "several incidents are open");
     return NULL;
 }

@@ -332,6 +332,9 @@ static void replies_have_no_command_and_no_id(void **state)
     for (size_t i = 0; i < sizeof replies / sizeof *replies; i++)
         assert_plain(wf_describe_reply(&to, replies[i]));
     assert_string_equal(
+        wf_describe_reply(&to, "several incidents are open: name one behind the verb, like INC-42"),
+        "several incidents are open: put an ID like INC-42 after the first word");
+    assert_string_equal(
         wf_describe_reply(&to,
                           "Cy Lee has the role VIEWER; this needs RESPONDER: ask an admin for it"),
         "Cy Lee has the viewer role, but this needs the responder role. Ask an admin for it");

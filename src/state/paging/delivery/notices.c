@@ -144,7 +144,7 @@ static const Wf__Contact *answer_contact(struct wf_op *op, const char *user, Wf_
     size_t n = wf_contacts_of(&op->s->db, op->arena, user, all), found = 0, next = 0;
 
     for (size_t i = 0; i < 2 * n; i++) {
-        Wf__Contact *c = all[i % n];
+        Wf__Contact *c = all[i < n ? i : i - n];
         bool last = wf_channel_of(c->channel)->quiet && kind != WF__PAGE_KIND__ON_CALL;
         if (last != (i >= n) || c->no_updates || wf_channel_of(c->channel)->spoken)
             continue;
