@@ -104,7 +104,8 @@ static void generate(struct generator *generator, char *line)
         struct wf_bytes c = batch.commands[i];
 
         // No node proposes a malformed command, and a later version may define its enum values.
-        if (wf_proto_check(&wf__command__descriptor, c.data, c.len, WF_LONG_COMMAND_MAX, &err) == WF_OK)
+        if (wf_proto_check(&wf__command__descriptor, c.data, c.len, WF_LONG_COMMAND_MAX, &err) ==
+            WF_OK)
             print_hex(" ", c);
     }
 }

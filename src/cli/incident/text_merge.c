@@ -61,14 +61,14 @@ static void put_lines(GString *out, struct lines l, size_t from, size_t to)
 }
 
 // One side has replaced the base's lines from `from` to `to` with its own from `from` to `end`.
-struct change {
+struct changed_lines {
     struct lines side;
     size_t from, to, end;
 };
 
-static struct change change_of(struct lines base, struct lines side)
+static struct changed_lines change_of(struct lines base, struct lines side)
 {
-    struct change c = {side, 0, base.n, side.n};
+    struct changed_lines c = {side, 0, base.n, side.n};
 
     while (c.from < MIN(c.to, c.end) && g_str_equal(base.at[c.from], side.at[c.from]))
         c.from++;
@@ -80,9 +80,9 @@ static struct change change_of(struct lines base, struct lines side)
 // diff3 also reports changes that only touch, such as two new paragraphs at the end. Both are kept.
 static void put_conflict(GString *out, const struct lines l[SIDES])
 {
-    struct change mine = change_of(l[BASE], l[MINE]), theirs = change_of(l[BASE], l[THEIRS]);
-    struct change first = theirs.to <= mine.from ? theirs : mine;
-    struct change second = theirs.to <= mine.from ? mine : theirs;
+    struct changed_lines mine = change_of(l[BASE], l[MINE]), theirs = change_of(l[BASE], l[THEIRS]);
+    struct changed_lines first = theirs.to <= mine.from ? theirs : mine;
+    struct changed_lines second = theirs.to <= mine.from ? mine : theirs;
 
     if (first.to <= second.from) {
         put_lines(out, first.side, 0, first.end);

@@ -42,9 +42,9 @@ enum wf_grant_kind {
     WF_GRANT_STAKEHOLDER,
     WF_GRANT_MAILBOX,
     WF_GRANT_PRIMARY_PAGER,
-    WF_GRANT_SETTING,     // a field of ClusterSettings, or "s3_secret"; from schema 5
+    WF_GRANT_SETTING,         // a field of ClusterSettings, or "s3_secret"; from schema 5
     WF_GRANT_CHAT_MATCH = 22, // of state/paging/delivery/chat_matches.h; is never listed or adopted
-    WF_GRANT_MAINTENANCE, // from schema 9
+    WF_GRANT_MAINTENANCE,     // from schema 9
 };
 
 struct wf_new_grant {

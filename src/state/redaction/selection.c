@@ -38,8 +38,8 @@ static void add(struct target *t, const char *path, const char *text, bool by_de
 {
     uint8_t hash[WF_HASH_SIZE];
 
-    if (t->n == FIELDS_MAX || (t->bytes > BYTES_MAX && !t->whole) || strcmp(text, WF_REDACTED) == 0 ||
-        !text[strspn(text, " \t\r\n")])
+    if (t->n == FIELDS_MAX || (t->bytes > BYTES_MAX && !t->whole) ||
+        strcmp(text, WF_REDACTED) == 0 || !text[strspn(text, " \t\r\n")])
         return;
     Wf__RedactableField *f = WF_NEW(t->arena, Wf__RedactableField, wf__redactable_field__init);
     wf_hash_pair(text, strlen(text), "", 0, hash);

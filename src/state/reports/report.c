@@ -83,8 +83,8 @@ static void list_people(struct wf_tally *t)
     }
     if (!t->all)
         return;
-    sqlite3_stmt *q =
-        wf_db_query(db, "SELECT name FROM users WHERE name IN (SELECT user FROM contacts WHERE code >= 0)", "");
+    sqlite3_stmt *q = wf_db_query(
+        db, "SELECT name FROM users WHERE name IN (SELECT user FROM contacts WHERE code >= 0)", "");
     while (wf_db_next(db, q))
         wf_tally_person(t, wf_db_text(q, 0));
 }

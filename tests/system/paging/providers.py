@@ -148,9 +148,12 @@ def behaviour_40(c):
 
     def count(action):
         return collections.Counter(
-            (r["provider"], address[r["contactId"]], None if r["provider"] in ("email", "exec") else r["node"],
+            (r["provider"], address[r["contactId"]] if "contactId" in r else "an edit",
+             None if r["provider"] in ("email", "exec") else r["node"],
              r.get("repeat", False)) for r in records if r["action"] == "PAGER_ACTION_" + action)
-    arrived = collections.Counter((m.provider, m.to, m.node, "may be a repeat" in m.text) for m in c.world.messages())
+    arrived = collections.Counter(
+        (m.provider, "an edit", m.node, False) if (m.fields or {}).get("edits") else
+        (m.provider, m.to, m.node, "may be a repeat" in m.text) for m in c.world.messages())
     check(count("SENT") and count("SENT") <= arrived <= count("ATTEMPT"), str((count("SENT"), arrived, count("ATTEMPT"))))
     c.nothing_else_was_sent()
     told = json.dumps(events) + "".join(open(node.log).read() for node in c.nodes)

@@ -177,8 +177,8 @@ static void whoever_has_joined_the_other_incident_is_no_longer_paged(void **stat
     skip_messages(100);
     act("tia", "acknowledge", 2);
     act("chris", "acknowledge", 1);
-    assert_non_null(
-        strstr(preview(), "No longer paged, because they have already joined: tia and Chris Stolt."));
+    assert_non_null(strstr(
+        preview(), "No longer paged, because they have already joined: tia and Chris Stolt."));
     merge(2, 1);
     skip_messages(110);
     assert_non_null(alert(3)->resolved_at);
