@@ -63,6 +63,17 @@ files.cluster = files.cluster
   .replace(/^message (?!GetClusterStatus)\w+(?:Request|Response) \{(?:\}|[^]*?^\})\n/gm, (type) => ((messages += type), ''));
 files.cluster_admin = `${files.cluster.split(/^service /m)[0]}import "watchfire/v1/cluster.proto";
 service ClusterAdminService {\n${methods}}\n${messages}`;
+// Every first load asks for the viewer's shifts and risks. ShellScheduleService has copies of these two methods and their
+// messages, so that the rest of schedule.proto comes later. api/shellSchedules.ts gives it the real service name.
+let copies = files.schedule.match(/^ {2}rpc List(?:UserShifts|Risks)\([^;{]*(;|\{[^}]*\})\n/gm).join('');
+copies = `service ShellScheduleService {\n${copies}}\n`;
+const uncopied = new Map([...files.schedule.matchAll(/^(?:message|enum) (\w+) \{(?:\}|[^]*?^\})\n/gm)].map(([type, name]) => [name, type]));
+const copied = [];
+for (let name; (name = [...uncopied.keys()].find((one) => new RegExp(`\\b${one}\\b`).test(copies))); uncopied.delete(name)) {
+  copies += uncopied.get(name);
+  copied.push(name);
+}
+files.shell_schedule = files.schedule.split(/^service /m)[0] + copies.replace(new RegExp(`\\b(${copied.join('|')})\\b`, 'g'), 'Shell$1');
 // First loads need types of these files, but none of their methods: those move to FILE_service.proto.
 for (const file of ['contact', 'vital']) {
   const head = files[file].split(/^(?:service|message|enum) /m)[0];

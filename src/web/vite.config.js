@@ -166,6 +166,7 @@ const worker = {
 const groups = [
   { name: 'parts', test: /parts\/(Crew|Empty|Fault|Loading|PageHead|When)\.svelte$/ },
   { name: 'teams', test: /shell\/teams\.svelte\.ts$|parts\/(MyTeams|NoneInMyTeams)\.svelte$/ },
+  { name: 'choosing', test: /parts\/(Popup|Combobox|Choose)\.svelte$/ },
   { name: 'asking', test: /parts\/Questions\.svelte$/ },
 ];
 

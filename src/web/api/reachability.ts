@@ -2,9 +2,8 @@
 // The people in schedules and escalation policies whom a page would not reach, each with the reason.
 // Only the people on the screen are checked: see checkReachability().
 import { RiskKind, type Risk } from '$proto/common_pb';
-import { ScheduleService } from '$proto/schedule_pb';
-import { client } from './client';
 import { query } from './live';
+import { shellSchedules } from './shellSchedules';
 import { changes, changesRoles } from './words';
 
 const affectsPaging = changes('schedule', 'override', 'policy', 'contact', 'provider', 'user', 'team');
@@ -19,7 +18,7 @@ export const unreachable = query(
     const users = [...checked],
       reasons = new Map<string, Risk>();
     while (users.length) {
-      const { risks } = await client(ScheduleService).listRisks({ users: users.splice(0, BATCH) });
+      const { risks } = await shellSchedules.listRisks({ users: users.splice(0, BATCH) });
       for (const risk of risks) if (risk.kind === RiskKind.UNREACHABLE) reasons.set(risk.user, risk);
     }
     return reasons;

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-import { ScheduleService } from '$proto/schedule_pb';
-import { client } from './client';
 import { callerName } from './cluster';
 import { query } from './live';
+import { shellSchedules } from './shellSchedules';
 import { clock, DAY, MINUTE, moment, wire } from './time';
 import { changes } from './words';
 
@@ -10,7 +9,7 @@ import { changes } from './words';
 export const myShift = query(
   async () => {
     const endsAt = wire(clock() + 35 * DAY);
-    const shift = (await client(ScheduleService).listUserShifts({ user: await callerName, endsAt })).shifts.at(0);
+    const shift = (await shellSchedules.listUserShifts({ user: await callerName, endsAt })).shifts.at(0);
     return shift && moment(shift.endsAt) >= Number(endsAt.seconds) * 1000 ? { ...shift, endsAt: undefined } : shift;
   },
   changes('schedule', 'override'),

@@ -13,7 +13,6 @@
   import Title from '../parts/Title.svelte';
   import { offer } from '../shell/actions.svelte';
   import Deploys from './deploys/OfIncident.svelte';
-  import Symptoms from './outage/Symptoms.svelte';
   import Details from './room/Details.svelte';
   import Entry from './room/Entry.svelte';
   import { rowsOf } from './room/feed';
@@ -63,7 +62,13 @@
       <div class="columns">
         <div class="stack">
           {#if sitrep}<LatestSitrep {sitrep} />{:else}<p class="notice">There is no sitrep yet.</p>{/if}
-          {#each brief.outages as outage (outage.cause!.id)}<Symptoms {outage} card onchange={answer.reload} />{/each}
+          {#each brief.outages as outage (outage.cause!.id)}
+            {#await import('./outage/Symptoms.svelte') then { default: Symptoms }}
+              <Symptoms {outage} card onchange={answer.reload} />
+            {:catch}
+              <p class="notice">The alerts that wait for {outage.cause!.id} could not be loaded. Reload to see them.</p>
+            {/await}
+          {/each}
           <Unreached {brief} />
           {#if status}
             <section class="card">

@@ -1,7 +1,8 @@
 <!-- Declares an incident, for the roles that may. -->
 <script lang="ts">
   import Icon from '../../parts/Icon.svelte';
-  import Questions, { type Questionnaire } from '../../parts/Questions.svelte';
+  import Problem from '../../parts/Problem.svelte';
+  import type { Questionnaire } from '../../parts/Questions.svelte';
   import { offer } from '../../shell/actions.svelte';
   import { me } from '../../shell/who.svelte';
   import { declaration } from '../room/declare';
@@ -13,4 +14,10 @@
 </script>
 
 {#if me.commands}<button class={{ go: primary }} onclick={declare}><Icon name="flame" />Declare incident</button>{/if}
-{#if ask}<Questions {ask} onclose={() => (ask = undefined)} />{/if}
+{#if ask}
+  {#await import('../../parts/Questions.svelte') then { default: Questions }}
+    <Questions {ask} onclose={() => (ask = undefined)} />
+  {:catch}
+    <Problem text="The form could not be loaded. Check your connection and reload." />
+  {/await}
+{/if}

@@ -1,11 +1,11 @@
 <!-- The outage around an alert or an incident: its causes with their symptoms, and the question which alert is the cause. -->
 <script lang="ts">
-  import type { Alert } from '$proto/alert_pb';
+  import { AlertService, type Alert } from '$proto/alert_pb';
   import type { Incident } from '$proto/incident_pb';
+  import { client } from '../../api/client';
   import { link } from '../../api/link';
   import { query } from '../../api/live';
   import Problem from '../../parts/Problem.svelte';
-  import { alerts, concernsAlerts } from '../alerts/alerts';
 
   interface Props {
     incident?: Incident; // absent on an alert's screen
@@ -14,8 +14,8 @@
   const { incident, shown }: Props = $props();
   // A commander's action postpones the symptoms' pages, and so does a delivery, which has no event of the alert.
   const answer = query(
-    () => alerts.getOutage(incident ? { incidentId: incident.id } : { alertId: shown[0].id }),
-    (event) => concernsAlerts(event) || !!event.incidentId,
+    () => client(AlertService).getOutage(incident ? { incidentId: incident.id } : { alertId: shown[0].id }),
+    (event) => event.what.case === 'pager' || !!event.incidentId,
     15_000,
   );
   const outages = $derived($answer.data?.outages ?? []);

@@ -2,7 +2,7 @@
 // The dialog that declares an incident, by itself or from an alert.
 import { AlertSeverity, AlertState, type Alert } from '$proto/alert_pb';
 import { Urgency } from '$proto/contact_pb';
-import { PostKind } from '$proto/stakeholder_pb';
+import type { PostKind } from '$proto/stakeholder_pb';
 import { incidents } from '../../api/cluster';
 import { roomOf, severities } from '../../api/incident';
 import { lines } from '../../api/words';
@@ -10,6 +10,7 @@ import type { Questionnaire } from '../../parts/Questions.svelte';
 import { go } from '../../shell/router.svelte';
 import { me, nameOf } from '../../shell/who.svelte';
 
+const DECLARATION: PostKind.DECLARATION = 1; // importing the enum would add its file to the first load
 // By IncidentVisibility.
 const VISIBILITIES: [string, string][] = [['0', 'Open: announced as usual'], ['1', 'Quiet: not announced yet'], ['2', 'Private: only members can read it']];
 
@@ -34,7 +35,7 @@ export function declaration(alert?: Alert): Questionnaire {
     extra: { load: () => import('./Recipients.svelte'), props: (_title, severity, _groups, visibility) =>
       ({ severity: +severity, services: alert ? [alert.service] : [], visibility: +visibility }) },
     planned: (_title, severity, _groups, visibility) =>
-      +visibility ? undefined : { postKind: PostKind.DECLARATION, severity: +severity, alertId: alert?.id },
+      +visibility ? undefined : { postKind: DECLARATION, severity: +severity, alertId: alert?.id },
     // Without a title the cluster cuts the alert's summary to one.
     async submit(title, severity, groups, visibility) {
       const facts = { title: title === summary ? '' : title, severity: +severity, componentGroups: lines(groups), alertId: alert?.id };
