@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The people of the Slack mock, as users.list and users.info show them (docs.slack.dev/reference/objects/user-object)."""
+"""The people of the Slack mock, for users.list and users.info (docs.slack.dev/reference/objects/user-object)."""
 import base64
 
 PAGE = 50  # Slack may return fewer members than the limit

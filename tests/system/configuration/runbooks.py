@@ -106,7 +106,8 @@ with Cluster(1) as c:
         editor.write_text(f'#!/bin/sh\n{update} </dev/null >/dev/null && echo mine >>"$1"\n')
         editor.chmod(0o700)
         keys, terminal = pty.openpty()
-        done = subprocess.run([*cli.argv, "runbook", "edit", "db-disk-full"], timeout=60, stdin=terminal, stdout=terminal,
+        done = subprocess.run([*cli.argv, "runbook", "edit", "db-disk-full"], timeout=60, stdin=terminal,
+                              stdout=terminal,
                               stderr=terminal, env=dict(cli.env, VISUAL=str(editor), TMPDIR=c.home))
         os.close(keys)
         return done.returncode

@@ -85,7 +85,8 @@ with SlackCluster(socket_mode=False) as c:
     c.wf("task add 2 'Call the bank'")
     c.wf("schedule create web --timezone UTC --every week --start 2020-01-06T09:00 --user ada")
     form = slack.command(ada, "note").view
-    slack.message("#pages", "Ada.* is now the incident commander")  # or else the survivor sends it, and spools a receipt
+    # Otherwise the survivor sends it, and spools a receipt.
+    slack.message("#pages", "Ada.* is now the incident commander")
     c.rest()
     last = c.leader()
     slack.post_signed = to_survivor

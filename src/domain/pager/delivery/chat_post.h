@@ -3,6 +3,8 @@
 #ifndef WF_DOMAIN_PAGER_DELIVERY_CHAT_POST_H
 #define WF_DOMAIN_PAGER_DELIVERY_CHAT_POST_H
 
+#include <stdbool.h>
+
 #include "watchfire/internal/v1/pager.pb-c.h"
 
 // True if ChatPost.message is the message that the page replaces. Otherwise the page answers it in a thread, or pins it.

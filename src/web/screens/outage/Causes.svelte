@@ -30,7 +30,7 @@
   <Problem text="Related alerts could not be loaded. {$answer.error}" />
 {/if}
 {#if needed}
-  {#await Promise.all([import('./NameCause.svelte'), import('./Symptoms.svelte')]) then [{ default: NameCause }, { default: Symptoms }]}
+  {#await Promise.all( [import('./NameCause.svelte'), import('./Symptoms.svelte')] ) then [{ default: NameCause }, { default: Symptoms }]}
     <NameCause rows={$answer.data?.alerting ?? []} {outages} {incident} {shown} onchange={answer.reload}>
       {#each outages as outage (outage.cause!.id)}
         <Symptoms {outage} current={incident ? undefined : shown[0].id} card={!!incident} onchange={answer.reload} />
