@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "state/core/actors.h"
+#include "state/core/db/rows.h"
 #include "state/core/incident_ids.h"
 #include "state/core/private_texts.h"
 #include "state/incident/stale_writes.h"

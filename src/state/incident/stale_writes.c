@@ -7,6 +7,7 @@
 #include "proto/fields.h"
 #include "state/core/actors.h"
 #include "state/core/db/marks.h"
+#include "state/core/db/rows.h"
 #include "state/core/events/events.h"
 #include "state/core/incident_ids.h"
 #include "state/core/methods.h"
