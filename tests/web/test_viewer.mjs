@@ -52,6 +52,8 @@ await withServer(async (server) => {
   step('the same check finds the controls of an admin');
   const admin = await server.login();
   await visitor(admin)('/incidents');
+  await admin.getByRole('button', { name: 'Declare incident' }).click(); // loads the form
+  await admin.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
   assert.ok((await admin.evaluate(pressEverything)).includes('Declare'));
 
   step('the server refuses a write with the session of a viewer');
