@@ -20,6 +20,8 @@ async function pressEverything() {
   for (const button of document.querySelectorAll('main :is(button, [type=checkbox]):enabled')) {
     button.click();
     await new Promise((done) => setTimeout(done));
+    await import(document.querySelector('script[type=module]').src); // as long as a dialog's cached code takes
+    await new Promise((done) => setTimeout(done));
     scan();
     document.querySelector('dialog')?.close();
   }
