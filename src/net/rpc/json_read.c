@@ -113,7 +113,7 @@ static int read_number(struct reader *r, const ProtobufCFieldDescriptor *f, cons
     bool wide = wf_field_width(f) == 8;
     uint64_t all = wide ? UINT64_MAX : UINT32_MAX;
     uint64_t above = is_unsigned ? all : all / 2, below = all - above; // how far from zero
-    struct integer n;
+    struct integer n = {};
 
     if (!integer(j, &n))
         return expected(r, at, "an integer of at most 64 bits");
