@@ -39,7 +39,8 @@ once() {
 }
 
 if ! printf 'v26\n%s\n' "$(node --version)" | sort --check=quiet --version-sort; then
-  echo "building the console needs Node.js 26 or later, but $(command -v node) is $(node --version)" >&2
+  echo "building the console needs Node.js 26 or later, but $(command -v node) is $(node --version):" \
+    "deploy/toolchain.sh installs it" >&2
   exit 1
 fi
 PATH=$web/node_modules/.bin:$PATH
