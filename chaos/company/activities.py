@@ -7,7 +7,7 @@ until all servers have the change before it causes an alert.
 import datetime
 import time
 
-from company import formats, setup
+from company import formats, outages, setup
 from company.client import HOSTNAME, PUBLIC_URL
 from company.journal import ON_TIME_S, OPERATOR
 from company.receivers import CALLER
@@ -75,7 +75,7 @@ def alert_events(w: Worker) -> None:
                 w.expect("#alerts", needs=needs())]:
         w.receive(due)
     w.send(w.name, firing=False)
-    w.receive(w.expect("/events", suffix="/resolved", needs=needs(), stream="events"))
+    w.receive(w.expect("/events", marker=w.marker + "/resolved", needs=needs(), stream="events"))
 
 
 def primary_pager(w: Worker) -> None:
@@ -207,6 +207,7 @@ def operator(w: Worker) -> None:
 ACTIVITIES = {
     **dict.fromkeys(setup.ADDRESSES, channel), **dict.fromkeys(setup.PHONES, phone),
     **dict.fromkeys(("pagerduty", "opsgenie"), primary_pager),
+    "database": outages.with_release, "dns": outages.with_remaining_symptom,
     **{activity.__name__.replace("_", "-"): activity for activity in (
         rotation, escalation, alert_events, mailbox, hotline, manual_page, failed_ping, missed_ping, probe,
         probed_metric, pushed_metric, incident, operator)}}

@@ -28,6 +28,9 @@ SOURCES = ["mailbox", "hotline", "failed-ping", "missed-ping", "probe", "probed-
            "alert-events"]
 ROTATION = ["ana", "ben", "cho"]
 STEPS, STEP_S = ["first-step", "second-step"], 20
+# Each of these twelve teams has a channel, a responder, and a service that depends on the database or on DNS.
+DEPENDENTS = dict(database=["payments", "search", "billing", "identity", "content", "data"],
+                  dns=["mobile", "growth", "edge", "mail", "media", "support"])
 STAFF = [f"staff{i}@example.test" for i in range(3)]
 CUSTOMERS = [f"customer{i}@example.test" for i in range(2)]
 POLL_S = 10
@@ -61,13 +64,15 @@ class Company:
         self.add_responders()
         self.add_sources()
         self.add_audiences()
+        self.add_dependents()
         for kind in PagerDuty, Opsgenie:
             self.add_primary_pager(kind)
         self.api.await_all_servers()
         self.journal.arrivals.clear()  # verification codes
         self.outside.inboxes.clear()
         self.journal.features += [*formats.NAMES, *ADDRESSES, *CARRIERS["sms"], *CARRIERS["voice"], *SOURCES,
-                                  *self.primaries, "override", "schedule-edit", "escalation", "sitrep", "status-update"]
+                                  *self.primaries, "override", "schedule-edit", "escalation", "sitrep", "status-update",
+                                  *DEPENDENTS, "team-post", "released-symptom", "remaining-symptom"]
 
     def start_servers(self) -> None:
         outside, folder = self.outside, pathlib.Path(self.world.folder)
@@ -129,9 +134,9 @@ class Company:
             self.journal.responders.append(address or name)
         return dict(users=[name], wait="86400s")
 
-    def add_service(self, name: str, *steps: dict[str, Any]) -> None:
+    def add_service(self, name: str, *steps: dict[str, Any], **fields: Any) -> None:
         self.api.create("Policy", name=name, steps=steps)
-        self.api.create("Service", name=name, policy=name)
+        self.api.create("Service", name=name, policy=name, **fields)
         self.api.call("ServiceService/CreateRoutingKey", service=name, secret=formats.key_of(name))
 
     def add_responders(self) -> None:
@@ -170,6 +175,14 @@ class Company:
         api.create("Site", name="status", url="https://status.example.test", groups=["Shop"], mailProvider="relay0")
         for address in *CUSTOMERS, url + "/subscriber":
             api.call("SiteService/CreateSubscriber", subscriber=dict(address=address))
+
+    def add_dependents(self) -> None:
+        for cause, teams in DEPENDENTS.items():
+            self.add_service(cause, self.add_person(cause))
+            for team in teams:
+                step = self.add_person(team)
+                self.api.create("Team", name=team, members=[team], chatChannel="#" + team)
+                self.add_service(team, step, team=team, dependsOn=[cause])
 
     def add_primary_pager(self, kind: type[Primary]) -> None:
         name, client = kind.service, self.client(kind.service + " webhooks")

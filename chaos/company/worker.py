@@ -80,8 +80,8 @@ class Worker(threading.Thread):
         if self.api.timed_out:
             self.api.await_all_servers()
 
-    def expect(self, to: str, source: str = "", suffix: str = "", **terms: Any) -> Due:
-        due = Due(self.marker + suffix, to, self.company.now(), source or self.name, **terms)
+    def expect(self, to: str, source: str = "", marker: str = "", **terms: Any) -> Due:
+        due = Due(marker or self.marker, to, self.company.now(), source or self.name, **terms)
         self.company.journal.due.append(due)
         return due
 
