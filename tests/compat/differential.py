@@ -31,7 +31,20 @@ if common.RELEASE.schema >= 7:
 if common.RELEASE.schema >= 8:
     WORKLOADS.append(workloads_schema8.schema8)
 
+
+def agrees(workload, seed):
+    """Releases abort at a command that is refused twice. This build must agree up to there, and then go on."""
+    name = f"{workload.__name__}, seed {seed}"
+    try:
+        entries = workload(seed)
+    except recording.ReleaseAborted as abort:
+        print(f"{name}: {abort}", flush=True)
+        recording.check_survival(abort.entries, abort.request)
+        entries = abort.entries
+    return recording.replay(name, entries, common.RELEASE)
+
+
 for seed in [int(word) for word in sys.argv[1:]] or random.sample(range(1 << 30), 6):
     for workload in WORKLOADS:
-        if not recording.replay(f"{workload.__name__}, seed {seed}", workload(seed), common.RELEASE):
+        if not agrees(workload, seed):
             sys.exit(f"Repeat with: WF_RELEASE={common.RELEASE.commit} tests/compat/differential.py {seed}")

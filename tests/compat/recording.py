@@ -9,6 +9,7 @@ import functools
 import hashlib
 import json
 import lzma
+import signal
 import subprocess
 import sys
 
@@ -100,17 +101,35 @@ class StateMachine:
                 for table, rows in self.tables().items()}
 
 
+class ReleaseAborted(Exception):
+    """An assertion of the release has failed at `request`, after these entries."""
+
+    def __init__(self, entries, request):
+        super().__init__(f"the release aborts at entry {len(entries) + 1}")
+        self.entries, self.request = entries, request
+
+
 class Recorder(StateMachine):
     """The release's state machine."""
 
     def __init__(self):
         super().__init__(release_driver(common.RELEASE))
-        self.entries = []
+        self.entries, self.unrecorded = [], None
+
+    def __exit__(self, *error):
+        try:
+            super().__exit__(*error)
+        except SystemExit:
+            if self.unrecorded and self.process.returncode == -signal.SIGABRT:
+                raise ReleaseAborted(self.entries, self.unrecorded) from None
+            raise
 
     def record(self, time_ms, commands, term=1):
         """Applies one entry. Each command is (the id of the member that received it, its bytes)."""
         request = " ".join([str(term), str(time_ms), *(f"{via} {data.hex()}" for via, data in commands)])
+        self.unrecorded = request
         self.apply(request)
+        self.unrecorded = None
         self.entries.append(dict(apply=request, digest=self.digest[:DIGEST_DIGITS], due=self.due,
                                  size=sum(map(len, self.results))))
         if self.index % TABLES_EVERY == 0:
@@ -164,6 +183,13 @@ def first_difference(program, entries):
                 return machine.index, (f"the rows of {', '.join(sorted(dict(differing)))} differ, because of this "
                                        f"entry or one of the {TABLES_EVERY} before it")
     return None
+
+
+def check_survival(entries, request):
+    """Exits unless this build applies one more entry after these."""
+    with StateMachine(watchfire.binary("state_driver", "tests/compat")) as machine:
+        for line in *(entry["apply"] for entry in entries), request:
+            machine.apply(line)
 
 
 def replay(name, entries, release=None):

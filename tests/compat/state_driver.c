@@ -22,6 +22,10 @@
 #endif
 #include "state/state.h"
 
+#ifndef WF_LONG_COMMAND_MAX // older releases have one limit for all commands
+#define WF_LONG_COMMAND_MAX WF_COMMAND_MAX
+#endif
+
 static _Noreturn void die(const char *what, const char *why)
 {
     fprintf(stderr, "state_driver: %s: %s\n", what, why);

@@ -34,6 +34,8 @@ def differences(old, new, path, ignored):
             yield from differences(*pair, f"{path}[{position}]", ignored)
     elif path.endswith(".shortDescription") and old == f"Watchfire {new}":
         return  # worded when it is read: a timeline names the actor beside it, and 0.7.0 said "Watchfire" twice
+    elif path.endswith(".title") and str(old).endswith(" role in INC-2") and new == old + ": [SEV2] Checkout is slow":
+        return  # worded when it is read: the offer of a role names its incident (docs/spec/responses.md)
     elif old != new:
         yield f"{path} was {old!r:.300} and is {new!r:.300}"
 
@@ -182,7 +184,7 @@ def check_spooled_schema7(d, facts):
 
 
 def check_evidence(d):
-    evidence = json.loads(d.run("watchfire", "report", "evidence", "--from", "2020-01-01", "--json").stdout)
+    evidence = json.loads(d.run("watchfire", "report", "evidence", "--from", "2000-01-01", "--json").stdout)
     roles = {(row["user"], row["role"]) for row in evidence["roles"] if not row["until"]}
     users = d.call("User/ListUsers", dict(pageSize=1000))["users"]
     check(roles == {(user["name"], user["role"].removeprefix("ROLE_").lower()) for user in users}, f"roles: {roles}")
