@@ -21,8 +21,8 @@ static void give(void *a, void *p)
 // --- plain messages ---
 //
 // protobuf-c walks through all fields that a type has, which are hundreds in a command. So messages
-// of single values, each given once, and of short lists of messages are read here, and all others by the
-// library (decision 0124).
+// of single values, each given once, and of short lists of messages or strings are read here, and all
+// others by the library (decision 0124).
 
 enum outcome { DONE, FAILED, NOT_PLAIN };
 
@@ -82,8 +82,8 @@ static enum outcome read_counted(struct wf_arena *a, struct wf_wire *w,
     return *value ? DONE : FAILED;
 }
 
-// Appends a message to a list. The list's room doubles when it is full, so long lists go to the library,
-// which wastes no memory.
+// Appends a message or a string to a list. The list's room doubles when it is full, so long lists go to
+// the library, which wastes no memory.
 static enum outcome read_item(struct wf_arena *a, struct wf_wire *w,
                               const ProtobufCFieldDescriptor *f, ProtobufCMessage *m)
 {
@@ -112,7 +112,8 @@ static enum outcome read_field(struct wf_arena *a, struct wf_wire *w, ProtobufCM
     const ProtobufCFieldDescriptor *f = wf_wire_field_of(m->descriptor, (unsigned)(tag >> 3));
     if (!f || (tag & 7) != wf_wire_type(f->type))
         return NOT_PLAIN;
-    if (f->label == PROTOBUF_C_LABEL_REPEATED && f->type == PROTOBUF_C_TYPE_MESSAGE)
+    if (f->label == PROTOBUF_C_LABEL_REPEATED &&
+        (f->type == PROTOBUF_C_TYPE_MESSAGE || f->type == PROTOBUF_C_TYPE_STRING))
         return read_item(a, w, f, m);
     if (f->label != PROTOBUF_C_LABEL_NONE)
         return NOT_PLAIN;
