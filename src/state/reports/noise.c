@@ -7,6 +7,7 @@
 #include <sys/queue.h>
 
 #include "proto/time.h"
+#include "state/core/db/schema.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/delivery/waiting.h"
 #include "state/reports/alert_facts.h"
@@ -28,10 +29,12 @@ struct noise_table {
         int64_t number;
         struct wf_alert_facts facts;
         struct noise_group *group; // once it is known
+        int64_t page;              // one for which it counts, if it was read ahead; or 0
     } * recent;
     int64_t last_read; // the highest alert number
     size_t n;
     bool incomplete;
+    bool is_split; // the last event with notifications had only a part of a page's
 };
 
 // FNV-1a. A year's review computes a million keys, and a collision would only join two of its rows.
@@ -82,6 +85,21 @@ static struct noise_group *group_of(struct noise_table *table, uint64_t key)
     return group;
 }
 
+// The rows of `told` whose page was somebody's first message about an urgent alert. ?1 is WF_RANK_LOW.
+#define COUNTED_PAGES " FROM told WHERE due_at > 0 AND rank < ?1"
+
+static void read_pages_ahead(struct wf_tally *t, int64_t first)
+{
+    struct noise_table *table = t->ctx;
+    sqlite3_stmt *q =
+        wf_db_query(t->r->db, "SELECT alert, page" COUNTED_PAGES " AND alert >= ?2 AND alert < ?3",
+                    "iii", (int64_t)WF_RANK_LOW, first, first + READ_AHEAD);
+
+    while (wf_db_next(t->r->db, q))
+        table->recent[(uint64_t)sqlite3_column_int64(q, 0) % RECENT].page =
+            sqlite3_column_int64(q, 1);
+}
+
 // Alerts open in the order of their numbers, so the alerts after the last one that was read are needed next.
 static struct recent_alert *recent_alert(struct wf_tally *t, int64_t number)
 {
@@ -94,7 +112,9 @@ static struct recent_alert *recent_alert(struct wf_tally *t, int64_t number)
     wf_alert_facts_read_range(t, number, n, facts);
     for (size_t i = 0; i < n; i++)
         table->recent[((uint64_t)number + i) % RECENT] =
-            (struct recent_alert){number + (int64_t)i, facts[i], NULL};
+            (struct recent_alert){.number = number + (int64_t)i, .facts = facts[i]};
+    if (n == READ_AHEAD && t->schema >= WF_SCHEMA_4)
+        read_pages_ahead(t, number);
     table->last_read = MAX(table->last_read, number + (int64_t)n - 1);
     return alert;
 }
@@ -110,27 +130,42 @@ static struct noise_group *group_by_number(struct wf_tally *t, int64_t number, w
     return alert->group;
 }
 
-// Counts the urgent alerts for which the page was the first message.
-static void count_page(struct wf_tally *t, int64_t page, wf_unix_ms at)
+static void count_page_of(struct wf_tally *t, int64_t alert, wf_unix_ms at)
 {
-    sqlite3_stmt *q =
-        wf_db_query(t->r->db, "SELECT alert FROM told WHERE page = ? AND due_at > 0 AND rank < ?",
-                    "ii", page, (int64_t)WF_RANK_LOW);
-    while (wf_db_next(t->r->db, q)) {
-        struct noise_group *group = group_by_number(t, sqlite3_column_int64(q, 0), at);
-        if (group)
-            group->pages++;
+    struct noise_group *group = group_by_number(t, alert, at);
+
+    if (group)
+        group->pages++;
+}
+
+// Counts the urgent alerts for which the page was the first message. Most pages have one, and need no query.
+static void count_page(struct wf_tally *t, const Wf__PagerRecord *r, wf_unix_ms at)
+{
+    const struct noise_table *table = t->ctx;
+    int64_t named = wf_alert_number(r->alert_id), page = (int64_t)r->page;
+
+    if (!table->is_split && r->n_notifications == 1 && r->notifications[0]->alerts == 1 &&
+        recent_alert(t, named)->page == page) {
+        count_page_of(t, named, at);
+        return;
     }
+    sqlite3_stmt *q = wf_db_query(t->r->db, "SELECT alert" COUNTED_PAGES " AND page = ?2", "ii",
+                                  (int64_t)WF_RANK_LOW, page);
+    while (wf_db_next(t->r->db, q))
+        count_page_of(t, sqlite3_column_int64(q, 0), at);
 }
 
 static void count_event(struct wf_tally *t, const Wf__Event *e)
 {
+    struct noise_table *table = t->ctx;
     const Wf__PagerRecord *r = e->pager;
     wf_unix_ms at = wf_timestamp_ms(e->at);
     bool opened = r->action == WF__PAGER_ACTION__TRIGGERED;
     bool paged = r->action == WF__PAGER_ACTION__ESCALATED && !r->low_urgency;
     if (r->page != 0 && r->n_notifications > 0)
-        count_page(t, (int64_t)r->page, at);
+        count_page(t, r, at);
+    if (r->n_notifications > 0)
+        table->is_split = r->page == 0;
     if (!r->counted || !*r->service || !(opened || paged || r->no_action))
         return;
     struct noise_group *group = group_by_number(t, wf_alert_number(r->alert_id), at);

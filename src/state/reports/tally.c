@@ -550,11 +550,13 @@ struct counting {
 };
 
 // Most events are steps and attempts that add to no figure. This finds the others without unpacking them.
-static bool adds_to_figures(struct wf_bytes event)
+static bool may_count(const struct wf_tally *t, struct wf_bytes event)
 {
     enum { RECORD_COUNTED = 62, RECORD_NOTIFICATIONS = 1000 };
     struct wf_wire_field f = wf_packed_field(event.data, event.len, WF__EVENT__WHAT_PAGER);
 
+    if (t->shadow)
+        return f.number != 0;
     for (struct wf_wire record = wf_wire_of(f.data, f.len); wf_wire_next(&record, &f);)
         if (f.number == RECORD_COUNTED || f.number == RECORD_NOTIFICATIONS)
             return true;
@@ -566,8 +568,7 @@ static bool count_stored(void *ctx, const struct wf_stored_event *stored)
     const struct counting *c = ctx;
     struct wf_tally *t = c->tally;
 
-    if (stored->kind != WF__EVENT__WHAT_PAGER || stored->at < t->from || stored->at >= t->until ||
-        !(t->shadow || adds_to_figures(stored->canonical)))
+    if (stored->at < t->from || stored->at >= t->until || !may_count(t, stored->canonical))
         return true;
     const Wf__Event *e = wf_stored_event_unpack(t->r->db, c->scratch, stored);
     if (e && e->what_case == WF__EVENT__WHAT_PAGER && !e->pager->shadow == !t->shadow)
@@ -610,7 +611,7 @@ int wf_tally_count(struct wf_tally *t, struct wf_err *err)
         count_overdue(t);
     wf_arena_init_sure(&one);
     for (; seq <= last && !t->ask->limit.over(t->ask->limit.ctx); seq += WF_REPORT_STEP)
-        wf_events_scan(db, (uint64_t)seq - 1, WF_REPORT_STEP, count_stored,
+        wf_events_skim(db, (uint64_t)seq - 1, WF_REPORT_STEP, count_stored,
                        &(struct counting){t, &one});
     wf_arena_free(&one);
     return seq > last ? WF_OK : too_slow(err);

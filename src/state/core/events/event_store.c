@@ -14,16 +14,19 @@ static void damaged(struct wf_db *db, uint64_t seq)
                    seq);
 }
 
-static struct wf_stored_event live_event(struct wf_db *db, sqlite3_stmt *q)
+static struct wf_stored_event live_event(struct wf_db *db, sqlite3_stmt *q, uint64_t seq,
+                                         bool whole)
 {
     struct wf_stored_event e = {
-        .seq = (uint64_t)sqlite3_column_int64(q, 0),
-        .incident = sqlite3_column_int64(q, 1),
-        .at = sqlite3_column_int64(q, 2),
-        .kind = sqlite3_column_int64(q, 3),
-        .canonical = {sqlite3_column_blob(q, 4), (size_t)sqlite3_column_bytes(q, 4)},
-        .hash = sqlite3_column_blob(q, 5)};
+        .seq = seq,
+        .at = sqlite3_column_int64(q, 1),
+        .canonical = {sqlite3_column_blob(q, 2), (size_t)sqlite3_column_bytes(q, 2)}};
 
+    if (!whole)
+        return e;
+    e.incident = sqlite3_column_int64(q, 3);
+    e.kind = sqlite3_column_int64(q, 4);
+    e.hash = sqlite3_column_blob(q, 5);
     if (sqlite3_column_bytes(q, 5) != WF_HASH_SIZE)
         damaged(db, e.seq);
     return e;
@@ -40,8 +43,8 @@ static struct wf_stored_event archived_event(uint64_t seq, const struct wf_event
 
 // The newest event is always live, so every archived event lies in a gap before a live row. The open
 // query keeps both tables at one snapshot.
-void wf_events_scan(struct wf_db *db, uint64_t after_seq, uint64_t max,
-                    bool (*each)(void *ctx, const struct wf_stored_event *e), void *ctx)
+static void scan(struct wf_db *db, bool whole, uint64_t after_seq, uint64_t max,
+                 bool (*each)(void *ctx, const struct wf_stored_event *e), void *ctx)
 {
     struct wf_archive_cursor archive = {.db = db};
 
@@ -49,13 +52,16 @@ void wf_events_scan(struct wf_db *db, uint64_t after_seq, uint64_t max,
         return;
     sqlite3_stmt *q = wf_db_query(
         db,
-        "SELECT seq, incident, at, kind, canonical, hash FROM events WHERE seq > ? ORDER BY seq",
+        whole ? "SELECT seq, at, canonical, incident, kind, hash FROM events WHERE seq > ?"
+                " ORDER BY seq"
+              : "SELECT seq, at, canonical FROM events WHERE seq > ? ORDER BY seq",
         "i", (int64_t)after_seq);
     uint64_t next = after_seq + 1;
     for (bool has_row = wf_db_next(db, q); has_row;) {
-        bool gap = next < (uint64_t)sqlite3_column_int64(q, 0);
-        const struct wf_event_slot *slot = gap ? wf_archive_get(&archive, next) : NULL;
-        struct wf_stored_event e = slot ? archived_event(next, slot) : live_event(db, q);
+        uint64_t live = (uint64_t)sqlite3_column_int64(q, 0);
+        const struct wf_event_slot *slot = next < live ? wf_archive_get(&archive, next) : NULL;
+        struct wf_stored_event e =
+            slot ? archived_event(next, slot) : live_event(db, q, live, whole);
         if (db->broken || !each(ctx, &e) || --max == 0)
             break;
         next = e.seq + 1;
@@ -63,6 +69,18 @@ void wf_events_scan(struct wf_db *db, uint64_t after_seq, uint64_t max,
     }
     wf_db_done(q);
     wf_archive_close(&archive);
+}
+
+void wf_events_scan(struct wf_db *db, uint64_t after_seq, uint64_t max,
+                    bool (*each)(void *ctx, const struct wf_stored_event *e), void *ctx)
+{
+    scan(db, true, after_seq, max, each, ctx);
+}
+
+void wf_events_skim(struct wf_db *db, uint64_t after_seq, uint64_t max,
+                    bool (*each)(void *ctx, const struct wf_stored_event *e), void *ctx)
+{
+    scan(db, false, after_seq, max, each, ctx);
 }
 
 Wf__Event *wf_stored_event_unpack(struct wf_db *db, struct wf_arena *a,

@@ -22,6 +22,9 @@ struct wf_stored_event {
 // valid during the call, which must not change events or start another scan.
 void wf_events_scan(struct wf_db *db, uint64_t after_seq, uint64_t max,
                     bool (*each)(void *ctx, const struct wf_stored_event *e), void *ctx);
+// The same, but faster: only seq, at and canonical are sure to be set.
+void wf_events_skim(struct wf_db *db, uint64_t after_seq, uint64_t max,
+                    bool (*each)(void *ctx, const struct wf_stored_event *e), void *ctx);
 
 // A damaged event is a failure of db, and NULL.
 Wf__Event *wf_stored_event_unpack(struct wf_db *db, struct wf_arena *a,

@@ -8,6 +8,7 @@
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/core/machine.h"
+#include "state/paging/alerts/alerts.h"
 #include "state/wording/descriptions.h"
 #include "state/reports/report.h"
 
@@ -541,20 +542,33 @@ static void a_message_counts_if_the_alert_is_resolved_meanwhile(void **state)
     assert_int_equal(figures("sam")->pages, 1);
 }
 
-static void a_page_about_many_services_counts_for_each(void **state)
+static void page_about_services(int n)
 {
-    enum { SERVICES = 520 };
-
-    (void)state;
     contact("sam", "NTFY", AFTER(60));
     steps(STEP("sam", 9000));
-    for (int i = 0; i < SERVICES; i++) {
+    for (int i = 0; i < n; i++) {
         ok("ada", "create_service", "'service':{'name':'s%d','policy':'p'}", i);
         ok("ada", "trigger_alert", "'service':'s%d','signal':{'summary':'down'}", i);
     }
     until(600);
     assert_in_range(drain(), 1, 3);
-    assert_int_equal(figures("sam")->pages, SERVICES);
+    assert_int_equal(figures("sam")->pages, n);
+    // Of groups with equal figures, the newest is first.
+    assert_int_equal(wf_alert_number(report()->noisiest[0]->alert_id), n);
+    assert_int_equal(report()->noisiest[0]->pages, 1);
+}
+
+static void a_page_about_many_services_counts_for_each(void **state)
+{
+    (void)state;
+    page_about_services(520);
+}
+
+// An event holds the counts of 500 services, so the page's own event looks like that of a single alert.
+static void a_page_with_one_count_left_over_counts_for_each(void **state)
+{
+    (void)state;
+    page_about_services(501);
 }
 
 static void a_persons_mtta_starts_with_their_message(void **state)
@@ -634,6 +648,7 @@ int main(void)
         PAGING_TEST(a_step_counts_once_for_each_person),
         PAGING_TEST(a_message_counts_if_the_alert_is_resolved_meanwhile),
         PAGING_TEST(a_page_about_many_services_counts_for_each),
+        PAGING_TEST(a_page_with_one_count_left_over_counts_for_each),
         PAGING_TEST(a_persons_mtta_starts_with_their_message),
         PAGING_TEST(the_event_of_an_exceeded_limit_names_the_contact_method),
     };
