@@ -45,9 +45,8 @@ void wf_doctor_append(struct wf_diagnosis *d, Wf__DoctorFinding *f)
     r->findings = wf_arena_grow(&d->arena, r->findings, r->n_findings++, f);
 }
 
-static Wf__DoctorFinding *add(struct wf_diagnosis *d, enum wf_problem_code code,
-                              const char *subject, const char *problem,
-                              const Wf__MessageFacts *values, const char *fix)
+Wf__DoctorFinding *wf_doctor_add_worded(struct wf_diagnosis *d, enum wf_problem_code code,
+                                        const char *subject, const char *problem, const char *fix)
 {
     const struct wf_problem *row = &wf_problems[code];
     Wf__DoctorFinding *f = wf_arena_message(&d->arena, &wf__doctor_finding__descriptor);
@@ -57,10 +56,9 @@ static Wf__DoctorFinding *add(struct wf_diagnosis *d, enum wf_problem_code code,
     f->alerting = row->alerting;
     f->runbook = row->runbook;
     f->subject = wf_arena_text(&d->arena, subject);
-    f->problem = wf_arena_text(&d->arena, problem);
+    f->description = f->problem = wf_arena_text(&d->arena, problem);
     f->fix = fix ? wf_arena_text(&d->arena, fix)
                  : WF_DOCTOR_TEXT(d, "%s; see %s", row->step, row->runbook);
-    wf_state_describe_finding(d->reader, &d->arena, code, values, f);
     wf_doctor_append(d, f);
     return f;
 }
@@ -68,14 +66,18 @@ static Wf__DoctorFinding *add(struct wf_diagnosis *d, enum wf_problem_code code,
 Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, enum wf_problem_code code,
                                  const char *subject, const char *problem, const char *fix)
 {
-    return add(d, code, subject, problem, NULL, fix);
+    Wf__DoctorFinding *f = wf_doctor_add_worded(d, code, subject, problem, fix);
+    wf_state_describe_finding(d->reader, &d->arena, code, NULL, f);
+    return f;
 }
 
 Wf__DoctorFinding *wf_doctor_report(struct wf_diagnosis *d, enum wf_problem_code code,
                                     const char *subject, const Wf__MessageFacts *values,
                                     const char *fix)
 {
-    return add(d, code, subject, "", wf_facts_complete(&d->arena, values), fix);
+    Wf__DoctorFinding *f = wf_doctor_add_worded(d, code, subject, "", fix);
+    wf_state_describe_finding(d->reader, &d->arena, code, wf_facts_complete(&d->arena, values), f);
+    return f;
 }
 
 Wf__DoctorFinding *wf_doctor_critical_if(bool critical, Wf__DoctorFinding *f)

@@ -39,7 +39,10 @@ void wf_doctor_append(struct wf_diagnosis *d, Wf__DoctorFinding *f);
 // faults are grouped by their code and resource, and other findings by their code and fix.
 Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, enum wf_problem_code code,
                                  const char *subject, const char *problem, const char *fix);
-// The same for a problem that wording/findings.c words from its code and these values, or NULL.
+// The same, but the problem is also the description: it is already worded, and names its subject.
+Wf__DoctorFinding *wf_doctor_add_worded(struct wf_diagnosis *d, enum wf_problem_code code,
+                                        const char *subject, const char *problem, const char *fix);
+// Like wf_doctor_add(), for a problem that wording/findings.c words from its code and these values, or NULL.
 Wf__DoctorFinding *wf_doctor_report(struct wf_diagnosis *d, enum wf_problem_code code,
                                     const char *subject, const Wf__MessageFacts *values,
                                     const char *fix);

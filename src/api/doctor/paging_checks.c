@@ -459,9 +459,8 @@ static void add_conflict(struct wf_diagnosis *d, const Wf__Conflict *c)
         wf_rfc3339(wf_timestamp_ms(c->ends_at) / 1000 * 1000, ends));
     Wf__DoctorFinding *f = wf_doctor_critical_if(
         away && from < d->now + WF_DOCTOR_HORIZON_MS,
-        wf_doctor_add(d, away ? WF_PROBLEM_TIME_OFF : WF_PROBLEM_OWN_BACKUP,
-                      WF_DOCTOR_TEXT(d, "schedule %s", c->schedule), c->description, fix));
-    f->description = f->problem;
+        wf_doctor_add_worded(d, away ? WF_PROBLEM_TIME_OFF : WF_PROBLEM_OWN_BACKUP,
+                             WF_DOCTOR_TEXT(d, "schedule %s", c->schedule), c->description, fix));
     f->user = wf_arena_text(&d->arena, c->user);
     if (from > d->now)
         f->starts_at = wf_arena_time(&d->arena, from);
@@ -557,12 +556,11 @@ int wf_doctor_check_risks(struct wf_diagnosis *d, const char **token, struct wf_
         const Wf__Risk *risk = r->risks[i];
         wf_unix_ms from = risk->starts_at ? wf_timestamp_ms(risk->starts_at) : 0;
         const struct wf_problem *row = wf_problem_by_code(risk->code);
+        auto add = *risk->user ? wf_doctor_add_worded : wf_doctor_add;
         Wf__DoctorFinding *f = wf_doctor_critical_if(
             row->severity == WF__DOCTOR_SEVERITY__CRITICAL && from < d->now + WF_DOCTOR_HORIZON_MS,
-            wf_doctor_add(d, (enum wf_problem_code)(row - wf_problems), risk->where,
-                          risk->description, fix_for(d, risk)));
-        if (*risk->user)
-            f->description = f->problem;
+            add(d, (enum wf_problem_code)(row - wf_problems), risk->where, risk->description,
+                fix_for(d, risk)));
         f->problem = wf_arena_text(&d->arena, risk->text);
         if (strcmp(risk->provider, provider) != 0)
             provider_name = wf_state_provider_title(d->reader, &d->arena, risk->provider);
