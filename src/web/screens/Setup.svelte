@@ -9,8 +9,7 @@
   import { param, setParams } from '../shell/router.svelte';
   import { neededRegions, status as cluster } from './cluster/servers';
   import { findings } from './dashboard/findings';
-  import { everybody } from './people/accounts';
-  import { progress, testPage } from './setup/progress';
+  import { progress, testPage, undelivered } from './setup/progress';
   import { stepsOf, type Facts, type Step, type Task } from './setup/steps';
   import TaskBody from './setup/TaskBody.svelte';
 
@@ -26,13 +25,12 @@
     const answered = [$testPage, $findings].every(({ data, error }) => data !== undefined || error);
     if (!$progress.data || !answered) return undefined;
     const pageArrived = !!$testPage.data?.evidence;
-    const undelivered = $everybody.data?.filter(({ invitationError }) => invitationError) ?? [];
     return {
       ...$progress.data,
       findings: $findings.data?.all,
       pageArrived,
       operatorsChosen,
-      undelivered,
+      undelivered: $undelivered.data ?? [],
       neededRegions: needed.split(' ').filter(Boolean),
     };
   });
