@@ -179,7 +179,7 @@ static ProtobufCMessage *any_message(struct generator *g, const ProtobufCMessage
 {
     ProtobufCMessage *m = wf_arena_alloc(&g->arena, d->sizeof_message);
 
-    d->message_init(m);
+    protobuf_c_message_init(d, m);
     for (unsigned i = 0; i < d->n_fields; i++) {
         const ProtobufCFieldDescriptor *f = &d->fields[i];
         char *at = (char *)m + f->offset;

@@ -336,7 +336,7 @@ static int read_map(struct reader *r, const struct wf_field *f, const json_t *j,
         char *entry = wf_arena_alloc(r->a, t->c->sizeof_message);
         if (!entry)
             return no_memory(r);
-        t->c->message_init((ProtobufCMessage *)entry);
+        protobuf_c_message_init(t->c, entry);
         if (json_is_null(value))
             return wf_proto_refuse(r->err, &here, WF_WHY_MALFORMED, "null cannot be in a map");
         int rc = read_key(r, &t->fields[0], key, &here, entry);
@@ -460,7 +460,7 @@ static int read_message(struct reader *r, const struct wf_type *t, const json_t 
     char *msg = wf_arena_alloc(r->a, t->c->sizeof_message);
     if (!msg)
         return no_memory(r);
-    t->c->message_init((ProtobufCMessage *)msg);
+    protobuf_c_message_init(t->c, msg);
     *out = (ProtobufCMessage *)msg;
     if (t->well_known == WF_WK_FIELD_MASK)
         return read_mask(r, t, j, at, msg);

@@ -175,7 +175,7 @@ static ProtobufCMessage *message(const struct wf_type *t, uint64_t *seed, struct
 {
     char *msg = need(a, t->c->sizeof_message);
 
-    t->c->message_init((ProtobufCMessage *)msg);
+    protobuf_c_message_init(t->c, msg);
     if (t->well_known == WF_WK_FIELD_MASK) {
         mask_of(t, seed, a, msg);
         return (ProtobufCMessage *)msg;
