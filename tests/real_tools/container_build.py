@@ -2,8 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """On a system that calls itself Ubuntu, the README's commands lead from a clone to an acknowledged page, under Podman.
 
-debootstrap makes the base image. The containers reach Debian's mirror and npm through slirp4netns, as rootless
-containers do. .build/container-build keeps the base image and the compiler's cache, so that only the first run is slow.
+debootstrap makes the base image. The containers reach Debian's mirror, conda-forge and npm through slirp4netns, as
+rootless containers do. .build/container-build keeps the base image and the compiler's cache, so that only the first run
+is slow.
 """
 import http.cookiejar
 import json
@@ -14,6 +15,7 @@ import re
 import shutil
 import signal
 import subprocess
+import sys
 import urllib.error
 import urllib.request
 
@@ -43,8 +45,19 @@ def import_base_image():
     bundles = ["/etc/ssl/certs/ca-certificates.crt", os.getenv("SSL_CERT_FILE"), os.getenv("NODE_EXTRA_CA_CERTS")]
     write(base / "etc/host-ca.pem", "\n".join(pathlib.Path(bundle).read_text() for bundle in bundles if bundle))
     run("tar", "-C", base, "-cf", home / "base.tar", ".")
-    run("podman", "import", "--change=ENV=npm_config_cafile=/etc/host-ca.pem", "--change=ENV=PATH=/usr/sbin:/usr/bin",
-        home / "base.tar", "docker.io/library/debian:12")
+    settings = ["npm_config_cafile=/etc/host-ca.pem", "MAMBA_SSL_VERIFY=/etc/host-ca.pem",
+                "PATH=/usr/local/bin:/usr/sbin:/usr/bin"]
+    run("podman", "import", *(f"--change=ENV={setting}" for setting in settings), home / "base.tar",
+        "docker.io/library/debian:12")
+
+
+def import_micromamba_image():
+    """The Containerfile takes only the program from that image, so this machine's copy serves."""
+    folder = home / "micromamba/bin"
+    folder.mkdir(parents=True)
+    shutil.copy(shutil.which("micromamba"), folder)
+    run("tar", "-C", folder.parent, "-cf", home / "micromamba.tar", ".")
+    run("podman", "import", home / "micromamba.tar", "docker.io/mambaorg/micromamba:2")
 
 
 def make_clone():
@@ -249,6 +262,9 @@ def check_release():
     check(tarball.name.split("-")[1] in version, version)
 
 
+if not shutil.which("micromamba"):
+    print("skipped: the image takes its toolchain from conda-forge, and micromamba is not installed")
+    sys.exit(77)
 with isolate(online=True):
     home = pathlib.Path(procs.directory("wf-container-"))
     clone = home / "my clone"
@@ -260,6 +276,7 @@ with isolate(online=True):
     with configured_podman(home, containers=f'netns = "slirp4netns"\nvolumes = ["{ccache}:/cache/ccache"]',
                            engine='network_cmd_options = ["allow_host_loopback=true"]'):
         import_base_image()
+        import_micromamba_image()
         make_clone()
         write("/etc/os-release", "ID=ubuntu\nID_LIKE=debian\nVERSION_CODENAME=noble\n")
         with HttpMock(lambda request: Response(200, {"id": "1"})) as ntfy:
