@@ -555,6 +555,13 @@ static bool read_envelope(struct job *j)
     return true;
 }
 
+// True if a node in degraded mode may send the same message: see state/paging/spool/updates.h.
+static bool is_sent_without_quorum(const Wf__Page *p)
+{
+    return p->kind == WF__PAGE_KIND__ALERT || p->outbound || (p->news && p->news->bulletin != 0) ||
+           (p->post && p->post->event != 0);
+}
+
 static void take(struct job *j, uint64_t floor)
 {
     struct wf_sender *o = j->sender;
@@ -569,7 +576,7 @@ static void take(struct job *j, uint64_t floor)
     j->renewable = a->renewable;
     j->late = time_left(j) < LEAST_MS;
     j->delayed =
-        d->page->kind == WF__PAGE_KIND__ALERT &&
+        is_sent_without_quorum(d->page) &&
         (time_left(j) <= WF_ATTEMPT_MS - WF_OUTCOME_MS - DELAYED_MS ||
          (j->attempt > 1 && strcmp(d->page->attempts[j->attempt - 2]->detail, too_late) == 0));
     j->next = uv_now(o->o.loop) + CATCH_UP_MS;

@@ -279,6 +279,28 @@ static void an_attempt_that_commits_after_a_short_outage_is_labelled(void **stat
     assert_true(w.trips[1].says_repeat);
 }
 
+// A node without a quorum also sends the incident updates that were queued.
+static void an_update_that_commits_after_a_short_outage_is_labelled(void **state)
+{
+    static Wf__NewsOf confirmation = WF__NEWS_OF__INIT, update = WF__NEWS_OF__INIT;
+    static Wf__ChatPost card = WF__CHAT_POST__INIT, sitrep = WF__CHAT_POST__INIT;
+
+    (void)state;
+    update.bulletin = sitrep.event = 1;
+    for (int i = 0; i < 4; i++) {
+        struct sample *s = add(WF__CHANNEL__WEBHOOK);
+        s->page.kind = i < 2 ? WF__PAGE_KIND__NEWS : WF__PAGE_KIND__CHAT;
+        s->attempt.ends_ms = wf_clock_unix_ms() + WF_ATTEMPT_MS - 3000;
+    }
+    w.pages[0].page.news = &confirmation;
+    w.pages[1].page.news = &update;
+    w.pages[2].page.post = &card;
+    w.pages[3].page.post = &sitrep;
+    run();
+    for (int i = 0; i < 4; i++)
+        assert_int_equal(w.pages[i].attempt.repeat, i % 2);
+}
+
 static void a_fenced_node_sends_nothing(void **state)
 {
     (void)state;
@@ -450,6 +472,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_fenced_node_sends_nothing, begin, end),
         cmocka_unit_test_setup_teardown(slow_commits_keep_no_page_back, begin, end),
         cmocka_unit_test_setup_teardown(an_attempt_that_commits_after_a_short_outage_is_labelled,
+                                        begin, end),
+        cmocka_unit_test_setup_teardown(an_update_that_commits_after_a_short_outage_is_labelled,
                                         begin, end),
         cmocka_unit_test_setup_teardown(a_provider_that_hangs_fills_only_its_lane, begin, end),
         cmocka_unit_test_setup_teardown(what_is_cancelled_on_its_way_is_stopped, begin, end),
