@@ -44,6 +44,9 @@ def configured_podman(home, containers="", engine=""):
     before = cgroups()
     try:
         yield
+    except SystemExit as failure:
+        print(failure)  # a failure of the clean-up would replace it
+        raise
     finally:
         for container in run("podman", "ps", "--all", "--quiet").split():
             print(attempt("podman", "logs", "--tail=20", container).stderr)

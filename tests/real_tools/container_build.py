@@ -120,7 +120,8 @@ class Browser:
         check("/assets/" in self.open(link, b"")[1], "the link did not lead to the console")
 
     def alerts(self):
-        status, body = self.open(CONSOLE + "/watchfire.v1.AlertService/ListAlerts", b"{}",
+        """Of the README's service. After three minutes, self-monitoring also reports check_cli()'s provider."""
+        status, body = self.open(CONSOLE + "/watchfire.v1.AlertService/ListAlerts", b'{"service": "website"}',
                                  **{"Content-Type": "application/json"})
         check(status == 200, body)
         return [(alert["signal"]["summary"], alert["state"]) for alert in json.loads(body)["alerts"]]
