@@ -73,8 +73,9 @@ const ADDITIONS = [
   ['customer create lumen --owner emil --display-name', 'Lumen Books'],
   ['customer contacted 1 alder --by called --note', 'They use the standby region meanwhile'],
   ['change router --author Emil', 'Release 4812: retry idle connections'],
+  // With alerts in three services, the question for their cause would fill the pictures.
   ['alert trigger database --severity warning', 'Disk is 91% full on db-4'],
-  ['alert trigger shop --severity error', 'Checkout takes more than 5 seconds'],
+  ['alert trigger database --severity error', 'Queries take more than 5 seconds'],
   ['incident declare --severity sev2', 'Git pushes time out'],
   ['incident resolve INC-3'],
   ['postmortem happened INC-3', 'The disk of the build cache filled up, and pushes waited for it for 40 minutes.'],
