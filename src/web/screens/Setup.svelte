@@ -9,7 +9,8 @@
   import { param, setParams } from '../shell/router.svelte';
   import { neededRegions, status as cluster } from './cluster/servers';
   import { findings } from './dashboard/findings';
-  import { progress, testPage, undelivered } from './setup/progress';
+  import { everybody } from './people/accounts';
+  import { progress, testPage } from './setup/progress';
   import { stepsOf, type Facts, type Step, type Task } from './setup/steps';
   import TaskBody from './setup/TaskBody.svelte';
 
@@ -25,12 +26,13 @@
     const answered = [$testPage, $findings].every(({ data, error }) => data !== undefined || error);
     if (!$progress.data || !answered) return undefined;
     const pageArrived = !!$testPage.data?.evidence;
+    const undelivered = $everybody.data?.filter(({ invitationError }) => invitationError) ?? [];
     return {
       ...$progress.data,
       findings: $findings.data?.all,
       pageArrived,
       operatorsChosen,
-      undelivered: $undelivered.data ?? [],
+      undelivered,
       neededRegions: needed.split(' ').filter(Boolean),
     };
   });

@@ -13,7 +13,7 @@ import { StakeholderService } from '$proto/stakeholder_pb';
 import { client } from '../../api/client';
 import { query } from '../../api/live';
 import { myName } from '../../shell/who.svelte';
-import { accounts, changesAccounts, getsUrgentAlerts } from '../people/accounts';
+import { accounts, getsUrgentAlerts } from '../people/accounts';
 
 export const OWN_SERVICE = 'watchfire'; // receives the alerts about Watchfire itself
 export const TEST_SOURCE = 'Setup checklist';
@@ -79,12 +79,6 @@ async function readProgress() {
 
 export type Progress = Awaited<ReturnType<typeof readProgress>>;
 export const progress = query(readProgress, ({ what }) => what.case === 'config' || what.case === 'access');
-
-// Those whose invitation emails have failed. In a company with more accounts, People lists the rest.
-export const undelivered = query(async () => {
-  const found = await accounts.listAccounts({ pageSize: 200 });
-  return found.accounts.filter(({ invitationError }) => invitationError);
-}, changesAccounts);
 
 // The latest test page with its notification log, or null. An acknowledgement in the console does not show that the page
 // arrived: that takes a response to the message itself, a delivery receipt, or the word of whoever got it.
