@@ -85,7 +85,7 @@ build_image() {
   ! "$engine" image inspect "$image" >/dev/null 2>&1 || return 0
   say "== Preparing a Debian container with $engine (the first time takes a few minutes)"
   "$engine" build --tag "$image" --file "$root/deploy/container/Containerfile" "$root/deploy" >&2 ||
-    die "$engine could not build the image. It needs to reach docker.io, conda-forge and Debian's mirror, and 4 GB of disk space."
+    die "$engine could not build the image. It needs to reach docker.io, conda-forge and Debian's mirror, and several GB of disk space."
 }
 
 # rsync leaves unchanged files alone, so that only edits are compiled again. COPYFILE_DISABLE omits macOS's ._ files.
