@@ -30,6 +30,8 @@ SCREENS = """
     /reports/reliability /reports/hours /cluster /cluster/settings /cluster/keys /settings/sso /settings/audit
     /settings/retention /settings/go-live""".split()
 QUIET_SCREEN = "/settings/redactions"  # where each visit begins, with nothing in the console's cache
+FIRST_LOAD = "screen /, first load"
+FIRST_TRENDS = "screen /reports/trends, first after a start"  # before the server has cached any data points
 LISTS = """action alert calendar change contact grant heartbeat incident key log maintenance policy postmortem probe
     provider route schedule service session silence team token user""".split()
 COMMANDS = [*(noun + " list" for noun in LISTS),
@@ -42,7 +44,8 @@ CHAT_COMMANDS = ["status", "who", "who team-7", "handoff primary-7", "sitrep {in
 
 # The first pattern that matches a feature's name gives its group, and the target in ms for ten times the usual size.
 GROUPS = [(r"screen /oncall/primary-7$", "schedule", 30), (r"screen /reports/trends$", "trends", 500),
-          (r"cli apply", "apply", 150), (r"screen /reports|cli report|cli export", "report", None), ("", "other", 100)]
+          (r"screen /reports/trends, first", "first_trends", 500), (r"cli apply", "apply", 150),
+          (r"screen /reports|cli report|cli export", "report", None), ("", "other", 100)]
 
 
 def group_of(name):
@@ -71,12 +74,12 @@ class Bench:
                 break
         return now
 
-    def time(self, name, action, prepare=lambda: None):
+    def time(self, name, action, prepare=lambda: None, rounds=None):
         if not re.search(self.options.only, name):
             return
         times = []
         try:
-            for _ in range(self.options.rounds):
+            for _ in range(rounds or self.options.rounds):
                 # The server remembers responses until the next write.
                 self.server.pager.call("IncidentService/AddNote", incidentId="INC-1", text="Still true")
                 prepare()
@@ -104,10 +107,11 @@ class Bench:
 
     def screens(self):
         names = {f"screen {path}": path for path in SCREENS}
-        if not any(re.search(self.options.only, name) for name in [*names, "screen /, first load"]):
+        if not any(re.search(self.options.only, name) for name in [*names, FIRST_LOAD, FIRST_TRENDS]):
             return
         with self.console() as order:
-            self.time("screen /, first load", lambda: order("load", "/"), lambda: order("load", QUIET_SCREEN))
+            self.time(FIRST_LOAD, lambda: order("load", "/"), lambda: order("load", QUIET_SCREEN))
+            self.time(FIRST_TRENDS, lambda: order("visit", "/reports/trends"), lambda: order("load", QUIET_SCREEN), 1)
             for name, path in names.items():
                 self.time(name, lambda: order("visit", path), lambda: order("load", QUIET_SCREEN))
 

@@ -10,7 +10,8 @@
 #include "state/paging/triage/alert_scan.h"
 #include "state/reports/noise.h"
 
-enum { ALERT_SERVICE = 2, ALERT_SIGNAL = 3, ALERT_TRIGGERED_AT = 7, ALERT_INCIDENT = 19 };
+enum { ALERT_SERVICE = 2, ALERT_SIGNAL = 3, ALERT_STATE = 4 };
+enum { ALERT_TRIGGERED_AT = 7, ALERT_INCIDENT = 19 };
 enum { SIGNAL_SUMMARY = 2, TIMESTAMP_SECONDS = 1, TIMESTAMP_NANOS = 2 };
 
 wf_unix_ms wf_packed_time(struct wf_wire_field timestamp)
@@ -31,19 +32,24 @@ static const char *name_in(struct wf_wire_field f, char out[WF_NAME_MAX + 1])
     return out;
 }
 
+static uint64_t noise_key_in(struct wf_bytes doc, const char *service)
+{
+    struct wf_wire_field signal = wf_packed_field(doc.data, doc.len, ALERT_SIGNAL);
+    struct wf_wire_field summary = wf_packed_field(signal.data, signal.len, SIGNAL_SUMMARY);
+
+    return wf_noise_key_of(service, (const char *)summary.data, summary.len);
+}
+
 struct wf_alert_facts wf_alert_facts_of(struct wf_tally *t, struct wf_bytes doc)
 {
     struct wf_alert_facts facts = {.is_known = true, .is_test = wf_packed_alert_is_test(doc)};
-    struct wf_wire_field signal = wf_packed_field(doc.data, doc.len, ALERT_SIGNAL);
-    struct wf_wire_field summary = wf_packed_field(signal.data, signal.len, SIGNAL_SUMMARY);
     char name[WF_NAME_MAX + 1];
 
     facts.opened_at = wf_packed_time(wf_packed_field(doc.data, doc.len, ALERT_TRIGGERED_AT));
     facts.service =
         wf_tally_service(t, name_in(wf_packed_field(doc.data, doc.len, ALERT_SERVICE), name));
     if (facts.service)
-        facts.noise_key =
-            wf_noise_key_of(facts.service->m.name, (const char *)summary.data, summary.len);
+        facts.noise_key = noise_key_in(doc, facts.service->m.name);
     else
         facts.incident =
             wf_incident_number(name_in(wf_packed_field(doc.data, doc.len, ALERT_INCIDENT), name));
@@ -70,30 +76,39 @@ static struct wf_alert_facts read_deleted(struct wf_tally *t, int64_t number)
     return facts;
 }
 
-void wf_alert_facts_read_range(struct wf_tally *t, int64_t first, size_t n,
-                               struct wf_alert_facts *out)
+static struct wf_bytes doc_in(sqlite3_stmt *q)
 {
-    struct wf_db *db = t->r->db;
-    sqlite3_stmt *q = wf_db_query(db, "SELECT doc, id FROM alerts WHERE id >= ? AND id < ?", "ii",
-                                  first, first + (int64_t)n);
+    const void *data = sqlite3_column_blob(q, 0);
 
-    memset(out, 0, n * sizeof *out);
-    while (wf_db_next(db, q)) {
-        struct wf_bytes doc = {sqlite3_column_blob(q, 0), (size_t)sqlite3_column_bytes(q, 0)};
-        if (doc.data)
-            out[sqlite3_column_int64(q, 1) - first] = wf_alert_facts_of(t, doc);
-    }
-    for (size_t i = 0; i < n; i++)
-        if (!out[i].is_known)
-            out[i] = read_deleted(t, first + (int64_t)i);
+    return (struct wf_bytes){data, (size_t)sqlite3_column_bytes(q, 0)};
 }
 
 struct wf_alert_facts wf_alert_facts_read(struct wf_tally *t, int64_t number)
 {
-    struct wf_alert_facts facts;
+    sqlite3_stmt *q = wf_db_query(t->r->db, "SELECT doc FROM alerts WHERE id = ?", "i", number);
+    struct wf_alert_facts facts =
+        wf_db_next(t->r->db, q) ? wf_alert_facts_of(t, doc_in(q)) : read_deleted(t, number);
 
-    wf_alert_facts_read_range(t, number, 1, &facts);
+    wf_db_done(q);
     return facts;
+}
+
+void wf_alert_subjects_read(struct wf_db *db, int64_t first, size_t n, struct wf_alert_subject *out)
+{
+    sqlite3_stmt *q = wf_db_query(db, "SELECT doc, id FROM alerts WHERE id >= ? AND id < ?", "ii",
+                                  first, first + (int64_t)n);
+    char name[WF_NAME_MAX + 1];
+
+    memset(out, 0, n * sizeof *out);
+    while (wf_db_next(db, q)) {
+        struct wf_bytes doc = doc_in(q);
+        if (*name_in(wf_packed_field(doc.data, doc.len, ALERT_SERVICE), name))
+            out[sqlite3_column_int64(q, 1) - first] = (struct wf_alert_subject){
+                .service = g_quark_from_string(name),
+                .is_open = wf_packed_field(doc.data, doc.len, ALERT_STATE).value !=
+                           WF__ALERT_STATE__RESOLVED,
+                .summary_key = noise_key_in(doc, "")};
+    }
 }
 
 void wf_alert_facts_keep(struct wf_op *op, const Wf__Alert *m)

@@ -21,9 +21,16 @@ struct wf_alert_facts {
 // doc is the packed alert.
 struct wf_alert_facts wf_alert_facts_of(struct wf_tally *t, struct wf_bytes doc);
 struct wf_alert_facts wf_alert_facts_read(struct wf_tally *t, int64_t number);
+
+// What decides with which others an alert is ranked for noise.
+struct wf_alert_subject {
+    GQuark service; // as the alert names it; 0 for a request or a deleted alert
+    bool is_open;
+    uint64_t summary_key; // wf_noise_key_of() its summary, without a service
+};
 // Reads the n alerts from that number on. This is faster than reading each alone.
-void wf_alert_facts_read_range(struct wf_tally *t, int64_t first, size_t n,
-                               struct wf_alert_facts *out);
+void wf_alert_subjects_read(struct wf_db *db, int64_t first, size_t n,
+                            struct wf_alert_subject *out);
 
 // Call before retention deletes the alert. Keeps its facts if it has paged somebody, or belongs to an incident.
 void wf_alert_facts_keep(struct wf_op *op, const Wf__Alert *m);

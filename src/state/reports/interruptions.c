@@ -131,11 +131,10 @@ static void visit_step(struct wf_tally *t, const struct wf_tally_part *part)
     const struct wf_urgent_page_visitor *v = t->ctx;
 
     if (part->figures->pages > 0 && *part->user)
-        v->visit(v->ctx,
-                 &(struct wf_urgent_page){.at = wf_timestamp_ms(part->event->at),
-                                          .user = part->user,
-                                          .alert = wf_alert_number(part->event->pager->alert_id),
-                                          .alerts = part->figures->pages});
+        v->visit(v->ctx, &(struct wf_urgent_page){.at = part->point->at,
+                                                  .user = part->user,
+                                                  .alert = part->point->alert,
+                                                  .alerts = part->figures->pages});
 }
 
 #define PAGES     "SELECT at, user, alert, alerts, channel"

@@ -6,13 +6,9 @@
 #include <sys/param.h>
 #include <sys/queue.h>
 
-#include "proto/time.h"
-#include "state/core/db/schema.h"
 #include "state/paging/alerts/alerts.h"
-#include "state/paging/delivery/waiting.h"
-#include "state/reports/alert_facts.h"
 
-enum { BUCKETS = 1 << 17, RECENT = 1 << 12, READ_AHEAD = 64, SUMMARY_BYTES = 200 };
+enum { BUCKETS = 1 << 17, SUMMARY_BYTES = 200 };
 
 struct noise_group {
     SLIST_ENTRY(noise_group) link;
@@ -24,17 +20,8 @@ struct noise_group {
 struct noise_table {
     struct wf_arena arena, scratch;
     SLIST_HEAD(noise_bucket, noise_group) * buckets;
-    // An alert's events come close together, so most of them find it here.
-    struct recent_alert {
-        int64_t number;
-        struct wf_alert_facts facts;
-        struct noise_group *group; // once it is known
-        int64_t page;              // one for which it counts, if it was read ahead; or 0
-    } * recent;
-    int64_t last_read; // the highest alert number
     size_t n;
     bool incomplete;
-    bool is_split; // the last event with notifications had only a part of a page's
 };
 
 // FNV-1a. A year's review computes a million keys, and a collision would only join two of its rows.
@@ -85,95 +72,19 @@ static struct noise_group *group_of(struct noise_table *table, uint64_t key)
     return group;
 }
 
-// The rows of `told` whose page was somebody's first message about an urgent alert. ?1 is WF_RANK_LOW.
-#define COUNTED_PAGES " FROM told WHERE due_at > 0 AND rank < ?1"
-
-static void read_pages_ahead(struct wf_tally *t, int64_t first)
+static void count_point(struct wf_tally *t, const struct wf_data_point *p,
+                        const struct wf_tally_row *service)
 {
-    struct noise_table *table = t->ctx;
-    sqlite3_stmt *q =
-        wf_db_query(t->r->db, "SELECT alert, page" COUNTED_PAGES " AND alert >= ?2 AND alert < ?3",
-                    "iii", (int64_t)WF_RANK_LOW, first, first + READ_AHEAD);
+    struct noise_group *group = p->kind == WF_POINT_NOISE && service
+                                    ? group_of(t->ctx, p->noise.summary_key + (uintptr_t)service)
+                                    : NULL;
 
-    while (wf_db_next(t->r->db, q))
-        table->recent[(uint64_t)sqlite3_column_int64(q, 0) % RECENT].page =
-            sqlite3_column_int64(q, 1);
-}
-
-// Alerts open in the order of their numbers, so the alerts after the last one that was read are needed next.
-static struct recent_alert *recent_alert(struct wf_tally *t, int64_t number)
-{
-    struct noise_table *table = t->ctx;
-    struct recent_alert *alert = &table->recent[(uint64_t)number % RECENT];
-    if (alert->number == number)
-        return alert;
-    struct wf_alert_facts facts[READ_AHEAD];
-    size_t n = number == table->last_read + 1 ? READ_AHEAD : 1;
-    wf_alert_facts_read_range(t, number, n, facts);
-    for (size_t i = 0; i < n; i++)
-        table->recent[((uint64_t)number + i) % RECENT] =
-            (struct recent_alert){.number = number + (int64_t)i, .facts = facts[i]};
-    if (n == READ_AHEAD && t->schema >= WF_SCHEMA_4)
-        read_pages_ahead(t, number);
-    table->last_read = MAX(table->last_read, number + (int64_t)n - 1);
-    return alert;
-}
-
-// Returns the group of an alert of a chosen service, or NULL.
-static struct noise_group *group_by_number(struct wf_tally *t, int64_t number, wf_unix_ms at)
-{
-    struct recent_alert *alert = recent_alert(t, number);
-    if (alert->facts.noise_key == 0 || !wf_tally_includes(t, alert->facts.service, at))
-        return NULL;
-    if (!alert->group && (alert->group = group_of(t->ctx, alert->facts.noise_key)))
-        alert->group->latest = MAX(alert->group->latest, number);
-    return alert->group;
-}
-
-static void count_page_of(struct wf_tally *t, int64_t alert, wf_unix_ms at)
-{
-    struct noise_group *group = group_by_number(t, alert, at);
-
-    if (group)
-        group->pages++;
-}
-
-// Counts the urgent alerts for which the page was the first message. Most pages have one, and need no query.
-static void count_page(struct wf_tally *t, const Wf__PagerRecord *r, wf_unix_ms at)
-{
-    const struct noise_table *table = t->ctx;
-    int64_t named = wf_alert_number(r->alert_id), page = (int64_t)r->page;
-
-    if (!table->is_split && r->n_notifications == 1 && r->notifications[0]->alerts == 1 &&
-        recent_alert(t, named)->page == page) {
-        count_page_of(t, named, at);
-        return;
-    }
-    sqlite3_stmt *q = wf_db_query(t->r->db, "SELECT alert" COUNTED_PAGES " AND page = ?2", "ii",
-                                  (int64_t)WF_RANK_LOW, page);
-    while (wf_db_next(t->r->db, q))
-        count_page_of(t, sqlite3_column_int64(q, 0), at);
-}
-
-static void count_event(struct wf_tally *t, const Wf__Event *e)
-{
-    struct noise_table *table = t->ctx;
-    const Wf__PagerRecord *r = e->pager;
-    wf_unix_ms at = wf_timestamp_ms(e->at);
-    bool opened = r->action == WF__PAGER_ACTION__TRIGGERED;
-    bool paged = r->action == WF__PAGER_ACTION__ESCALATED && !r->low_urgency;
-    if (r->page != 0 && r->n_notifications > 0)
-        count_page(t, r, at);
-    if (r->n_notifications > 0)
-        table->is_split = r->page == 0;
-    if (!r->counted || !*r->service || !(opened || paged || r->no_action))
-        return;
-    struct noise_group *group = group_by_number(t, wf_alert_number(r->alert_id), at);
     if (!group)
         return;
-    group->alerts += opened;
-    group->pages += paged ? (uint32_t)r->n_users : 0;
-    group->no_action += r->no_action != 0;
+    group->latest = MAX(group->latest, p->alert);
+    group->alerts += p->noise.opened;
+    group->pages += p->noise.pages;
+    group->no_action += p->noise.no_action;
 }
 
 static int noisiest_first(const void *a, const void *b)
@@ -225,9 +136,8 @@ int wf_tally_count_noise(struct wf_tally *t, size_t limit, Wf__GetPagerReportRes
     wf_arena_init_sure(&table.arena);
     wf_arena_init_sure(&table.scratch);
     table.buckets = wf_arena_calloc(&table.arena, BUCKETS, sizeof *table.buckets);
-    table.recent = wf_arena_calloc(&table.arena, RECENT, sizeof *table.recent);
     t->ctx = &table;
-    t->each = count_event;
+    t->each = count_point;
     int rc = wf_tally_count(t, err);
     t->ctx = NULL;
     t->each = NULL;

@@ -4,9 +4,11 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/assert.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
+#include "state/core/events/events.h"
 #include "state/core/queries/audience.h"
 #include "state/core/resources/ownership.h"
 #include "state/core/queries/page.h"
@@ -168,22 +170,27 @@ static const char *summary_of(struct wf_state_reader *r, const char *id)
     return summary;
 }
 
-static void list_step(struct wf_tally *t, const Wf__Event *e)
+static void list_step(struct wf_tally *t, const struct wf_data_point *p,
+                      const struct wf_tally_row *row)
 {
     struct listing *l = t->ctx;
     struct wf_arena *a = &t->r->arena;
-    const Wf__PagerRecord *did = e->pager;
-    bool fault = did->action == WF__PAGER_ACTION__NOBODY;
+    const char *service = row ? row->m.name : "";
+    bool fault = p->step.found_nobody;
 
-    if (fault && did->step == 0 && wf_service_suppresses(t->r, did->service)) {
+    WF_ASSERT(p->kind == WF_POINT_STEP);
+    if (fault && p->step.is_first && wf_service_suppresses(t->r, service)) {
         l->r->suppressed++;
         return;
     }
     l->r->faults += fault;
-    if ((!fault && did->action != WF__PAGER_ACTION__ESCALATED) || l->page.more ||
-        (l->page.below != INT64_MAX && (int64_t)e->seq <= l->page.below) ||
-        !wf_page_take(&l->page, &e->base, (int64_t)e->seq))
+    if (l->page.more || (l->page.below != INT64_MAX && (int64_t)p->step.seq <= l->page.below))
         return;
+    const Wf__Event *e = wf_event_read(t->r->db, a, p->step.seq);
+    if (!e || !wf_page_take(&l->page, &e->base, (int64_t)e->seq))
+        return;
+    Wf__PagerRecord *did = e->pager;
+    did->service = service;
     Wf__ShadowStep *s = WF_NEW(a, Wf__ShadowStep, wf__shadow_step__init);
     l->r->steps[l->r->n_steps++] = s;
     s->at = wf_arena_time(a, wf_timestamp_ms(e->at));

@@ -78,9 +78,10 @@ static void keep(struct wf_tally *t, struct listing *l, struct entry entry, int6
 }
 
 // A message with very many services has several events in a row, and only the last has its page.
-static int64_t page_of(struct wf_tally *t, struct listing *l, const Wf__Event *e)
+static int64_t page_of(struct wf_tally *t, struct listing *l, uint64_t seq)
 {
     wf_arena_reset(&l->scratch);
+    const Wf__Event *e = wf_event_read(t->r->db, &l->scratch, seq);
     while (e && e->what_case == WF__EVENT__WHAT_PAGER && e->pager->n_notifications > 0) {
         if (e->pager->page != 0)
             return (int64_t)e->pager->page;
@@ -112,21 +113,21 @@ static void consider(struct wf_tally *t, const struct wf_tally_part *part)
 {
     struct listing *l = t->ctx;
     const Wf__ListReportAlertsRequest *q = l->q;
-    const Wf__PagerRecord *r = part->event->pager;
+    const struct wf_data_point *p = part->point;
     uint32_t n = figure_of(part->figures, q->figure);
 
     if (n == 0 || (*q->user && strcmp(q->user, part->user) != 0) ||
         (*q->service && strcmp(wf_tally_current_name(t, q->service), part->service) != 0))
         return;
-    const Google__Protobuf__Duration *took = wf_tally_took(r, *q->user != '\0');
-    const struct entry entry = {.at = wf_timestamp_ms(part->event->at),
-                                .took_ms = took ? wf_duration_ms(took) : -1,
-                                .service = part->service,
-                                .user = part->user};
-    if (r->n_notifications > 0)
-        keep_paged(t, l, entry, page_of(t, l, part->event), n);
+    const struct entry entry = {
+        .at = p->at,
+        .took_ms = p->kind == WF_POINT_ACTION ? p->action.took_ms[*q->user != '\0'] : -1,
+        .service = part->service,
+        .user = part->user};
+    if (p->kind != WF_POINT_PAGES || p->pages.seq == 0)
+        keep(t, l, entry, p->alert);
     else
-        keep(t, l, entry, wf_alert_number(r->alert_id));
+        keep_paged(t, l, entry, page_of(t, l, p->pages.seq), n);
 }
 
 static void consider_disturbance(struct wf_disturbances *all, const struct wf_disturbance *d)

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/limits/delivery.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
@@ -13,15 +12,6 @@
 #include "state/core/events/event_store.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
-#include "state/core/private_texts.h"
-#include "state/incident/incident.h"
-#include "state/oncall/holidays.h"
-#include "state/paging/alerts/alerts.h"
-#include "state/paging/alerts/ledger.h"
-#include "state/paging/triage/alert_scan.h"
-
-enum { WORK_DAYS = 5, WORK_FROM = 9, WORK_UNTIL = 18 };
-enum { TOTAL, WEEK, TEAM, SERVICE, PERSON, PLACES }; // the rows in which an event counts
 
 // --- rows ---------------------------------------------------------------------------------------
 
@@ -151,10 +141,6 @@ struct wf_tally *wf_tally_new(struct wf_state_reader *r, const struct wf_report_
     t->ask = ask;
     t->found = wf_arena_calloc(&r->arena, FOUND_SLOTS, sizeof *t->found);
     t->schema = wf_schema_version(r->db);
-    t->unmarked_until =
-        t->schema < WF_SCHEMA_5 ? INT64_MAX : wf_mark(r->db, WF_MARK_UPGRADED, "5", "");
-    t->has_moved_alerts =
-        wf_db_int(r->db, 0, "SELECT 1 FROM marks WHERE kind = ?", "i", (int64_t)WF_MARK_MOVED);
     init_row(t, &t->total, "all");
     for (int i = 0; i < WF_REPORT_WEEKS_MAX; i++)
         wf__pager_figures__init(&t->weeks[i].m);
@@ -283,59 +269,7 @@ const char *wf_tally_date(struct wf_tally *t, wf_local_ms at, size_t len)
     return wf_arena_copy(&t->r->arena, text, len);
 }
 
-// --- counting -----------------------------------------------------------------------------------
-
-static void add_pages(Wf__PagerFigures *m, const Wf__NotificationCount *c, unsigned week,
-                      wf_local_ms local, bool holiday)
-{
-    int64_t hours = (local - wf_tally_monday(local)) / 3600000, hour = hours % 24;
-
-    m->late += c->late;
-    if (c->low_urgency) {
-        m->low_urgency += c->alerts;
-        return;
-    }
-    m->pages += c->alerts;
-    if (m->weekly_pages)
-        m->weekly_pages[week] += c->alerts;
-    if (holiday || hours / 24 >= WORK_DAYS || hour < WORK_FROM || hour >= WORK_UNTIL)
-        m->after_hours += c->alerts;
-    if (hour >= WF_SLEEP_FROM || hour < WF_SLEEP_UNTIL)
-        m->sleeping_hours += c->alerts;
-    m->escalated += c->escalated;
-}
-
-const Google__Protobuf__Duration *wf_tally_took(const Wf__PagerRecord *r, bool own)
-{
-    if (own && (r->took_since_notified || r->unprompted))
-        return r->took_since_notified;
-    // Older events have only the time since the opening.
-    return r->took_since_paged || r->unpaged ? r->took_since_paged : r->took;
-}
-
-static void add(struct wf_tally_row *row, const Wf__Event *e, const struct wf_tally_row *person)
-{
-    const Wf__PagerRecord *r = e->pager;
-    const Google__Protobuf__Duration *time = wf_tally_took(r, row == person);
-    int64_t took = (wf_duration_ms(time) + 500) / 1000;
-    Wf__PagerFigures *m = &row->m;
-
-    m->late += wf_figures_late(r, wf_timestamp_ms(e->at));
-    m->repeats += r->repeat != 0;
-    m->alerts += r->action == WF__PAGER_ACTION__TRIGGERED;
-    if (r->low_urgency)
-        return;
-    if (r->action == WF__PAGER_ACTION__ACKNOWLEDGED) {
-        m->acknowledged++;
-        row->unprompted += time == NULL;
-        row->acknowledge_s += took;
-    } else if (r->action == WF__PAGER_ACTION__RESOLVED) {
-        m->resolved++;
-        row->resolve_s += took;
-        m->resolved_by_people += person != NULL;
-        m->no_action += person && r->no_action;
-    }
-}
+// --- filters ------------------------------------------------------------------------------------
 
 const char *wf_tally_current_name(const struct wf_tally *t, const char *service)
 {
@@ -357,226 +291,6 @@ bool wf_tally_includes(const struct wf_tally *t, const struct wf_tally_row *serv
     return t->all || wf_tally_term_at(service, at)->chosen;
 }
 
-// Finds and lists the rows in which something counts, and returns its week.
-static unsigned find_rows(struct wf_tally *t, struct wf_tally_row *service, const char *user,
-                          wf_unix_ms at, struct wf_tally_row *rows[PLACES])
-{
-    unsigned week = 0;
-
-    while (week + 1 < t->n_weeks && at >= t->mondays[week + 1])
-        week++;
-    rows[TOTAL] = &t->total;
-    rows[WEEK] = &t->weeks[week];
-    rows[TEAM] = wf_tally_term_at(service, at)->team;
-    rows[SERVICE] = service;
-    rows[PERSON] = wf_tally_person(t, user);
-    for (int k = TEAM; k <= SERVICE; k++)
-        if (rows[k])
-            rows[k]->chosen = true;
-    return week;
-}
-
-static void show_part(struct wf_tally *t, const Wf__Event *e, struct wf_tally_row *rows[PLACES],
-                      const Wf__PagerFigures *figures)
-{
-    t->counted(t, &(struct wf_tally_part){.event = e,
-                                          .service = rows[SERVICE] ? rows[SERVICE]->m.name : "",
-                                          .user = rows[PERSON] ? rows[PERSON]->m.name : "",
-                                          .figures = figures});
-}
-
-static bool is_holiday(struct wf_tally *t, struct wf_tally_row *team, wf_local_ms local)
-{
-    if (team && !team->holidays) {
-        team->holidays = wf_arena_alloc(&t->r->arena, sizeof *team->holidays);
-        *team->holidays = wf_team_holidays(t->r->db, team->m.name, t->from / WF_DAY_MS - 1,
-                                           t->until / WF_DAY_MS + 1);
-    }
-    return team && wf_day_set_has(team->holidays, local / WF_DAY_MS);
-}
-
-// A request has no service. Its holidays are those of the team of its incident's first service.
-static struct wf_tally_row *team_of_request(struct wf_tally *t, const char *alert, wf_unix_ms at)
-{
-    struct wf_arena a;
-
-    wf_arena_init_sure(&a);
-    const Wf__Alert *m = wf_alert_read(t->r->db, &a, wf_alert_number(alert));
-    const Wf__Incident *inc =
-        m && *m->incident_id
-            ? wf_incident_read(t->r->db, &a, wf_incident_number(m->incident_id), false)
-            : NULL;
-    const struct wf_tally_row *service =
-        inc && !wf_is_private(inc) && inc->n_services > 0
-            ? row_of(t, &t->services, wf_tally_current_name(t, inc->services[0]))
-            : NULL;
-    wf_arena_free(&a);
-    return wf_tally_term_at(service, at)->team;
-}
-
-// e is NULL for a message that has not left.
-static void count_pages(struct wf_tally *t, const Wf__Event *e, const Wf__NotificationCount *c,
-                        const char *user, wf_unix_ms at)
-{
-    Wf__PagerFigures part = WF__PAGER_FIGURES__INIT;
-    struct wf_tally_row *rows[PLACES], *service = wf_tally_service(t, c->service);
-
-    if (!wf_tally_includes(t, service, at))
-        return;
-    unsigned week = find_rows(t, service, user, at, rows);
-    wf_local_ms local = rows[PERSON] ? wf_zone_shows(rows[PERSON]->zone, at) : at;
-    bool holiday = is_holiday(
-        t, e && !*c->service ? team_of_request(t, e->pager->alert_id, at) : rows[TEAM], local);
-    for (int k = 0; k < PLACES; k++)
-        if (rows[k])
-            add_pages(&rows[k]->m, c, week, local, holiday);
-    if (!t->counted || !e)
-        return;
-    add_pages(&part, c, week, local, holiday);
-    show_part(t, e, rows, &part);
-}
-
-// True for the opening, acknowledgement or resolution of a test. Its pages count like any others.
-static bool is_test(struct wf_tally *t, const Wf__Event *e)
-{
-    const Wf__PagerRecord *r = e->pager;
-
-    if (!r->counted || !(r->took || r->action == WF__PAGER_ACTION__TRIGGERED))
-        return false;
-    if (r->test || wf_timestamp_ms(e->at) > t->unmarked_until)
-        return r->test;
-    sqlite3_stmt *q = wf_db_query(t->r->db, "SELECT doc FROM alerts WHERE id = ?", "i",
-                                  wf_alert_number(r->alert_id));
-    struct wf_bytes doc = {0};
-    if (wf_db_next(t->r->db, q)) {
-        doc.data = sqlite3_column_blob(q, 0);
-        doc.len = (size_t)sqlite3_column_bytes(q, 0);
-    }
-    bool test = doc.len > 0 && wf_packed_alert_is_test(doc);
-    wf_db_done(q);
-    return test;
-}
-
-// An alert counts for the service to which it was moved. Its earlier pages count where they were sent.
-static const char *service_of(struct wf_tally *t, const Wf__PagerRecord *r)
-{
-    struct wf_db *db = t->r->db;
-
-    if (!t->has_moved_alerts || !r->counted || r->action != WF__PAGER_ACTION__TRIGGERED)
-        return r->service;
-    const char *moved_to =
-        wf_rows_text(db, &t->r->arena,
-                     wf_db_query(db, "SELECT part FROM marks WHERE kind = ? AND name = ?", "is",
-                                 (int64_t)WF_MARK_MOVED, r->alert_id));
-    return moved_to ? moved_to : r->service;
-}
-
-static void count(struct wf_tally *t, const Wf__Event *e)
-{
-    Wf__PagerRecord *r = e->pager;
-    if (is_test(t, e))
-        return;
-    r->service = wf_tally_current_name(t, service_of(t, r));
-    const char *by =
-        r->took && e->actor && e->actor->kind == WF__ACTOR_KIND__USER ? e->actor->name : "";
-    wf_unix_ms at = wf_timestamp_ms(e->at);
-    // In shadow mode and before schema 4, a step stands for the pages of its people.
-    const Wf__NotificationCount step = {.service = r->service,
-                                        .low_urgency = r->low_urgency,
-                                        .alerts = 1,
-                                        .escalated = r->step > 1};
-    struct wf_tally_row *rows[PLACES], *service = row_of(t, &t->services, r->service);
-
-    for (size_t i = 0; r->n_users > 0 && i < r->n_notifications; i++)
-        count_pages(t, e, r->notifications[i], r->users[0], at);
-    if (r->n_notifications == 0 && !wf_tally_includes(t, service, at))
-        return;
-    if (t->each)
-        t->each(t, e);
-    for (size_t i = 0; r->counted && (i == 0 || i < r->n_users); i++) {
-        const char *user = r->n_users > 0 ? r->users[i] : by;
-        find_rows(t, service, user, at, rows);
-        for (int k = 0; k < PLACES; k++)
-            if (rows[k])
-                add(rows[k], e, rows[PERSON]);
-        if (t->counted) {
-            struct wf_tally_row part = {.m = WF__PAGER_FIGURES__INIT};
-            add(&part, e, rows[PERSON]);
-            show_part(t, e, rows, &part.m);
-        }
-        if (r->action == WF__PAGER_ACTION__ESCALATED)
-            count_pages(t, e, &step, user, at);
-    }
-}
-
-// Counts the first messages that are overdue now. They have no event until they leave or are dropped.
-static void count_overdue(struct wf_tally *t)
-{
-    struct wf_db *db = t->r->db;
-    sqlite3_stmt *q = wf_db_query(db,
-                                  "SELECT iif(owner GLOB '@*', '', owner), user, due_at"
-                                  " FROM open_alerts CROSS JOIN paged ON alert = id"
-                                  " WHERE due_at >= max(?, 1) AND due_at < ?",
-                                  "ii", t->from, t->until - 1 - WF_LATE_MS);
-
-    while (wf_db_next(db, q))
-        count_pages(t, NULL, &(Wf__NotificationCount){.service = wf_db_text(q, 0), .late = 1},
-                    wf_db_text(q, 1), sqlite3_column_int64(q, 2));
-}
-
-static wf_unix_ms time_of(struct wf_db *db, int64_t seq)
-{
-    return wf_event_time(db, (uint64_t)seq);
-}
-
-// Returns the first event from that time on. After time was set back it may be an earlier one.
-static int64_t first_event(struct wf_db *db, wf_unix_ms from, int64_t high)
-{
-    int64_t low = 1;
-
-    while (low < high) {
-        int64_t middle = low + (high - low) / 2;
-        if (time_of(db, middle) >= from)
-            high = middle;
-        else
-            low = middle + 1;
-    }
-    return low;
-}
-
-struct counting {
-    struct wf_tally *tally;
-    struct wf_arena *scratch;
-};
-
-// Most events are steps and attempts that add to no figure. This finds the others without unpacking them.
-static bool may_count(const struct wf_tally *t, struct wf_bytes event)
-{
-    enum { RECORD_COUNTED = 62, RECORD_NOTIFICATIONS = 1000 };
-    struct wf_wire_field f = wf_packed_field(event.data, event.len, WF__EVENT__WHAT_PAGER);
-
-    if (t->shadow)
-        return f.number != 0;
-    for (struct wf_wire record = wf_wire_of(f.data, f.len); wf_wire_next(&record, &f);)
-        if (f.number == RECORD_COUNTED || f.number == RECORD_NOTIFICATIONS)
-            return true;
-    return false;
-}
-
-static bool count_stored(void *ctx, const struct wf_stored_event *stored)
-{
-    const struct counting *c = ctx;
-    struct wf_tally *t = c->tally;
-
-    if (stored->at < t->from || stored->at >= t->until || !may_count(t, stored->canonical))
-        return true;
-    const Wf__Event *e = wf_stored_event_unpack(t->r->db, c->scratch, stored);
-    if (e && e->what_case == WF__EVENT__WHAT_PAGER && !e->pager->shadow == !t->shadow)
-        count(t, e);
-    wf_arena_reset(c->scratch);
-    return true;
-}
-
 int wf_tally_check_period(const struct wf_tally *t, struct wf_err *err)
 {
     if (t->from >= t->until)
@@ -588,7 +302,7 @@ int wf_tally_check_period(const struct wf_tally *t, struct wf_err *err)
     return WF_OK;
 }
 
-static int too_slow(struct wf_err *err)
+int wf_tally_too_slow(struct wf_err *err)
 {
     return wf_fail(err, WF_DEADLINE_EXCEEDED,
                    "the report was not done within %d s: ask for a shorter time",
@@ -597,24 +311,7 @@ static int too_slow(struct wf_err *err)
 
 int wf_tally_check_time(const struct wf_tally *t, struct wf_err *err)
 {
-    return t->ask->limit.over(t->ask->limit.ctx) ? too_slow(err) : WF_OK;
-}
-
-int wf_tally_count(struct wf_tally *t, struct wf_err *err)
-{
-    struct wf_db *db = t->r->db;
-    int64_t last = wf_db_int(db, 0, "SELECT max(seq) FROM events", ""),
-            seq = first_event(db, t->from, last);
-    struct wf_arena one;
-
-    if (!t->shadow && t->schema >= WF_SCHEMA_4)
-        count_overdue(t);
-    wf_arena_init_sure(&one);
-    for (; seq <= last && !t->ask->limit.over(t->ask->limit.ctx); seq += WF_REPORT_STEP)
-        wf_events_skim(db, (uint64_t)seq - 1, WF_REPORT_STEP, count_stored,
-                       &(struct counting){t, &one});
-    wf_arena_free(&one);
-    return seq > last ? WF_OK : too_slow(err);
+    return t->ask->limit.over(t->ask->limit.ctx) ? wf_tally_too_slow(err) : WF_OK;
 }
 
 // --- results ------------------------------------------------------------------------------------
@@ -630,7 +327,7 @@ static Google__Protobuf__Duration *mean(struct wf_tally *t, int64_t seconds, uin
 
 Wf__PagerFigures *wf_tally_figures(struct wf_tally *t, struct wf_tally_row *row)
 {
-    wf_unix_ms founded = time_of(t->r->db, 1);
+    wf_unix_ms founded = wf_event_time(t->r->db, 1);
     Wf__PagerFigures *m = &row->m;
 
     m->time_to_acknowledge = mean(t, row->acknowledge_s, m->acknowledged - row->unprompted);

@@ -7,6 +7,7 @@
 #include "base/limits/state.h"
 #include "domain/pager/time/dates.h"
 #include "state/core/queries/reader.h"
+#include "state/reports/data_points.h"
 #include "state/reports/report.h"
 
 enum { WF_SLEEP_FROM = 22, WF_SLEEP_UNTIL = 7 }; // hours of the day
@@ -38,9 +39,9 @@ struct wf_tally_rows {
     struct wf_tally_row **by_name;
 };
 
-// What one event adds to the figures of one service and person.
+// What one data point adds to the figures of one service and person.
 struct wf_tally_part {
-    const Wf__Event *event;
+    const struct wf_data_point *point;
     const char *service, *user; // in the reader's arena, or ""
     const Wf__PagerFigures *figures;
 };
@@ -54,8 +55,6 @@ struct wf_tally {
     struct wf_tally_rows managers[2];  // of live services and of those in shadow mode
     struct wf_tally_found *found;      // a cache of lookups in those lists
     struct wf_tally_row total, weeks[WF_REPORT_WEEKS_MAX];
-    wf_unix_ms unmarked_until; // events up to this time lack PagerRecord.test
-    bool has_moved_alerts;
     int schema;
     bool hides_requests; // the filter has left out a request that interrupted somebody
     // The caller sets the rest, and chooses rows.
@@ -66,9 +65,9 @@ struct wf_tally {
     bool all;    // there is no filter
     const char
         *own_requests; // the user whose requests pass the filter, whatever their teams; or NULL
-    // Sees each event with notifications, and each counted event of a chosen service; in shadow mode, also the events
-    // that are not counted. The event is gone afterwards. May be NULL.
-    void (*each)(struct wf_tally *t, const Wf__Event *e);
+    // Sees the noise and the steps that pass the filter. service is NULL if the point has none. May be NULL.
+    void (*each)(struct wf_tally *t, const struct wf_data_point *p,
+                 const struct wf_tally_row *service);
     // Sees each part that is counted, which is gone afterwards. May be NULL.
     void (*counted)(struct wf_tally *t, const struct wf_tally_part *part);
     void *ctx;
@@ -104,14 +103,13 @@ wf_local_ms wf_tally_monday(wf_local_ms at);
 // Returns the first len bytes of "2026-12-24 03:12:00".
 const char *wf_tally_date(struct wf_tally *t, wf_local_ms at, size_t len);
 
-// Returns the time to acknowledge or resolve, for the acting person's own figures or else for any others. NULL: the
-// event counts without a time.
-const Google__Protobuf__Duration *wf_tally_took(const Wf__PagerRecord *r, bool own);
-
 // Fails with INVALID_ARGUMENT unless from is before until, by at most WF_REPORT_WEEKS_MAX weeks.
 int wf_tally_check_period(const struct wf_tally *t, struct wf_err *err);
+// Returns DEADLINE_EXCEEDED.
+int wf_tally_too_slow(struct wf_err *err);
 // Fails with DEADLINE_EXCEEDED once the report has taken too long.
 int wf_tally_check_time(const struct wf_tally *t, struct wf_err *err);
+// Counts the period into the rows (tally_count.c).
 int wf_tally_count(struct wf_tally *t, struct wf_err *err);
 
 // Complete one row, or those that are chosen, the most paged first.
