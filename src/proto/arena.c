@@ -21,8 +21,8 @@ static void give(void *a, void *p)
 // --- plain messages ---
 //
 // protobuf-c walks through all fields that a type has, which are hundreds in a command. So messages
-// of single values, each given once, and of short lists of messages or strings are read here, and all
-// others by the library (decision 0124).
+// of single values, each given once, of short lists of messages or strings, and of packed unsigned numbers
+// are read here, and all others by the library (decision 0124).
 
 enum outcome { DONE, FAILED, NOT_PLAIN };
 
@@ -103,6 +103,35 @@ static enum outcome read_item(struct wf_arena *a, struct wf_wire *w,
     return read_counted(a, w, f, &(*list)[n]) == DONE ? DONE : NOT_PLAIN;
 }
 
+// Reads a packed list of unsigned numbers that is given in one piece, such as a schedule's shifts.
+static enum outcome read_numbers(struct wf_arena *a, struct wf_wire *w,
+                                 const ProtobufCFieldDescriptor *f, ProtobufCMessage *m)
+{
+    size_t *count = (size_t *)((char *)m + f->quantifier_offset), n = 0;
+    size_t size = f->type == PROTOBUF_C_TYPE_UINT32 ? sizeof(uint32_t) : sizeof(uint64_t);
+    uint64_t len;
+
+    if (*count > 0 || !read_head(w, &len) || len > (uint64_t)(w->end - w->p))
+        return NOT_PLAIN;
+    struct wf_wire list = wf_wire_of(w->p, len);
+    w->p += len;
+    for (const uint8_t *p = list.p; p < list.end; p++)
+        n += *p < 0x80;
+    void *numbers = n > 0 ? wf_arena_alloc(a, n * size) : NULL;
+    for (size_t i = 0; i < n; i++) {
+        uint64_t v;
+        if (!numbers || !wf_wire_varint(&list, &v))
+            return NOT_PLAIN;
+        if (size == sizeof v)
+            ((uint64_t *)numbers)[i] = v;
+        else
+            ((uint32_t *)numbers)[i] = (uint32_t)v;
+    }
+    *(void **)((char *)m + f->offset) = numbers;
+    *count = n;
+    return list.p == list.end ? DONE : NOT_PLAIN;
+}
+
 static enum outcome read_field(struct wf_arena *a, struct wf_wire *w, ProtobufCMessage *m)
 {
     uint64_t tag;
@@ -110,6 +139,9 @@ static enum outcome read_field(struct wf_arena *a, struct wf_wire *w, ProtobufCM
     if (!read_head(w, &tag))
         return NOT_PLAIN;
     const ProtobufCFieldDescriptor *f = wf_wire_field_of(m->descriptor, (unsigned)(tag >> 3));
+    if (f && f->label == PROTOBUF_C_LABEL_REPEATED && (tag & 7) == WF_WIRE_BYTES &&
+        (f->type == PROTOBUF_C_TYPE_UINT32 || f->type == PROTOBUF_C_TYPE_UINT64))
+        return read_numbers(a, w, f, m);
     if (!f || (tag & 7) != wf_wire_type(f->type))
         return NOT_PLAIN;
     if (f->label == PROTOBUF_C_LABEL_REPEATED &&
