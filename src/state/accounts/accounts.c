@@ -513,8 +513,9 @@ static void read_onboarding(struct wf_db *db, struct wf_arena *a, Wf__Account *a
     account->n_proposed_contacts = proposed->n_contacts;
 }
 
-static void read_contacts(struct wf_db *db, struct wf_arena *a, Wf__Account *account)
+static void read_contacts(struct wf_forecaster *f, struct wf_arena *a, Wf__Account *account)
 {
+    struct wf_db *db = f->db;
     const Wf__User *u = account->user;
     wf_unix_ms latest = 0;
     Wf__Risk **risks;
@@ -530,7 +531,7 @@ static void read_contacts(struct wf_db *db, struct wf_arena *a, Wf__Account *acc
     }
     account->last_notified_at = latest != 0 ? wf_arena_time(a, latest) : NULL;
     if (u->kind == WF__ACTOR_KIND__USER && wf_user_responds(db, u->name) &&
-        wf_risks_of_user(db, a, u->name, &risks) > 0)
+        wf_risks_of_user(f, a, u->name, &risks) > 0)
         account->risk = risks[0]->kind;
 }
 
@@ -550,6 +551,7 @@ int wf_query_accounts(struct wf_state_reader *r, const Wf__ListAccountsRequest *
     Wf__ListAccountsResponse *answer =
         WF_NEW(&r->arena, Wf__ListAccountsResponse, wf__list_accounts_response__init);
     bool migrated = wf_schema_version(r->db) >= WF_SCHEMA_3;
+    WF_SCOPED_FORECASTER(f, r->db);
     struct wf_page page;
     int rc = wf_page_begin(&page, request->page_size, "", err);
 
@@ -565,7 +567,7 @@ int wf_query_accounts(struct wf_state_reader *r, const Wf__ListAccountsRequest *
         Wf__Account *account = WF_NEW(&r->arena, Wf__Account, wf__account__init);
         account->user = wf_user_row(&r->arena, q);
         wf_user_complete(r->db, &r->arena, account->user);
-        read_contacts(r->db, &r->arena, account);
+        read_contacts(&f, &r->arena, account);
         if (migrated)
             read_onboarding(r->db, &r->arena, account);
         if (request->hide_addresses)

@@ -35,7 +35,7 @@ static int need_schedule(struct wf_state_reader *r, const char *name, const Wf__
 
 // --- on call ------------------------------------------------------------------------------------
 
-static void find_unreachable(struct wf_state_reader *r, Wf__OnCall *o)
+static void find_unreachable(struct wf_state_reader *r, struct wf_forecaster *f, Wf__OnCall *o)
 {
     struct wf_chosen people = {0};
 
@@ -43,12 +43,13 @@ static void find_unreachable(struct wf_state_reader *r, Wf__OnCall *o)
     wf_choose(&r->arena, &people, o->next, o->n_next, NULL);
     o->unreachable = wf_reader_rows(r, people.n + 1);
     for (size_t i = 0; i < people.n; i++)
-        if (wf_user_unreachable(r->db, &r->arena, people.user[i]))
+        if (wf_user_unreachable(f, &r->arena, people.user[i]))
             o->unreachable[o->n_unreachable++] = people.user[i];
 }
 
 // The shift at that time, the one behind it, and the one behind that if it is a gap.
-static Wf__OnCall *on_call(struct wf_state_reader *r, const char *schedule, wf_unix_ms at)
+static Wf__OnCall *on_call(struct wf_state_reader *r, struct wf_forecaster *f, const char *schedule,
+                           wf_unix_ms at)
 {
     Wf__OnCall *o = WF_NEW(&r->arena, Wf__OnCall, wf__on_call__init);
     Wf__Shift **list;
@@ -73,7 +74,7 @@ static Wf__OnCall *on_call(struct wf_state_reader *r, const char *schedule, wf_u
         o->n_next = list[next]->n_users;
         o->next_at = list[next]->starts_at;
     }
-    find_unreachable(r, o);
+    find_unreachable(r, f, o);
     return o;
 }
 
@@ -167,6 +168,7 @@ int wf_query_on_call(struct wf_state_reader *r, const Wf__GetOnCallRequest *q,
     const Wf__Schedule *s = NULL;
     struct wf_page page;
     WF_SCOPED_TEAM_FILTER(teams);
+    WF_SCOPED_FORECASTER(f, r->db);
     int rc = wf_page_begin(&page, q->page_size, "", err);
 
     if (rc == WF_OK && q->schedule[0] != '\0')
@@ -187,7 +189,7 @@ int wf_query_on_call(struct wf_state_reader *r, const Wf__GetOnCallRequest *q,
     size_t n =
         s ? 0 : select_schedules(r, q, &teams, page.size + 1, &names, &answer->next_page_token);
     for (size_t i = 0; i < n; i++) {
-        Wf__OnCall *o = on_call(r, names[i], at);
+        Wf__OnCall *o = on_call(r, &f, names[i], at);
         if (*q->ahead_for)
             look_ahead(r, o, q->ahead_for, at);
         if (!wf_page_take(&page, &o->base, 0))
@@ -197,7 +199,7 @@ int wf_query_on_call(struct wf_state_reader *r, const Wf__GetOnCallRequest *q,
     if (s && !wf_team_filter_passes(&teams, &s->base))
         return WF_OK;
     if (s)
-        answer->on_call[answer->n_on_call++] = on_call(r, s->name, at);
+        answer->on_call[answer->n_on_call++] = on_call(r, &f, s->name, at);
     if (s && *q->ahead_for)
         look_ahead(r, answer->on_call[0], q->ahead_for, at);
     if (page.more)

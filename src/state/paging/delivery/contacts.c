@@ -680,7 +680,8 @@ void wf_contact_delete(struct wf_op *op, const Wf__DeleteContactRequest *r)
     erase(op, c);
     Wf__DeleteContactResponse *answer =
         WF_ANSWER(op, Wf__DeleteContactResponse, wf__delete_contact_response__init);
-    answer->n_risks = wf_risks_of_user(&op->s->db, op->arena, c->user, &answer->risks);
+    WF_SCOPED_FORECASTER(f, &op->s->db);
+    answer->n_risks = wf_risks_of_user(&f, op->arena, c->user, &answer->risks);
 }
 
 // Lists the contacts that a test is for. Refuses if there is none.

@@ -42,6 +42,7 @@ void wf_conflict_search_begin(struct wf_conflict_search *s, struct wf_db *db, st
                                      .rotas = g_hash_table_new(g_str_hash, g_str_equal),
                                      .pairs = g_hash_table_new(g_str_hash, g_str_equal),
                                      .unreachable = g_hash_table_new(g_str_hash, g_str_equal),
+                                     .forecaster = {.db = db},
                                      .found = wf_arena_alloc(a, FOUND_MAX * sizeof(Wf__Conflict *)),
                                      .read = period,
                                      .request = "",
@@ -53,6 +54,7 @@ void wf_conflict_search_clear(struct wf_conflict_search *s)
     g_clear_pointer(&s->rotas, g_hash_table_unref);
     g_clear_pointer(&s->pairs, g_hash_table_unref);
     g_clear_pointer(&s->unreachable, g_hash_table_unref);
+    wf_forecaster_clear(&s->forecaster);
 }
 
 // False if the search must stop.
@@ -237,7 +239,7 @@ static bool is_unreachable(struct wf_conflict_search *s, const char *user)
     void *known = NULL;
 
     if (!g_hash_table_lookup_extended(s->unreachable, user, NULL, &known) && spend(s, 4 * ROW)) {
-        known = !s->all_reachable && wf_user_unreachable(s->db, s->arena, user) ? s : NULL;
+        known = !s->all_reachable && wf_user_unreachable(&s->forecaster, s->arena, user) ? s : NULL;
         g_hash_table_insert(s->unreachable, wf_arena_text(s->arena, user), known);
     }
     return known != NULL;

@@ -14,6 +14,7 @@
 #include <glib.h>
 
 #include "state/oncall/coverage.h"
+#include "state/paging/forecast/reach.h"
 
 // A unit of work is the look-up of one shift. This much takes some 20 ms.
 enum { WF_CONFLICTS_WORK = 250000 };
@@ -34,6 +35,7 @@ struct wf_conflict_search {
 
     // Private.
     GHashTable *rotas, *pairs, *unreachable;
+    struct wf_forecaster forecaster;
     Wf__Conflict **found;
     struct wf_period read; // of the stored shifts
     const char *request;

@@ -145,13 +145,14 @@ size_t wf_paging_gaps(struct wf_db *db, struct wf_arena *a, const char *schedule
 {
     const struct wf_coverage *c = wf_coverage_read(db, a, schedule, period, WF_CONFLICTS_WORK);
     wf_people checked = 0, reached = 0;
+    WF_SCOPED_FORECASTER(f, db);
     size_t n = 0;
 
     *out = wf_arena_calloc(a, max, sizeof(Wf__Shift *));
     for (size_t i = 0; i < c->shifts.n && n < max; i++) {
         const struct wf_step *step = &c->shifts.steps[i];
         for (unsigned k = 0; k < c->n_names && !(step->who & reached); k++) {
-            if (step->who & ~checked & WF_PERSON(k) && !wf_user_unreachable(db, a, c->names[k]))
+            if (step->who & ~checked & WF_PERSON(k) && !wf_user_unreachable(&f, a, c->names[k]))
                 reached |= WF_PERSON(k);
             checked |= step->who & WF_PERSON(k);
         }

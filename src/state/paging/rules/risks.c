@@ -295,21 +295,22 @@ static void of_providers(struct survey *s)
         of_user(s, wf_arena_text(s->a, wf_db_text(q, 0)), NULL);
 }
 
-size_t wf_risks_of_user(struct wf_db *db, struct wf_arena *a, const char *user, Wf__Risk ***out)
+size_t wf_risks_of_user(struct wf_forecaster *f, struct wf_arena *a, const char *user,
+                        Wf__Risk ***out)
 {
-    SURVEY(s, db, a);
+    struct survey s = {.db = f->db, .a = a, .forecaster = f};
 
     of_user(&s, user, NULL);
     *out = s.risks;
     return s.n;
 }
 
-bool wf_user_unreachable(struct wf_db *db, struct wf_arena *a, const char *user)
+bool wf_user_unreachable(struct wf_forecaster *f, struct wf_arena *a, const char *user)
 {
     struct wf_arena_mark mark = wf_arena_here(a);
     Wf__Risk **risks;
     bool unreachable =
-        wf_risks_of_user(db, a, user, &risks) > 0 && risks[0]->kind == WF__RISK_KIND__UNREACHABLE;
+        wf_risks_of_user(f, a, user, &risks) > 0 && risks[0]->kind == WF__RISK_KIND__UNREACHABLE;
 
     wf_arena_back(a, mark);
     return unreachable;

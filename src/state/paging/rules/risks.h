@@ -16,7 +16,8 @@ void wf_risks_answer(struct wf_op *op);
 
 // List the risks of a user, or of who is on call in an override's hours or these shifts, in the arena.
 size_t wf_risks_of_override(struct wf_op *op, const Wf__Override *o, Wf__Risk ***out);
-size_t wf_risks_of_user(struct wf_db *db, struct wf_arena *a, const char *user, Wf__Risk ***out);
+size_t wf_risks_of_user(struct wf_forecaster *f, struct wf_arena *a, const char *user,
+                        Wf__Risk ***out);
 size_t wf_risks_of_shifts(struct wf_db *db, struct wf_arena *a, Wf__Shift *const *shifts, size_t n,
                           Wf__Risk ***out);
 
@@ -34,6 +35,6 @@ enum wf_problem_code wf_reach_problem(const struct wf_reachability *r);
 enum wf_problem_code wf_obstacle_problem(enum wf_obstacle obstacle);
 
 // True if the user has a risk of the kind UNREACHABLE.
-bool wf_user_unreachable(struct wf_db *db, struct wf_arena *a, const char *user);
+bool wf_user_unreachable(struct wf_forecaster *f, struct wf_arena *a, const char *user);
 
 #endif

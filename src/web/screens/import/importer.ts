@@ -68,7 +68,7 @@ async function compress(dump: File, keys?: File) {
 
 export const allAccounts = () =>
   all(
-    (pageToken) => accounts.listAccounts({ pageToken }),
+    (pageToken) => accounts.listAccounts({ pageToken, pageSize: 1000 }),
     (page) => page.accounts,
   );
 
