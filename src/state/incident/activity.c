@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/incident/activity.h"
 
-#include <inttypes.h>
 #include <string.h>
 
+#include "proto/names.h"
 #include "proto/time.h"
 #include "state/core/db/marks.h"
 #include "state/core/db/rows.h"
@@ -18,7 +18,8 @@ static void note(struct wf_op *op, uint64_t number, const Wf__Actor *by, bool op
 
     if (by->kind != WF__ACTOR_KIND__USER || number == 0 || !wf_has_schema(op, WF_SCHEMA_9))
         return;
-    const char *id = wf_arena_printf(op->arena, "INC-%" PRIu64, number);
+    char text[WF_ID_SIZE];
+    const char *id = wf_id_text("INC-", number, text);
     if (wf_mark(db, WF_MARK_ACTIVE, id, by->name) >= wf_when(op))
         return;
     Wf__Incident *inc = wf_incident_read(db, op->arena, number, false);
