@@ -650,6 +650,15 @@ static Wf__Shift *new_shift(struct wf_arena *a, wf_unix_ms from, wf_unix_ms unti
     return s;
 }
 
+// True if only one user's shifts are wanted, and the packed row does not name them. A manager is in many such schedules.
+static bool lacks_user(sqlite3_stmt *row, const struct wf_shifts_asked *q)
+{
+    const void *doc = sqlite3_column_blob(row, 0);
+
+    return q->which == WF_SHIFTS_WITH && doc &&
+           !memmem(doc, (size_t)sqlite3_column_bytes(row, 0), q->user, strlen(q->user));
+}
+
 size_t wf_shifts_find(struct wf_db *db, struct wf_arena *a, const char *schedule,
                       const struct wf_shifts_asked *asked, Wf__Shift ***out)
 {
@@ -663,6 +672,8 @@ size_t wf_shifts_find(struct wf_db *db, struct wf_arena *a, const char *schedule
 
     *out = wf_arena_alloc(a, asked->max * sizeof **out);
     while (n < asked->max && wf_db_next(db, q)) {
+        if (lacks_user(q, asked))
+            continue;
         Wf__ShiftRow *row = unpack_row(db, a, q);
         wf_unix_ms at = sqlite3_column_int64(q, 1);
         for (size_t i = 0; row && i < row->n_on_call && n < asked->max && at < asked->until; i++) {

@@ -80,18 +80,22 @@ void wf_report_mail(struct wf_op *op, const Wf__MailReportCommand *c)
 
 static const char *next_with_mail(struct wf_state_reader *r, const char *after)
 {
+    const char *by_login =
+        wf_schema_version(r->db) < WF_SCHEMA_8
+            ? NULL
+            : wf_rows_text(r->db, &r->arena,
+                           wf_db_query(r->db,
+                                       "SELECT user FROM login_emails WHERE user > ? ORDER BY user",
+                                       "s", after));
+    // Without an upper bound, each call would read all later contact methods if none is for email. A blob follows any text.
     const char *by_contact = wf_rows_text(
         r->db, &r->arena,
-        wf_db_query(r->db, "SELECT user FROM contacts WHERE user > ? AND channel = ? ORDER BY user",
-                    "si", after, (int64_t)WF__CHANNEL__EMAIL));
+        wf_db_query(r->db,
+                    "SELECT user FROM contacts WHERE user > ? AND user < coalesce(?, x'')"
+                    " AND channel = ? ORDER BY user",
+                    "ssi", after, by_login, (int64_t)WF__CHANNEL__EMAIL));
 
-    if (wf_schema_version(r->db) < WF_SCHEMA_8)
-        return by_contact;
-    const char *by_login = wf_rows_text(
-        r->db, &r->arena,
-        wf_db_query(r->db, "SELECT user FROM login_emails WHERE user > ? ORDER BY user", "s",
-                    after));
-    return by_login && (!by_contact || strcmp(by_login, by_contact) < 0) ? by_login : by_contact;
+    return by_contact ? by_contact : by_login;
 }
 
 // Contact methods and login email addresses have the number of the event that added them.
