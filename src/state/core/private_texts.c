@@ -14,12 +14,16 @@ enum { QUOTED_MAX = 300 }; // bytes of a text within a sentence, as for ordinary
 enum { NO_ROW = -1 };
 
 // An incident that is being opened still has a row, with the visibility 0.
-static int64_t stored_visibility(struct wf_db *db, uint64_t incident)
+static int64_t read_visibility(struct wf_db *db, uint64_t incident)
 {
-    if (incident == 0 || wf_schema_version(db) < WF_SCHEMA_6)
-        return NO_ROW;
     return wf_db_int(db, NO_ROW, "SELECT visibility FROM restricted_incidents WHERE incident = ?",
                      "i", (int64_t)incident);
+}
+
+static int64_t stored_visibility(struct wf_db *db, uint64_t incident)
+{
+    return incident == 0 || wf_schema_version(db) < WF_SCHEMA_6 ? NO_ROW
+                                                                : read_visibility(db, incident);
 }
 
 Wf__IncidentVisibility wf_incident_visibility(struct wf_db *db, uint64_t incident)
@@ -37,6 +41,12 @@ bool wf_incident_is_quiet(struct wf_db *db, uint64_t incident)
 bool wf_incident_is_private(struct wf_db *db, uint64_t incident)
 {
     return wf_incident_visibility(db, incident) == WF__INCIDENT_VISIBILITY__PRIVATE;
+}
+
+bool wf_state_incident_is_private(struct wf_state *s, uint64_t incident)
+{
+    return incident != 0 && s->schema >= WF_SCHEMA_6 &&
+           read_visibility(&s->db, incident) == WF__INCIDENT_VISIBILITY__PRIVATE;
 }
 
 const char *wf_member_name(const struct wf_principal *who)

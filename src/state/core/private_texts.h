@@ -11,6 +11,8 @@
 Wf__IncidentVisibility wf_incident_visibility(struct wf_db *db, uint64_t incident);
 bool wf_incident_is_quiet(struct wf_db *db, uint64_t incident);
 bool wf_incident_is_private(struct wf_db *db, uint64_t incident);
+// The same for the state machine, which knows its schema without a query.
+bool wf_state_incident_is_private(struct wf_state *s, uint64_t incident);
 
 static inline bool wf_is_private(const Wf__Incident *inc)
 {

@@ -38,7 +38,8 @@ static void note(struct wf_op *op, uint64_t number, const Wf__Actor *by, bool op
               WF_DUE_INSERT
               "SELECT ?, alert, ? FROM causes WHERE incident = ? AND incident > 0" WF_DUE_SOONER,
               "iii", (int64_t)WF_DUE_CAUSE, op->time, (int64_t)number);
-    wf_due_count_rows(op);
+    if (sqlite3_changes(db->conn) > 0)
+        wf_due_count_rows(op);
     if (wf_timestamp_ms(inc->next_sitrep_due_at) <= op->time) // the reminder may be ringing
         op->s->hooks->summons_look(op, inc);
 }

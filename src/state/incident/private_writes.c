@@ -92,9 +92,14 @@ static uint64_t incident_of(const Wf__Command *c)
     return wf_incident_number(id);
 }
 
+static uint64_t supported_incident_of(const Wf__Command *c)
+{
+    return treatment_of(c) == UNSUPPORTED ? 0 : incident_of(c);
+}
+
 uint64_t wf_private_incident_of(struct wf_db *db, const Wf__Command *c)
 {
-    uint64_t incident = treatment_of(c) == UNSUPPORTED ? 0 : incident_of(c);
+    uint64_t incident = supported_incident_of(c);
 
     return wf_incident_is_private(db, incident) ? incident : 0;
 }
@@ -112,7 +117,7 @@ bool wf_need_no_assistant_in_private(struct wf_op *op)
 
 bool wf_need_not_private(struct wf_op *op, const char *field, uint64_t incident)
 {
-    if (incident == op->private_incident || !wf_incident_is_private(&op->s->db, incident))
+    if (incident == op->private_incident || !wf_state_incident_is_private(op->s, incident))
         return true;
     return wf_refuse_at(
         op, WF_FAILED_PRECONDITION, WF_WHY_PRIVATE_INCIDENT, field, 0,
@@ -311,9 +316,10 @@ const char *wf_private_page_message(struct wf_db *db, struct wf_arena *a, const 
 
 void wf_run_with_privacy(struct wf_op *op, void (*rule)(struct wf_op *op))
 {
+    uint64_t incident = supported_incident_of(op->cmd);
     struct wf_err why;
 
-    op->private_incident = wf_private_incident_of(&op->s->db, op->cmd);
+    op->private_incident = wf_state_incident_is_private(op->s, incident) ? incident : 0;
     if (op->private_incident == 0) {
         if (spooled_message(op))
             run_page(op, rule);
