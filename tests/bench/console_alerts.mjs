@@ -50,7 +50,7 @@ await withServer(async (server) => {
   );
   const page = await server.login();
   await goTo(page, '/alerts');
-  await sees(page, `of ${ALERTS} alerts`);
+  await sees(page, `problems, ${ALERTS} alerts`);
 
   // CPU time depends less on the machine's load than the delay does.
   const devtools = await page.context().newCDPSession(page);
