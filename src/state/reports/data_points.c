@@ -226,7 +226,9 @@ static void extract_event(struct extraction *x, const Wf__Event *e)
 
     for (size_t i = 0; r->n_users > 0 && i < r->n_notifications; i++)
         add_message(x, e, r->notifications[i]);
-    (r->shadow ? add_step : extract_noise)(x, e);
+    if (r->shadow)
+        add_step(x, e);
+    extract_noise(x, e);
     for (size_t i = 0; r->counted && (i == 0 || i < r->n_users); i++)
         add_action(x, e, r->n_users > 0 ? r->users[i] : by);
 }

@@ -4,7 +4,6 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/assert.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
@@ -176,9 +175,10 @@ static void list_step(struct wf_tally *t, const struct wf_data_point *p,
     struct listing *l = t->ctx;
     struct wf_arena *a = &t->r->arena;
     const char *service = row ? row->m.name : "";
-    bool fault = p->step.found_nobody;
 
-    WF_ASSERT(p->kind == WF_POINT_STEP);
+    if (p->kind != WF_POINT_STEP)
+        return;
+    bool fault = p->step.found_nobody;
     if (fault && p->step.is_first && wf_service_suppresses(t->r, service)) {
         l->r->suppressed++;
         return;
