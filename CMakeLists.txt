@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 4.4)
-project(watchfire VERSION 0.8.0 LANGUAGES C)
+project(watchfire VERSION 0.9.0 LANGUAGES C)
 
 # The build follows the layout. A module of src/ is one static library; every tests/<folder>/test_*.c
 # is one ctest in that module's test program (tests/unit/modules.cmake); every

@@ -5,7 +5,7 @@ watchfire:
     iad-1.example.org: {watchfire_region: iad}
     syd-1.example.org: {watchfire_region: syd}
   vars:
-    watchfire_tarball: /path/to/watchfire-0.8.0-linux-amd64.tar.gz
+    watchfire_tarball: /path/to/watchfire-0.9.0-linux-amd64.tar.gz
     watchfire_args: [--domain, page.example.org]
     watchfire_config:
       pager.heartbeat_url: https://monitor.example.org/ping/{region}

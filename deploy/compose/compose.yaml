@@ -3,7 +3,7 @@ name: watchfire
 
 services:
   watchfire:
-    image: ${WATCHFIRE_IMAGE:-watchfire:0.8.0}
+    image: ${WATCHFIRE_IMAGE:-watchfire:0.9.0}
     pull_policy: ${WATCHFIRE_PULL_POLICY:-never}
     network_mode: host # the plain HTTP console listens on loopback, which a published port cannot reach
     command: [serve, "--listen=[::]:7411", "--http-listen=127.0.0.1:8411"]

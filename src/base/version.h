@@ -15,8 +15,9 @@ enum {
     WF_SCHEMA_6 = 6, // release 0.5.0
     WF_SCHEMA_7 = 7, // release 0.6.0
     WF_SCHEMA_8 = 8, // release 0.7.0
-    WF_SCHEMA_9 = 9,
-    WF_SCHEMA_VERSION = WF_SCHEMA_9, // the newest that this build knows
+    WF_SCHEMA_9 = 9, // release 0.8.0
+    WF_SCHEMA_10 = 10,
+    WF_SCHEMA_VERSION = WF_SCHEMA_10, // the newest that this build knows
     // The latest release's. Outside the state machine, no code tells earlier versions apart: their
     // clients must upgrade, and their clusters postpone some work until they have migrated.
     WF_SCHEMA_SUPPORTED = WF_SCHEMA_VERSION - 1,

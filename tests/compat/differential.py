@@ -16,6 +16,7 @@ import workloads_schema5
 import workloads_schema6
 import workloads_schema7
 import workloads_schema8
+import workloads_schema9
 
 WORKLOADS = [workloads.paging, workloads.any_commands]
 if common.RELEASE.schema >= 3:
@@ -30,6 +31,8 @@ if common.RELEASE.schema >= 7:
     WORKLOADS.append(workloads_schema7.schema7)
 if common.RELEASE.schema >= 8:
     WORKLOADS.append(workloads_schema8.schema8)
+if common.RELEASE.schema >= 9:
+    WORKLOADS.append(workloads_schema9.schema9)
 
 
 def agrees(workload, seed):

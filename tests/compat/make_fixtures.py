@@ -84,6 +84,9 @@ def add_resources(d):
     d.write("Change/ReportChange", service="shop", summary="Deploy v42", author="Cat", url="https://ci.example.org/42")
     for old, new in ("API", "Gateway"), ("Gateway", "API"):
         d.write("Site/RenameComponent", name=old, newName=new)
+    for old, new in ("secondary", "backup"), ("backup", "secondary"):
+        d.write("Schedule/RenameSchedule", name=old, newName=new)
+    d.write("Maintenance/AdjustMaintenance", name="reindex", action="MAINTENANCE_ACTION_EXTEND", extendBy="3600s")
     d.write("Vital/PushVital", name="orders", value="120")
     d.write("Report/SetRetention", days=400)
     d.write("Cluster/SetSecondAddress", name="syd-1", secondAddress="127.0.0.2:7413")
@@ -107,6 +110,7 @@ def add_secrets(d, backup_key):
     d.write("Mailbox/SetMailboxSecret", name="inbox", secret="fixture-mailbox-password")
     d.write("PrimaryPager/SetPrimaryPagerSecret", name="opsgenie", secret=WEBHOOK_SECRET)
     d.write("PrimaryPager/SetPrimaryPagerSecret", name="opsgenie", key=True, secret="fixture-opsgenie-key")
+    d.write("Tracker/SetTrackerSecret", name="jira", secret="fixture-tracker-token")
     d.write("Settings/SetS3Secret", secret="fixture-s3-secret")
     d.cli("settings", "backup-key", "--import", "-y", stdin=backup_key + "\n")
     wait_for("a holder of the CA key", lambda: d.call("Cluster/GetCa", {}).get("holders"), PATIENCE_S)
@@ -135,6 +139,15 @@ def add_credentials(d):
     return dict(token=valid["secret"], revoked_token=revoked["secret"], login_link=unused, cookie=cookie,
                 calendar=path(d.write("Calendar/CreateCalendar", by="ada", schedule="primary")),
                 invitation=path(invitation))
+
+
+def add_provisioned_user(d: Deployment) -> str:
+    """Returns the SCIM token."""
+    token = d.write("Scim/CreateScimToken")["secret"]
+    answer = d.request("/scim/v2/Users", dict(userName="hal@example.org", active=True),
+                       origin="https://" + NODES["fra-1"], authorization="Bearer " + token)
+    check(answer.status == 201, answer.text)
+    return token
 
 
 def add_incident(d, title):
@@ -174,6 +187,7 @@ def add_incidents(d):
     write("Incident/ChangeIncidentState", to="INCIDENT_STATE_RESOLVED", reason="Rolled back")
     write("Status/PostStatus", kind="STATUS_KIND_RESOLVED", body="Orders work again.", componentGroups=["Shop"])
     write("Postmortem/AddAction", action=dict(title="Add a canary", owner="cat", dueAt="2024-07-01T00:00:00Z"))
+    write("Postmortem/ConvertTasks", taskNumbers=[1], dueAt="2024-07-02T00:00:00Z")
     texts = dict(apology="We are sorry.", whatHappened="A release broke checkout.", remedy="A canary.",
                  separateVersions=True, publicTitle="Orders", publicWhatHappened="A fault.", publicRemedy="Tests.")
     draft = d.write("Postmortem/UpdatePostmortem", updateMask=",".join(texts),
@@ -336,12 +350,12 @@ def read_contents(d):
     reads = [(f"{kind}/List{kind}s", {}) for kind in (
         "Checklist Drill Heartbeat Incident Maintenance Postmortem Probe Provider Route Schedule Service Silence Site "
         "Team User Vital Account Redaction Stakeholder Webhook Customer HolidayCalendar Hotline PrimaryPager "
-        "Runbook").split()]
+        "Runbook Tracker").split()]
     reads += [(method, {}) for method in (
         "Policy/ListPolicies Site/ListSubscribers Access/ListRevokedCertificates Session/GetOidc "
         "Access/GetCommandRole Cluster/GetAutopilot Report/GetRetention Postmortem/ListActions Mailbox/ListMailboxes "
         "Settings/GetSettings Cluster/GetCa Encryption/GetKeyRotation PrimaryPager/ListTakeovers "
-        "Migration/ListImportRecords").split()]
+        "Migration/ListImportRecords Scim/GetScim").split()]
     reads += [("Hotline/ListHotlineCalls", dict(name="night")), ("Change/ListChanges", dict(service="shop")),
               ("Runbook/GetRunbook", dict(name="restart")), ("Runbook/ListRunbookVersions", dict(name="restart")),
               ("HolidayCalendar/GetHolidayCalendar", dict(name="germany")),
@@ -350,6 +364,7 @@ def read_contents(d):
     reads += [("Access/ListTokens", dict(owner="deploy")), ("Calendar/ListCalendars", dict(owner="ada")),
               ("Session/ListSessions", dict(allOwners=True)), ("Access/ListAuditEntries", dict(pageSize=1000)),
               ("Access/ListGrants", dict(of="root", pageSize=1000)), ("Access/ListGrants", dict(of="ada")),
+              ("Postmortem/ListPostmortemHistory", dict(incidentId="INC-1")),
               ("Postmortem/GetPostmortem", dict(incidentId="INC-1")), ("Log/SearchEvents", dict(query="Geneva")),
               ("Schedule/GetShifts", dict(schedule="primary", startsAt="2024-06-15T00:00:00Z",
                                           endsAt="2024-07-15T00:00:00Z"))]
@@ -430,6 +445,7 @@ def main(d, out):
     facts["swap"] = add_swap(d)
     d.cli("cluster", "snapshot", "--node", NODES["syd-1"])
     facts.update(add_credentials(d), keys=keys)
+    facts["scim_token"] = add_provisioned_user(d)
     add_secrets(d, facts["backup_key"])
     facts["stakeholder_link"] = add_incidents(d)
     add_restricted_incidents(d)

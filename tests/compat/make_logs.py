@@ -10,6 +10,7 @@ import workloads_schema5
 import workloads_schema6
 import workloads_schema7
 import workloads_schema8
+import workloads_schema9
 from baseline import baseline
 from harness.lib import check
 
@@ -27,6 +28,8 @@ def generated_logs():
         **{f"schema7-{seed}": workloads_schema7.schema7(seed) for seed in (1, 3)},
         **{f"schema8-{seed}": workloads_schema8.schema8(seed) for seed in (1, 3)},
         **{f"schema8-{topic}": workloads_schema8.paging_rules(topic, 1) for topic in workloads_schema8.SITUATIONS},
+        **{f"schema9-{seed}": workloads_schema9.schema9(seed) for seed in (1, 3)},
+        **{f"schema9-{topic}": workloads_schema9.paging_rules(topic, 1) for topic in workloads_schema9.SITUATIONS},
         **{f"migration-from-{old.schema}": workloads_schema5.migration(old) for old in common.RELEASES[:-1]}}
 
 

@@ -4,7 +4,7 @@ users:
   - {name: bob, display_name: Bob Müller, default_rules: [{channel: voice, urgency: high, after: 2m}]}
   - {name: cat, shift_reminders: [1h]}
   - {name: dan, no_low_urgency_fallback: true}
-  - {name: eve}
+  - {name: eve, auditor: true}
   - {name: fay}
   - {name: deploy, kind: service, role: viewer}
 teams:
@@ -25,6 +25,7 @@ schedules:
         hours: [{starts: "22:00", ends: "06:00", weekdays: [monday, friday]}]
         starts_at: "2024-02-01T12:00:00Z"
         ends_at: "2024-07-05T02:00:00Z"
+  - {name: secondary, time_zone: Europe/Prague, follows: primary, turns_ahead: 1}
 policies:
   - {name: two-steps, steps: [{users: [ada], wait: 30m}, {users: [bob], wait: 1h}]}
   - {name: cat, steps: [{users: [cat], wait: 1h}]}
@@ -38,11 +39,12 @@ checklists:
   - {name: sunset, points: [{name: data, text: Its data is archived}]}
 services:
   - {name: web, team: runtime, policy: two-steps, runbook_url: "https://wiki.example.org/web"}
-  - {name: db, policy: cat, urgent_from: error, ack_timeout: 8h}
+  - {name: db, policy: cat, urgent_from: error, ack_timeout: 8h, inhibit_equal: [env]}
   - {name: queue, policy: dan}
   - {name: mail, policy: eve}
   - {name: phone, policy: runtime, shadow: true, owner_team: payments, runbooks_need_login: true}
   - {name: billing, policy: cat}
+  - {name: warehouse, policy: cat}
   - {name: reports, policy: cat, never_urgent: true, fixed_responders: [runtime]}
   - name: shop
     team: runtime
@@ -110,6 +112,8 @@ maintenances:
     ends_at: "2024-06-18T04:00:00Z"
   - {name: patches, display_name: Patches, body: The API is slow., groups: [API], monthly: last day, time_zone: UTC,
      hours: [{starts: "02:00", ends: "03:00"}]}
+  - {name: reindex, services: [warehouse], include_open_alerts: true, starts_at: "2024-06-14T09:00:00Z",
+     ends_at: "2024-06-19T04:00:00Z"}
 overrides:
   - {schedule: primary, user: dan, starts_at: "2024-06-16T08:00:00Z", ends_at: "2024-06-17T08:00:00Z", reason: Dentist}
 stakeholders:
@@ -138,6 +142,8 @@ mailboxes:
      dedup_from: "UPS [0-9]+", resolve_if: online, severity: warning, disabled: true}
 primary_pagers:
   - {name: opsgenie, type: opsgenie, services: [billing], wait: 12h, url: *closed}
+trackers:
+  - {name: jira, type: jira_cloud, url: *closed, project: OPS, account: bot@example.org, teams: [payments], disabled: true}
 runbooks:
   - {name: restart, display_name: Restarting, service: web, body: "Drain the **balancer** first.\n"}
 settings: {acme_email: ops@example.org, s3_region: eu-central-1, s3_access_key_id: AKFIXTURE,

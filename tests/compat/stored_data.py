@@ -171,6 +171,13 @@ def check_schema8(d, facts):
     wait_for("the resolve", lambda: "resolvedAt" in d.alert("moved"), PATIENCE_S)
 
 
+def check_schema9(d: Deployment, facts: dict) -> None:
+    step("the SCIM token still works, and finds the user that it created")
+    answer = d.request("/scim/v2/Users", origin="https://" + NODES["fra-1"],
+                       authorization="Bearer " + facts["scim_token"])
+    check(answer.status == 200 and "hal@example.org" in answer.text, answer.text)
+
+
 def check_spooled_schema7(d, facts):
     step("the role that was taken without a quorum is kept, and the provisional session still works")
     for posts in facts["merged_posts"], facts["spooled_posts"]:
@@ -233,6 +240,8 @@ def test_contents(release, facts):
             check_schema6(d, facts)
         if release.schema >= 8:
             check_schema8(d, facts)
+        if release.schema >= 9:
+            check_schema9(d, facts)
 
         step("the migrated data directories open again")
         d.stop()

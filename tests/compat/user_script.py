@@ -9,6 +9,7 @@ import re
 
 import old_pager
 from deployment import WEBHOOK_PORT, WEBHOOK_SECRET
+from session import Session
 
 CHANNELS = dict(ada="webhook", bob="exec", cat="webhook", dan="exec", eve="webhook", fay="exec", gus="webhook",
                 lee="webhook")
@@ -323,9 +324,36 @@ def addresses_and_outage_times(s):
     """)
 
 
+def maintenance_and_follow_ups(s: Session) -> None:
+    s.run("""
+        maintenance create reindex --service reports --include-open --from 2024-06-19T02:00Z --until 2024-06-19T04:00Z
+        maintenance extend reindex --by 30m
+        ! maintenance end reindex
+        maintenance cancel reindex
+        service update database --inhibit-equal env
+        service dependencies database
+        ! alert hold --behind ALT-99
+        alert release --behind ALT-1
+        schedule rename pair couple
+        schedule create weekdays --user hal,kim --zone UTC --every day --since 2024-06-10T09:00 --skip-days sat,sun
+        tracker create shop github https://127.0.0.1:7443 example/shop --team data
+        tracker disable shop
+        tracker update shop --label postmortem
+        task add INC-6 "Test large uploads" --owner hal
+        action from-tasks INC-6 --by 30d
+        postmortem history INC-1
+        tracker delete shop
+        user profile hal --auditor
+        ! user set ida viewer
+        user set ida responder --returning
+        ! user reactivate hal
+        scim show
+    """)
+
+
 def operate(s):
     """Runs after configure(), on the same server or after its upgrade."""
     for part in (alerts, moved_alert, schedules, incident, administration, webhooks_and_invitations,
                  runbooks_and_integrations, dry_runs_and_components, private_incidents_and_imports,
-                 rotations_and_merges, addresses_and_outage_times):
+                 rotations_and_merges, addresses_and_outage_times, maintenance_and_follow_ups):
         part(s)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The console's URLs in releases 0.1.0 to 0.6.0, each with text that it must show for the data of populate().
+// The console's URLs in releases 0.1.0 to 0.8.0, each with text that it must show for the data of populate().
 // People have bookmarked them, and old messages link to them. Add the URLs of each release; never remove a URL.
 
 // A list, its form for a new item, and an item's page and form.
@@ -89,15 +89,18 @@ export const releasedUrls = (names) => ({
   '/reports/alerts?figure=interruptions': /[Ii]nterrupt/,
   '/reports/alerts?figure=disturbed_nights': /night/,
   '/reports/hours': 'On-call hours',
+  '/reports/reliability': 'Reliability',
 
   ...resource('/providers', 'push', 'push', 'Create provider'),
   ...resource('/webhooks', 'tickets', 'tickets', /Create .*webhook/),
   ...resource('/backup-pager', 'pd', 'PagerDuty', 'Create primary pager'),
+  ...resource('/trackers', 'shop', 'shop', /Create .*tracker/),
   '/cluster': 'Run checks',
   '/cluster/settings': 'Public URL',
   '/cluster/keys': 'Encryption key',
   '/settings/sso': 'OpenID Connect',
   '/settings/audit': 'Audit log',
+  '/settings/evidence': /[Ee]vidence/,
   '/settings/retention': 'Data retention',
   '/settings/redactions': 'Redactions',
   '/settings/import': 'Import from another pager',

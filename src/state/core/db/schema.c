@@ -685,6 +685,10 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         // state/reports/interruptions.h
         "CREATE INDEX urgent_pages_to ON urgent_pages(user, at)",
     },
+    {
+        // Schema 10
+        NULL,
+    },
 };
 
 int wf_schema_version(struct wf_db *db)
