@@ -110,12 +110,3 @@ void wf_alert_subjects_read(struct wf_db *db, int64_t first, size_t n, struct wf
                 .summary_key = noise_key_in(doc, "")};
     }
 }
-
-void wf_alert_facts_keep(struct wf_op *op, const Wf__Alert *m)
-{
-    if (!wf_has_schema(op, WF_SCHEMA_9) || m->shadow || (m->n_people == 0 && !*m->incident_id))
-        return;
-    wf_db_run(&op->s->db, "REPLACE INTO deleted_alerts VALUES(?, ?, ?, ?, ?)", "isiii",
-              wf_alert_number(m->id), m->service, (int64_t)wf_incident_number(m->incident_id),
-              wf_timestamp_ms(m->triggered_at), (int64_t)m->signal->test);
-}

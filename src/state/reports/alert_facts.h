@@ -32,9 +32,6 @@ struct wf_alert_subject {
 void wf_alert_subjects_read(struct wf_db *db, int64_t first, size_t n,
                             struct wf_alert_subject *out);
 
-// Call before retention deletes the alert. Keeps its facts if it has paged somebody, or belongs to an incident.
-void wf_alert_facts_keep(struct wf_op *op, const Wf__Alert *m);
-
 // Returns the time in a field of a packed message, or 0.
 wf_unix_ms wf_packed_time(struct wf_wire_field timestamp);
 

@@ -10,10 +10,10 @@
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/paging/delivery/symptom_news.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/ledger.h"
-#include "state/reports/alert_facts.h"
 #include "state/reports/archiving.h"
 
 // The mark "days" is the setting. "alerts" and "pages" are the last numbers that the sweep has seen.
@@ -57,6 +57,16 @@ static bool drop_some(struct wf_op *op, const char *sql, int64_t number)
     return wf_due_count_rows(op) < ROWS;
 }
 
+// Keeps an alert's facts for reports, if it has paged somebody or belongs to an incident.
+static void keep_facts(struct wf_op *op, const Wf__Alert *m)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_9) || m->shadow || (m->n_people == 0 && !*m->incident_id))
+        return;
+    wf_db_run(&op->s->db, "REPLACE INTO deleted_alerts VALUES(?, ?, ?, ?, ?)", "isiii",
+              wf_alert_number(m->id), m->service, (int64_t)wf_incident_number(m->incident_id),
+              wf_timestamp_ms(m->triggered_at), (int64_t)m->signal->test);
+}
+
 static enum outcome sweep_alert(struct wf_op *op, int64_t number, wf_unix_ms before)
 {
     struct wf_db *db = &op->s->db;
@@ -87,7 +97,7 @@ static enum outcome sweep_alert(struct wf_op *op, int64_t number, wf_unix_ms bef
         wf_symptom_news_forget(op, number);
         wf_db_run(db, "DELETE FROM outage_alerts WHERE alert = ?", "i", number);
     }
-    wf_alert_facts_keep(op, m);
+    keep_facts(op, m);
     wf_db_run(db, "DELETE FROM alerts WHERE id = ?", "i", number);
     return SEEN;
 }
