@@ -9,4 +9,11 @@
 
 void wf_report_mail(struct wf_op *op, const Wf__MailReportCommand *c);
 
+// Returns where the user's reports go, or NULL.
+const Wf__Contact *wf_report_mailbox(struct wf_db *db, struct wf_arena *a, const char *user);
+// Returns the subject of the pages that carry this report to this user.
+const char *wf_report_subject(struct wf_arena *a, const char *name, const char *user);
+// True if the report has no page yet. From schema 9, also if its last page was given up, and a pause has passed.
+bool wf_report_is_unsent(struct wf_db *db, struct wf_arena *a, const char *subject, wf_unix_ms now);
+
 #endif
