@@ -39,6 +39,11 @@ void wf_postmortem_fall_due(struct wf_op *op, const char *incident);
 // Counts what is owed and overdue, up to a thousand each.
 void wf_postmortem_overview(struct wf_db *db, Wf__GetOverviewResponse *o);
 
+#define WF_NO_POSTMORTEM_YET "%s has no post-mortem yet: it gets one when it is resolved"
+
+// Returns the address of the public version, or "".
+const char *wf_postmortem_public_url(struct wf_db *db, struct wf_arena *a, const Wf__Postmortem *p);
+
 int wf_query_postmortem(struct wf_state_reader *r, const Wf__GetPostmortemRequest *q,
                         ProtobufCMessage **out, struct wf_err *err);
 int wf_query_postmortems(struct wf_state_reader *r, const Wf__ListPostmortemsRequest *q,
