@@ -122,7 +122,8 @@ endif()
 
 # Folders of src whose speed does not matter for taking in alerts, replicating and paging.
 set(cold_folders api/doctor api/jobs api/mcp cli cluster/pki config daemon/acme daemon/admin daemon/convert daemon/serve
-  daemon/kubernetes documents/holidays html state/accounts state/customers state/practice state/preview state/primary state/redaction state/site)
+  daemon/kubernetes documents/holidays html query/preview state/accounts state/backup_pager state/commander state/customers state/drills
+  state/postmortems state/redaction state/status_page)
 list(JOIN cold_folders | cold_folders)
 
 # wf_module(FOLDER DEPS...): the library of src/FOLDER, such as wf_tls for net/tls. It leaves out the modules that
@@ -184,18 +185,19 @@ target_link_libraries(wf_commonmark PRIVATE -l:libcmark-gfm-extensions.a -l:libc
 include(src/web/style/embed.cmake)
 wf_module(cluster/vfs wf_base PkgConfig::SQLITE)
 wf_module(state wf_pager wf_wording wf_vfs)
+wf_module(query wf_state)
 add_subdirectory(src/cluster/replication)
 wf_module(net/tls wf_base PkgConfig::OPENSSL PkgConfig::UV)
 add_subdirectory(src/net/http)
 wf_module(net/rpc wf_http wf_proto PkgConfig::JANSSON m)
 wf_module(cluster/port wf_proto PkgConfig::GLIB)
-wf_module(delivery/notify wf_markdown wf_style wf_port wf_state wf_tls PkgConfig::CURL PkgConfig::GLIB PkgConfig::JANSSON PkgConfig::UV)
+wf_module(delivery/notify wf_markdown wf_style wf_port wf_query wf_tls PkgConfig::CURL PkgConfig::GLIB PkgConfig::JANSSON PkgConfig::UV)
 target_link_libraries(wf_notify PRIVATE ${WSLAY_LIBRARY})
 wf_module(daemon/acme wf_notify PkgConfig::CJOSE)
 wf_module(inbound/probe wf_notify resolv)
 wf_module(inbound/imap wf_notify)
 wf_module(cluster/gossip wf_base)
-target_link_libraries(wf_state PUBLIC PkgConfig::GLIB) # case folding in alert searches
+target_link_libraries(wf_state PUBLIC PkgConfig::GLIB)
 target_link_libraries(wf_state PUBLIC PkgConfig::ZSTD) # the event archive
 wf_module(inbound/intake wf_rpc wf_pager PkgConfig::GLIB PkgConfig::ZLIB)
 wf_module(inbound/scim wf_rpc)
@@ -211,25 +213,25 @@ else()
 endif()
 wf_module(html/postmortem wf_markdown wf_style wf_pager wf_wording)
 wf_module(html/site wf_markdown wf_style wf_pager PkgConfig::JANSSON)
-wf_module(delivery/gasp wf_notify)
-wf_module(api wf_pki wf_gasp wf_site wf_intake wf_scim wf_replies wf_login wf_postmortem wf_gossip wf_imap wf_probe wf_notify wf_rpc wf_state wf_replication PkgConfig::GLIB)
+wf_module(delivery/degraded wf_notify)
+wf_module(api wf_pki wf_degraded wf_site wf_intake wf_scim wf_replies wf_login wf_postmortem wf_gossip wf_imap wf_probe wf_notify wf_rpc wf_query wf_replication PkgConfig::GLIB)
 target_link_libraries(wf_api INTERFACE wf_web) # compiling the API need not wait for the console
 wf_module(client wf_rpc PkgConfig::CYAML)
 target_compile_options(wf_client PRIVATE $<$<CONFIG:RelWithDebInfo>:-g2>) # baseline.abi reads the library's types
 wf_module(config/code wf_parser wf_rpc wf_pager PkgConfig::CYAML PkgConfig::YAML PkgConfig::GLIB)
 add_subdirectory(src/config/terraform)
 wf_module(cluster/pki wf_tls wf_code PkgConfig::CYAML PkgConfig::YAML)
-wf_module(cli wf_version wf_state wf_pki wf_terraform wf_client wf_code PkgConfig::CYAML PkgConfig::YAML PkgConfig::EDIT PkgConfig::JANSSON)
+wf_module(cli wf_version wf_query wf_pki wf_terraform wf_client wf_code PkgConfig::CYAML PkgConfig::YAML PkgConfig::EDIT PkgConfig::JANSSON)
 # gumbo is static because its soname differs between Debian 12 and 13, and one package serves both.
 target_link_libraries(wf_cli PRIVATE wf_commonmark wf_holidays PkgConfig::SECCOMP PkgConfig::GMIME PkgConfig::ZLIB -l:libgumbo.a)
-wf_module(daemon/convert wf_state wf_replication PkgConfig::JANSSON)
+wf_module(daemon/convert wf_query wf_replication PkgConfig::JANSSON)
 wf_module(daemon wf_api wf_acme wf_pki wf_client wf_convert PkgConfig::CYAML PkgConfig::YAML PkgConfig::SYSTEMD PkgConfig::ZSTD)
 
 set(state_headers state/core/machine.h state/core/db/rows.h)
 set(server_headers glib.h jansson.h openssl/ssl.h uv.h state/state.h)
-wf_precompile(state HEADERS ${state_headers} TARGETS wf_state)
+wf_precompile(state HEADERS ${state_headers} TARGETS wf_state wf_query)
 wf_precompile(api HEADERS ${server_headers} api/core/context.h TARGETS wf_api)
-wf_precompile(server HEADERS ${server_headers} TARGETS wf_notify wf_gasp wf_daemon wf_intake)
+wf_precompile(server HEADERS ${server_headers} TARGETS wf_notify wf_degraded wf_daemon wf_intake)
 wf_precompile(config HEADERS glib.h config/code/setup.h TARGETS wf_code wf_terraform)
 wf_precompile(cli HEADERS glib.h cli/core/cli.h TARGETS wf_cli)
 

@@ -26,7 +26,7 @@ set(with_tls tls http probe rpc api client cli daemon)
 
 add_library(wf_prepared_state STATIC unit/prepared_state.c)
 target_include_directories(wf_prepared_state PUBLIC unit)
-target_link_libraries(wf_prepared_state PUBLIC wf_state)
+target_link_libraries(wf_prepared_state PUBLIC wf_query)
 
 # Tests that only compute give way to those that wait for real processes.
 set(yielding nice -n 5)
@@ -46,7 +46,8 @@ set(needs_proto wf_test_service)
 set(needs_state wf_prepared_state wf_rpc) # wf_rpc: these tests write their messages as JSON
 list(APPEND needs_state wf_site wf_commonmark) # some of them render the status page
 set(needs_wording wf_rpc)
-set(needs_gasp wf_tests_state)
+set(needs_query wf_tests_state)
+set(needs_degraded wf_tests_state)
 set(needs_api wf_prepared_state wf_fake_exchange)
 set(needs_terraform wf_terraform_plugin)
 set(needs_client wf_fake_node)
@@ -60,6 +61,8 @@ foreach(folder ${folders} chaos)
   get_filename_component(module ${folder} NAME)
   wf_tests(${folder} ${needs_${module}})
 endforeach()
+
+target_include_directories(test_query PRIVATE state) # for the rigs
 
 # Replaces the comments of the embedded .proto files.
 target_link_libraries(test_api_comments PRIVATE wf_terraform_plugin)
@@ -150,13 +153,13 @@ target_link_libraries(log_append PRIVATE wf_replication)
 
 # What applying a command costs: tests/bench/apply.c and alerts.c, built and not run here.
 add_executable(bench_apply bench/apply.c)
-target_link_libraries(bench_apply PRIVATE wf_state)
+target_link_libraries(bench_apply PRIVATE wf_query)
 add_executable(bench_alerts bench/alerts.c)
-target_link_libraries(bench_alerts PRIVATE wf_state wf_rpc)
+target_link_libraries(bench_alerts PRIVATE wf_query wf_rpc)
 
 # Applies a recorded log again, for tests/bench/instructions.py.
 add_executable(bench_replay bench/replay.c)
-target_link_libraries(bench_replay PRIVATE wf_state wf_replication)
+target_link_libraries(bench_replay PRIVATE wf_query wf_replication)
 
 # A year's on-call hours: tests/bench/hours.c, built and not run here.
 add_executable(bench_hours bench/hours.c)
@@ -267,8 +270,8 @@ foreach(folder sim fuzz system real_tools deps interop examples crash hostile we
 endforeach()
 
 # The tests' flags differ from the product's, so they have their own precompiled headers.
-wf_precompile(state_tests HEADERS ${state_headers} TARGETS wf_tests_state test_state)
-wf_precompile(server_tests HEADERS ${server_headers} TARGETS test_notify test_api wf_tests_api test_daemon test_gasp)
+wf_precompile(state_tests HEADERS ${state_headers} TARGETS wf_tests_state test_state test_query)
+wf_precompile(server_tests HEADERS ${server_headers} TARGETS test_notify test_api wf_tests_api test_daemon test_degraded)
 wf_precompile(cli_tests HEADERS glib.h cli/core/cli.h TARGETS test_cli)
 wf_precompile(sim HEADERS state/state.h TARGETS sim)
 

@@ -8,12 +8,12 @@
 #include "daemon/admin/spool_takeover.h"
 #include "daemon/runtime/node_dir.h"
 #include "daemon/threads/spool_file.h"
-#include "delivery/gasp/backlog.h"
+#include "delivery/degraded/backlog.h"
 #include "domain/pager/match/signal.h"
-#include "state/paging/alerts/alerts.h"
-#include "state/paging/spool/alone.h"
-#include "state/paging/spool/spooled.h"
-#include "state/reads/losses.h"
+#include "state/alerts/alerts.h"
+#include "state/degraded/alone.h"
+#include "state/degraded/spooled.h"
+#include "query/storage/losses.h"
 
 enum {
     BEAT_MS = 50,

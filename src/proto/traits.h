@@ -32,7 +32,7 @@ enum wf_address_use {
 };
 
 // Whether a change of the field affects paging. Every field that an update can change needs this if
-// dry runs compare its resource field by field (state/preview/consequences.h).
+// dry runs compare its resource field by field (query/preview/consequences.h).
 enum wf_paging_effect {
     WF_PAGING_UNDECLARED,
     WF_PAGING_NONE,      // only shown to people. Dry runs and the random company test ignore it

@@ -22,11 +22,11 @@
 #include "state/core/queries/reader.h"
 #include "state/core/db/schema.h"
 #include "state/core/skips.h"
-#include "state/paging/delivery/chat.h"
-#include "state/paging/rules/holds.h"
-#include "state/paging/rules/memo.h"
-#include "state/paging/spool/covers.h"
-#include "state/practice/drill.h"
+#include "state/chat/messages/chat.h"
+#include "state/alert_rules/holds.h"
+#include "state/services/memo.h"
+#include "state/degraded/covers.h"
+#include "state/drills/drill.h"
 #include "state/registry.h"
 #include "state/cluster/requests.h"
 #include "cluster/vfs/vfs.h"
@@ -70,7 +70,7 @@ static void configure(struct wf_db *db)
     wf_db_exec(db, "PRAGMA cache_size = -8192");
     wf_db_exec(db, "PRAGMA temp_store = MEMORY");
     wf_db_exec(db, "PRAGMA foreign_keys = OFF");
-    wf_db_exec(db, "PRAGMA secure_delete = ON"); // state/storage/compaction.h relies on it
+    wf_db_exec(db, "PRAGMA secure_delete = ON"); // query/storage/compaction.h relies on it
     wf_db_exec(db, "PRAGMA trusted_schema = OFF");
     sqlite3_db_config(db->conn, SQLITE_DBCONFIG_DEFENSIVE, 1, NULL);
 }

@@ -17,7 +17,7 @@
 #include "proto/time.h"
 #include "net/rpc/json.h"
 #include "state/core/machine.h"
-#include "state/reports/report.h"
+#include "query/reports/report.h"
 
 enum { TEAM = 6, DAYS = 365, ALERTS = 200, ROUNDS = 5, TARGET_MS = 2000, PAGE_TARGET_MS = 100 };
 enum { SERVICES = 3, DAILY_ALERTS = 3, SUMMARIES = 10, REVIEW_TARGET_MS = 3000 }; // for each team

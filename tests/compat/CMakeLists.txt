@@ -1,7 +1,7 @@
 # Compatibility with released versions: see README.md.
 add_executable(state_driver state_driver.c ../state/generate.c ../state/generate_pager.c)
 target_include_directories(state_driver PRIVATE ../state)
-target_link_libraries(state_driver PRIVATE wf_state wf_rpc)
+target_link_libraries(state_driver PRIVATE wf_query wf_rpc)
 
 function(wf_compat_test name script release labels timeout)
   add_test(NAME compat.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${script}.py ${ARGN})

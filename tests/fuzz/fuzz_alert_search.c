@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // A search for alerts as users type it. The quick test on packed bytes must never reject an alert that matches.
-// links: wf_state
+// links: wf_query
 #include <stdint.h>
 
 #include "base/assert.h"
 #include "base/text/utf8.h"
-#include "state/paging/triage/alert_words.h"
+#include "query/alerts/alert_words.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

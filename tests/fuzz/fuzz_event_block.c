@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// links: wf_state
+// links: wf_query
 // A block of the event archive, as a backup or snapshot may hold it. What decodes must survive a round trip.
 #include <stdlib.h>
 #include <string.h>

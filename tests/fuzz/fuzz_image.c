@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// links: wf_state
+// links: wf_query
 // The bytes as an image file to install: refused or installed, the state works and nothing crashes.
 // Its pages get the sums that fit, or every change would be refused for them.
 #include <stdio.h>

@@ -7,9 +7,9 @@
 #include "../state/paging_rig.h"
 #include "base/assert.h"
 #include "daemon/threads/spool_file.h"
-#include "delivery/gasp/backlog.h"
+#include "delivery/degraded/backlog.h"
 #include "proto/command.h"
-#include "state/paging/spool/alone.h"
+#include "state/degraded/alone.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

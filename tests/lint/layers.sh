@@ -5,18 +5,25 @@ root=$(realpath "$1")
 cd "$root/src"
 grep -rnE '^[[:space:]]*#[[:space:]]*include[[:space:]]+"[a-z]+/' --include='*.[ch]' -- * | awk -F: '
   function fail(why) { print "src/" $1 ":" $2 ": " why; bad = 1 }
-  # Returns the module of a path, and sets part to its sub-folder, or to the name of a file at its root.
+  # Returns the module of a path, and sets part to its sub-folder or layer, or to the name of a file at its root.
   function module_of(path,  p) {
     split(path, p, "/")
     if (folder[p[2]] == p[1] "/" p[2]) { part = p[3]; return p[2] }
     part = p[2]
+    sub(/\.[a-z]+$/, "", path)
+    while (!(path in layer_of) && sub(/\/[^\/]*$/, "", path)) {}
+    if (path in layer_of) part = layer_of[path]
     return p[1]
   }
   FNR == NR {
     if (/^#|^$/) next
+    if (split($0, words, " ") > 4 && words[4] == "=") {
+      for (n = 5; n in words; n++) layer_of[words[1] "/" words[n]] = words[3]
+      next
+    }
     name = $1; layer = "" # "state/" for a sub-folder
     if (sub(/ > /, "/", name)) {
-      layer = name; sub(/[a-z]+$/, "", layer)
+      layer = name; sub(/[a-z_]+$/, "", layer)
       divided[layer]
     } else {
       name = steps[split($1, steps, "/")]
@@ -51,6 +58,12 @@ grep -rnE '^[[:space:]]*#[[:space:]]*include[[:space:]]+"[a-z]+/' --include='*.[
 # The kinds of resources are declared in state/core, but defined above it.
 if grep -rn '&wf_kind_' state/core; then
   echo "src/state/core may not refer to a kind: compare message types, or use wf_kind_of_type()"
+  exit 1
+fi
+
+# Some headers of state declare functions that query defines. The state machine could call those without an #include.
+if grep -rnowFf <(grep -rhoP '^(?!static)[a-z].*?\b\Kwf_\w+\(' --include='*.c' query | tr -d '(') --include='*.c' state; then
+  echo "src/state may not use a function of src/query"
   exit 1
 fi
 

@@ -40,8 +40,9 @@ def check_self() -> None:
 def main() -> str | int:
     check_self()
     root = pathlib.Path(sys.argv[1]) if sys.argv[1:] else pathlib.Path(__file__).resolve().parents[2]
-    found = [f"{path.relative_to(root)}: use a transition of state/paging/alerts/person_state.h for: {write}"
-             for path in sorted(root.glob("src/state/**/*.[ch]")) if path.name != "person_state.c"
+    found = [f"{path.relative_to(root)}: use a transition of state/escalation/person_state.h for: {write}"
+             for group in ("state", "query") for path in sorted(root.glob(f"src/{group}/**/*.[ch]"))
+             if path.name != "person_state.c"
              for write in writes(path.read_text())]
     return "\n".join(found) or 0
 

@@ -7,10 +7,10 @@
 
 #include "dark.h"
 #include "base/limits/spool.h"
-#include "delivery/gasp/gasp.h"
-#include "delivery/gasp/spool_time.h"
+#include "delivery/degraded/gasp.h"
+#include "delivery/degraded/spool_time.h"
 #include "gossip.h"
-#include "state/paging/spool/spooled.h"
+#include "state/degraded/spooled.h"
 
 enum { BEAT_MS = 100, PATIENCE_MS = 3000 };
 

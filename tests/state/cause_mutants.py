@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Removes each statement and condition of the rules of causes and symptoms, and lists those that no test misses.
 
-    tests/state/cause_mutants.py build             after building test_state and test_gasp
+    tests/state/cause_mutants.py build             after building test_state and test_degraded
     tests/state/cause_mutants.py run [NUMBER...]
 
 All mutants share one build, as in random_mutants.py. Each test case runs once, with its state in memory. Where it first
@@ -19,11 +19,11 @@ from pathlib import Path
 
 import random_mutants as base
 
-SOURCES = ["rules/causes", "rules/cause_tables", "alerts/outage_requests", "alerts/ack_hold"]
-TESTS = [("test_state", "state/paging/rules", name)
+SOURCES = ["outages/causes", "outages/cause_tables", "outages/outage_requests", "escalation/ack_hold"]
+TESTS = [("test_state", "state/outages", name)
          for name in ["causes", "named_causes", "cause_timing", "cause_details"]]
-TESTS += [("test_state", "state/paging/rules", "cause_forecasts"),
-          ("test_state", "state/paging/delivery", "symptom_news"), ("test_gasp", "delivery/gasp", "causes")]
+TESTS += [("test_state", "state/outages", "cause_forecasts"),
+          ("test_state", "state/outages", "symptom_news"), ("test_degraded", "delivery/degraded", "causes")]
 CASE = re.compile(r"(?:^ {8}|= \{)(?:\w+_TEST|CASE|cmocka_unit_test\w*)\(\s*(\w+)", re.M)
 
 # The working directory has a file for each mutant that is alive.
@@ -62,7 +62,7 @@ int wf_mutant(int n)
 
 
 def build(args):
-    paths = [f"src/state/paging/{name}.c" for name in SOURCES]
+    paths = [f"src/state/{name}.c" for name in SOURCES]
     mutants = [site for path in paths for site in base.sites(path)
                if not site["code"].startswith(("_Static_assert", "g_autoptr"))]
     # The rest of ack_hold.c is about incidents, maintenance and probes.

@@ -12,7 +12,7 @@
 #include "state/core/machine.h"
 #include "state/outbound/jobs.h"
 #include "state/paging.h"
-#include "state/wording/page_edit.h"
+#include "query/wording/page_edit.h"
 
 enum { MESSAGES = 8192, NAMED = 16 };
 

@@ -24,12 +24,16 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 SOURCES = {
-    "steps": "alerts/escalation alerts/steps alerts/assignees alerts/responses alerts/returning rules/step_walk",
-    "limits": "delivery/waiting delivery/overrun delivery/held delivery/held_review delivery/answered",
-    "failover": "delivery/outbox delivery/reroute delivery/waking alerts/deserted alerts/fate",
-    "merges": "spool/covers spool/spooled",
+    "steps": "escalation/escalation escalation/steps escalation/assignees alerts/responses "
+             "escalation/returning policies/step_walk",
+    "limits": "outbox/waiting outbox/overrun outbox/held outbox/held_review outbox/answered",
+    "failover": "outbox/outbox outbox/reroute outbox/waking escalation/deserted alerts/fate",
+    "merges": "degraded/covers degraded/spooled",
 }
-PROGRAMS = ["test_state", "test_state_paging_faults", "test_state_model", "test_gasp", "test_api_company"]
+PROGRAMS = ["test_state", "test_state_paging_faults", "test_state_model", "test_degraded", "test_api_company"]
+TEST_FOLDERS = tuple("tests/state/" + name for name in (
+    "alert_rules alerts chat/messages contact_methods degraded escalation forecast hotlines integrations notices "
+    "outages outbound outbox paging providers responders services").split())
 COMPANY_SEEDS = 25  # as in tests/api/company/kinds.c
 
 # compat.replay checks the rules of old schemas, and memory and work counts change no behaviour.
@@ -138,7 +142,7 @@ def link(args, program, objects):
 
 
 def build(args):
-    paths = [f"src/state/paging/{name}.c" for names in SOURCES.values() for name in names.split()]
+    paths = [f"src/state/{name}.c" for names in SOURCES.values() for name in names.split()]
     everything = [site for path in paths for site in sites(path)]
     mutants = random.Random(args.seed).sample(everything, args.count)
     for number, m in enumerate(mutants, 1):
@@ -165,11 +169,11 @@ def list_tests(args):
         if at is None or "unit" not in labels:
             continue
         command = [Path(words[at]).name, *words[at + 1:]]
-        if any(label.startswith(("tests/state/paging", "tests/state/outbound")) for label in labels):
+        if any(label.startswith(TEST_FOLDERS) for label in labels):
             units[test["name"]] = command
         elif "--story" in words and "--stories" not in words:
             stories[test["name"]] = command
-        elif command[0] == "test_gasp":
+        elif command[0] == "test_degraded":
             degraded[test["name"]] = command
     seeds = {f"api.company seed {seed}": ["test_api_company", "--seed", str(seed), "--unshrunk"]
              for seed in range(1, COMPANY_SEEDS + 1)}
@@ -179,7 +183,7 @@ def list_tests(args):
 
 def play(args, command, numbers):
     """Returns whether the test passes with these mutants, and all mutants that it has reached."""
-    cpu_seconds = 150 if command[0] == "test_gasp" else 30  # ends an endless loop
+    cpu_seconds = 150 if command[0] == "test_degraded" else 30  # ends an endless loop
     with tempfile.NamedTemporaryFile("r") as log:
         env = {**os.environ, "WF_MUTANTS": f" {' '.join(map(str, numbers))} ", "WF_REACHED": log.name}
         try:

@@ -9,7 +9,7 @@
 #include "paging_rig.h"
 #include "state/apply.h"
 #include "state/core/queries/reader.h"
-#include "state/paging/spool/alone.h"
+#include "state/degraded/alone.h"
 
 #define ONE "'incident_id':'INC-1'"
 

@@ -8,7 +8,7 @@
 #include "proto/kinds.h"
 #include "proto/traits.h"
 #include "state/core/resources/things.h"
-#include "state/preview/consequences.h"
+#include "query/preview/consequences.h"
 #include "state/redaction/tables.h"
 
 #define TABLE      "src/proto/field_table.inc"

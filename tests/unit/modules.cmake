@@ -52,7 +52,7 @@ endfunction()
 # The label "threads" is for TSan, which cannot follow a process that is forked beside threads and starts its own,
 # as a program at a terminal does.
 function(wf_unit_test name source program)
-  set(single_threaded "base|proto|pager|wording|markdown|vfs|state|intake|replies|login|holidays|postmortem|site|code|terraform|chaos")
+  set(single_threaded "base|proto|pager|wording|markdown|vfs|state|query|intake|replies|login|holidays|postmortem|site|code|terraform|chaos")
   get_filename_component(labels ${source} DIRECTORY)
   file(RELATIVE_PATH labels ${PROJECT_SOURCE_DIR} ${labels})
   file(STRINGS ${source} starts_threads REGEX "pthread_create|wf_task_start" LIMIT_COUNT 1)
@@ -62,7 +62,7 @@ function(wf_unit_test name source program)
   endif()
   add_test(NAME ${name} COMMAND ${yielding} $<TARGET_FILE:${program}> ${ARGN})
   set_tests_properties(${name} PROPERTIES LABELS "unit;${labels}" TIMEOUT 900)
-  if(name MATCHES "^(state|gasp|api)\\.") # SQLite allocates and frees many small blocks for each statement
+  if(name MATCHES "^(state|query|degraded|api)\\.") # SQLite allocates and frees many small blocks for each statement
     set_property(TEST ${name} PROPERTY ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.tcache_count=4096)
   endif()
 endfunction()

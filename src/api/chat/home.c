@@ -10,8 +10,8 @@
 #include "delivery/notify/slack_home.h"
 #include "inbound/replies/chat_input.h"
 #include "state/paging.h"
-#include "state/reads/chat_home.h"
-#include "state/wording/filtered.h"
+#include "query/chat/chat_home.h"
+#include "query/wording/filtered.h"
 
 #define NO_QUORUM "Watchfire has no quorum, so this tab may be stale or incomplete."
 

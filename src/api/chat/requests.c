@@ -19,9 +19,9 @@
 #include "html/site/draft.h"
 #include "inbound/replies/chat_options.h"
 #include "state/paging.h"
-#include "state/paging/delivery/chat.h"
-#include "state/paging/delivery/provider_reads.h"
-#include "state/reads/chat_merge_effects.h"
+#include "state/chat/messages/chat.h"
+#include "query/notifications/provider_reads.h"
+#include "query/chat/chat_merge_effects.h"
 
 // The origin of a payload that came over Socket Mode. It is the visit's `kept`.
 struct socket {

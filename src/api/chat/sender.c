@@ -6,7 +6,7 @@
 #include "api/chat/responses.h"
 #include "api/core/fetches.h"
 #include "delivery/notify/slack_members.h"
-#include "state/paging/delivery/chat_matches.h"
+#include "state/chat/messages/chat_matches.h"
 
 static struct wf_bytes fetch(struct wf_visit *v, const struct wf_dispatch *e)
 {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads the clocks of time zones for the state (state/paging/rules/clocks.h): with a request that names one, and
+// Reads the clocks of time zones for the state (state/alert_rules/clocks.h): with a request that names one, and
 // again when it is old, if this node leads. Front thread.
 #ifndef WF_API_CLOCKS_H
 #define WF_API_CLOCKS_H

@@ -23,9 +23,9 @@
 #include "proto/time.h"
 #include "proto/wire.h"
 #include "state/core/queries/read_time.h"
-#include "state/reads/caller_reads.h"
-#include "state/wording/descriptions.h"
-#include "state/paging/triage/alert_search.h"
+#include "query/caller_reads.h"
+#include "query/wording/descriptions.h"
+#include "query/alerts/alert_search.h"
 #include "watchfire/v1/log.pb-c.h"
 
 enum {

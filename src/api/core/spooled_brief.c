@@ -7,7 +7,7 @@
 #include "api/core/zones.h"
 #include "base/limits/alerts.h"
 #include "proto/arena.h"
-#include "state/wording/descriptions.h"
+#include "query/wording/descriptions.h"
 
 bool wf_spool_adds_to_briefs(const struct wf_api *api)
 {

@@ -5,16 +5,16 @@
 #include "api/core/visit.h"
 #include "base/limits/alerts.h"
 #include "base/telemetry/log.h"
-#include "delivery/gasp/backlog.h"
+#include "delivery/degraded/backlog.h"
 #include "domain/pager/delivery/reply.h"
 #include "proto/fields.h"
 #include "proto/names.h"
 #include "state/core/queries/page.h"
-#include "state/paging/alerts/alerts.h"
-#include "state/paging/spool/alone.h"
-#include "state/paging/spool/posts.h"
-#include "state/paging/spool/spooled.h"
-#include "state/paging/triage/alert_search.h"
+#include "state/alerts/alerts.h"
+#include "state/degraded/alone.h"
+#include "state/degraded/posts.h"
+#include "state/degraded/spooled.h"
+#include "query/alerts/alert_search.h"
 
 // The board shows a new leader first, and also if the thread of degraded mode has stopped.
 bool wf_quorum_is_lost(const struct wf_api *api)

@@ -4,7 +4,7 @@
 #define WF_API_SPOOLING_H
 
 #include "api/core/context.h"
-#include "delivery/gasp/gasp.h"
+#include "delivery/degraded/gasp.h"
 
 #define WF_SPOOL_PATH "/spool"
 #define WF_DURABILITY "watchfire-durability"

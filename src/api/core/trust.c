@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "base/limits/api.h"
-#include "delivery/gasp/backlog.h"
+#include "delivery/degraded/backlog.h"
 #include "cluster/replication/log/source_list.h"
 #include "state/core/db/rows.h"
-#include "state/paging/spool/alone.h"
+#include "state/degraded/alone.h"
 
 enum { TOLD_CHARS = WF_OUSTINGS_TOLD * 56 }; // an ousting has at most 42 bytes
 static_assert(WF_TRUST_SHOWN_SIZE + TOLD_CHARS + 1024 < WF_HEADERS_MAX,

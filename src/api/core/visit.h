@@ -29,7 +29,7 @@ struct wf_visit_kind {
     bool alerts; // it brings alerts. These and a person's go to the spool if the cluster fails
     bool shows;  // end() reads the state, so the node catches up before if it can
     // The request is carried out even if its sender hangs up or its deadline passes. The state machine
-    // skips what the sender has superseded since (state/paging/ingest/late.h).
+    // skips what the sender has superseded since (state/integrations/late.h).
     bool outlives_sender;
     // A chat command. It goes to the spool only if it has certainly not reached the log, because the
     // spool may answer that nothing was done (NO_QUORUM).

@@ -31,7 +31,7 @@
 #include "net/rpc/client_codec.h"
 #include "state/core/allowance.h"
 #include "state/core/db/schema.h"
-#include "state/wording/descriptions.h"
+#include "query/wording/descriptions.h"
 #include "state/cluster/requests.h"
 
 typedef Wf__Result result;

@@ -7,7 +7,7 @@
 #include "cluster/port/address.h"
 #include "state/members/acme.h"
 #include "state/members/removed_settings.h"
-#include "state/site/site_reading.h"
+#include "state/status_page/site_reading.h"
 
 // The gauge is for a node whose own certificate files take precedence over ACME.
 static bool lacks_certificate(struct wf_diagnosis *d, const struct wf_settings *s)

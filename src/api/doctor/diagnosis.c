@@ -13,7 +13,7 @@
 #include "domain/pager/finding_groups.h"
 #include "state/core/queries/read_time.h"
 #include "state/members/problem_alerts.h"
-#include "state/wording/descriptions.h"
+#include "query/wording/descriptions.h"
 
 // A page token is the prefix of a list, followed by that list's own token.
 static const struct {

@@ -7,8 +7,8 @@
 #include "base/text/words.h"
 #include "domain/pager/finding_groups.h"
 #include "state/members/problem_alerts.h"
-#include "state/paging/rules/pageable.h"
-#include "state/wording/descriptions.h"
+#include "query/forecast/pageable.h"
+#include "query/wording/descriptions.h"
 
 const char *wf_subject_name(const char *subject)
 {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The doctor's checks of logins: who could not log in without a quorum, and whose role no group confirms.
 #include "api/doctor/diagnosis.h"
-#include "state/accounts/locked_out.h"
+#include "query/accounts/locked_out.h"
 #include "state/login.h"
 
 enum { NAMED_MAX = 20 };

@@ -7,7 +7,7 @@
 
 #include "api/doctor/diagnosis.h"
 #include "domain/pager/time/dates.h"
-#include "state/reports/zone_use.h"
+#include "query/oncall/zone_use.h"
 
 void wf_doctor_load_reports(struct wf_diagnosis *d, const struct wf_node_ask *answer)
 {

@@ -7,7 +7,7 @@
 #include "api/doctor/lasting_problems.h"
 #include "base/telemetry/log.h"
 #include "state/members/problem_alerts.h"
-#include "state/paging/rules/pageable.h"
+#include "query/forecast/pageable.h"
 
 enum {
     SCANS_PER_INTERVAL = 4,

@@ -4,8 +4,8 @@
 #include "api/doctor/diagnosis.h"
 #include "domain/pager/cluster_settings.h"
 #include "state/members/problem_alerts.h"
-#include "state/paging/rules/pageable.h"
-#include "state/paging/rules/risks.h"
+#include "query/forecast/pageable.h"
+#include "state/policies/risks.h"
 
 const char *wf_doctor_person_cause(struct wf_diagnosis *d, const struct wf_reachability *r)
 {

@@ -10,9 +10,9 @@
 #include "proto/time.h"
 #include "state/auth/tokens.h"
 #include "state/members/acme.h"
-#include "state/paging/delivery/chat_groups.h"
-#include "state/paging/delivery/chat_refusals.h"
-#include "state/paging/ingest/deleted_keys.h"
+#include "state/chat/messages/chat_groups.h"
+#include "state/chat/messages/chat_refusals.h"
+#include "state/integrations/deleted_keys.h"
 #include "state/probes/probe.h"
 #include "state/probes/vital.h"
 

@@ -15,7 +15,7 @@
 #include "inbound/replies/callback.h"
 #include "state/paging.h"
 #include "domain/wording/describe.h"
-#include "state/wording/delivery_wording.h"
+#include "query/wording/delivery_wording.h"
 
 static const char xml[] = "text/xml; charset=utf-8";
 

@@ -7,8 +7,8 @@
 #include "api/http/intake.h"
 #include "inbound/intake/helpdesk.h"
 #include "state/paging.h"
-#include "state/paging/triage/key_access.h"
-#include "state/paging/triage/lookups.h"
+#include "state/integrations/key_access.h"
+#include "query/alerts/lookups.h"
 
 struct admission {
     struct wf_visit *visit;

@@ -17,8 +17,8 @@
 #include "cluster/port/settings.h"
 #include "inbound/replies/hotline.h"
 #include "state/paging.h"
-#include "state/paging/hotlines/calls.h"
-#include "state/paging/hotlines/hotline.h"
+#include "state/hotlines/calls.h"
+#include "state/hotlines/hotline.h"
 
 static const char xml[] = "text/xml; charset=utf-8";
 

@@ -25,7 +25,7 @@
 #include "proto/downgrade.h"
 #include "state/members/acme.h"
 #include "state/paging.h"
-#include "state/paging/ingest/deleted_keys.h"
+#include "state/integrations/deleted_keys.h"
 #include "net/tls/listener.h"
 #include "net/tls/managed.h"
 

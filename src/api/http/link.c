@@ -24,11 +24,11 @@
 #include "state/auth/deactivated.h"
 #include "state/core/methods.h"
 #include "state/paging.h"
-#include "state/paging/spool/spooled.h"
-#include "state/reads/briefing.h"
+#include "state/degraded/spooled.h"
+#include "query/notifications/briefing.h"
 #include "domain/wording/describe.h"
-#include "state/wording/extent.h"
-#include "state/wording/situation.h"
+#include "query/wording/extent.h"
+#include "query/wording/situation.h"
 
 int wf_link_delivery(struct wf_visit *v, const Wf__Delivery **out, struct wf_err *err)
 {

@@ -20,8 +20,8 @@
 #include "state/core/allowance.h"
 #include "state/core/methods.h"
 #include "state/login.h"
-#include "state/paging/spool/page_origin.h"
-#include "state/paging/spool/spooled.h"
+#include "state/degraded/page_origin.h"
+#include "state/degraded/spooled.h"
 
 // --- the request ---
 

@@ -20,7 +20,7 @@
 #include "inbound/intake/opsgenie/request.h"
 #include "state/core/methods.h"
 #include "state/paging.h"
-#include "state/paging/triage/lookups.h"
+#include "query/alerts/lookups.h"
 
 // POST stands for PUT and PATCH too. The first match counts.
 static const struct operation {

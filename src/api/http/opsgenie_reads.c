@@ -11,8 +11,8 @@
 #include "inbound/intake/opsgenie/query.h"
 #include "inbound/intake/opsgenie/request.h"
 #include "proto/time.h"
-#include "state/paging/triage/key_access.h"
-#include "state/paging/triage/lookups.h"
+#include "state/integrations/key_access.h"
+#include "query/alerts/lookups.h"
 
 enum { LIMIT_DEFAULT = 20, LIMIT_MAX = 100 };
 

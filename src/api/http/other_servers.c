@@ -6,8 +6,8 @@
 #include "api/core/provisional.h"
 #include "api/core/spooling.h"
 #include "state/members/second_address.h"
-#include "state/paging/spool/page_origin.h"
-#include "state/paging/spool/spooled.h"
+#include "state/degraded/page_origin.h"
+#include "state/degraded/spooled.h"
 
 static struct wf_server_links all_others(struct wf_api *api, struct wf_arena *a, const char *path)
 {

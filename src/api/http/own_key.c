@@ -7,7 +7,7 @@
 #include "base/hash.h"
 #include "inbound/intake/key_mask.h"
 #include "state/paging.h"
-#include "state/paging/triage/lookups.h"
+#include "query/alerts/lookups.h"
 
 static const char *mask_name(const struct wf_intake *in, struct wf_state_reader *r,
                              const char *name, bool heartbeat)

@@ -7,7 +7,7 @@
 #include "api/core/visit.h"
 #include "api/http/intake.h"
 #include "inbound/intake/primary_pager.h"
-#include "state/primary/pager.h"
+#include "state/backup_pager/pager.h"
 
 static int authenticate(struct wf_visit *v, Wf__PrimaryPagerType type, struct wf_bytes sealed,
                         struct wf_bytes body, struct wf_err *err)

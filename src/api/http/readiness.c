@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "api/core/context.h"
-#include "delivery/gasp/closing.h"
-#include "delivery/gasp/gasp.h"
+#include "delivery/degraded/closing.h"
+#include "delivery/degraded/gasp.h"
 
 bool wf_asks_about_alerts(const struct wf_request *r)
 {

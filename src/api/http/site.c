@@ -17,7 +17,7 @@
 #include "html/site/frame.h"
 #include "html/site/pages.h"
 #include "html/site/render.h"
-#include "state/site/site_reading.h"
+#include "state/status_page/site_reading.h"
 
 // Returns a reference to the edition if the request is for the site. Otherwise it is answered.
 static struct wf_edition *edition_for(struct wf_api *api, struct wf_request *r)

@@ -4,7 +4,7 @@
 //
 // The leader polls. While a mailbox fails, all nodes try, and the node that succeeds continues until the
 // leader succeeds too. Nodes without a quorum poll into their spools. The state machine counts each email
-// once (state/paging/ingest/mailbox.h), so none of this needs a lease.
+// once (state/integrations/mailbox.h), so none of this needs a lease.
 #include <openssl/crypto.h>
 #include <stdlib.h>
 #include <string.h>
@@ -21,7 +21,7 @@
 #include "delivery/notify/courier.h"
 #include "delivery/notify/resolver.h"
 #include "proto/time.h"
-#include "state/paging/ingest/mailbox.h"
+#include "state/integrations/mailbox.h"
 
 enum {
     STARTS_MAX = 8,  // per second: mail servers limit an account's connections

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The leader looks every five minutes for reports that are due, writes them one by one on the pool, and
-// proposes them (state/reports/report_mail.h). Front thread.
+// proposes them (state/notices/report_mail.h). Front thread.
 #include <stdatomic.h>
 
 #include "api/core/zones.h"
 #include "api/jobs/jobs.h"
 #include "base/assert.h"
 #include "base/telemetry/log.h"
-#include "state/reports/report.h"
+#include "query/reports/report.h"
 
 struct mailing {
     uv_work_t work;

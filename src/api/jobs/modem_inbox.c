@@ -11,7 +11,7 @@
 #include "delivery/notify/courier.h"
 #include "delivery/notify/drivers/gammu.h"
 #include "domain/pager/delivery/way.h"
-#include "state/paging/delivery/provider_reads.h"
+#include "query/notifications/provider_reads.h"
 
 enum {
     PAUSE_MS = 3000,    // between polls

@@ -10,7 +10,7 @@
 #include "base/work/set_aside.h"
 #include "delivery/notify/key.h"
 #include "state/members/sealed_values.h"
-#include "state/paging/ingest/mailbox.h"
+#include "state/integrations/mailbox.h"
 
 struct job {
     struct wf_api *api;

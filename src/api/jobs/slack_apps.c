@@ -19,7 +19,7 @@
 #include "delivery/notify/courier.h"
 #include "delivery/notify/socket/slack.h"
 #include "state/paging.h"
-#include "state/paging/delivery/provider_reads.h"
+#include "query/notifications/provider_reads.h"
 
 enum {
     REQUEST_MS = 8000,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Keeps the matches between Slack's members and users current (state/paging/delivery/chat_matches.h). One node lists the
+// Keeps the matches between Slack's members and users current (state/chat/messages/chat_matches.h). One node lists the
 // workspace's members every few minutes, and soon after an email address has changed. Only a complete list changes
 // anything, so an outage of Slack ends no match.
 #include <openssl/crypto.h>
@@ -13,8 +13,8 @@
 #include "delivery/notify/slack_members.h"
 #include "state/core/db/schema.h"
 #include "state/paging.h"
-#include "state/paging/delivery/chat_matches.h"
-#include "state/paging/delivery/provider_reads.h"
+#include "state/chat/messages/chat_matches.h"
+#include "query/notifications/provider_reads.h"
 
 enum {
     REQUEST_MS = 20000,

@@ -17,8 +17,8 @@
 #include "delivery/notify/courier.h"
 #include "delivery/notify/telegram.h"
 #include "state/paging.h"
-#include "state/paging/delivery/provider_reads.h"
-#include "state/paging/spool/spooled.h"
+#include "query/notifications/provider_reads.h"
+#include "state/degraded/spooled.h"
 
 enum {
     LONG_POLL_S = 20,

@@ -17,7 +17,7 @@
 #include "base/version.h"
 #include "proto/arena.h"
 #include "proto/time.h"
-#include "state/storage/compaction.h"
+#include "query/storage/compaction.h"
 #include "state/members/ca.h"
 #include "state/members/second_address.h"
 #include "state/paging.h"

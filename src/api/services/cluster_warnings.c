@@ -11,7 +11,7 @@
 #include "base/assert.h"
 #include "base/text/name.h"
 #include "cluster/port/settings.h"
-#include "state/storage/compaction.h"
+#include "query/storage/compaction.h"
 #include "state/members/acme.h"
 #include "state/members/ca.h"
 #include "state/members/liveness.h"

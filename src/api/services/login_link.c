@@ -15,7 +15,7 @@
 #include "proto/wire.h"
 #include "state/members/second_address.h"
 #include "state/members/settings.h"
-#include "state/paging/spool/page_origin.h"
+#include "state/degraded/page_origin.h"
 
 // Unsets a value from the cluster unless the state vouches for it. The snapshot may be a second behind the state.
 // The stored value may have capitals, or end with the default port.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // SetMailboxSecret.
-#include "state/paging/ingest/mailbox.h"
+#include "state/integrations/mailbox.h"
 
 #include <stdio.h>
 

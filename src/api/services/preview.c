@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// PreviewChanges. Has the state try the request's writes on a copy (state/dry_run.h), and collects
+// PreviewChanges. Has the state try the request's writes on a copy (query/preview/dry_run.h), and collects
 // their refusals. All of it runs on the pool.
 #include <glib.h>
 #include <malloc.h>
@@ -14,10 +14,10 @@
 #include "base/limits/previews.h"
 #include "proto/previewable.h"
 #include "proto/wire.h"
-#include "state/dry_run.h"
-#include "state/preview/survey.h"
-#include "state/preview/visibility.h"
-#include "state/wording/descriptions.h"
+#include "query/preview/dry_run.h"
+#include "query/preview/survey.h"
+#include "query/preview/visibility.h"
+#include "query/wording/descriptions.h"
 
 #define SET_NAME "(dry run)"
 

@@ -16,7 +16,7 @@
 #include "domain/pager/delivery/phone_error.h"
 #include "domain/pager/delivery/way.h"
 #include "cluster/port/settings.h"
-#include "state/paging/delivery/provider_reads.h"
+#include "query/notifications/provider_reads.h"
 
 struct test {
     struct wf_api *api;

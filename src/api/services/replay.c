@@ -14,7 +14,7 @@
 #include "proto/names.h"
 #include "proto/report_text.h"
 #include "proto/time.h"
-#include "state/reports/replay.h"
+#include "query/incident/replay.h"
 
 static const struct wf_protocol *protocol_of(const char *pager)
 {

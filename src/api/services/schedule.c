@@ -19,7 +19,7 @@
 #include "proto/fields.h"
 #include "proto/older_client.h"
 #include "proto/time.h"
-#include "state/reports/zone_use.h"
+#include "query/oncall/zone_use.h"
 
 static const wf_unix_ms HOUR = 3600000, DAY = 24 * 3600000;
 

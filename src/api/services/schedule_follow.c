@@ -5,7 +5,7 @@
 
 #include "domain/pager/time/follow.h"
 #include "proto/arena.h"
-#include "state/reports/zone_use.h"
+#include "query/oncall/zone_use.h"
 
 static bool has_path(const Google__Protobuf__FieldMask *mask, const char *path)
 {

@@ -10,10 +10,10 @@
 #include "api/core/zones.h"
 #include "api/services/rules.h"
 #include "proto/fields.h"
-#include "state/change_plan.h"
-#include "state/wording/descriptions.h"
-#include "state/reports/report.h"
-#include "state/reports/search.h"
+#include "query/preview/change_plan.h"
+#include "query/wording/descriptions.h"
+#include "query/reports/report.h"
+#include "query/search/search.h"
 #include "watchfire/v1/log.pb-c.h"
 
 // A search, a report or a plan.

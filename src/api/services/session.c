@@ -12,8 +12,8 @@
 #include "api/services/rules.h"
 #include "net/http/browser.h"
 #include "proto/time.h"
-#include "state/paging/spool/page_origin.h"
-#include "state/paging/spool/spooled.h"
+#include "state/degraded/page_origin.h"
+#include "state/degraded/spooled.h"
 
 static int generate_link(struct wf_api *api, struct wf_call *call, struct wf_login_link *link,
                          struct wf_err *err)

@@ -10,10 +10,10 @@
 #include "api/core/visit.h"
 #include "base/file_write.h"
 #include "base/limits/api.h"
-#include "delivery/gasp/closing.h"
+#include "delivery/degraded/closing.h"
 #include "proto/validate.h"
 #include "proto/wire.h"
-#include "state/paging/spool/alone.h"
+#include "state/degraded/alone.h"
 #include "watchfire/internal/v1/survivor.pb-c.h"
 
 enum { PIECE_BYTES = 256 * 1024 };

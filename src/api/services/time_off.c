@@ -8,7 +8,7 @@
 #include "api/core/zones.h"
 #include "api/services/rules.h"
 #include "proto/time.h"
-#include "state/reports/zone_use.h"
+#include "query/oncall/zone_use.h"
 
 static const wf_unix_ms DAY = 86400000;
 

@@ -15,7 +15,7 @@
 #include "proto/arena.h"
 #include "proto/placeholder.h"
 #include "proto/wire.h"
-#include "state/wording/descriptions.h"
+#include "query/wording/descriptions.h"
 #include "watchfire/v1/log.pb-c.h"
 
 enum {

@@ -8,7 +8,7 @@
 #include "api/core/secrets.h"
 #include "api/core/write.h"
 #include "api/services/rules.h"
-#include "state/primary/pager.h"
+#include "state/backup_pager/pager.h"
 #include "state/trackers/tracker.h"
 
 void wf_set_webhook_secret(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)

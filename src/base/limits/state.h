@@ -154,7 +154,7 @@
 #define WF_CHECKLIST_POINTS_MAX 20
 #define WF_SERVICE_CHECKS_MAX   WF_LIST_MAX
 #define WF_EVIDENCE_MAX         400 // a link or a sentence
-// Work of one change set, counted in changed rows (state/changes/changes.h). An admin's covers 1,000
+// Work of one change set, counted in changed rows (state/change_sets/changes.h). An admin's covers 1,000
 // resources of each kind, however large. Others can compare as many, and change some hundred.
 #define WF_CHANGES_WORK        8000000
 #define WF_CHANGES_WORK_OF_ONE 12000

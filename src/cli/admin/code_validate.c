@@ -10,7 +10,7 @@
 #include "config/code/count_limits.h"
 #include "config/code/json_schema.h"
 #include "proto/fields.h"
-#include "state/offline_check.h"
+#include "query/preview/offline_check.h"
 
 // --- unknown keys ----------------------------------------------------------------------------------
 

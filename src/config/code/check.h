@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The checks of a setup that need no state machine: the syntax of values, and references between
-// resources. Limits and rules that combine fields are in state/offline_check.h. One thread.
+// resources. Limits and rules that combine fields are in query/preview/offline_check.h. One thread.
 #ifndef WF_CODE_CHECK_H
 #define WF_CODE_CHECK_H
 

@@ -26,7 +26,7 @@
 #include "daemon/runtime/secret.h"
 #include "cluster/replication/io/env.h"
 #include "cluster/replication/log/manifest.h"
-#include "state/paging/spool/lost_time.h"
+#include "state/degraded/lost_time.h"
 #include "state/state.h"
 
 enum { PATH_SIZE = 4096 + WF_BACKUP_NAME_MAX };

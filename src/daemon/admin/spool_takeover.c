@@ -8,8 +8,8 @@
 #include "base/file.h"
 #include "base/limits/spool.h"
 #include "daemon/threads/spool_file.h"
-#include "delivery/gasp/backlog.h"
-#include "state/paging/spool/spooled.h"
+#include "delivery/degraded/backlog.h"
+#include "state/degraded/spooled.h"
 #include "watchfire/internal/v1/survivor.pb-c.h"
 
 enum { SYNC_WAIT_MS = 10000, CLOSE_RETRY_MS = 50 };

@@ -11,7 +11,7 @@
 #include "cluster/port/board.h"
 #include "cluster/replication/log/log_store.h"
 #include "cluster/replication/node/node.h"
-#include "state/storage/compaction.h"
+#include "query/storage/compaction.h"
 
 enum wf_compactor_step {
     WF_COMPACTOR_IDLE,

@@ -15,7 +15,7 @@
 #include "cluster/port/address.h"
 #include "proto/arena.h"
 #include "state/members/acme.h"
-#include "state/site/site_reading.h"
+#include "state/status_page/site_reading.h"
 
 // Authenticated with the encrypted keys. No provider can have this name.
 #define KEY_LABEL "ACME key"

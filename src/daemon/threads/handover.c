@@ -9,11 +9,11 @@
 #include "api/core/trust.h"
 #include "base/telemetry/log.h"
 #include "net/http/client.h"
-#include "delivery/gasp/closing.h"
-#include "delivery/gasp/recheck.h"
+#include "delivery/degraded/closing.h"
+#include "delivery/degraded/recheck.h"
 #include "delivery/notify/resolver_cache.h"
 #include "proto/wire.h"
-#include "state/paging/spool/alone.h"
+#include "state/degraded/alone.h"
 #include "net/tls/revoked.h"
 
 static const char *value_of(const struct wf_header *h, size_t n, const char *name)

@@ -6,7 +6,7 @@
 #define WF_DAEMON_HANDOVER_H
 
 #include "base/telemetry/log_limit.h"
-#include "delivery/gasp/gasp.h"
+#include "delivery/degraded/gasp.h"
 #include "cluster/port/board.h"
 #include "state/state.h"
 #include "net/tls/identity.h"
@@ -24,7 +24,7 @@ struct wf_handover_peer {
     struct wf_seldom stranger, refused, doubted;
     uint64_t unavailable_since; // the first of its latest answers with the status 503, or 0
     bool open, asking, closing, listed;
-    // In a round of delivery/gasp/recheck.h: it is yet to be dialled; that dial has no result yet.
+    // In a round of delivery/degraded/recheck.h: it is yet to be dialled; that dial has no result yet.
     bool needs_dial, needs_result;
     bool only_heard; // the offer under way has no items
     unsigned dials;

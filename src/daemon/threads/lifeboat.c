@@ -6,10 +6,10 @@
 
 #include "daemon/runtime/node_dir.h"
 #include "daemon/threads/spool_file.h"
-#include "delivery/gasp/closing.h"
-#include "delivery/gasp/recheck.h"
-#include "delivery/gasp/unread.h"
-#include "state/paging/spool/alone.h"
+#include "delivery/degraded/closing.h"
+#include "delivery/degraded/recheck.h"
+#include "delivery/degraded/unread.h"
+#include "state/degraded/alone.h"
 
 // --- the disk ------------------------------------------------------------------------------------
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The thread of last-gasp paging (delivery/gasp/gasp.h): its clock, its file, and its ways to other nodes. It
+// The thread of last-gasp paging (delivery/degraded/gasp.h): its clock, its file, and its ways to other nodes. It
 // never waits for the consensus thread. The main thread opens it. Then it runs on its own thread.
 #ifndef WF_DAEMON_LIFEBOAT_H
 #define WF_DAEMON_LIFEBOAT_H
@@ -10,7 +10,7 @@
 #include "daemon/runtime/parking.h"
 #include "daemon/runtime/thread.h"
 #include "daemon/threads/handover.h"
-#include "delivery/gasp/spool_time.h"
+#include "delivery/degraded/spool_time.h"
 #include "cluster/port/hub.h"
 
 // All pointers must outlive the lifeboat.

@@ -8,7 +8,7 @@
 #include "base/telemetry/log.h"
 #include "base/work/set_aside.h"
 #include "html/site/render.h"
-#include "state/site/site_reading.h"
+#include "state/status_page/site_reading.h"
 
 enum { RENEW_MS = 60000, RETRY_MS = 1000, REST = 4 };
 

@@ -9,7 +9,7 @@
 #include "daemon/runtime/config.h"
 #include "daemon/runtime/thread.h"
 #include "daemon/threads/publisher.h"
-#include "delivery/gasp/gasp.h"
+#include "delivery/degraded/gasp.h"
 #include "documents/markdown/wait.h"
 #include "cluster/port/port.h"
 #include "state/state.h"

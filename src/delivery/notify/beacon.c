@@ -10,7 +10,7 @@
 #include "delivery/notify/courier.h"
 #include "cluster/port/settings.h"
 #include "state/members/problem_alerts.h"
-#include "state/paging/rules/pageable.h"
+#include "query/forecast/pageable.h"
 #include "state/paging.h"
 
 enum { TRIES = 4 }; // in the time of one heartbeat, while they fail

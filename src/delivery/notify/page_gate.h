@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Lets degraded mode keep pages from leaving while it checks whether they are still needed
-// (delivery/gasp/recheck.h). The owner sets the mode, and the sender reports what it learns about the network.
+// (delivery/degraded/recheck.h). The owner sets the mode, and the sender reports what it learns about the network.
 // Only pages for alerts and about the cluster pass through the gate. One thread.
 #ifndef WF_NOTIFY_PAGE_GATE_H
 #define WF_NOTIFY_PAGE_GATE_H

@@ -3,7 +3,7 @@
 
 #include "cluster/port/settings.h"
 #include "delivery/notify/socket/slack.h"
-#include "state/paging/spool/page_origin.h"
+#include "state/degraded/page_origin.h"
 
 struct wf_letter wf_page_letter(const struct wf_sender_options *o, struct wf_arena *a,
                                 const Wf__Delivery *d, const char *secret)

@@ -42,7 +42,7 @@ struct wf_fate {
     bool callback_refused;            // the message is worth sending again without callbacks
     bool inferred;                    // a health check only expects that messages would fail
     unsigned quota_seconds;           // see delivery/notify/quota_pauses.h
-    bool bulk;                        // see state/paging/failover/bulk.h
+    bool bulk;                        // see state/outbox/bulk.h
     bool gone;                        // the subscription to web push has ended
     bool at_carrier;                  // a poll found an SMS handed to the carrier
     // As in OutcomeCommand:

@@ -22,8 +22,8 @@
 #include "domain/pager/delivery/way.h"
 #include "cluster/port/settings.h"
 #include "cluster/port/time_zones.h"
-#include "state/wording/delivery_wording.h"
-#include "state/wording/filtered.h"
+#include "query/wording/delivery_wording.h"
+#include "query/wording/filtered.h"
 #include "state/paging.h"
 
 enum {
@@ -60,7 +60,7 @@ struct job {
     bool whole;   // the last read got more than the envelope
     bool delayed; // it, or the attempt before, was DELAYED_MS old when the node learned of it
     bool late;    // it was all but over when the node learned of it
-    bool bulk;    // see state/paging/failover/bulk.h
+    bool bulk;    // see state/outbox/bulk.h
     bool yields;  // its request was called off to make room for a page, or by the gate
     bool deputy;  // another node has sent it, and may die before the receipt comes
     bool pages;   // see wf_way_is_page()
@@ -555,7 +555,7 @@ static bool read_envelope(struct job *j)
     return true;
 }
 
-// True if a node in degraded mode may send the same message: see state/paging/spool/updates.h.
+// True if a node in degraded mode may send the same message: see state/degraded/updates.h.
 static bool is_sent_without_quorum(const Wf__Page *p)
 {
     return p->kind == WF__PAGE_KIND__ALERT || p->outbound || (p->news && p->news->bulletin != 0) ||

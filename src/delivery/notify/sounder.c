@@ -13,9 +13,9 @@
 #include "delivery/notify/provider.h"
 #include "proto/time.h"
 #include "state/paging.h"
-#include "state/paging/delivery/crashing_providers.h"
-#include "state/paging/delivery/provider_reads.h"
-#include "state/paging/delivery/soundings.h"
+#include "state/providers/crashing_providers.h"
+#include "query/notifications/provider_reads.h"
+#include "state/providers/soundings.h"
 
 enum { TRIES = 2, REFUSED_ROUNDS = 10 };
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Probes each provider from this node, by the way that pages take, and reports what differs from the
-// state's table (state/paging/delivery/soundings.h). A failure is tried again before it counts. A provider that
+// state's table (state/providers/soundings.h). A failure is tried again before it counts. A provider that
 // refuses is asked ten times less often: some block who keeps knocking. The sender's thread.
 #ifndef WF_NOTIFY_SOUNDER_H
 #define WF_NOTIFY_SOUNDER_H

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Hides secrets and personal data in text that goes to a push service, a carrier or a chat.
-// docs/spec/page-text.md has the rules, and state/wording/filtered.h applies them to whole messages.
+// docs/spec/page-text.md has the rules, and query/wording/filtered.h applies them to whole messages.
 //
 // A value is recognised by its name ("api_key: ..."), by its place in a URL, or by its format. A filter
 // also learns such values, and then hides them where other text quotes them without a name.

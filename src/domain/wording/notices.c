@@ -171,7 +171,7 @@ static const struct form notices[] = {
            .text = "This tests the provider {id:provider}. There is nothing to do.",
            .subject = "Provider test from Watchfire", LINK("Open providers", "/providers"),
            .why = "You get it because you are on call."),
-    // state/wording/handoff_wording.c completes these four from the schedule.
+    // query/wording/handoff_wording.c completes these four from the schedule.
     NOTICE(SHIFT_CHANGE, "On-call", SCHEDULE,
            .text = "On call in {id:schedule} now: <{to_users:user}><{!to_users}nobody><. No "
                    "longer: {from_users:user}>"),

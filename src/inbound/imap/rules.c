@@ -9,7 +9,7 @@
 #include "base/text/host.h"
 #include "base/text/words.h"
 #include "proto/arena.h"
-#include "state/paging/rules/monitor_labels.h"
+#include "state/alert_rules/monitor_labels.h"
 
 bool wf_imap_accepts_sender(const Wf__Mailbox *m, const char *address)
 {

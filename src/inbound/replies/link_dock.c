@@ -105,7 +105,7 @@ static const Google__Protobuf__Timestamp *deadline_of(const struct link_page *p)
     return NULL;
 }
 
-// Nobody gets or keeps a role by a link (state/paging/alerts/summons.h), so the main button leads to
+// Nobody gets or keeps a role by a link (state/responders/summons.h), so the main button leads to
 // the incident.
 static void put_duty_buttons(struct link_page *p)
 {

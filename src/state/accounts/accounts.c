@@ -22,10 +22,10 @@
 #include "state/core/db/savepoint.h"
 #include "state/core/db/schema.h"
 #include "state/login.h"
-#include "state/paging/delivery/contacts.h"
-#include "state/paging/delivery/outbox.h"
-#include "state/paging/delivery/page_log.h"
-#include "state/paging/rules/risks.h"
+#include "state/contact_methods/contacts.h"
+#include "state/outbox/outbox.h"
+#include "state/outbox/page_log.h"
+#include "state/policies/risks.h"
 
 enum { HOUR_MS = 3600000, DAY_MS = 24 * HOUR_MS };
 

@@ -13,9 +13,9 @@
 #include "state/core/methods.h"
 #include "state/core/refuse.h"
 #include "state/incident/roles.h"
-#include "state/paging/alerts/owners.h"
-#include "state/paging/delivery/chat_groups.h"
-#include "state/paging/delivery/notices.h"
+#include "state/self_monitoring/owners.h"
+#include "state/chat/messages/chat_groups.h"
+#include "state/notices/notices.h"
 
 #define GUARD_KEY "access/deactivations"
 #define MARKS     "marks WHERE kind = " WF_MARK_SQL(DEACTIVATED)

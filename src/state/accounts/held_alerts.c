@@ -10,12 +10,12 @@
 #include "state/core/db/rows.h"
 #include "state/core/due.h"
 #include "state/oncall/shifts.h"
-#include "state/paging/alerts/escalation.h"
-#include "state/paging/forecast/next_step.h"
+#include "state/escalation/escalation.h"
+#include "state/forecast/next_step.h"
 
 enum { SHOWN = 20 };
 
-// The candidates after that alert: those whose acknowledgement has a grant of the user (state/paging/alerts/quiet.h).
+// The candidates after that alert: those whose acknowledgement has a grant of the user (state/alerts/quiet.h).
 static sqlite3_stmt *acknowledged_by(struct wf_db *db, const char *user, int64_t after)
 {
     return wf_db_query(db,

@@ -33,11 +33,11 @@
 #include "state/oncall/shifts.h"
 #include "state/oncall/swaps.h"
 #include "state/oncall/time_off.h"
-#include "state/paging/alerts/owners.h"
-#include "state/paging/delivery/notices.h"
-#include "state/paging/rules/restriction.h"
-#include "state/practice/actions.h"
-#include "state/practice/postmortem.h"
+#include "state/self_monitoring/owners.h"
+#include "state/notices/notices.h"
+#include "state/services/restriction.h"
+#include "state/postmortems/actions.h"
+#include "state/postmortems/postmortem.h"
 
 #define REMOVED "removed " // begins the kinds in a report that go to no successor
 

@@ -25,8 +25,8 @@
 #include "state/core/refuse.h"
 #include "state/login.h"
 #include "state/members/settings.h"
-#include "state/paging/spool/alone.h"
-#include "state/paging/spool/spooled.h"
+#include "state/degraded/alone.h"
+#include "state/degraded/spooled.h"
 
 enum { HOUR_MS = 3600000, MERGE_MS = 5 * 60000 };
 

@@ -12,7 +12,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
 #include "state/outbound/queue.h"
-#include "state/site/subscribers.h"
+#include "state/status_page/subscribers.h"
 
 #define REMOVED "removed subscription"
 

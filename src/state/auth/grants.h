@@ -32,7 +32,7 @@ enum wf_grant_kind {
     WF_GRANT_ROLE,
     WF_GRANT_KEY,
     WF_GRANT_SILENCE,
-    WF_GRANT_QUIET, // of state/paging/alerts/quiet.h; is never listed or adopted
+    WF_GRANT_QUIET, // of state/alerts/quiet.h; is never listed or adopted
     WF_GRANT_DRILL,
     WF_GRANT_PROBE, // the id of these two is the key of their alert
     WF_GRANT_HEARTBEAT,
@@ -43,7 +43,7 @@ enum wf_grant_kind {
     WF_GRANT_MAILBOX,
     WF_GRANT_PRIMARY_PAGER,
     WF_GRANT_SETTING,         // a field of ClusterSettings, or "s3_secret"; from schema 5
-    WF_GRANT_CHAT_MATCH = 22, // of state/paging/delivery/chat_matches.h; is never listed or adopted
+    WF_GRANT_CHAT_MATCH = 22, // of state/chat/messages/chat_matches.h; is never listed or adopted
     WF_GRANT_MAINTENANCE,     // from schema 9
     WF_GRANT_TRACKER,         // from schema 9
     WF_GRANT_SCIM,            // from schema 9
@@ -79,7 +79,7 @@ void wf_grant_source(struct wf_op *op, enum wf_grant_kind kind, const char *name
 void wf_grant_forget(struct wf_op *op, enum wf_grant_kind kind, const char *name);
 void wf_grants_forget(struct wf_op *op, sqlite3_stmt *q);
 
-// For state/paging/alerts/quiet.h. Returns the number of the grant for all that this actor makes quiet with that routing key or
+// For state/alerts/quiet.h. Returns the number of the grant for all that this actor makes quiet with that routing key or
 // contact, or for NULL with the caller's access. When it becomes an orphan, WF_DUE_QUIET is due with that number.
 int64_t wf_grant_for_quiet(struct wf_op *op, const Wf__Actor *by, const char *on);
 // Returns that actor's name if the grant is an orphan, else NULL.

@@ -32,7 +32,7 @@ static void note_leavers(struct wf_op *op, const char *team, const char *const *
 }
 
 // A restriction, and who is a member, decide which silences apply to the team's services
-// (state/paging/rules/restriction.h). The team may also own a service that another team restricts.
+// (state/services/restriction.h). The team may also own a service that another team restricts.
 static void changed(struct wf_op *op, const void *before, const void *after)
 {
     const Wf__Team *old = before, *team = after;

@@ -26,15 +26,15 @@
 #include "state/outbound/opt_in.h"
 #include "state/outbound/rounds.h"
 #include "state/oncall/swaps.h"
-#include "state/paging/alerts/incident_merge.h"
-#include "state/paging/delivery/chat_groups.h"
-#include "state/paging/alerts/alerts.h"
-#include "state/paging/delivery/contacts.h"
-#include "state/paging/ingest/episodes.h"
-#include "state/paging/rules/cause_tables.h"
-#include "state/paging/rules/holds.h"
-#include "state/paging/rules/service_maintenance.h"
-#include "state/practice/actions.h"
+#include "state/responders/incident_merge.h"
+#include "state/chat/messages/chat_groups.h"
+#include "state/alerts/alerts.h"
+#include "state/contact_methods/contacts.h"
+#include "state/integrations/episodes.h"
+#include "state/outages/cause_tables.h"
+#include "state/alert_rules/holds.h"
+#include "state/maintenance/service_maintenance.h"
+#include "state/postmortems/actions.h"
 #include "state/probes/vital.h"
 #include "state/cluster/requests.h"
 
@@ -123,10 +123,10 @@ void wf_cluster_migrate(struct wf_op *op, const Wf__MigrateCommand *c)
     if (upgrades && wf_has_schema(op, WF_SCHEMA_5))
         wf_opt_in_require_of_all(op);
     if (from_4 && wf_has_schema(op, WF_SCHEMA_5)) {
-        wf_mark_set(&op->s->db, WF_MARK_UPGRADED, "5", "", op->time); // for state/reports/tally.c
+        wf_mark_set(&op->s->db, WF_MARK_UPGRADED, "5", "", op->time); // for query/reports/tally.c
         review_alerts_at_primary_pagers(op);
     }
-    if (before_8 && wf_has_schema(op, WF_SCHEMA_8)) // for state/site/site_reading.c
+    if (before_8 && wf_has_schema(op, WF_SCHEMA_8)) // for state/status_page/site_reading.c
         wf_mark_set(&op->s->db, WF_MARK_UPGRADED, "8", "", op->time);
     if (!watched_pushes && wf_has_schema(op, WF_SCHEMA_9))
         wf_vitals_migrated(op);

@@ -12,8 +12,8 @@
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/incident/incident.h"
-#include "state/paging/alerts/alerts.h"
-#include "state/practice/postmortem.h"
+#include "state/alerts/alerts.h"
+#include "state/postmortems/postmortem.h"
 
 static const wf_unix_ms hour = 3600 * 1000;
 // The most rows deleted to make room for a new one. More than one, so that a full memory shrinks.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A loaded alert (state/paging/alerts/alerts.h). It is defined here because an incident that is declared from an
+// A loaded alert (state/alerts/alerts.h). It is defined here because an incident that is declared from an
 // alert holds it between two hooks.
 #ifndef WF_STATE_ALERT_ROW_H
 #define WF_STATE_ALERT_ROW_H

@@ -31,67 +31,67 @@ struct wf_hooks {
     // state/incident/roles.h, for access
     void (*roles_access_changed)(struct wf_op *op);
 
-    // state/paging/rules/conflicts.h, for shift_report
+    // state/policies/conflicts.h, for shift_report
     void (*conflicts_report)(struct wf_op *op, const struct wf_shift_changes *changes,
                              Wf__ShiftReport *report);
 
-    // state/paging/rules/memo.h, for near
+    // state/services/memo.h, for near
     const Wf__Service *(*memo_service)(struct wf_op *op, const char *name);
 
-    // state/paging/rules/risks.h, for overrides, schedule
+    // state/policies/risks.h, for overrides, schedule
     void (*risks_alarm)(struct wf_op *op, const char *schedule, wf_unix_ms ends,
                         const char *sentence);
     size_t (*risks_of_override)(struct wf_op *op, const Wf__Override *o, Wf__Risk ***out);
 
-    // state/paging/alerts/alerts.h, for access, grants, incident
+    // state/alerts/alerts.h, for access, grants, incident
     void (*alerts_look)(struct wf_op *op, const char *service);
     void (*alerts_look_for)(struct wf_op *op, const char *user);
 
-    // state/paging/alerts/commanders.h, for schedule
+    // state/responders/commanders.h, for schedule
     void (*commanders_changed)(struct wf_op *op, const void *before, const void *after);
     void (*commanders_check)(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s);
 
-    // state/paging/alerts/excused.h, for membership
+    // state/responders/excused.h, for membership
     void (*excuse_from_incident)(struct wf_op *op, const Wf__Incident *inc, const char *user);
 
-    // state/paging/alerts/ledger.h, for near
+    // state/alerts/ledger.h, for near
     void (*ledger_put)(struct wf_op *op, const Wf__Actor *by, int64_t subject, Wf__PagerRecord *r,
                        const char *sentence);
     Wf__PagerRecord *(*ledger_record)(struct wf_op *op, int action, wf_unix_ms meant);
 
-    // state/paging/alerts/muster.h, for incident
+    // state/responders/muster.h, for incident
     void (*muster_declared)(struct wf_op *op, const Wf__Incident *inc, struct wf_alert *a);
     bool (*muster_declaring)(struct wf_op *op, const char *alert, Wf__Incident *inc,
                              struct wf_alert *a);
 
-    // state/paging/alerts/no_steps.h, for events
+    // state/escalation/no_steps.h, for events
     void (*no_steps_event)(struct wf_op *op, const Wf__Event *e);
 
-    // state/paging/alerts/owners.h, for grants, near
+    // state/self_monitoring/owners.h, for grants, near
     const Wf__Service *(*owners)(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins);
     void (*owners_admins)(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins);
     void (*owners_raise)(struct wf_op *op, const char *key, bool urgent, const char *summary,
                          const Wf__MessageFacts *facts);
     void (*owners_resolve)(struct wf_op *op, const char *key, const char *why);
 
-    // state/paging/alerts/requests.h, for events, incident
+    // state/responders/requests.h, for events, incident
     void (*requests_follow_event)(struct wf_op *op, uint64_t incident, const Wf__Event *e);
     void (*requests_follow_offers)(struct wf_op *op, const Wf__Incident *inc);
 
-    // state/paging/alerts/summons.h, for incident
+    // state/responders/summons.h, for incident
     void (*summons_look)(struct wf_op *op, const Wf__Incident *inc);
 
-    // state/paging/delivery/chat.h, for events
+    // state/chat/messages/chat.h, for events
     void (*chat_announce)(struct wf_op *op, uint64_t incident, const Wf__Event *e);
 
-    // state/paging/delivery/contacts.h, for access, grants, users
+    // state/contact_methods/contacts.h, for access, grants, users
     void (*contacts_check_defaults)(struct wf_op *op, const Wf__User *u);
     void (*contacts_drop)(struct wf_op *op, const char *user);
     void (*contacts_follow_defaults)(struct wf_op *op, const char *user);
     bool (*contacts_reach)(struct wf_db *db, struct wf_arena *a, const char *user,
                            Wf__Urgency urgency);
 
-    // state/paging/delivery/notices.h, for grants, schedule, shifts
+    // state/notices/notices.h, for grants, schedule, shifts
     void (*notices_changed)(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s);
     void (*notices_check)(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s);
     void (*notices_look)(struct wf_op *op, const Wf__Schedule *s);
@@ -100,47 +100,47 @@ struct wf_hooks {
     void (*notices_tell_of_shifts)(struct wf_op *op, const char *user, const char *schedule,
                                    const struct wf_notice *notice);
 
-    // state/paging/delivery/shift_notices.h, for overrides, shift_report
+    // state/notices/shift_notices.h, for overrides, shift_report
     void (*notify_cover)(struct wf_op *op, int event, Wf__Override *const *list, size_t n);
     void (*notify_time_off_conflict)(struct wf_op *op, const Wf__Override *shifts, bool requested);
     void (*notify_shift_changes)(struct wf_op *op, const Wf__ShiftReport *report);
 
-    // state/paging/delivery/shift_reminders.h, for users
+    // state/notices/shift_reminders.h, for users
     void (*shift_reminders_check)(struct wf_op *op, const Wf__User *u);
     void (*shift_reminders_follow)(struct wf_op *op, const Wf__User *u);
 
-    // state/paging/delivery/task_notices.h, for tasks
+    // state/notices/task_notices.h, for tasks
     bool (*task_notices_send)(struct wf_op *op, uint64_t incident, const Wf__Task *before,
                               const Wf__Task *after);
 
-    // state/paging/rules/clocks.h, for schedule
+    // state/alert_rules/clocks.h, for schedule
     void (*clock_keep)(struct wf_op *op, const char *time_zone);
 
-    // state/paging/spool/alone.h, for due
+    // state/degraded/alone.h, for due
     bool (*alone_settles)(int due_kind);
 
-    // state/paging/spool/updates.h, for due
+    // state/degraded/updates.h, for due
     wf_unix_ms (*updates_wait)(struct wf_op *op, int due_kind, const char *id);
 
-    // state/paging/spool/posts.h, for incident
+    // state/degraded/posts.h, for incident
     int64_t (*declared_alert)(struct wf_op *op, const char *alert, uint64_t *incident);
 
-    // state/paging/spool/spooled.h, for principal
+    // state/degraded/spooled.h, for principal
     const char *(*spooled_alarm)(struct wf_arena *a, const Wf__Command *c);
 
     // state/members/settings.h, for incident
     const char *(*settings_call_url)(struct wf_op *op);
 
-    // state/site/auto_post.h, for alerts
+    // state/status_page/auto_post.h, for alerts
     void (*auto_post_follow)(struct wf_op *op, const struct wf_alert *a);
 
-    // state/site/news.h, for outbox
+    // state/status_page/news.h, for outbox
     void (*news_over)(struct wf_op *op, const Wf__Page *p, bool arrived);
     void (*news_put_off)(struct wf_op *op, const Wf__Page *p);
     void (*news_resume)(struct wf_op *op);
     bool (*news_wanted)(struct wf_op *op, const Wf__Page *p);
 
-    // state/primary/takeover.h, for alerts, holds, outbound/queue
+    // state/backup_pager/takeover.h, for alerts, holds, outbound/queue
     void (*primary_follow)(struct wf_op *op, const struct wf_alert *a);
     Wf__Hold *(*primary_hold)(struct wf_op *op, const struct wf_alert *a);
     bool (*primary_has_begun)(struct wf_op *op, const struct wf_alert *a);
@@ -162,10 +162,10 @@ struct wf_hooks {
     // state/outbound/fan_out.h, for events
     void (*outbound_event)(struct wf_op *op, const Wf__Event *e);
 
-    // state/site/stories.h, for incident
+    // state/status_page/stories.h, for incident
     void (*story_merge)(struct wf_op *op, const char *duplicate, const char *into);
 
-    // state/site/added_components.h, for incident
+    // state/status_page/added_components.h, for incident
     void (*added_components_update)(struct wf_op *op, const Wf__Incident *inc);
 
     // state/customers/summary.h, for incident, status
@@ -174,21 +174,21 @@ struct wf_hooks {
     // state/customers/tickets.h, for sitrep
     const char *(*support_in_words)(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc);
 
-    // state/practice/drill.h, for alert_requests, escalation, events, incident, sitrep, summons
+    // state/drills/drill.h, for alert_requests, escalation, events, incident, sitrep, summons
     void (*drill_acknowledged)(struct wf_op *op, const struct wf_alert *call);
     bool (*drill_choose)(struct wf_op *op, const Wf__Incident *inc, struct wf_chosen *c);
     void (*drill_mark)(struct wf_op *op, uint64_t incident, Wf__Event *e);
     bool (*drill_may_call)(struct wf_op *op, const Wf__Incident *inc, const char *user);
     int64_t (*drill_sitrep_s)(struct wf_op *op, const Wf__Incident *inc);
 
-    // state/practice/loop.h, for incident
+    // state/commander/loop.h, for incident
     void (*loop_look)(struct wf_op *op, const Wf__Incident *inc);
 
-    // state/practice/postmortem.h, for incident
+    // state/postmortems/postmortem.h, for incident
     void (*postmortem_begin)(struct wf_op *op, const Wf__Incident *inc);
     void (*postmortem_add_note)(struct wf_op *op, const Wf__Incident *inc, uint64_t seq);
 
-    // state/practice/rotation.h, for roles, summons
+    // state/commander/rotation.h, for roles, summons
     wf_unix_ms (*rotation_go_on)(struct wf_op *op, Wf__Incident *inc);
     void (*rotation_turned)(struct wf_op *op, Wf__Incident *inc);
 

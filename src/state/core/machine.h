@@ -70,7 +70,7 @@ struct wf_dedup {
 
 enum { WF_MEMO_SLOTS = 1024 };
 
-// The cache of state/paging/rules/memo.h.
+// The cache of state/services/memo.h.
 struct wf_memo {
     struct wf_arena arena;
     uint64_t edits; // of the database, when the slots were last emptied
@@ -93,10 +93,10 @@ struct wf_state {
     int64_t gasp_ms; // WF_GASP_MS, or more in a test
     struct wf_slicing {
         int64_t alerts, pause_ms;
-    } slicing; // state/paging/delivery/slices.h; zero except in a test
-    struct wf_alone
-        *alone; // of a private copy (state/paging/spool/alone.h); NULL: the cluster's state
-    struct wf_change_order *planning; // of a scratch copy (state/change_plan.h); otherwise NULL
+    } slicing;              // state/outbox/slices.h; zero except in a test
+    struct wf_alone *alone; // of a private copy (state/degraded/alone.h); NULL: the cluster's state
+    struct wf_change_order
+        *planning;             // of a scratch copy (query/preview/change_plan.h); otherwise NULL
     wf_unix_ms oldest_request; // time of the oldest request that may be deleted by age; 0: none
     wf_unix_ms due;            // when the next thing falls due (state/core/due.h); INT64_MAX: none
     bool contested;            // an incident is contested (see the schema)
@@ -134,7 +134,7 @@ struct wf_state {
     _Atomic bool damaged; // see wf_state_damaged()
 };
 
-// What the changes of one change set share (state/changes/changes.h).
+// What the changes of one change set share (state/change_sets/changes.h).
 struct wf_bulk {
     int64_t kind, things, own; // resources of that kind, and the caller's; kind 0: not counted
     int64_t users;             // 0: not counted

@@ -20,12 +20,12 @@
 #include "state/core/db/schema.h"
 #include "state/core/resources/things.h"
 #include "state/incident/incident.h"
-#include "state/paging/delivery/notices.h"
-#include "state/paging/delivery/outbox.h"
-#include "state/paging/failover/recovery.h"
-#include "state/paging/spool/lost_time.h"
-#include "state/site/site.h"
-#include "state/site/status.h"
+#include "state/notices/notices.h"
+#include "state/outbox/outbox.h"
+#include "state/providers/recovery.h"
+#include "state/degraded/lost_time.h"
+#include "state/status_page/site.h"
+#include "state/status_page/status.h"
 
 enum { NAMES_SHOWN = 5, POSTS_READ = 20, OWNERS_PER_TICK = 25, CUSTOMERS_PER_WORK = 10 };
 // A message to an owner that failed, or met the hourly limit, is retried until a day after the resolution.

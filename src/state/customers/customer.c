@@ -8,7 +8,7 @@
 #include "state/core/due.h"
 #include "state/core/refuse.h"
 #include "state/core/resources/things.h"
-#include "state/site/site.h"
+#include "state/status_page/site.h"
 
 // A component that was removed from the status page does not keep the customer from being edited.
 static void check_components(struct wf_op *op, const Wf__Customer *c, const Wf__Customer *old)

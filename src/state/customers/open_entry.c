@@ -8,9 +8,9 @@
 #include "state/core/db/rows.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
-#include "state/paging/delivery/notices.h"
-#include "state/site/site.h"
-#include "state/site/stories.h"
+#include "state/notices/notices.h"
+#include "state/status_page/site.h"
+#include "state/status_page/stories.h"
 
 enum { FIRST_MS = 15 * 60000, SECOND_MS = 4 * 3600000, DAY_MS = 86400000 };
 

@@ -11,12 +11,12 @@
 #include "state/core/db/rows.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
-#include "state/paging/alerts/muster.h"
-#include "state/paging/delivery/chat.h"
-#include "state/paging/delivery/contacts.h"
-#include "state/paging/delivery/notices.h"
-#include "state/site/status.h"
-#include "state/site/stories.h"
+#include "state/responders/muster.h"
+#include "state/chat/messages/chat.h"
+#include "state/contact_methods/contacts.h"
+#include "state/notices/notices.h"
+#include "state/status_page/status.h"
+#include "state/status_page/stories.h"
 
 enum { MINUTE_MS = 60000, REMINDER_MS = 5 * MINUTE_MS };
 

@@ -6,8 +6,8 @@
 #include "state/customers/open_entry.h"
 #include "state/customers/promise.h"
 #include "state/customers/tickets.h"
-#include "state/site/returned.h"
-#include "state/site/spooled_status.h"
+#include "state/status_page/returned.h"
+#include "state/status_page/spooled_status.h"
 
 void wf_customers_look(struct wf_op *op, const Wf__Incident *inc)
 {

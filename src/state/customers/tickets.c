@@ -15,10 +15,10 @@
 #include "state/core/db/schema.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
-#include "state/paging/delivery/chat.h"
-#include "state/paging/delivery/notices.h"
-#include "state/paging/ingest/routing_keys.h"
-#include "state/paging/triage/key_access.h"
+#include "state/chat/messages/chat.h"
+#include "state/notices/notices.h"
+#include "state/integrations/routing_keys.h"
+#include "state/integrations/key_access.h"
 
 enum {
     MINUTE_MS = 60000,

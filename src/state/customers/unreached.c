@@ -11,10 +11,10 @@
 #include "state/core/streaks.h"
 #include "state/core/resources/things.h"
 #include "state/outbound/queue.h"
-#include "state/paging/delivery/incident_channel.h"
-#include "state/paging/delivery/outbox.h"
-#include "state/site/site.h"
-#include "state/site/stories.h"
+#include "state/chat/messages/incident_channel.h"
+#include "state/outbox/outbox.h"
+#include "state/status_page/site.h"
+#include "state/status_page/stories.h"
 
 enum { DELIVERIES_READ = 10 * WF_UNREACHED_MAX, BULLETINS_READ = 20 };
 

@@ -33,7 +33,7 @@ static void note(struct wf_op *op, uint64_t number, const Wf__Actor *by, bool op
     struct wf_bytes doc = wf_row_pack(op->arena, &inc->base);
     wf_db_run(db, "UPDATE incidents SET doc = ? WHERE id = ?", "bi", doc.data, doc.len,
               (int64_t)number);
-    // Its alerts that are causes hold their symptoms for longer now (state/paging/rules/causes.h).
+    // Its alerts that are causes hold their symptoms for longer now (state/outages/causes.h).
     wf_db_run(db,
               WF_DUE_INSERT
               "SELECT ?, alert, ? FROM causes WHERE incident = ? AND incident > 0" WF_DUE_SOONER,

@@ -23,7 +23,7 @@
 #include "state/core/actors.h"
 #include "state/core/machine.h"
 
-// What the title, the announcements and the calls of a drill begin with (state/practice/drill.h).
+// What the title, the announcements and the calls of a drill begin with (state/drills/drill.h).
 #define WF_DRILL_MARK "[DRILL] "
 
 // Return the number of an existing incident, or 0 after refusing (UNKNOWN_INCIDENT). The first is
@@ -43,7 +43,7 @@ Wf__Incident *wf_incident_read(struct wf_db *db, struct wf_arena *a, uint64_t nu
 const Wf__Incident *wf_incident_survivor(struct wf_db *db, struct wf_arena *a,
                                          const Wf__Incident *inc);
 
-// Returns the resolved incident whose outage inc has brought back (state/site/returned.h), or NULL.
+// Returns the resolved incident whose outage inc has brought back (state/status_page/returned.h), or NULL.
 const Wf__Incident *wf_incident_twin(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc);
 
 // Writes the incident to the database.
@@ -92,7 +92,7 @@ void wf_incident_declare(struct wf_op *op, const Wf__DeclareIncidentRequest *r);
 void wf_incident_change_state(struct wf_op *op, const Wf__ChangeIncidentStateRequest *r);
 void wf_incident_update(struct wf_op *op, const Wf__UpdateIncidentRequest *r);
 
-// The two halves of a merge (state/paging/alerts/incident_merge.h). The first checks the request, and returns the
+// The two halves of a merge (state/responders/incident_merge.h). The first checks the request, and returns the
 // duplicate, or NULL after refusing. The second resolves and stores the duplicate.
 Wf__Incident *wf_need_merge(struct wf_op *op, const Wf__MergeIncidentRequest *r,
                             Wf__Incident **kept);

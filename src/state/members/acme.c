@@ -6,7 +6,7 @@
 #include "domain/pager/match/signal.h"
 #include "state/core/queries/reader.h"
 #include "state/core/db/rows.h"
-#include "state/paging/alerts/owners.h"
+#include "state/self_monitoring/owners.h"
 
 #define FAILING_KEY              "acme/failing"
 #define EXPIRING_KEY             "acme/expiring"

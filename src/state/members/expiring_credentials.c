@@ -12,9 +12,9 @@
 #include "state/core/db/rows.h"
 #include "state/core/due.h"
 #include "state/core/queries/reader.h"
-#include "state/paging/alerts/owners.h"
-#include "state/paging/delivery/outbox.h"
-#include "state/paging/delivery/quiet_contact.h"
+#include "state/self_monitoring/owners.h"
+#include "state/outbox/outbox.h"
+#include "state/contact_methods/quiet_contact.h"
 
 #define HOUR_MS INT64_C(3600000)
 #define DAY_MS  (24 * HOUR_MS)

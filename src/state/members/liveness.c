@@ -12,7 +12,7 @@
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/streaks.h"
-#include "state/paging/alerts/owners.h"
+#include "state/self_monitoring/owners.h"
 
 #define SAY(...) wf_arena_printf(op->arena, __VA_ARGS__)
 #define UP       WF__MEMBER_HEALTH__UP

@@ -2,7 +2,7 @@
 // The leaders' verdicts on members. The rules:
 //
 // - Each change is an event. A region whose members are all down is lost, and that is one event.
-// - The owners (state/paging/alerts/owners.h) get an alert when a verdict has lasted for WF_UNWELL_MS, and again
+// - The owners (state/self_monitoring/owners.h) get an alert when a verdict has lasted for WF_UNWELL_MS, and again
 //   each day. It is urgent for a lost region or voter, and ends with its cause.
 // - From schema 5, a member that was shut down has WF_SHUTDOWN_GRACE_MS instead, and an alert names the
 //   cause that the member has reported. Members with the same network or disk trouble share one alert.

@@ -20,7 +20,7 @@
 #include "state/members/second_address.h"
 #include "state/members/set_aside_alerts.h"
 #include "state/members/stand_ins.h"
-#include "state/paging/spool/lost_time.h"
+#include "state/degraded/lost_time.h"
 
 enum { REMOVED = 0 }; // stands for the role of a removed member
 

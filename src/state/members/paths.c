@@ -6,7 +6,7 @@
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
-#include "state/paging/alerts/owners.h"
+#include "state/self_monitoring/owners.h"
 
 #define SAY(...) wf_arena_printf(op->arena, __VA_ARGS__)
 

@@ -10,9 +10,9 @@
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
-#include "state/paging/alerts/operators.h"
-#include "state/paging/alerts/owners.h"
-#include "state/paging/alerts/quiet.h"
+#include "state/self_monitoring/operators.h"
+#include "state/self_monitoring/owners.h"
+#include "state/alerts/quiet.h"
 
 enum { KEY_MAX = 512, DAY_S = 86400, ACCEPTED_MAX_S = 90 * DAY_S, LISTED_MAX = 500 };
 

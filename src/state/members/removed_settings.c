@@ -6,7 +6,7 @@
 #include "state/core/queries/reader.h"
 #include "state/core/db/rows.h"
 #include "state/members/acme.h"
-#include "state/paging/alerts/owners.h"
+#include "state/self_monitoring/owners.h"
 #include "domain/wording/problems.h"
 
 #define REMOVED "removed setting" // a name of WF_MARK_WORKED

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Whoever is paged for a restricted service can resolve and silence it (state/paging/rules/restriction.h). So people
+// Whoever is paged for a restricted service can resolve and silence it (state/services/restriction.h). So people
 // from outside cannot put themselves on call in a schedule that pages for such a service.
 #ifndef WF_STATE_RESTRICTED_SHIFTS_H
 #define WF_STATE_RESTRICTED_SHIFTS_H

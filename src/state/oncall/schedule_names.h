@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A schedule's former names, and the rows that move with it when it is renamed. The rule for the request is in
-// state/paging/rules/schedule_rename.h. The event log and sent messages keep the old name.
+// state/policies/schedule_rename.h. The event log and sent messages keep the old name.
 #ifndef WF_STATE_SCHEDULE_NAMES_H
 #define WF_STATE_SCHEDULE_NAMES_H
 

@@ -17,9 +17,9 @@
 #include "state/outbound/queue.h"
 #include "state/outbound/stakeholder.h"
 #include "state/outbound/webhook.h"
-#include "state/paging/alerts/muster.h"
-#include "state/paging/delivery/incident_channel.h"
-#include "state/paging/spool/spooled.h"
+#include "state/responders/muster.h"
+#include "state/chat/messages/incident_channel.h"
+#include "state/degraded/spooled.h"
 
 enum { LINES_MAX = 6, NAMES_SHOWN = 10 };
 

@@ -8,11 +8,11 @@
 #include "state/core/events/events.h"
 #include "state/core/db/rows.h"
 #include "state/core/private_texts.h"
-#include "state/paging/rules/memo.h"
+#include "state/services/memo.h"
 #include "state/outbound/filter.h"
 #include "state/outbound/stakeholder.h"
 #include "state/outbound/webhook.h"
-#include "state/paging/alerts/alerts.h"
+#include "state/alerts/alerts.h"
 
 enum { PAUSE_MS = 20, WORK = WF_DUE_STEP / 3 };
 

@@ -15,9 +15,9 @@
 #include "state/core/resources/things.h"
 #include "state/outbound/filter.h"
 #include "state/outbound/update_link.h"
-#include "state/paging/alerts/alerts.h"
-#include "state/paging/delivery/provider.h"
-#include "state/paging/spool/updates.h"
+#include "state/alerts/alerts.h"
+#include "state/providers/provider.h"
+#include "state/degraded/updates.h"
 
 // An incident's event has the same ID whenever it is queued, by the cluster or by a node without a quorum.
 static const char *stable_id(struct wf_arena *a, const struct wf_outbound_row *row,

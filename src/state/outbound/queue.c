@@ -14,8 +14,8 @@
 #include "state/core/hooks.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
-#include "state/paging/alerts/owners.h"
-#include "state/paging/failover/bulk.h"
+#include "state/self_monitoring/owners.h"
+#include "state/outbox/bulk.h"
 
 #define OF " WHERE kind = ?1 AND name = ?2"
 

@@ -13,9 +13,9 @@
 #include "state/incident/sitrep.h"
 #include "state/incident/spooled_post.h"
 #include "state/outbound/fan_out.h"
-#include "state/paging/delivery/chat.h"
-#include "state/paging/delivery/notices.h"
-#include "state/paging/spool/updates.h"
+#include "state/chat/messages/chat.h"
+#include "state/notices/notices.h"
+#include "state/degraded/updates.h"
 
 // Returns the declaration, change of state or sitrep that stakeholders should have received last.
 static int64_t current_update(struct wf_op *op, const Wf__Incident *inc)

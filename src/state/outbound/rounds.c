@@ -12,10 +12,10 @@
 #include "state/core/resources/things.h"
 #include "state/outbound/fan_out.h"
 #include "state/outbound/queue.h"
-#include "state/paging/delivery/outbox.h"
-#include "state/paging/failover/bulk.h"
-#include "state/paging/spool/lost_time.h"
-#include "state/paging/spool/updates.h"
+#include "state/outbox/outbox.h"
+#include "state/outbox/bulk.h"
+#include "state/degraded/lost_time.h"
+#include "state/degraded/updates.h"
 
 enum {
     ROWS = 3 * WF_OUTBOUND_REQUESTS, // that one tick considers, including those being sent

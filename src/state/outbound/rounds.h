@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Sends the deliveries of state/outbound/queue.h as pages of the outbox, from schema 5. Each page is one
-// round (state/paging/failover/bulk.h).
+// round (state/outbox/bulk.h).
 //
 // - A recipient has one page at a time, also if its delivery was cancelled meanwhile.
 // - A lane has up to WF_OUTBOUND_REQUESTS pages. Retries get half of them.

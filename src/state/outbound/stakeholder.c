@@ -21,8 +21,8 @@
 #include "state/outbound/filter.h"
 #include "state/outbound/opt_in.h"
 #include "state/outbound/update_link.h"
-#include "state/paging/rules/clocks.h"
-#include "state/paging/spool/updates.h"
+#include "state/alert_rules/clocks.h"
+#include "state/degraded/updates.h"
 
 static struct wf_subscription subscription(const Wf__Stakeholder *s)
 {
@@ -266,7 +266,7 @@ static void add_channel(struct wf_arena *a, Wf__GetRecipientsResponse *out, cons
         a, out->announcement_channels, out->n_announcement_channels++, wf_arena_text(a, channel));
 }
 
-// As in state/paging/delivery/chat_rooms.c: of each chat, the first provider that names a channel counts.
+// As in state/chat/messages/chat_rooms.c: of each chat, the first provider that names a channel counts.
 static void add_channels(struct wf_state_reader *r, uint64_t incident,
                          Wf__GetRecipientsResponse *out)
 {

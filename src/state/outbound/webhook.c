@@ -14,10 +14,10 @@
 #include "state/core/refuse.h"
 #include "state/core/resources/things.h"
 #include "state/outbound/filter.h"
-#include "state/paging/alerts/owners.h"
-#include "state/paging/rules/memo.h"
-#include "state/paging/rules/service_names.h"
-#include "state/paging/rules/silence.h"
+#include "state/self_monitoring/owners.h"
+#include "state/services/memo.h"
+#include "state/services/service_names.h"
+#include "state/alert_rules/silence.h"
 
 enum { SEAL_BYTES = 64 }; // nonce, tag and the key's fingerprint
 

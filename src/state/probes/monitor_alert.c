@@ -2,11 +2,11 @@
 #include "state/probes/monitor_alert.h"
 
 #include "state/core/resources/things.h"
-#include "state/paging/alerts/escalation.h"
-#include "state/paging/alerts/ledger.h"
-#include "state/paging/ingest/episodes.h"
-#include "state/paging/rules/route.h"
-#include "state/paging/spool/covers.h"
+#include "state/escalation/escalation.h"
+#include "state/alerts/ledger.h"
+#include "state/integrations/episodes.h"
+#include "state/alert_rules/route.h"
+#include "state/degraded/covers.h"
 
 static const Wf__Alert *open_alert(struct wf_db *db, struct wf_arena *a, const char *service,
                                    const char *key)

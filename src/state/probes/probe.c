@@ -12,7 +12,7 @@
 #include "proto/time.h"
 #include "state/core/refuse.h"
 #include "state/core/resources/things.h"
-#include "state/paging/rules/monitor_labels.h"
+#include "state/alert_rules/monitor_labels.h"
 
 enum { EVERY_S = 10, TIMEOUT_S = 5, STATUSES_MAX = 16, REDIRECTS_MAX = 10, DAYS_MAX = 366 };
 

@@ -11,7 +11,7 @@
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
-#include "state/paging/rules/monitor_labels.h"
+#include "state/alert_rules/monitor_labels.h"
 
 enum { NUMBER_MAX = 40, LONGEST_S = 7 * 86400, ALERT_AFTER_S = 30 };
 

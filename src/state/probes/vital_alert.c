@@ -10,9 +10,9 @@
 #include "state/core/resources/ownership.h"
 #include "state/core/queries/reader.h"
 #include "state/core/resources/things.h"
-#include "state/paging/alerts/decoys.h"
-#include "state/paging/rules/monitor_labels.h"
-#include "state/paging/rules/route.h"
+#include "state/alerts/decoys.h"
+#include "state/alert_rules/monitor_labels.h"
+#include "state/alert_rules/route.h"
 #include "state/probes/monitor_alert.h"
 #include "state/probes/vital.h"
 

@@ -8,8 +8,8 @@
 #include "state/core/queries/page.h"
 #include "state/core/refuse.h"
 #include "state/core/db/schema.h"
-#include "state/paging/alerts/alerts.h"
-#include "state/paging/delivery/chat.h"
+#include "state/alerts/alerts.h"
+#include "state/chat/messages/chat.h"
 #include "state/redaction/batch.h"
 #include "state/redaction/redaction.h"
 

@@ -8,8 +8,8 @@
 #include "state/core/events/events.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
-#include "state/paging/alerts/alerts.h"
-#include "state/paging/hotlines/calls.h"
+#include "state/alerts/alerts.h"
+#include "state/hotlines/calls.h"
 #include "state/redaction/batch.h"
 
 enum { REMAINING_MAX = 20 };

@@ -8,8 +8,8 @@
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
-#include "state/paging/alerts/alerts.h"
-#include "state/paging/hotlines/calls.h"
+#include "state/alerts/alerts.h"
+#include "state/hotlines/calls.h"
 #include "state/redaction/batch.h"
 #include "state/redaction/redaction.h"
 

@@ -6,12 +6,12 @@
 
 #include "state/core/db/rows.h"
 #include "state/core/private_texts.h"
-#include "state/paging/alerts/alerts.h"
-#include "state/paging/delivery/chat.h"
-#include "state/paging/delivery/chat_pages.h"
-#include "state/paging/delivery/symptom_posts.h"
+#include "state/alerts/alerts.h"
+#include "state/chat/messages/chat.h"
+#include "state/chat/messages/chat_pages.h"
+#include "state/outages/symptom_posts.h"
 #include "state/redaction/batch.h"
-#include "state/site/post_edit.h"
+#include "state/status_page/post_edit.h"
 
 enum { KEYS = 3 };
 enum { VALUE, INCIDENT, ALERT, SEQ, USER, PLACE, FIRST_KEY }; // of a selected row

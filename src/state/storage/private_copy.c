@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-// Opens the private copy of the state on which a node pages without a quorum (state/paging/spool/alone.h).
+// Opens the private copy of the state on which a node pages without a quorum (state/degraded/alone.h).
 #include "domain/pager/delivery/throttle.h"
 #include "state/core/db/rows.h"
 #include "state/core/due.h"
 #include "state/core/queries/reader.h"
 #include "state/core/db/schema.h"
-#include "state/paging/delivery/chat.h"
-#include "state/paging/delivery/outbox.h"
-#include "state/paging/delivery/overrun.h"
-#include "state/paging/delivery/slices.h"
-#include "state/paging/delivery/waiting.h"
-#include "state/paging/spool/alone.h"
-#include "state/paging/spool/cargo.h"
+#include "state/chat/messages/chat.h"
+#include "state/outbox/outbox.h"
+#include "state/outbox/overrun.h"
+#include "state/outbox/slices.h"
+#include "state/outbox/waiting.h"
+#include "state/degraded/alone.h"
+#include "state/degraded/cargo.h"
 
 // The pages that keep waiting for their receipt: those on the channel ?3, and those that were sent without a quorum.
 // Each of the latter has a cover of its own time.

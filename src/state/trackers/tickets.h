@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What remains to be done for the tickets of action items, from schema 9. Action.ticket is what users see. The row says
-// what the leader's job (api/jobs/trackers.c) does next, and state/practice/ticket_reports.h takes its results.
+// what the leader's job (api/jobs/trackers.c) does next, and state/postmortems/ticket_reports.h takes its results.
 //
 // A row is not a queue. It says how things should end, so changes that wait replace each other, and none is given up.
 #ifndef WF_STATE_TRACKERS_TICKETS_H

@@ -2,7 +2,7 @@
 // The server fra-1 without a quorum, alone or beside a working majority. Its spool, its private copy and their merge are real. The mock providers
 // replace the copy's sender.
 #include "cluster/port/hub.h"
-#include "delivery/gasp/gasp_internal.h"
+#include "delivery/degraded/gasp_internal.h"
 #include "base/limits/spool.h"
 #include "proto/arena.h"
 #include "stage.h"

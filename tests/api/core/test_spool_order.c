@@ -5,7 +5,7 @@
 #include "api/core/context.h"
 #include "base/limits/spool.h"
 #include "check.h"
-#include "delivery/gasp/gasp.h"
+#include "delivery/degraded/gasp.h"
 #include "proto/arena.h"
 #include "world_call.h"
 

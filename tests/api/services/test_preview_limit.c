@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A dry run stops at its time limit wherever it is. Otherwise the watchdog would abort the server.
 #include "preview_rig.h"
-#include "state/dry_run.h"
+#include "query/preview/dry_run.h"
 
 enum { WINDOWS = 8, DAYS = 365 };
 

@@ -8,7 +8,7 @@
 #include "delivery/notify/courier.h"
 #include "cluster/port/hub.h"
 #include "sample.h"
-#include "state/wording/delivery_wording.h"
+#include "query/wording/delivery_wording.h"
 #include "state/paging.h"
 
 enum { FULL = WF_PROVIDER_FLIGHTS + WF_PROVIDER_QUEUE, PAGES = FULL + 3, FLOOR = 10 };

@@ -15,8 +15,8 @@
 #include "state/incident/incident.h"
 #include "state/outbound/update_link.h"
 #include "state/paging.h"
-#include "state/paging/alerts/owners.h"
-#include "state/paging/forecast/next_step.h"
+#include "state/self_monitoring/owners.h"
+#include "state/forecast/next_step.h"
 
 #define DB          (&rig.w.s->db)
 #define COUNT(from) wf_db_int(DB, 0, "SELECT count(*) FROM " from, "")

@@ -6,7 +6,7 @@
 #include "paging_rig.h"
 #include "thief.h"
 #include "domain/wording/problems.h"
-#include "state/paging/alerts/owners.h"
+#include "state/self_monitoring/owners.h"
 
 #define LOW_RULE "{'urgency':'URGENCY_LOW'}"
 

@@ -2,7 +2,7 @@
 // The second addresses of members.
 #include "paging_rig.h"
 #include "state/members/second_address.h"
-#include "state/paging/spool/alone.h"
+#include "state/degraded/alone.h"
 
 #define FRA "{'name':'fra','region':'eu','address':'10.0.0.1:1','role':3}"
 #define GRU "'name':'gru','region':'us','address':'10.0.0.2:1'"

@@ -8,7 +8,7 @@
 
 #include "proto/time.h"
 #include "state/paging.h"
-#include "state/wording/delivery_wording.h"
+#include "query/wording/delivery_wording.h"
 
 static const int64_t HOUR = 3600;
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/limits/schedules.h"
-#include "site/site_rig.h"
+#include "state/status_page/site_rig.h"
 
 enum { HOUR = 3600, DAY = 24 * HOUR, MIDNIGHT = -5 * HOUR - 18 * 60 };
 #define JULY(day, hour) (MIDNIGHT + (day)*DAY + (hour)*HOUR)

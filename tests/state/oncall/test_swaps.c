@@ -9,7 +9,7 @@
 #include "proto/time.h"
 #include "state/core/resources/things.h"
 #include "state/paging.h"
-#include "state/wording/delivery_wording.h"
+#include "query/wording/delivery_wording.h"
 #include "watchfire/v1/schedule.pb-c.h"
 #include "watchfire/v1/shift.pb-c.h"
 

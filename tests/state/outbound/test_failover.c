@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "../site/site_rig.h"
+#include "state/status_page/site_rig.h"
 #include "base/limits/outbound.h"
 #include "base/version.h"
 #include "state/core/machine.h"

@@ -6,7 +6,7 @@
 #include "next_job.h"
 #include "paging_rig.h"
 #include "state/outbound/jobs.h"
-#include "state/paging/delivery/outbox.h"
+#include "state/outbox/outbox.h"
 
 #define HOOK "webhook/h"
 #define WEBHOOK(more)                                                                              \

@@ -5,7 +5,7 @@
 #include "base/limits/reports.h"
 #include "paging_rig.h"
 #include "state/core/queries/reader.h"
-#include "state/reports/tally.h"
+#include "query/reports/tally.h"
 
 static size_t teams_matching(const char *search)
 {

@@ -11,7 +11,7 @@
 #include "base/limits/schedules.h"
 #include "base/limits/state.h"
 #include "state/core/machine.h"
-#include "state/paging/rules/service.h"
+#include "state/services/service.h"
 #include "base/text/span.h"
 
 // In json, # is the number n, <t> a list of n names t0, t1, ..., <JSON> a list of n of these, and % the time in n

@@ -10,7 +10,7 @@
 #include "proto/report_text.h"
 #include "state/core/allowance.h"
 #include "state/core/db/rows.h"
-#include "state/reports/report.h"
+#include "query/reports/report.h"
 
 enum { HOUR = 3600, DAY = 24 * HOUR, MONDAY = 2 * DAY - 3 * HOUR - 18 * 60 };
 static bool impatient;

@@ -6,7 +6,7 @@
 
 #include "base/limits/state.h"
 #include "base/version.h"
-#include "state/paging/spool/lost_time.h"
+#include "state/degraded/lost_time.h"
 #include "state/probes/probe.h"
 
 #define is(n, s)  assert_int_equal(alert(n)->state, WF__ALERT_STATE__##s)

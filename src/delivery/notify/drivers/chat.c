@@ -167,7 +167,7 @@ static bool is_edit(const struct wf_letter *l)
     return l->delivery->edit || wf_post_is_edit(l->delivery->page->post);
 }
 
-// False if nothing can be sent, which f then says. state/wording/page_edit.h has replaced any other EDIT_PAGE.
+// False if nothing can be sent, which f then says. query/wording/page_edit.h has replaced any other EDIT_PAGE.
 static bool can_send(const struct wf_letter *l, const char *secret, struct wf_fate *f)
 {
     if (action_of(l) == WF__CHAT_ACTION__EDIT_PAGE)

@@ -10,7 +10,7 @@
 #include "delivery/notify/page_work.h"
 #include "cluster/port/settings.h"
 #include "domain/pager/event_type.h"
-#include "state/paging/spool/page_origin.h"
+#include "state/degraded/page_origin.h"
 
 const struct wf_work wf_outbound_reading = {.kind = WF_WORK_JOB, .name = "update-queue"};
 

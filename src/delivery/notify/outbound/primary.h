@@ -4,7 +4,7 @@
 #define WF_NOTIFY_OUTBOUND_PRIMARY_H
 
 #include "delivery/notify/provider.h"
-#include "state/primary/link.h"
+#include "state/backup_pager/link.h"
 
 // Fills e, or gives f an outcome if nothing can be sent. The letter has arena and key. job may be NULL.
 void wf_primary_request(struct wf_letter l, const struct wf_primary_job *job, struct wf_dispatch *e,

@@ -11,7 +11,7 @@
 #include <jansson.h>
 
 #include "delivery/notify/dispatch.h"
-#include "state/practice/ticket_jobs.h"
+#include "query/postmortems/ticket_jobs.h"
 
 enum { WF_JIRA_BATCH = 100 }; // the most that Jira Cloud returns at once
 

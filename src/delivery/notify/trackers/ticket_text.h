@@ -6,7 +6,7 @@
 
 #include <jansson.h>
 
-#include "state/practice/ticket_jobs.h"
+#include "query/postmortems/ticket_jobs.h"
 
 // Each returns a new value: a document in the Atlassian Document Format, or a string.
 json_t *wf_ticket_adf(struct wf_arena *a, const struct wf_ticket_job *job, const char *console_url);

@@ -8,7 +8,7 @@
 //     updates                1 in 3 minutes
 //
 // The messages of the long windows are spread over them, so no silence lasts for hours.
-// The caller chooses which messages count (state/paging/delivery/answered.h).
+// The caller chooses which messages count (state/outbox/answered.h).
 #ifndef WF_PAGER_THROTTLE_H
 #define WF_PAGER_THROTTLE_H
 

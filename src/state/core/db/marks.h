@@ -6,7 +6,7 @@
 //
 // A format lists alternatives with "|", and "" is unused. <number>, <hex>, <alert> ("ALT-7") and <incident>
 // ("INC-7") match only such text, and any other <word> matches any text. The state's unit tests check this.
-// `copied` says which rows degraded mode's private copy gets (state/paging/spool/cargo.c): ALL, NONE, or
+// `copied` says which rows degraded mode's private copy gets (state/degraded/cargo.c): ALL, NONE, or
 // those with a copied alert's number BY_NAME or BY_VALUE.
 #ifndef WF_STATE_MARKS_H
 #define WF_STATE_MARKS_H

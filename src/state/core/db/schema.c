@@ -45,7 +45,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " PRIMARY KEY(incident, number, version)) STRICT, WITHOUT ROWID",
         "CREATE TABLE status_posts(incident INTEGER NOT NULL, number INTEGER NOT NULL,"
         " seq INTEGER NOT NULL, PRIMARY KEY(incident, number)) STRICT, WITHOUT ROWID",
-        // state/site/stories.h. newest: its last bulletin.
+        // state/status_page/stories.h. newest: its last bulletin.
         "CREATE TABLE stories(id INTEGER PRIMARY KEY, owner TEXT NOT NULL, level INTEGER NOT NULL,"
         " newest INTEGER NOT NULL) STRICT",
         "CREATE INDEX stories_of ON stories(owner)", "CREATE INDEX stories_at ON stories(level)",
@@ -55,7 +55,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         // The groups that a story has named, and by which bulletin first. '': that named none.
         "CREATE TABLE story_groups(story INTEGER NOT NULL, name TEXT NOT NULL COLLATE NOCASE,"
         " since INTEGER NOT NULL, PRIMARY KEY(story, name)) STRICT, WITHOUT ROWID",
-        // state/site/news.h. sent: the last bulletin that it has had its turn for. page 0: none is under way.
+        // state/status_page/news.h. sent: the last bulletin that it has had its turn for. page 0: none is under way.
         "CREATE TABLE subscribers(id INTEGER PRIMARY KEY, address TEXT NOT NULL,"
         " confirmed INTEGER NOT NULL, channel INTEGER NOT NULL, key TEXT NOT NULL,"
         " sent INTEGER NOT NULL, page INTEGER NOT NULL, at INTEGER NOT NULL, doc BLOB NOT NULL,"
@@ -143,7 +143,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE open_alerts(id INTEGER PRIMARY KEY, owner TEXT NOT NULL,"
         " key TEXT NOT NULL, ahead INTEGER NOT NULL) STRICT",
         "CREATE INDEX open_alerts_of ON open_alerts(owner, key)",
-        // state/paging/rules/clocks.h
+        // state/alert_rules/clocks.h
         "CREATE TABLE clocks(name TEXT NOT NULL PRIMARY KEY, version TEXT NOT NULL,"
         " starts_at INTEGER NOT NULL, doc BLOB NOT NULL) STRICT, WITHOUT ROWID",
         // Silences and routes in the order in which they are tried. service '': all.
@@ -155,7 +155,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE routed(service TEXT NOT NULL, key TEXT NOT NULL, alert INTEGER NOT NULL,"
         " PRIMARY KEY(service, key)) STRICT, WITHOUT ROWID",
         "CREATE INDEX routed_alert ON routed(alert)",
-        // state/paging/rules/leaders.h
+        // state/outages/leaders.h
         "CREATE TABLE leaders(alert INTEGER PRIMARY KEY, service TEXT NOT NULL,"
         " urgency INTEGER NOT NULL, likeness BLOB NOT NULL, at INTEGER NOT NULL) STRICT",
         "CREATE INDEX leaders_of ON leaders(service, urgency, likeness, at)",
@@ -165,7 +165,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE paged(alert INTEGER NOT NULL, user TEXT NOT NULL,"
         " PRIMARY KEY(alert, user)) STRICT, WITHOUT ROWID",
         "CREATE INDEX paged_user ON paged(alert >> 12, user)",
-        // state/paging/delivery/waiting.h. since: when a rule wanted it. may_pass: the next contact has not had it.
+        // state/outbox/waiting.h. since: when a rule wanted it. may_pass: the next contact has not had it.
         // The key's columns come first: else the check of SQLite 3.40 finds NULLs that are not there.
         "CREATE TABLE waiting(contact INTEGER NOT NULL, kind INTEGER NOT NULL,"
         " may_pass INTEGER NOT NULL, owner TEXT NOT NULL, alert INTEGER NOT NULL,"
@@ -195,7 +195,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE reply_codes(contact INTEGER NOT NULL, code INTEGER NOT NULL,"
         " alert INTEGER NOT NULL, page INTEGER NOT NULL, PRIMARY KEY(contact, code)) STRICT,"
         " WITHOUT ROWID",
-        // state/paging/delivery/chat.c. n: how many messages a row stands for.
+        // state/chat/messages/chat.c. n: how many messages a row stands for.
         "CREATE TABLE chat_queue(id INTEGER PRIMARY KEY, room TEXT NOT NULL, kind INTEGER NOT NULL,"
         " alert INTEGER NOT NULL, n INTEGER NOT NULL, text TEXT NOT NULL) STRICT",
         "CREATE INDEX chat_queue_of ON chat_queue(room, kind, alert)",
@@ -204,10 +204,10 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE chat_cards(alert INTEGER NOT NULL, room TEXT NOT NULL, shows TEXT NOT NULL,"
         " provider TEXT NOT NULL, message TEXT NOT NULL,"
         " PRIMARY KEY(alert, room)) STRICT, WITHOUT ROWID",
-        // Who was on call when a schedule was last looked at (state/paging/delivery/notices.h).
+        // Who was on call when a schedule was last looked at (state/notices/notices.h).
         "CREATE TABLE noticed(schedule TEXT NOT NULL PRIMARY KEY, doc BLOB NOT NULL) STRICT,"
         " WITHOUT ROWID",
-        // state/paging/delivery/condition.h
+        // state/providers/condition.h
         "CREATE TABLE conditions(provider TEXT NOT NULL PRIMARY KEY, failing INTEGER NOT NULL,"
         " succeeded_at INTEGER NOT NULL, failed_at INTEGER NOT NULL, failure TEXT NOT NULL)"
         " STRICT, WITHOUT ROWID",
@@ -221,18 +221,18 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         // SMS and presses of buttons that came in, by their providers' ids.
         "CREATE TABLE replies(contact INTEGER NOT NULL, id TEXT NOT NULL, at INTEGER NOT NULL,"
         " PRIMARY KEY(contact, id)) STRICT, WITHOUT ROWID",
-        // state/paging/spool/spooled.h: items that were merged, and what provisional numbers stand for.
+        // state/degraded/spooled.h: items that were merged, and what provisional numbers stand for.
         "CREATE TABLE spooled(id INTEGER PRIMARY KEY, at INTEGER NOT NULL, alert INTEGER NOT NULL,"
         " page INTEGER NOT NULL) STRICT",
         "CREATE INDEX spooled_at ON spooled(at)",
-        // state/paging/spool/covers.h
+        // state/degraded/covers.h
         "CREATE TABLE covers(alert INTEGER NOT NULL, contact INTEGER NOT NULL, at INTEGER NOT NULL,"
         " PRIMARY KEY(alert, contact)) STRICT, WITHOUT ROWID",
         "CREATE INDEX covers_at ON covers(at)",
-        // state/paging/ingest/episodes.h: the times of the last two resolves, by a hash of the key.
+        // state/integrations/episodes.h: the times of the last two resolves, by a hash of the key.
         "CREATE TABLE resolves(bucket INTEGER PRIMARY KEY, latest INTEGER NOT NULL,"
         " previous INTEGER NOT NULL) STRICT",
-        // state/paging/alerts/ledger.h
+        // state/alerts/ledger.h
         "CREATE TABLE ledger(subject INTEGER NOT NULL, seq INTEGER NOT NULL,"
         " PRIMARY KEY(subject, seq)) STRICT, WITHOUT ROWID",
         // state/core/db/rows.h
@@ -259,7 +259,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE INDEX grants_on ON grants(parent)", "CREATE INDEX grants_by ON grants(maker)",
         "CREATE INDEX grants_of ON grants(owner)",
         "CREATE INDEX grants_orphaned ON grants(orphan) WHERE orphan <> 0",
-        // state/paging/alerts/quiet.h. person: who has answered a call; else the deed. rests_on: n of a grant.
+        // state/alerts/quiet.h. person: who has answered a call; else the deed. rests_on: n of a grant.
         "CREATE TABLE quiet(alert INTEGER NOT NULL, person TEXT NOT NULL, rests_on INTEGER NOT "
         "NULL,"
         " PRIMARY KEY(alert, person)) STRICT, WITHOUT ROWID",
@@ -304,7 +304,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE INDEX token_makers_of ON token_makers(maker)",
     },
     {
-        // state/paging/triage/alert_notes.h
+        // state/alerts/alert_notes.h
         "CREATE TABLE alert_notes(seq INTEGER PRIMARY KEY, alert INTEGER NOT NULL,"
         " doc BLOB NOT NULL) STRICT",
         "CREATE INDEX alert_notes_of ON alert_notes(alert)",
@@ -336,7 +336,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " WITHOUT ROWID",
         // state/probes/probe_credentials.c
         "CREATE TABLE probe_credentials(name TEXT NOT NULL PRIMARY KEY, doc BLOB NOT NULL) STRICT",
-        // state/paging/spool/early_answers.h
+        // state/degraded/early_answers.h
         "CREATE TABLE early_answers(id INTEGER PRIMARY KEY, subject BLOB NOT NULL UNIQUE,"
         " at INTEGER NOT NULL, source TEXT NOT NULL, alert INTEGER NOT NULL) STRICT",
         // state/outbound/fan_out.h. kind, name: the last subscription that was matched against the event.
@@ -360,11 +360,11 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
     },
     // Schema 4, not released yet.
     {
-        // state/paging/ingest/deleted_keys.h. id: the order of deletion. number: the key's.
+        // state/integrations/deleted_keys.h. id: the order of deletion. number: the key's.
         "CREATE TABLE deleted_keys(id INTEGER PRIMARY KEY, number INTEGER NOT NULL UNIQUE,"
         " secret_hash BLOB NOT NULL UNIQUE, urgent INTEGER NOT NULL, alerted_at INTEGER NOT NULL,"
         " doc BLOB NOT NULL) STRICT",
-        // state/paging/triage/service_changes.h. seq: its event's. service: the name at that time.
+        // state/services/service_changes.h. seq: its event's. service: the name at that time.
         "CREATE TABLE service_changes(seq INTEGER PRIMARY KEY, service TEXT NOT NULL,"
         " at INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
         "CREATE INDEX service_changes_of ON service_changes(service, at)",
@@ -391,7 +391,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE past_settings(kind INTEGER NOT NULL, name TEXT NOT NULL,"
         " until INTEGER NOT NULL, time_zone TEXT NOT NULL, team TEXT NOT NULL,"
         " display_name TEXT NOT NULL, PRIMARY KEY(kind, name, until)) STRICT, WITHOUT ROWID",
-        // state/paging/delivery/notified.h. alert: the page's worst.
+        // state/outbox/notified.h. alert: the page's worst.
         "CREATE TABLE urgent_pages(at INTEGER NOT NULL, user TEXT NOT NULL, alert INTEGER NOT NULL,"
         " alerts INTEGER NOT NULL, channel INTEGER NOT NULL, PRIMARY KEY(at, user))"
         " STRICT, WITHOUT ROWID",
@@ -402,7 +402,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " starts_at INTEGER NOT NULL, ends_at INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
         "CREATE INDEX time_off_of ON time_off(user, ends_at)",
         "CREATE INDEX time_off_ends ON time_off(ends_at)",
-        // state/paging/delivery/handoff_notes.h. during: a moment of the author's shift.
+        // state/notices/handoff_notes.h. during: a moment of the author's shift.
         "CREATE TABLE handoff_notes(schedule TEXT NOT NULL, author TEXT NOT NULL,"
         " during INTEGER NOT NULL, written_at INTEGER NOT NULL, sent INTEGER NOT NULL,"
         " text TEXT NOT NULL, PRIMARY KEY(schedule, author)) STRICT, WITHOUT ROWID",
@@ -412,7 +412,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " sealed_key BLOB, cross_certificate TEXT NOT NULL, chains INTEGER NOT NULL) STRICT",
         "CREATE TABLE member_certificates(node TEXT NOT NULL PRIMARY KEY, serial TEXT NOT NULL,"
         " pending_days INTEGER NOT NULL, doc BLOB) STRICT, WITHOUT ROWID",
-        // state/paging/delivery/incident_channel.h
+        // state/chat/messages/incident_channel.h
         "CREATE TABLE chat_incidents(incident INTEGER PRIMARY KEY, channel TEXT NOT NULL,"
         " provider TEXT NOT NULL, brief TEXT NOT NULL) STRICT",
         "CREATE INDEX chat_incidents_at ON chat_incidents(channel)",
@@ -421,10 +421,10 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " outreach INTEGER NOT NULL, doc BLOB NOT NULL, PRIMARY KEY(incident, customer))"
         " STRICT, WITHOUT ROWID",
         "CREATE INDEX affected_customers_waiting ON affected_customers(incident, outreach)",
-        // state/primary/pager.h
+        // state/backup_pager/pager.h
         "CREATE TABLE primary_secrets(pager TEXT NOT NULL, slot TEXT NOT NULL,"
         " sealed BLOB NOT NULL, PRIMARY KEY(pager, slot)) STRICT, WITHOUT ROWID",
-        // state/primary/link.h
+        // state/backup_pager/link.h
         "CREATE TABLE primary_links(alert INTEGER PRIMARY KEY, pager TEXT NOT NULL,"
         " by_key INTEGER NOT NULL, by_title INTEGER NOT NULL, flags INTEGER NOT NULL,"
         " opened_at INTEGER NOT NULL, waits_from INTEGER NOT NULL, sent_at INTEGER NOT NULL,"
@@ -433,7 +433,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE INDEX primary_links_key ON primary_links(by_key, closed_at)",
         "CREATE INDEX primary_links_title ON primary_links(by_title, closed_at)",
         "CREATE INDEX primary_takeovers ON primary_links(alert, pager) WHERE reason <> 0",
-        // state/primary/webhooks.h
+        // state/backup_pager/webhooks.h
         "CREATE TABLE primary_events(ref INTEGER PRIMARY KEY, created_at INTEGER NOT NULL,"
         " at INTEGER NOT NULL, action INTEGER NOT NULL, seen_at INTEGER NOT NULL) STRICT",
         "CREATE INDEX primary_events_seen ON primary_events(seen_at)",
@@ -442,21 +442,21 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " incident INTEGER NOT NULL, answered INTEGER NOT NULL, at INTEGER NOT NULL,"
         " doc BLOB NOT NULL) STRICT",
         "CREATE INDEX support_tickets_of ON support_tickets(incident, id, answered, at)",
-        // state/paging/hotlines/calls.h
+        // state/hotlines/calls.h
         "CREATE TABLE hotline_calls(id INTEGER PRIMARY KEY, call TEXT NOT NULL UNIQUE,"
         " hotline TEXT NOT NULL, alias INTEGER NOT NULL, waiting INTEGER NOT NULL,"
         " doc BLOB NOT NULL) STRICT",
         "CREATE INDEX hotline_calls_of ON hotline_calls(hotline)",
         "CREATE INDEX hotline_calls_alias ON hotline_calls(alias)",
         "CREATE INDEX hotline_calls_waiting ON hotline_calls(hotline) WHERE waiting",
-        // state/paging/ingest/mailbox.h
+        // state/integrations/mailbox.h
         "CREATE TABLE mailboxes(name TEXT PRIMARY KEY, generation INTEGER NOT NULL,"
         " sealed BLOB NOT NULL, health BLOB NOT NULL, position BLOB NOT NULL)"
         " STRICT, WITHOUT ROWID",
-        // state/paging/delivery/overrun.h
+        // state/outbox/overrun.h
         "ALTER TABLE waiting ADD ends_at INTEGER NOT NULL DEFAULT 1",
         "CREATE INDEX waiting_ends ON waiting(contact, ends_at) WHERE kind = 1 AND ends_at <> 0",
-        // state/paging/delivery/notified.h
+        // state/outbox/notified.h
         "ALTER TABLE paged ADD step INTEGER",
         "ALTER TABLE paged ADD due_at INTEGER",
         "ALTER TABLE paged ADD notified_at INTEGER",
@@ -470,11 +470,11 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "ALTER TABLE outbound ADD not_before INTEGER NOT NULL DEFAULT 0",
         "ALTER TABLE outbound ADD alerted INTEGER NOT NULL DEFAULT 0",
         "CREATE INDEX outbound_order ON outbound(address, lane, seq)",
-        // state/site/news.h. rounds and may_repeat are about the bulletin `retried`.
+        // state/status_page/news.h. rounds and may_repeat are about the bulletin `retried`.
         "ALTER TABLE subscribers ADD retried INTEGER NOT NULL DEFAULT 0",
         "ALTER TABLE subscribers ADD rounds INTEGER NOT NULL DEFAULT 0",
         "ALTER TABLE subscribers ADD may_repeat INTEGER NOT NULL DEFAULT 0",
-        // state/primary/matching.h
+        // state/backup_pager/matching.h
         "ALTER TABLE primary_links ADD incident INTEGER NOT NULL DEFAULT 0",
         "CREATE INDEX primary_links_incident ON primary_links(incident) WHERE incident <> 0",
         "ALTER TABLE primary_events ADD title INTEGER NOT NULL DEFAULT 0",
@@ -489,7 +489,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " seq INTEGER NOT NULL, alert INTEGER NOT NULL) STRICT",
         "CREATE INDEX spooled_posts_of ON spooled_posts(incident, seq)",
         "CREATE INDEX spooled_posts_alert ON spooled_posts(alert, incident)",
-        // state/paging/spool/updates.h
+        // state/degraded/updates.h
         "CREATE TABLE spooled_receipts(key INTEGER PRIMARY KEY, at INTEGER NOT NULL) STRICT",
         "CREATE INDEX spooled_receipts_at ON spooled_receipts(at)",
         // state/core/private_texts.h. disclosed_seq: the last event that an opening has rewritten.
@@ -504,7 +504,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
     },
     {
         // Schema 7
-        // state/paging/delivery/slices.h
+        // state/outbox/slices.h
         "CREATE TABLE slices(id INTEGER PRIMARY KEY, page INTEGER NOT NULL,"
         " accepted INTEGER NOT NULL, contact INTEGER NOT NULL, user TEXT NOT NULL,"
         " at INTEGER NOT NULL, next INTEGER NOT NULL, UNIQUE(page, accepted)) STRICT",
@@ -529,7 +529,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
     },
     {
         // Schema 9
-        // state/paging/rules/cause_tables.h
+        // state/outages/cause_tables.h
         "CREATE TABLE causes(alert INTEGER PRIMARY KEY, service TEXT NOT NULL,"
         " labels INTEGER NOT NULL, phase INTEGER NOT NULL, severity INTEGER NOT NULL,"
         " shadow INTEGER NOT NULL, incident INTEGER NOT NULL, opened_at INTEGER NOT NULL,"
@@ -548,7 +548,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " WITHOUT ROWID",
         "CREATE INDEX symptoms_of ON symptoms(cause, urgent, service)",
         "CREATE INDEX symptoms_waiting ON symptoms(cause, service) WHERE ended_at = 0",
-        // state/paging/rules/outage_counts.h. unreported: a new symptom whose people have yet to be looked up, or 0.
+        // state/outages/outage_counts.h. unreported: a new symptom whose people have yet to be looked up, or 0.
         "CREATE TABLE alerting_services(service TEXT NOT NULL PRIMARY KEY,"
         " began_at INTEGER NOT NULL) STRICT, WITHOUT ROWID",
         "CREATE INDEX alerting_services_since ON alerting_services(began_at)",
@@ -556,22 +556,22 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " team TEXT NOT NULL, waiting INTEGER NOT NULL, recovered INTEGER NOT NULL,"
         " released INTEGER NOT NULL, elsewhere INTEGER NOT NULL, unreported INTEGER NOT NULL,"
         " PRIMARY KEY(cause, service)) STRICT, WITHOUT ROWID",
-        // state/paging/delivery/symptom_news.h. stopped: the service's alerts had already paged the user.
+        // state/outages/symptom_news.h. stopped: the service's alerts had already paged the user.
         "CREATE TABLE symptom_readers(cause INTEGER NOT NULL, user TEXT NOT NULL,"
         " service TEXT NOT NULL, stopped INTEGER NOT NULL, PRIMARY KEY(cause, user, service))"
         " STRICT, WITHOUT ROWID",
-        // state/paging/delivery/symptom_posts.h
+        // state/outages/symptom_posts.h
         "CREATE TABLE symptom_posts(cause INTEGER NOT NULL, team TEXT NOT NULL,"
         " shows TEXT NOT NULL, queued_at INTEGER NOT NULL, room TEXT NOT NULL,"
         " provider TEXT NOT NULL, message TEXT NOT NULL, PRIMARY KEY(cause, team))"
         " STRICT, WITHOUT ROWID",
         "CREATE INDEX symptoms_named ON symptoms(cause, service) WHERE named = 1",
-        // For state/paging/triage/dependency_proposals.h: the resolved alerts of a service that belong to incidents, and
+        // For query/outages/dependency_proposals.h: the resolved alerts of a service that belong to incidents, and
         // the causes that were named in it or for it. service may be a former name.
         "CREATE TABLE outage_alerts(alert INTEGER NOT NULL, service TEXT NOT NULL,"
         " PRIMARY KEY(alert, service)) STRICT, WITHOUT ROWID",
         "CREATE INDEX outage_alerts_of ON outage_alerts(service, alert)",
-        // state/paging/delivery/chat_matches.h. Channel 1 is email.
+        // state/chat/messages/chat_matches.h. Channel 1 is email.
         "CREATE INDEX contacts_at_any_case ON contacts(address COLLATE NOCASE)",
         "INSERT INTO marks SELECT " WF_MARK_SQL(
             CHAT_MATCH) ", g.id, 'restricted', 1 FROM contacts c"
@@ -583,22 +583,22 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "ALTER TABLE tasks ADD moved_to INTEGER NOT NULL DEFAULT 0",
         "ALTER TABLE tasks ADD moved_as INTEGER NOT NULL DEFAULT 0",
         "CREATE INDEX tasks_assigned ON tasks(owner, incident, number) WHERE closed = 0",
-        // state/paging/delivery/chat_edits.h
+        // state/chat/messages/chat_edits.h
         "CREATE TABLE chat_edits(id INTEGER PRIMARY KEY, chat INTEGER NOT NULL,"
         " minor INTEGER NOT NULL, action INTEGER NOT NULL, subject INTEGER NOT NULL,"
         " text TEXT NOT NULL, address TEXT NOT NULL, provider TEXT NOT NULL,"
         " message TEXT NOT NULL) STRICT",
         "CREATE UNIQUE INDEX chat_edits_of ON chat_edits(subject, action, address, message, text)",
         "CREATE INDEX chat_edits_order ON chat_edits(chat, minor)",
-        // state/paging/delivery/chat_pages.h
+        // state/chat/messages/chat_pages.h
         "CREATE TABLE chat_pages(alert INTEGER NOT NULL, user TEXT NOT NULL, page INTEGER NOT NULL,"
         " shows TEXT NOT NULL, provider TEXT NOT NULL, message TEXT NOT NULL,"
         " PRIMARY KEY(alert, user, page)) STRICT, WITHOUT ROWID",
-        // state/paging/delivery/chat_prompts.h
+        // state/chat/messages/chat_prompts.h
         "CREATE TABLE chat_prompts(incident INTEGER PRIMARY KEY, chat INTEGER NOT NULL,"
         " kind INTEGER NOT NULL, asked_at INTEGER NOT NULL, epoch INTEGER NOT NULL,"
         " question TEXT NOT NULL, provider TEXT NOT NULL, message TEXT NOT NULL) STRICT",
-        // state/paging/delivery/team_posts.h
+        // state/chat/messages/team_posts.h
         "CREATE TABLE team_posts(incident INTEGER NOT NULL, room TEXT NOT NULL,"
         " shows TEXT NOT NULL, provider TEXT NOT NULL, message TEXT NOT NULL,"
         " PRIMARY KEY(incident, room)) STRICT, WITHOUT ROWID",
@@ -633,7 +633,7 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE scim_group_names(group_id INTEGER NOT NULL, name TEXT NOT NULL,"
         " former INTEGER NOT NULL, PRIMARY KEY(group_id, name)) STRICT, WITHOUT ROWID",
         "CREATE INDEX scim_group_names_named ON scim_group_names(name)",
-        // state/audit/history.h
+        // query/audit/history.h
         "CREATE INDEX audit_times ON audit(at)",
         "CREATE INDEX audit_targets ON audit(target)",
         "CREATE INDEX audit_methods ON audit(method) WHERE code = 0",
@@ -646,15 +646,15 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "ALTER TABLE tokens ADD recorded INTEGER NOT NULL DEFAULT -1",
         "UPDATE tokens SET recorded = revoked WHERE method = 0",
         "CREATE INDEX tokens_unrecorded ON tokens(id) WHERE method = 0 AND recorded <> revoked",
-        // state/paging/rules/past_teams.h
+        // state/services/past_teams.h
         "CREATE TABLE past_teams(until INTEGER NOT NULL, service TEXT NOT NULL, team TEXT NOT NULL,"
         " owner_team TEXT NOT NULL, PRIMARY KEY(until, service)) STRICT, WITHOUT ROWID",
         "CREATE TABLE request_teams(alert INTEGER NOT NULL, user TEXT NOT NULL, team TEXT NOT NULL,"
         " PRIMARY KEY(alert, user, team)) STRICT, WITHOUT ROWID",
-        // state/reports/alert_facts.h
+        // query/reports/alert_facts.h
         "CREATE TABLE deleted_alerts(id INTEGER PRIMARY KEY, service TEXT NOT NULL,"
         " incident INTEGER NOT NULL, opened_at INTEGER NOT NULL, test INTEGER NOT NULL) STRICT",
-        // state/paging/rules/former_steps.h
+        // state/policies/former_steps.h
         "CREATE TABLE former_steps(policy TEXT, print INTEGER, step INTEGER, seq INTEGER NOT NULL,"
         " doc BLOB NOT NULL, PRIMARY KEY(policy, print, step)) STRICT, WITHOUT ROWID",
         "ALTER TABLE actions ADD COLUMN team TEXT NOT NULL DEFAULT ''",
@@ -672,17 +672,17 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE INDEX tickets_due ON tickets(tracker, next_at) WHERE next_at > 0",
         "CREATE INDEX tickets_polled ON tickets(tracker, urgent)",
         "CREATE INDEX tickets_remote ON tickets(remote, tracker)",
-        // state/paging/rules/maintenance_holds.h. open_since: the event since which it suppresses open alerts, or 0.
+        // state/maintenance/maintenance_holds.h. open_since: the event since which it suppresses open alerts, or 0.
         "CREATE TABLE maintenance_services(service TEXT NOT NULL, ends_at INTEGER NOT NULL,"
         " name TEXT NOT NULL, starts_at INTEGER NOT NULL, repeats INTEGER NOT NULL,"
         " open_since INTEGER NOT NULL, PRIMARY KEY(service, ends_at, name)) STRICT, WITHOUT ROWID",
         "CREATE INDEX maintenance_services_of ON maintenance_services(name)",
         "CREATE INDEX calendars_by_schedule ON calendars(schedule)",
-        // state/paging/delivery/cover_messages.h
+        // state/chat/messages/cover_messages.h
         "CREATE TABLE cover_messages(user TEXT NOT NULL, page INTEGER NOT NULL,"
         " request TEXT NOT NULL, time_off TEXT NOT NULL, provider TEXT NOT NULL,"
         " message TEXT NOT NULL, PRIMARY KEY(user, page)) STRICT, WITHOUT ROWID",
-        // state/reports/interruptions.h
+        // query/reports/hours/interruptions.h
         "CREATE INDEX urgent_pages_to ON urgent_pages(user, at)",
     },
     {

@@ -23,7 +23,7 @@ void wf_audit_refused(struct wf_op *op, const char *target);
 // Records refusals that a node reports.
 void wf_audit_refusals(struct wf_op *op, const Wf__RefusalsCommand *r);
 
-// Returns the entry with that ID in the arena, or NULL. state/audit lists and explains the entries.
+// Returns the entry with that ID in the arena, or NULL. query/audit lists and explains the entries.
 Wf__AuditEntry *wf_audit_read(struct wf_db *db, struct wf_arena *a, int64_t id);
 
 // Appends an event about the cluster and its audit entry.

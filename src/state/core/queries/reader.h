@@ -5,7 +5,7 @@
 
 #include "state/core/machine.h"
 
-// The connection of state/reports/search.h.
+// The connection of query/search/search.h.
 struct wf_search {
     struct wf_db db;
     bool open;

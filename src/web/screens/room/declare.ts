@@ -14,7 +14,7 @@ const DECLARATION: PostKind.DECLARATION = 1; // importing the enum would add its
 // By IncidentVisibility.
 const VISIBILITIES: [string, string][] = [['0', 'Open: announced as usual'], ['1', 'Quiet: not announced yet'], ['2', 'Private: only members can read it']];
 
-// The people who get a responder request, by the rule in state/paging/alerts/muster.c.
+// The people who get a responder request, by the rule in state/responders/muster.c.
 function kept(alert?: Alert) {
   if (!alert?.escalatedSeq || alert.state !== AlertState.TRIGGERED || alert.urgency !== Urgency.HIGH) return [];
   const paged = alert.people.filter(({ rulesDoneAt }) => rulesDoneAt);

@@ -7,10 +7,10 @@
 #include "daemon/farewell.h"
 #include "daemon/threads/press.h"
 #include "daemon/threads/spool_file.h"
-#include "delivery/gasp/unread.h"
+#include "delivery/degraded/unread.h"
 #include "proto/arena.h"
 #include "state/core/queries/read_time.h"
-#include "state/paging/spool/lost_time.h"
+#include "state/degraded/lost_time.h"
 
 static struct server {
     const char *name;

@@ -10,7 +10,7 @@
 #include "requests.h"
 #include "state/core/queries/reader.h"
 #include "state/paging.h"
-#include "state/wording/delivery_wording.h"
+#include "query/wording/delivery_wording.h"
 
 static struct {
     GHashTable *ids;   // by label

@@ -6,7 +6,7 @@
 #include "cases.h"
 #include "base/limits/alerts.h"
 #include "proto/arena.h"
-#include "state/paging/ingest/mailbox.h"
+#include "state/integrations/mailbox.h"
 
 static void no_service(bool broken)
 {

@@ -12,7 +12,7 @@
 #include "documents/markdown/renderer.h"
 #include "documents/parser/protocol.h"
 #include "proto/arena.h"
-#include "state/storage/compaction.h"
+#include "query/storage/compaction.h"
 
 static struct wf_member_status *const iad = &cluster.node.status.members[IAD];
 

@@ -11,7 +11,7 @@
 #include "company/generator.h"
 #include "proto/arena.h"
 #include "proto/time.h"
-#include "state/paging/rules/pageable.h"
+#include "query/forecast/pageable.h"
 #include "watchfire/v1/preview.pb-c.h"
 
 enum { USERS = COMPANY_USERS, SCHEDULES = COMPANY_SCHEDULES };

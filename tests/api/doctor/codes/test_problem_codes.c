@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "cases.h"
-#include "state/paging/alerts/owners.h"
+#include "state/self_monitoring/owners.h"
 #include "domain/wording/problems.h"
 
 // NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker's names

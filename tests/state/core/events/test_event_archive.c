@@ -9,7 +9,7 @@
 #include "state/core/events/event_verify.h"
 #include "state/core/events/events.h"
 #include "state/core/queries/reader.h"
-#include "state/reports/report.h"
+#include "query/reports/report.h"
 
 enum { DAY = 86400, ALERTS = 600 };
 

@@ -7,7 +7,7 @@
 #include "base/version.h"
 #include "proto/names.h"
 #include "state/core/resources/display_names.h"
-#include "state/wording/descriptions.h"
+#include "query/wording/descriptions.h"
 
 static const char *name_of(const char *resource)
 {

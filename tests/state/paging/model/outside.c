@@ -7,8 +7,8 @@
 
 #include "../../outbound/next_job.h"
 #include "paging_rig.h"
-#include "state/paging/alerts/alerts.h"
-#include "state/primary/link.h"
+#include "state/alerts/alerts.h"
+#include "state/backup_pager/link.h"
 
 static struct outside {
     int forwarded[4 * MODEL_ALERTS], n_forwarded; // triggers that the model has yet to see

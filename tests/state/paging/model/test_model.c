@@ -13,8 +13,8 @@
 #include <string.h>
 
 #include "outside.h"
-#include "state/paging/alerts/alerts.h"
-#include "state/paging/delivery/waiting.h"
+#include "state/alerts/alerts.h"
+#include "state/outbox/waiting.h"
 
 enum {
     BATCH = 40,

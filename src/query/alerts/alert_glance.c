@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "query/alerts/alert_glance.h"
+
+#include <glib.h>
+#include <string.h>
+
+#include "domain/wording/senders.h"
+
+// Field numbers of Alert, Signal and Label.
+enum { ALERT_SERVICE = 2, ALERT_SIGNAL = 3, ALERT_STATE = 4, ALERT_URGENCY = 5 };
+enum { SIGNAL_KEY = 1, SIGNAL_SUMMARY = 2, SIGNAL_SEVERITY = 3, SIGNAL_LABELS = 8 };
+enum { LABEL_NAME = 1, LABEL_VALUE = 2 };
+
+uint64_t wf_hash_field(uint64_t hash, const struct wf_wire_field *f)
+{
+    static const uint64_t fnv_prime = UINT64_C(1099511628211);
+
+    for (size_t i = 0; i < f->len; i++)
+        hash = (hash ^ f->data[i]) * fnv_prime;
+    return (hash ^ f->len) * fnv_prime;
+}
+
+uint64_t wf_hash_wording(const struct wf_wire_field *summary)
+{
+    struct wf_wire_field word = {.data = summary->data};
+    uint64_t hash = 0;
+    bool has_digit = false;
+
+    for (size_t i = 0; i <= summary->len; i++) {
+        if (i < summary->len && summary->data[i] != ' ') {
+            has_digit |= g_ascii_isdigit(summary->data[i]);
+            word.len++;
+            continue;
+        }
+        hash = has_digit ? hash : wf_hash_field(hash, &word);
+        word.data = i < summary->len ? summary->data + i + 1 : NULL;
+        word.len = 0;
+        has_digit = false;
+    }
+    return hash;
+}
+
+// Returns the label's value if its name is "alertname", or else zeros.
+static struct wf_wire_field alertname_in(const struct wf_wire_field *label)
+{
+    static const char wanted[] = "alertname";
+    struct wf_wire w = wf_wire_of(label->data, label->len);
+    struct wf_wire_field name, value;
+    bool found = wf_wire_next(&w, &name) && name.number == LABEL_NAME &&
+                 name.len == strlen(wanted) && memcmp(name.data, wanted, name.len) == 0 &&
+                 wf_wire_next(&w, &value) && value.number == LABEL_VALUE;
+
+    return found ? value : (struct wf_wire_field){0};
+}
+
+// Fields are packed in the order of their numbers.
+static void read_signal(const struct wf_wire_field *signal, struct wf_alert_glance *g)
+{
+    struct wf_wire w = wf_wire_of(signal->data, signal->len);
+    struct wf_wire_field f, key = {0}, alertname = {0};
+
+    while (alertname.len == 0 && wf_wire_next(&w, &f) && f.number <= SIGNAL_LABELS) {
+        if (f.number == SIGNAL_KEY)
+            key = f;
+        else if (f.number == SIGNAL_SUMMARY)
+            g->summary = f;
+        else if (f.number == SIGNAL_SEVERITY)
+            g->rank = (unsigned)f.value;
+        else if (f.number == SIGNAL_LABELS)
+            alertname = alertname_in(&f);
+    }
+    g->named = alertname.len > 0 &&
+               wf_alertname_names_problem(wf_sender_style_of((const char *)key.data, key.len),
+                                          (const char *)alertname.data, alertname.len);
+    g->scope ^= g->rank;
+    g->rule = wf_hash_field(g->scope, g->named ? &alertname : &g->summary);
+}
+
+static struct wf_alert_glance glance(const uint8_t *doc, size_t length, bool with_service)
+{
+    enum { LOW_URGENCY_RANK = 10 };
+    struct wf_wire w = wf_wire_of(doc, length);
+    struct wf_alert_glance g = {.scope = UINT64_C(14695981039346656037)};
+
+    for (struct wf_wire_field f; wf_wire_next(&w, &f) && f.number <= ALERT_URGENCY;) {
+        if (f.number == ALERT_SERVICE && with_service)
+            g.scope = wf_hash_field(g.scope, &f);
+        else if (f.number == ALERT_SIGNAL)
+            read_signal(&f, &g);
+        else if (f.number == ALERT_STATE)
+            g.state = (Wf__AlertState)f.value;
+        else if (f.number == ALERT_URGENCY && f.value == WF__URGENCY__LOW)
+            g.rank += LOW_URGENCY_RANK;
+    }
+    return g;
+}
+
+struct wf_alert_glance wf_alert_glance_at(const uint8_t *doc, size_t length)
+{
+    return glance(doc, length, true);
+}
+
+struct wf_alert_glance wf_alert_glance_in_group(const uint8_t *doc, size_t length)
+{
+    return glance(doc, length, false);
+}

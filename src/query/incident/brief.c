@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "query/incident/brief.h"
+
+#include "base/limits/state.h"
+#include "state/core/events/events.h"
+#include "state/customers/summary.h"
+#include "state/customers/unreached.h"
+#include "state/incident/duplicates.h"
+#include "state/incident/membership.h"
+#include "state/incident/notes.h"
+#include "state/incident/tasks.h"
+#include "state/responders/muster.h"
+#include "query/outages/outage.h"
+#include "state/services/service_changes.h"
+#include "query/incident/alert_timeline.h"
+
+enum { TIMELINE_LINES = 20 };
+
+static void tickets(struct wf_db *db, struct wf_arena *a, int64_t incident, Wf__GetBriefResponse *b)
+{
+    b->vendor_tickets = wf_arena_alloc(a, WF_VENDOR_TICKETS_MAX * sizeof(void *));
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT " WF_TICKET_COLUMNS " WHERE incident = ? ORDER BY vendor, ticket",
+                    "i", incident);
+    while (b->n_vendor_tickets < WF_VENDOR_TICKETS_MAX && wf_db_next(db, q))
+        b->vendor_tickets[b->n_vendor_tickets++] = wf_ticket_row(a, q);
+    wf_db_done(q);
+}
+
+static void links(struct wf_db *db, struct wf_arena *a, int64_t incident, Wf__GetBriefResponse *b)
+{
+    b->links = wf_arena_alloc(a, WF_LINKS_MAX * sizeof(void *));
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT url, title, added_by FROM links WHERE incident = ? ORDER BY seq",
+                    "i", incident);
+    while (b->n_links < WF_LINKS_MAX && wf_db_next(db, q)) {
+        Wf__Link *l = WF_NEW(a, Wf__Link, wf__link__init);
+        l->url = wf_arena_text(a, wf_db_text(q, 0));
+        l->title = wf_arena_text(a, wf_db_text(q, 1));
+        l->added_by = wf_arena_text(a, wf_db_text(q, 2));
+        b->links[b->n_links++] = l;
+    }
+    wf_db_done(q);
+}
+
+static void timeline(struct wf_db *db, struct wf_arena *a, int64_t incident,
+                     Wf__GetBriefResponse *b)
+{
+    Wf__Event *events[TIMELINE_LINES + 1]; // one more, to find out whether there are more
+    size_t n = 0;
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT seq FROM events WHERE incident = ? ORDER BY seq DESC LIMIT ?", "ii",
+                    incident, (int64_t)TIMELINE_LINES + 1);
+
+    while (wf_db_next(db, q))
+        if ((events[n] = wf_event_read(db, a, (uint64_t)sqlite3_column_int64(q, 0))))
+            n++;
+
+    b->timeline_cut = n > TIMELINE_LINES;
+    n = b->timeline_cut ? TIMELINE_LINES : n;
+    b->timeline = wf_arena_alloc(a, n * sizeof(void *));
+    while (n-- > 0) // oldest first
+        b->timeline[b->n_timeline++] = wf_event_timeline_line(a, events[n]);
+}
+
+void wf_brief_fill(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__GetBriefResponse *b)
+{
+    struct wf_unreached unreached = wf_unreached_of(db, a, b->incident);
+
+    b->unreached = unreached.all;
+    b->n_unreached = unreached.n;
+    b->unreached_cut = unreached.cut;
+    b->n_members = wf_incident_members(db, a, b->incident, &b->members);
+    b->customers = wf_customer_summary(db, a, b->incident);
+    b->n_tasks = wf_tasks_open(db, a, incident, &b->tasks);
+    b->n_merged_responders = wf_merged_responders(db, a, b->incident, &b->merged_responders);
+    tickets(db, a, (int64_t)incident, b);
+    links(db, a, (int64_t)incident, b);
+    b->n_changes = wf_changes_of_incident(db, a, incident, &b->changes);
+    wf_muster_brief(db, a, incident, b);
+    b->n_outages = wf_outages_of_incident(db, a, incident, &b->outages);
+    timeline(db, a, (int64_t)incident, b);
+    b->n_alert_timeline = wf_timeline_of_alerts(
+        db, a, wf_arena_printf(a, "INC-%llu", (unsigned long long)incident), &b->alert_timeline);
+}

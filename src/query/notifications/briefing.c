@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "query/notifications/briefing.h"
+
+#include <string.h>
+
+#include "base/text/words.h"
+#include "domain/pager/suggested_severity.h"
+#include "proto/names.h"
+#include "state/auth/grants.h"
+#include "state/core/db/rows.h"
+#include "state/core/events/events.h"
+#include "state/core/private_texts.h"
+#include "state/core/queries/reader.h"
+#include "state/core/resources/display_names.h"
+#include "query/incident/assigned_tasks.h"
+#include "state/incident/incident.h"
+#include "state/incident/sitrep.h"
+#include "state/alerts/alerts.h"
+#include "state/responders/command_handover.h"
+#include "state/contact_methods/contacts.h"
+#include "state/outbox/outbox.h"
+#include "state/alerts/alert_notes.h"
+#include "query/outages/link_outage.h"
+
+static bool is_suspended(struct wf_state_reader *r, uint64_t link)
+{
+    struct wf_arena *a = &r->arena;
+    const Wf__Page *p = wf_outbox_read(r->db, a, (int64_t)link);
+    bool suspended = !p || wf_orphaned(r->db, wf_contact_id(a, (int64_t)p->contact));
+
+    for (size_t i = 0; !suspended && i < p->n_attempts; i++)
+        suspended = wf_orphaned(r->db, wf_grant_id(a, WF_GRANT_PROVIDER, p->attempts[i]->provider));
+    return suspended;
+}
+
+static const char *user_name(struct wf_state_reader *r, const char *user)
+{
+    return *user ? wf_display_name_of(r->db, &r->arena, "user", user) : "";
+}
+
+// True if the incident has had that call link at some time.
+static bool has_had_call(struct wf_state_reader *r, const char *incident_id, const char *url)
+{
+    enum { CHANGES_SEARCHED = 50 };
+    int64_t seqs[CHANGES_SEARCHED];
+    size_t n = wf_rows_numbers(
+        r->db,
+        wf_db_query(
+            r->db, "SELECT seq FROM events WHERE incident = ? AND kind IN (?, ?) ORDER BY seq DESC",
+            "iii", (int64_t)wf_incident_number(incident_id), (int64_t)WF__EVENT__WHAT_DECLARED,
+            (int64_t)WF__EVENT__WHAT_UPDATED),
+        seqs, CHANGES_SEARCHED);
+
+    for (size_t i = 0; i < n; i++) {
+        const Wf__Event *e = wf_event_read(r->db, &r->arena, (uint64_t)seqs[i]);
+        const Wf__Incident *then = !e                                         ? NULL
+                                   : e->what_case == WF__EVENT__WHAT_DECLARED ? e->declared
+                                   : e->what_case == WF__EVENT__WHAT_UPDATED  ? e->updated
+                                                                              : NULL;
+        if (then && strcmp(then->call_url, url) == 0)
+            return true;
+    }
+    return false;
+}
+
+// A request copies its incident's call link, which may have moved since. A link of its own stays.
+static const char *call_of(struct wf_state_reader *r, const Wf__Alert *request,
+                           const Wf__Incident *inc)
+{
+    const char *own = request->signal->url;
+
+    if (!*inc->call_url || strcmp(own, inc->call_url) == 0)
+        return own;
+    return !*own || has_had_call(r, request->incident_id, own) ? inc->call_url : own;
+}
+
+static void add_incident(struct wf_state_reader *r, const Wf__Alert *m, const Wf__Incident *inc,
+                         struct wf_briefing *out)
+{
+    uint64_t number = wf_incident_number(inc->id);
+    Wf__Event *e = wf_sitrep_current(r->db, &r->arena, number);
+
+    out->incident = inc;
+    out->holders = wf_arena_calloc(&r->arena, inc->n_roles, sizeof *out->holders);
+    for (size_t i = 0; i < inc->n_roles; i++)
+        out->holders[i] = user_name(r, inc->roles[i]->holder);
+    if (!*m->service)
+        out->call_url = call_of(r, m, inc);
+    if (!e)
+        return;
+    // An incident that has just been opened to everyone still has placeholders in some events.
+    wf_private_reveal(r->db, &r->arena, "", number, &e->base);
+    out->sitrep = e->sitrep;
+}
+
+// An integration's note has the ID of its key as the author.
+static const char *actor_name(struct wf_state_reader *r, const char *actor)
+{
+    return wf_id_number("key-", actor) != 0 ? "An integration" : user_name(r, actor);
+}
+
+static void name_authors(struct wf_state_reader *r, struct wf_earlier_note *notes, size_t n)
+{
+    for (size_t i = 0; i < n; i++)
+        notes[i].author =
+            wf_text_or(notes[i].note->on_behalf_of, actor_name(r, notes[i].note->author));
+}
+
+// Somebody who may not read the notes still learns that there are some.
+static void add_notes(struct wf_state_reader *r, const Wf__Alert *m, bool may_read,
+                      struct wf_briefing *out)
+{
+    out->noted_alert = m->id;
+    out->n_own_notes = wf_own_notes(r, m, out->own_notes, may_read ? WF_BRIEFING_OWN_NOTES : 0,
+                                    &out->all_own_notes);
+    out->n_notes = may_read ? wf_earlier_notes(r, m, out->notes, WF_BRIEFING_NOTES) : 0;
+    name_authors(r, out->own_notes, out->n_own_notes);
+    name_authors(r, out->notes, out->n_notes);
+}
+
+// A move or reassignment relieves everybody, so the others have got the alert since the last one.
+static void add_handover(struct wf_state_reader *r, const Wf__Alert *m, struct wf_briefing *out)
+{
+    if (*m->moved_by)
+        out->mover = (struct wf_handover_actor){m->moved_by, actor_name(r, m->moved_by)};
+    for (size_t i = 0; i < m->n_people && !out->reassigner.user; i++) {
+        const Wf__PageReason *why = m->people[i]->relieved ? NULL : m->people[i]->reason;
+        if (why && *why->reassigned_by)
+            out->reassigner =
+                (struct wf_handover_actor){why->reassigned_by, actor_name(r, why->reassigned_by)};
+    }
+}
+
+int wf_state_briefing(struct wf_state_reader *r, struct wf_page_link link, const Wf__Delivery *d,
+                      struct wf_briefing *out, struct wf_err *err)
+{
+    struct wf_arena *a = &r->arena;
+    // The delivery's alert has the source's latest text, but occurrences are compared by their first.
+    const Wf__Alert *subject = d->alert->for_commander
+                                   ? wf_commander_subject(r->db, a, d->alert)
+                                   : wf_alert_read(r->db, a, (int64_t)d->page->alert);
+    const Wf__Incident *inc =
+        wf_incident_read(r->db, a, wf_incident_number(d->alert->incident_id), false);
+    bool trusted = link.personal && !is_suspended(r, link.page);
+
+    inc = inc ? wf_incident_survivor(r->db, a, inc) : NULL;
+    *out = (struct wf_briefing){.personal = link.personal,
+                                .needs_login = inc && (!trusted || wf_is_private(inc)),
+                                .call_url = *d->alert->service ? "" : d->alert->signal->url,
+                                .severity = wf_suggested_severity(subject)};
+    if (inc && !out->needs_login)
+        add_incident(r, d->alert, inc, out);
+    if (out->incident)
+        out->n_tasks = wf_assigned_tasks_in(r->db, a, inc, d->page->user, &out->tasks);
+    if (subject && d->service)
+        add_notes(r, subject, trusted && !d->service->runbooks_need_login, out);
+    add_handover(r, d->alert, out);
+    if (subject && trusted && *d->alert->service)
+        out->outage = wf_link_outage_of(r->db, a, subject);
+    return wf_reader_finish(r, WF_OK, err);
+}

@@ -1,0 +1,549 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/alerts/answers.h"
+
+#include <string.h>
+
+#include "base/limits/state.h"
+#include "domain/pager/delivery/reply.h"
+#include "domain/pager/delivery/way.h"
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/auth/grants.h"
+#include "state/core/db/savepoint.h"
+#include "state/core/due.h"
+#include "state/core/refuse.h"
+#include "state/core/db/rows.h"
+#include "state/core/resources/things.h"
+#include "state/incident/incident.h"
+#include "state/responders/command_handover.h"
+#include "state/responders/commanders.h"
+#include "state/escalation/escalation.h"
+#include "state/alerts/ledger.h"
+#include "state/alerts/link_notes.h"
+#include "state/outages/outage_requests.h"
+#include "state/escalation/person_state.h"
+#include "state/alerts/quiet.h"
+#include "state/outbox/call_link.h"
+#include "state/chat/messages/chat_matches.h"
+#include "state/contact_methods/contacts.h"
+#include "state/maintenance/maintenance_ending.h"
+#include "state/notices/notices.h"
+#include "state/outbox/outbox.h"
+#include "state/outbox/slices.h"
+#include "state/integrations/late.h"
+#include "state/services/restriction.h"
+#include "state/services/service.h"
+#include "state/degraded/alone.h"
+#include "state/degraded/spooled.h"
+
+static const char *const done_words[] = {[WF__ANSWER__ACKNOWLEDGE] = "acknowledged",
+                                         [WF__ANSWER__RESOLVE] = "resolved",
+                                         [WF__ANSWER__ESCALATE] = "passed on",
+                                         [WF__ANSWER__SNOOZE] = "snoozed"};
+
+// Returns the user as an actor; NULL: they may not act on alerts.
+static const Wf__Actor *actor_of(struct wf_op *op, const char *user)
+{
+    Wf__Actor *by = WF_NEW(op->arena, Wf__Actor, wf__actor__init);
+    struct wf_user_row u;
+
+    if (!wf_user_find(&op->s->db, user, &u) || !wf_role_suffices(u.role, WF__ROLE__RESPONDER))
+        return NULL;
+    by->name = user;
+    by->kind = (Wf__ActorKind)u.kind;
+    by->role = (Wf__Role)u.role;
+    return by;
+}
+
+static wf_unix_ms made_at(struct wf_op *op, const Wf__Page *p)
+{
+    return wf_outbox_answerable(&op->s->db, p) - WF_ANSWER_MS;
+}
+
+// Returns a provider of the page that may have shown it to somebody who is revoked, or NULL.
+static const char *leak_of(struct wf_op *op, const Wf__Page *p, wf_unix_ms at)
+{
+    for (size_t i = 0; i < p->n_attempts; i++)
+        if (!wf_provider_trusted(op, p->attempts[i]->provider, at) ||
+            wf_attempt_astray(op, p->attempts[i]))
+            return p->attempts[i]->provider;
+    return NULL;
+}
+
+static bool need_no_leak(struct wf_op *op, const Wf__Page *p, wf_unix_ms at)
+{
+    const char *provider = leak_of(op, p, at);
+
+    return !provider || wf_refuse_provider(op, provider);
+}
+
+bool wf_page_may_escalate(const Wf__Alert *m, const char *user)
+{
+    const Wf__PagedPerson *p = wf_alert_person(m, user);
+
+    return strcmp(m->acknowledged_by, user) == 0 || (p && p->rules_done_at);
+}
+
+// With left, an alert that was reassigned to others is only counted there. page has the answer's details, and may be
+// NULL.
+static bool answer_one(struct wf_op *op, int64_t alert, const Wf__Actor *by, int64_t contact,
+                       Wf__Answer answer, const Wf__Page *page, uint32_t *left)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    struct wf_alert a;
+    bool there = wf_alert_load(op, alert, &a);
+    const Wf__PagedPerson *p = there && left ? wf_alert_person(a.m, by->name) : NULL;
+
+    wf_spooled_heed(op, by->name, alert);
+    if (p && p->relieved) {
+        ++*left;
+        there = false;
+    }
+    if (there) {
+        a.m->no_action = page && page->no_action;
+        a.m->test_arrived = a.m->signal->test;
+    }
+    bool changed =
+        there &&
+        (answer != WF__ANSWER__ESCALATE || !a.service || wf_page_may_escalate(a.m, by->name)) &&
+        wf_alert_answer(op, &a, by, answer, page ? page->snooze_seconds * INT64_C(1000) : 0);
+
+    if (changed) {
+        wf_quiet_put(op, &a, by, wf_contact_id(op->arena, contact));
+        wf_commander_offer(op, a.m); // now, so that the link's next page has it
+    }
+    wf_arena_back(op->arena, mark);
+    return changed;
+}
+
+// Gives the page's answer to its next alerts. True if that changed one, or more are to come.
+static bool answer_some(struct wf_op *op, Wf__Page *p, const Wf__Actor *by, uint32_t *left)
+{
+    struct wf_db *db = &op->s->db;
+    Wf__Answer answer = p->answering;
+    int64_t alerts[WF_DUE_STEP], page = (int64_t)p->number;
+
+    wf_slices_before_next(op, p, WF_DUE_STEP);
+    size_t n = wf_rows_numbers(
+        db,
+        wf_db_query(db, "SELECT alert FROM told WHERE page = ? AND alert > ? ORDER BY alert", "ii",
+                    page, (int64_t)p->answered_up_to),
+        alerts, WF_DUE_STEP);
+    bool changed = false;
+    size_t done = 0;
+
+    while (done < n && (done == 0 || op->s->people < WF_ENTRY_PEOPLE))
+        changed = answer_one(op, alerts[done++], by, (int64_t)p->contact, answer, p,
+                             p->alerts > 1 ? left : NULL) ||
+                  changed;
+    bool more = done < n || n == WF_DUE_STEP;
+    p->answering = more ? answer : WF__ANSWER__UNSPECIFIED;
+    p->answered_up_to = more ? (uint64_t)alerts[done - 1] : 0;
+    wf_outbox_store(op, p); // a page that the answers have cancelled has the same document
+    wf_due_set(op, WF_DUE_ANSWER, wf_due_id(op, page), more ? op->time : 0);
+    op->work += (unsigned)done;
+    return changed || more;
+}
+
+void wf_answer_fall_due(struct wf_op *op, const char *page)
+{
+    Wf__Page *p = wf_outbox_read(&op->s->db, op->arena, wf_due_number(page));
+    const Wf__Contact *c = p ? wf_contact_read(&op->s->db, op->arena, (int64_t)p->contact) : NULL;
+    const Wf__Actor *by = c ? actor_of(op, p->user) : NULL;
+
+    if (by && p->answering && !wf_orphaned(&op->s->db, c->id) && !leak_of(op, p, made_at(op, p)))
+        answer_some(op, p, by, &(uint32_t){0});
+}
+
+static bool answer_all(struct wf_op *op, Wf__Page *p, const Wf__Actor *by, Wf__Answer answer,
+                       uint32_t *left)
+{
+    wf_spooled_heed(op, by->name, p->alerts > 1 ? 0 : (int64_t)p->alert);
+    if (p->answers & (1u << answer | 1u << WF__ANSWER__RESOLVE))
+        return false;
+    p->answers |= 1u << answer;
+    p->answering = answer;
+    p->answered_up_to = 0;
+    bool changed = answer_some(op, p, by, left);
+    if (!changed && wf_said(op) < op->time) { // it may have been overtaken, and can be given again
+        p->answers &= ~(1u << answer);
+        wf_outbox_store(op, p);
+    }
+    return changed;
+}
+
+// True if the alert has just come to somebody who can be paged, or needs no next step.
+static bool goes_on(const struct wf_op *op, const Wf__Alert *m)
+{
+    for (size_t i = 0; i < m->n_people; i++)
+        if (wf_person_is(m->people[i], WF_PERSON_REACHED) &&
+            wf_timestamp_ms(m->people[i]->paged_at) == op->time)
+            return true;
+    return m->state != WF__ALERT_STATE__TRIGGERED || m->service[0] == '\0';
+}
+
+// True if the alert requests a commander, who has accepted and is now offered command.
+static bool offers_command(struct wf_op *op, const Wf__Alert *m)
+{
+    const Wf__Incident *inc =
+        m->for_commander && wf_has_schema(op, WF_SCHEMA_9)
+            ? wf_incident_read(&op->s->db, op->arena, wf_incident_number(m->incident_id), false)
+            : NULL;
+
+    return inc && inc->roles[0]->offer && strcmp(inc->roles[0]->offer->to, m->acknowledged_by) == 0;
+}
+
+// Tells the person what came of their answer to so many alerts, of which that is the worst.
+static const char *tell(struct wf_op *op, int64_t alert, uint32_t n, Wf__Answer answer,
+                        bool changed)
+{
+    const Wf__Alert *m = wf_alert_read(&op->s->db, op->arena, alert);
+
+    if (!m)
+        return "There is nothing to answer";
+    if (changed && answer == WF__ANSWER__ESCALATE && n < WF_DUE_STEP && !goes_on(op, m))
+        return wf_arena_printf(op->arena, "NOBODY else was paged for %s: find somebody yourself",
+                               m->id);
+    if (changed && n > 1)
+        return wf_arena_printf(op->arena, "%u alerts are %s", n, done_words[answer]);
+    if (changed && answer == WF__ANSWER__ACKNOWLEDGE && m->for_commander && *m->requested_by &&
+        m->worded_from && !*m->incident_id)
+        return wf_arena_printf(op->arena, "%s is acknowledged. Next, declare an incident from %s",
+                               m->id, m->worded_from->id);
+    if (changed && answer == WF__ANSWER__ACKNOWLEDGE && offers_command(op, m))
+        return wf_arena_printf(op->arena, "%s is acknowledged. Next, take command of %s", m->id,
+                               m->incident_id);
+    if (changed)
+        return wf_arena_printf(op->arena, "%s is %s", m->id, done_words[answer]);
+    if (m->state == WF__ALERT_STATE__RESOLVED)
+        return wf_arena_printf(op->arena, "%s is already resolved by %s", m->id,
+                               wf_display_name(op, m->resolved_by));
+    if (m->state == WF__ALERT_STATE__ACKNOWLEDGED)
+        return wf_arena_printf(op->arena, "%s is already acknowledged by %s", m->id,
+                               wf_display_name(op, m->acknowledged_by));
+    if (!op->spooled && wf_said(op) < op->time)
+        return wf_arena_printf(
+            op->arena, "Nothing was done: %s has changed since you answered. Answer again", m->id);
+    return wf_arena_printf(
+        op->arena, "%s is NOT acknowledged. This page has had its answer: use a newer one", m->id);
+}
+
+// Answers a page, and returns what to say.
+static const char *answer_and_tell(struct wf_op *op, Wf__Page *p, const Wf__Actor *by,
+                                   Wf__Answer answer, bool *changed)
+{
+    uint32_t left = 0;
+
+    *changed = answer_all(op, p, by, answer, &left);
+    if (left > 0 && !*changed)
+        return "Nothing was done: these alerts are reassigned, or have had their answer";
+    if (left > 0)
+        return wf_arena_printf(op->arena, "The alerts are %s, except what was reassigned",
+                               done_words[answer]);
+    return tell(op, (int64_t)p->alert, p->alerts, answer, *changed);
+}
+
+// Whoever names a cause from their page also acknowledges it. Returns what to say, or NULL after refusing.
+static const char *act_on_outage(struct wf_op *op, Wf__Page *p, const Wf__Actor *by,
+                                 const Wf__AnswerCommand *c)
+{
+    Wf__Actor member = *by;
+
+    member.role = WF__ROLE__RESPONDER; // a link has no admin's rights
+    if (op->spooled) {
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_A_CAUSE,
+                  "this needs a quorum: acknowledge or escalate the alerts instead");
+        return NULL;
+    }
+    if (c->release)
+        return wf_outage_release_words(op, wf_outage_release(op, &member, c->release));
+    struct wf_meta before = wf_apply_try(op);
+    answer_all(op, p, by, WF__ANSWER__ACKNOWLEDGE, &(uint32_t){0});
+    op->contact = wf_contact_id(op->arena, (int64_t)p->contact); // the naming rests on it
+    const Wf__HoldAlertsResponse *held = wf_outage_hold(op, &member, c->hold);
+    op->contact = NULL;
+    if (held)
+        wf_apply_keep(op);
+    else
+        wf_apply_take_back(op, &before);
+    return wf_outage_hold_words(op, held);
+}
+
+void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
+{
+    struct wf_db *db = &op->s->db;
+    Wf__Page *p = wf_outbox_read(db, op->arena, (int64_t)c->page);
+    Wf__Contact *contact = p ? wf_contact_read(db, op->arena, (int64_t)p->contact) : NULL;
+    const Wf__Actor *by = contact && (!contact->disabled || c->stop) ? actor_of(op, p->user) : NULL;
+    const char *text = "There is nothing to answer";
+
+    if (!p) {
+        wf_refuse(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT, "there is no such page");
+        return;
+    }
+    if (!by || wf_outbox_answerable(db, p) <= wf_when(op)) {
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_PAGE_EXPIRED,
+                  "this page cannot be answered any more: use a newer one, or watchfire alert");
+        return;
+    }
+    if (!wf_need_range(op, "answer", c->answer,
+                       !c->extend_minutes && !c->stop && !c->call_commander && !c->take_command &&
+                           !c->hold && !c->release && !*c->note,
+                       WF__ANSWER__SNOOZE) ||
+        !wf_need_range(op, "snooze_seconds", c->snooze_seconds, 0, WF_ACK_MAX_S) ||
+        !need_no_leak(op, p, made_at(op, p)) || (!c->stop && !wf_need_trusted_contact(op, contact)))
+        return;
+    p = wf_page_behind_link(db, op->arena, p);
+    if (c->stop) {
+        wf_contact_switch(op, contact, true);
+        text = "This contact is not paged any more";
+    } else if (c->extend_minutes) {
+        if (!(text = wf_maintenance_ending_extend(op, p, by, c->extend_minutes)))
+            return;
+    } else if (c->call_commander) {
+        const Wf__Alert *call =
+            wf_commander_call(op, wf_alert_id(op->arena, (int64_t)p->alert), by);
+        if (!call)
+            return;
+        wf_link_paged_commander(op, p);
+        wf_spooled_heed(op, by->name, 0);
+        text = wf_arena_printf(op->arena, "%s is called as incident commander",
+                               wf_display_name(op, call->people[0]->user));
+    } else if (c->take_command && p->kind == WF__PAGE_KIND__ALERT) {
+        wf_commander_take_command(op, (int64_t)p->alert, contact);
+        if (!wf_fits(op))
+            return;
+        text = "";
+    } else if ((c->hold || c->release) && p->kind == WF__PAGE_KIND__ALERT) {
+        if (!(text = act_on_outage(op, p, by, c)))
+            return;
+    } else if (*c->note && p->kind == WF__PAGE_KIND__ALERT) {
+        if (!(text = wf_link_note_add(op, p, by, c)))
+            return;
+    } else if (p->kind == WF__PAGE_KIND__ALERT) {
+        if (c->answer == WF__ANSWER__SNOOZE)
+            p->snooze_seconds = c->snooze_seconds;
+        p->no_action = c->no_action && c->answer == WF__ANSWER__RESOLVE;
+        text = answer_and_tell(op, p, by, c->answer, &(bool){false});
+    }
+    WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init)->text = text;
+}
+
+// Records an answer that gets no reply of ours and does not count, and tells its person. A private
+// copy leaves that to the merge.
+static void tell_of_orphan(struct wf_op *op, const char *user, const char *answer)
+{
+    const Wf__SpoolItem *spooled = op->spooled;
+    const char *text = wf_arena_printf(op->arena,
+                                       "%s's %s does NOT count: it rests on a revoked access. Use "
+                                       "the console, and see watchfire grant list",
+                                       user, answer);
+
+    if (op->s->alone)
+        return;
+    wf_ledger_put(op, &wf_the_pager, 0, wf_ledger_record(op, WF__PAGER_ACTION__NOBODY, 0), text);
+    op->spooled = NULL; // the notice is the cluster's own doing
+    wf_notices_warn(op, user,
+                    WF_NOTICE(SUSPENDED_RESPONSE_REJECTED, text, .user = user, .detail = answer));
+    op->spooled = spooled;
+}
+
+void wf_answer_tap(struct wf_op *op, Wf__Page *p)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Actor *by = actor_of(op, p->user);
+    const Wf__Contact *c = wf_contact_read(db, op->arena, (int64_t)p->contact);
+
+    if (!by || p->kind != WF__PAGE_KIND__ALERT || wf_outbox_answerable(db, p) <= op->time || !c)
+        return;
+    if (wf_orphaned(db, c->id) || leak_of(op, p, made_at(op, p)))
+        tell_of_orphan(
+            op, p->user,
+            wf_arena_printf(op->arena, "tap on %s", wf_alert_id(op->arena, (int64_t)p->alert)));
+    else
+        answer_all(op, p, by, WF__ANSWER__ACKNOWLEDGE, &(uint32_t){0});
+}
+
+bool wf_answer_came_before(struct wf_op *op, int64_t contact, const char *id)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (id[0] == '\0')
+        return false;
+    wf_db_run(db, "DELETE FROM replies WHERE contact = ? AND at < ?", "ii", contact,
+              (int64_t)(op->time - WF_UPDATES_MS));
+    wf_db_run(db, "INSERT OR IGNORE INTO replies VALUES(?, ?, ?)", "isi", contact, id, op->time);
+    bool before = sqlite3_changes(db->conn) == 0;
+    const Wf__Contact *c = before ? wf_contact_read(db, op->arena, contact) : NULL;
+    if (c) // it has counted by another way
+        wf_spooled_heed(op, c->user, 0);
+    return before;
+}
+
+// Everybody in a channel can press its buttons. As for chat commands, the admin role does not count there.
+static bool may_press(struct wf_op *op, int64_t alert, const Wf__Actor *by, Wf__Answer answer)
+{
+    Wf__Actor member = *by;
+    struct wf_alert a;
+
+    member.role = WF__ROLE__RESPONDER;
+    return answer != WF__ANSWER__RESOLVE || !wf_alert_load(op, alert, &a) ||
+           wf_need_unrestricted(op, &a, &member, "resolve");
+}
+
+void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
+{
+    const Wf__Page *p = wf_outbox_read(&op->s->db, op->arena, (int64_t)c->page);
+    const char *text = "Nothing was done: no responder has your account in this chat as a contact. "
+                       "See watchfire contact add";
+
+    if (!p || !p->post) {
+        wf_refuse(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT, "there is no such message");
+        return;
+    }
+    if (!wf_need_range(op, "answer", c->answer, WF__ANSWER__ACKNOWLEDGE, WF__ANSWER__RESOLVE) ||
+        !wf_need_line(op, "id", c->id, 0, WF_ACCOUNT_MAX))
+        return;
+    if (p->n_attempts > 0)
+        wf_chat_match_sender(op, p->attempts[p->n_attempts - 1]->provider, c->sender);
+    const Wf__Contact *contact = wf_contact_at(op, p->channel, c->member);
+    const Wf__Actor *by = contact && !contact->disabled ? actor_of(op, contact->user) : NULL;
+    // Slack signs each press. Mattermost's proof is the token in the message.
+    if (!need_no_leak(op, p, p->channel == WF__CHANNEL__SLACK ? op->time : made_at(op, p)) ||
+        (by && (!wf_need_trusted_contact(op, contact) ||
+                !may_press(op, (int64_t)p->alert, by, c->answer))))
+        return;
+    if (by && wf_answer_came_before(op, wf_contact_number(contact->id), c->id)) {
+        text = "Nothing was done: this press has had its answer";
+    } else if (by) {
+        bool changed = answer_one(op, (int64_t)p->alert, by, wf_contact_number(contact->id),
+                                  c->answer, NULL, NULL);
+        text = tell(op, (int64_t)p->alert, 1, c->answer, changed);
+    } else if (wf_has_schema(op, WF_SCHEMA_9)) {
+        text = wf_arena_printf(op->arena, "Nothing was done: %s",
+                               wf_chat_why_unknown(op, p->channel, c->member, c->sender));
+    }
+    WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init)->text = text;
+}
+
+// --- SMS ----------------------------------------------------------------------------------------
+
+// Returns the newest page of the last day that the phone may have had then; 0: there is none.
+static int64_t last_page(struct wf_op *op, int64_t contact, wf_unix_ms at)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Page *p;
+    int64_t page = 0;
+    sqlite3_stmt *q = wf_db_query(
+        db, "SELECT doc, made_at FROM pages WHERE contact = ? AND kind = ? ORDER BY id DESC", "ii",
+        contact, (int64_t)WF__PAGE_KIND__ALERT);
+
+    while (page == 0 && wf_db_next(db, q) && sqlite3_column_int64(q, 1) > op->time - WF_ANSWER_MS)
+        if ((p = wf_row_doc(db, op->arena, &wf__page__descriptor, q)) && !wf_way_lost(p) &&
+            sqlite3_column_int64(q, 1) <= at)
+            page = (int64_t)p->number;
+    wf_db_done(q);
+    return page;
+}
+
+// Returns the page that a reply means: by its code, or the last one. NULL: there is none.
+static Wf__Page *page_meant(struct wf_op *op, int64_t contact, int64_t code)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t page =
+        code != 0 ? wf_db_int(db, 0, "SELECT page FROM reply_codes WHERE contact = ? AND code = ?",
+                              "ii", contact, code)
+                  : last_page(op, contact, wf_when(op));
+    Wf__Page *p = wf_outbox_read(db, op->arena, page);
+    wf_unix_ms left = p ? wf_outbox_answerable(db, p) - wf_when(op) : 0;
+
+    return left > 0 && left <= WF_ANSWER_MS ? p : NULL;
+}
+
+// Carries out a reply, and returns what to say. "close 4" means ALT-4 if that was sent to
+// this phone, else the code 4.
+static const char *obey(struct wf_op *op, int64_t contact, const Wf__Actor *by,
+                        struct wf_sms_reply r, bool *changed)
+{
+    Wf__Page *p = r.named ? NULL : page_meant(op, contact, r.number);
+
+    if (r.number == 0 && wf_said(op) != wf_when(op) &&
+        last_page(op, contact, wf_said(op)) != last_page(op, contact, wf_when(op)))
+        return "Nothing was done: a new page has crossed your reply. Send it again, with the "
+               "alert's number";
+    r.number = wf_spooled_alert(&op->s->db, r.number);
+    wf_slices_before_alert(op, r.number);
+    if (!r.code &&
+        wf_db_int(&op->s->db, 0, "SELECT 1 FROM told WHERE alert = ?1 AND contact = ?2 AND at > ?3",
+                  "iii", r.number, contact, (int64_t)(op->time - WF_ANSWER_MS))) {
+        *changed = answer_one(op, r.number, by, contact, r.answer, NULL, NULL);
+        return tell(op, r.number, 1, r.answer, *changed);
+    }
+    if (!p)
+        return "Nothing was done: no such alert was sent to this phone in the last day";
+    return answer_and_tell(op, p, by, r.answer, changed);
+}
+
+// Counts an SMS that has changed no alert. False if it is one too many to reply to.
+static bool may_idle(struct wf_op *op, int64_t contact)
+{
+    wf_db_run(&op->s->db, "UPDATE contacts SET misses = misses + 1 WHERE id = ? AND misses < ?",
+              "ii", contact, (int64_t)WF_IDLE_REPLIES_MAX);
+    return sqlite3_changes(op->s->db.conn) > 0;
+}
+
+// Notes a START among the replies. True for a STOP that one has overtaken.
+static bool is_undone(struct wf_op *op, int64_t contact, bool stop)
+{
+    struct wf_db *db = &op->s->db;
+    wf_unix_ms started =
+        wf_db_int(db, 0, "SELECT at FROM replies WHERE contact = ? AND id = ''", "i", contact);
+
+    if (!stop && wf_taken(op) > started)
+        wf_db_run(db, "REPLACE INTO replies VALUES(?, '', ?)", "ii", contact, wf_taken(op));
+    return stop && started > wf_said(op) && started <= op->time;
+}
+
+void wf_answer_sms(struct wf_op *op, const Wf__ReplyCommand *cmd)
+{
+    const Wf__Provider *provider =
+        (Wf__Provider *)wf_need_thing(op, &wf_kind_provider, "provider", cmd->provider);
+    Wf__Contact *c = wf_contact_at(op, WF__CHANNEL__SMS, cmd->from);
+    struct wf_sms_reply r = wf_reply_parse(cmd->text);
+    const char *text = "Not understood. Reply ack, close or escalate, or the code in the page";
+    bool changed = false;
+
+    if (!provider || !wf_need_line(op, "id", cmd->id, 0, WF_ACCOUNT_MAX) || !c ||
+        provider->channel != WF__CHANNEL__SMS || provider->disabled)
+        return;
+    int64_t contact = wf_contact_number(c->id);
+    const Wf__Actor *by = actor_of(op, c->user);
+    if (wf_answer_came_before(op, contact, cmd->id))
+        return;
+    if (c->disabled && wf_has_schema(op, WF_SCHEMA_3) && wf_reply_is_yes(cmd->text))
+        r.kind = WF_REPLY_START;
+    bool genuine = wf_provider_trusted(op, provider->name, op->time);
+    bool trusted = genuine && !wf_orphaned(&op->s->db, c->id);
+    if (r.kind == WF_REPLY_STOP || r.kind == WF_REPLY_START) { // the carrier confirms these
+        bool stop = r.kind == WF_REPLY_STOP;
+        if (stop ? genuine : trusted)
+            wf_contact_switch(op, c, is_undone(op, contact, stop) ? c->disabled : stop);
+        else if (!c->disabled == stop && may_idle(op, contact))
+            tell_of_orphan(op, c->user, stop ? "STOP by SMS" : "START by SMS");
+        return;
+    }
+    if (!by || c->disabled || provider->one_way)
+        return;
+    if (!trusted)
+        text = "Nothing was done: replies rest on a revoked access. Use the console, and see "
+               "watchfire grant list";
+    else if (r.kind == WF_REPLY_ANSWER && r.number == 0 && cmd->delayed)
+        text = "Nothing was done: your reply was delayed, and may refer to an older page. Send it "
+               "again";
+    else if (r.kind == WF_REPLY_ANSWER)
+        text = obey(op, contact, by, r, &changed);
+    if (op->spooled && !(op->s->alone && op->s->alone->replies))
+        return;
+    if (changed || may_idle(op, contact))
+        wf_outbox_say(op, c, WF__PAGE_KIND__REPLY, &(struct wf_notice){.text = text});
+}

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// Gives an open alert to another service, from schema 8.
+//
+// - The alert starts the escalation policy of that service. Its urgency settings, silences and maintenance apply.
+// - The alert's key stays with the service that its sender uses, as if a route had been taken. So repeats and the
+//   recovery still find it. A repeat with a higher severity is not routed again.
+// - The alerts that it suppresses as a group follow it.
+#ifndef WF_STATE_PAGING_ALERTS_MOVE_H
+#define WF_STATE_PAGING_ALERTS_MOVE_H
+
+#include "state/core/actors.h"
+#include "state/alerts/alerts.h"
+
+void wf_alert_move(struct wf_op *op, const Wf__MoveAlertRequest *r);
+
+// Moves the alert if the first alert of its group was moved. Returns true then, and the caller stores it.
+bool wf_alert_move_along(struct wf_op *op, struct wf_alert *a, const Wf__Alert *leader);
+
+// True if the alert was urgent when it was moved, from schema 9. It stays urgent, and its service's maintenance and wait
+// before paging do not hold it back.
+static inline bool wf_move_keeps_paging(const struct wf_op *op, const Wf__Alert *m)
+{
+    return m->moved && m->escalated_seq != 0 && wf_has_schema(op, WF_SCHEMA_9);
+}
+
+// Adds who has moved the alert, if anybody has, to the reasons of a step's people.
+void wf_move_mark_reasons(struct wf_arena *a, const Wf__Alert *m, struct wf_chosen *c);
+
+#endif

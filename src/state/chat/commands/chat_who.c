@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/chat/commands/chat_who.h"
+
+#include <glib.h>
+#include <string.h>
+
+#include "base/text/words.h"
+#include "proto/post_label.h"
+#include "state/core/actors.h"
+#include "state/core/db/rows.h"
+#include "state/core/refuse.h"
+#include "state/core/resources/things.h"
+#include "state/incident/roles.h"
+#include "state/oncall/shifts.h"
+#include "state/responders/team_choice.h"
+#include "state/policies/policy.h"
+#include "state/services/service_names.h"
+
+enum {
+    LIST_BYTES = 2800, // display names make the lines longer, and Slack shows 4,000 characters
+    SCHEDULES_SHOWN_V8 = 20,
+    PEOPLE_SHOWN = 10,
+    NAME_SHOWN = 64,
+};
+
+static void say_on_call(struct wf_typed *t, const char *schedule)
+{
+    struct wf_op *op = t->op;
+    const struct wf_shifts_asked now = {.from = op->time, .until = op->time + 1, .max = 1};
+    const char *names = "";
+    Wf__Shift **shifts;
+
+    if (wf_shifts_find(&op->s->db, op->arena, schedule, &now, &shifts) > 0)
+        for (size_t i = 0; i < shifts[0]->n_users; i++)
+            names = wf_arena_printf(op->arena, "%s%s%s", names, i ? ", " : "", shifts[0]->users[i]);
+    wf_typed_say(t, "On call in %s: %s", schedule, *names ? names : "NOBODY");
+}
+
+static void say_roles(struct wf_typed *t, const Wf__Incident *inc)
+{
+    wf_typed_say(t, "%s: %s", inc->id, inc->title);
+    for (size_t i = 0; i < inc->n_roles; i++)
+        if (inc->roles[i]->holder[0] != '\0')
+            wf_typed_say(
+                t, "%s: %s%s",
+                wf_role_label(t->op->arena, (int)inc->roles[i]->role, inc->roles[i]->group),
+                wf_display_name(t->op, inc->roles[i]->holder), wf_acting_label(inc->roles[i]));
+}
+
+// The copy of degraded mode has no plans.
+static const char *schedule_after(struct wf_op *op, const char *name)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (op->s->alone)
+        return wf_thing_after(db, op->arena, &wf_kind_schedule, name);
+    return wf_rows_text(
+        db, op->arena,
+        wf_db_query(db, "SELECT schedule FROM plans WHERE schedule > ? ORDER BY 1", "s", name));
+}
+
+static bool has_room(const struct wf_typed *t, size_t lines)
+{
+    return wf_has_schema(t->op, WF_SCHEMA_9) ? strlen(t->reply->text) < LIST_BYTES
+                                             : lines < SCHEDULES_SHOWN_V8;
+}
+
+// Lists the schedules whose names contain the text.
+static void say_schedules(struct wf_typed *t, const char *text)
+{
+    size_t lines = 0;
+
+    for (const char *name = ""; (name = schedule_after(t->op, name));) {
+        if (!strstr(name, text))
+            continue;
+        if (!has_room(t, lines++)) {
+            wf_typed_say(t, "There are more schedules: who %s",
+                         wf_has_schema(t->op, WF_SCHEMA_9) ? "TEAM, SERVICE or SCHEDULE"
+                                                           : "SCHEDULE");
+            return;
+        }
+        say_on_call(t, name);
+    }
+}
+
+static const char *names_of(struct wf_op *op, const struct wf_chosen *people)
+{
+    const char *names = people->n > 0 ? "" : "NOBODY";
+
+    for (size_t i = 0; i < people->n && i < PEOPLE_SHOWN; i++)
+        names = wf_arena_printf(op->arena, "%s%s%s", names, i > 0 ? ", " : "",
+                                wf_display_name(op, people->user[i]));
+    return people->n > PEOPLE_SHOWN
+               ? wf_arena_printf(op->arena, "%s and %zu more", names, people->n - PEOPLE_SHOWN)
+               : names;
+}
+
+static void say_team(struct wf_typed *t, const Wf__Team *team)
+{
+    struct wf_op *op = t->op;
+    const struct wf_team_question q = {
+        .db = &op->s->db, .arena = op->arena, .team = team, .caller = "", .at = op->time};
+    const char *shown = wf_text_or(team->display_name, team->name);
+    struct wf_chosen members = {0};
+    const char **schedules;
+    size_t n = wf_team_rotations(&q, &schedules);
+
+    if (n == 0) {
+        wf_team_choose_members(&q, &members);
+        wf_typed_say(t, "The team %s has no schedule, so a page goes to every member: %s", shown,
+                     names_of(op, &members));
+        return;
+    }
+    wf_typed_say(t, "The team %s:", shown);
+    for (size_t i = 0; i < n && has_room(t, i); i++)
+        say_on_call(t, schedules[i]);
+}
+
+static void say_service(struct wf_typed *t, const Wf__Service *service)
+{
+    struct wf_op *op = t->op;
+    const Wf__Policy *p = wf_policy_of(&op->s->db, op->arena, service);
+    const char *shown = wf_text_or(service->display_name, service->name);
+
+    if (p->n_steps == 0 || service->shadow) {
+        wf_typed_say(t, "The service %s pages NOBODY: it %s.", shown,
+                     service->shadow ? "is in shadow mode" : "has no escalation steps");
+        return;
+    }
+    wf_typed_say(t, "The escalation policy of the service %s pages:", shown);
+    for (size_t i = 0; i < p->n_steps; i++) {
+        struct wf_chosen people = {0};
+        wf_policy_people(&op->s->db, op->arena, p, i, op->time, WF__URGENCY__HIGH, &people);
+        wf_typed_say(t, "Step %zu: %s", i + 1, names_of(op, &people));
+    }
+}
+
+// One name may be that of a team, a service and a schedule at once. "Core Platform" finds core-platform.
+static void say_named(struct wf_typed *t)
+{
+    struct wf_op *op = t->op;
+    struct wf_db *db = &op->s->db;
+    g_autofree char *lower = g_ascii_strdown(wf_typed_prose(t, t->rest), -1);
+    const char *name =
+        wf_arena_cut(op->arena, g_strdelimit(lower, WF_BLANKS, '-') + (*lower == '@'), NAME_SHOWN);
+    const Wf__Team *team = (void *)wf_thing_find(db, op->arena, &wf_kind_team, name);
+    const Wf__Service *service = (void *)wf_thing_find(
+        db, op->arena, &wf_kind_service, wf_service_current_name(db, op->arena, name));
+
+    if (team)
+        say_team(t, team);
+    if (wf_thing_find(db, op->arena, &wf_kind_schedule, name) &&
+        !strstr(t->reply->text, wf_arena_printf(op->arena, "On call in %s:", name)))
+        say_on_call(t, name);
+    if (service)
+        say_service(t, service);
+    if (!*t->reply->text)
+        say_schedules(t, name);
+    if (!*t->reply->text)
+        wf_refuse(
+            op, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME,
+            "there is no team, service or schedule \"%s\". Without a name, who lists the schedules",
+            name);
+}
+
+// For logs of schema 8 and earlier.
+static void say_named_schedule_v8(struct wf_typed *t)
+{
+    const char *schedule = wf_typed_word(t);
+
+    if (wf_need_thing(t->op, &wf_kind_schedule, "text", schedule))
+        say_on_call(t, schedule);
+}
+
+void wf_verb_who(struct wf_typed *t)
+{
+    bool named = wf_typed_names_incident(t);
+    const Wf__Incident *inc = named ? wf_typed_incident(t) : wf_typed_incident_here(t);
+
+    if (!named && *t->rest) {
+        (wf_has_schema(t->op, WF_SCHEMA_9) ? say_named : say_named_schedule_v8)(t);
+        return;
+    }
+    if (inc)
+        say_roles(t, inc);
+    if (!named)
+        say_schedules(t, "");
+    if (!*t->reply->text)
+        wf_typed_say(t, "There is no schedule.");
+}

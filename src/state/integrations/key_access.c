@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/integrations/key_access.h"
+
+#include <string.h>
+
+#include "state/auth/grants.h"
+#include "state/core/db/rows.h"
+
+int wf_key_load(struct wf_db *db, struct wf_arena *a, struct wf_bytes hash,
+                const Wf__RoutingKey **out, struct wf_err *err)
+{
+    *out = wf_rows_doc(db, a, &wf__routing_key__descriptor,
+                       wf_db_query(db, "SELECT doc FROM routing_keys WHERE secret_hash = ?", "b",
+                                   hash.data, hash.len));
+    if (!*out)
+        return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_KEY,
+                              "unknown integration key: create a key for the service");
+    if (wf_orphaned(db, (*out)->id))
+        return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_ORPHANED,
+                              "%s was created with a revoked credential, and can only send alerts: "
+                              "replace the key or transfer its ownership",
+                              (*out)->id);
+    return WF_OK;
+}
+
+static bool contains(const char *const *list, size_t n, const char *text)
+{
+    for (size_t i = 0; i < n; i++)
+        if (strcmp(list[i], text) == 0)
+            return true;
+    return false;
+}
+
+bool wf_key_has_scope(const Wf__RoutingKey *key, const char *scope)
+{
+    return !key || contains(key->scopes, key->n_scopes, scope);
+}
+
+bool wf_key_covers(const Wf__RoutingKey *key, const char *scope, const char *service)
+{
+    return *service && (wf_key_has_scope(key, scope) || strcmp(key->service, service) == 0);
+}
+
+bool wf_key_covers_alert(const Wf__RoutingKey *key, const char *scope, const Wf__Alert *m)
+{
+    return wf_key_covers(key, scope, m->service) ||
+           (key && contains(m->routing_key_ids, m->n_routing_key_ids, key->id));
+}
+
+int wf_key_check_tickets(const Wf__RoutingKey *key, bool spent, struct wf_err *err)
+{
+    if (!key || !wf_key_has_scope(key, WF_SCOPE_TICKETS))
+        return wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_OUT_OF_SCOPE,
+                              "this integration key cannot report support tickets: an admin must "
+                              "give it the scope " WF_SCOPE_TICKETS);
+    if (spent)
+        return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_DAY_WRITTEN,
+                              "this integration key has used its daily quota: fix the sender, and "
+                              "create a new key or wait for midnight UTC");
+    return WF_OK;
+}
+
+bool wf_intake_has_scope(struct wf_op *op, const char *scope)
+{
+    const Wf__RoutingKey *key;
+    struct wf_err ignored;
+
+    if (op->cmd->request_case != WF__COMMAND__REQUEST_INTAKE)
+        return false;
+    struct wf_bytes hash = {op->cmd->intake->key_hash.data, op->cmd->intake->key_hash.len};
+    return wf_key_load(&op->s->db, op->arena, hash, &key, &ignored) == WF_OK &&
+           wf_key_has_scope(key, scope);
+}
