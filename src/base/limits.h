@@ -123,8 +123,8 @@
 #define WF_BACKUP_LOG_MAX     (64 * 1024 * 1024)
 #define WF_BACKUP_AGAIN_MS    60000     // pause after a failed backup of the state
 #define WF_BACKUP_MINUTES_MAX (24 * 60) // applying the log of a longer time takes too long
-// Free space that backups leave on the node's own disk, besides three times the size of the state
-// for its images. The oldest backups are deleted before the node is short of disk.
+// Free space that backups leave on the node's own disk, besides the room to receive and load a
+// snapshot. The oldest backups are deleted before the node is short of disk.
 #define WF_BACKUP_OWN_DISK_FREE (256 * 1024 * 1024)
 // Time for a program to accept a file, with one more millisecond for each KiB of the file (1 MB/s).
 #define WF_BACKUP_PROGRAM_MS 60000

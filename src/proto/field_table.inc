@@ -110,6 +110,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"Alert", "moved_group", .text = WF_TEXT_NAME},
     {"Alert", "no_quorum", .text = WF_TEXT_NAME},
     {"Alert", "other_summary", .text = WF_TEXT_PROSE},
+    {"Alert", "place_labels", .text = WF_TEXT_UNSTORED},
     {"Alert", "policy", .text = WF_TEXT_NAME},
     {"Alert", "requested_by", .text = WF_TEXT_NAME},
     {"Alert", "resolved_by", .text = WF_TEXT_NAME},
@@ -118,6 +119,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"Alert", "service", .text = WF_TEXT_NAME},
     {"Alert", "subject", .text = WF_TEXT_UNSTORED},
     {"Alert", "title", .text = WF_TEXT_UNSTORED},
+    {"Alert", "unknown_because", .text = WF_TEXT_UNSTORED},
     {"Alert", "wait_route", .text = WF_TEXT_NAME},
 
     {"AlertNote", "author", .text = WF_TEXT_NAME},
@@ -218,6 +220,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"ComponentStates", "operational", .text = WF_TEXT_NAME},
     {"ComponentStates", "partial_outage", .text = WF_TEXT_NAME},
 
+    {"ConfigChanged", "members_changed", .traits = WF_SET_BY_CLUSTER},
     {"ConfigChanged", "renamed_from", .text = WF_TEXT_NAME},
 
     // Events omit the address, and redaction/tables.c reports it while it is in use.
@@ -333,12 +336,16 @@ const struct wf_field_row wf_field_rows[] = {
     {"Heartbeat", "time_zone", .text = WF_TEXT_NAME, .paging = WF_PAGING_ANNOUNCED},
     {"Heartbeat", "use_routes", .paging = WF_PAGING_ANNOUNCED, .traits = WF_IMPORTED},
 
+    {"HeartbeatCondition", "silent_source", .text = WF_TEXT_UNSTORED},
+
     {"Hold", "alert_id", .text = WF_TEXT_NAME},
     {"Hold", "cause", .text = WF_TEXT_NAME},
     {"Hold", "maintenance", .text = WF_TEXT_NAME},
     {"Hold", "name", .text = WF_TEXT_NAME},
+    {"Hold", "place_hold_id", .text = WF_TEXT_NAME},
     {"Hold", "route", .text = WF_TEXT_NAME},
     {"HoldAlertsRequest", "behind", .traits = WF_REQUIRED, .example = "ALT-9"},
+    {"HoldPlaceRequest", "matchers", .traits = WF_REQUIRED, .example = "region=eu-west-1"},
 
     {"Holiday", "date", .text = WF_TEXT_NAME},
     {"Holiday", "last_date", .text = WF_TEXT_NAME},
@@ -615,6 +622,13 @@ const struct wf_field_row wf_field_rows[] = {
 
     {"ParseHolidaysRequest", "content", .traits = WF_REQUIRED},
 
+    {"PlaceHold", "held_by", .text = WF_TEXT_NAME},
+    {"PlaceHold", "id", .text = WF_TEXT_NAME},
+    {"PlaceHold", "incident_id", .text = WF_TEXT_NAME},
+    {"PlaceHold", "matchers", .text = WF_TEXT_SETTING},
+    {"PlaceHold", "place", .text = WF_TEXT_NAME},
+    {"PlaceHold", "released_by", .text = WF_TEXT_NAME},
+
     {"Policy", "display_name", .text = WF_TEXT_PROSE, .traits = WF_IMPORTED},
     {"Policy", "manager", .text = WF_TEXT_NAME, .paging = WF_PAGING_UNANNOUNCED, .not_drawn = PERMISSION},
     {"Policy", "name", .text = WF_TEXT_NAME, .example = "runtime"},
@@ -785,6 +799,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"RejectedRequest", "node", .text = WF_TEXT_NAME},
     {"RejectedRequest", "route", .text = WF_TEXT_NAME},
     {"ReleaseAlertsRequest", "behind", .traits = WF_REQUIRED, .example = "ALT-9"},
+    {"ReleaseAlertsRequest", "undo", .not_drawn = VARIANT},
     {"RemoveIncidentMemberRequest", "user", .traits = WF_REQUIRED},
     {"RenameComponentRequest", "new_name", .traits = WF_REQUIRED},
     {"RenameScheduleRequest", "new_name", .traits = WF_REQUIRED},
@@ -1039,6 +1054,8 @@ const struct wf_field_row wf_field_rows[] = {
     {"Symptom", "cause_summary", .text = WF_TEXT_UNSTORED},
     {"Symptom", "description", .text = WF_TEXT_UNSTORED},
     {"Symptom", "incident_id", .text = WF_TEXT_UNSTORED},
+    {"Symptom", "maintenance", .text = WF_TEXT_UNSTORED},
+    {"Symptom", "place", .text = WF_TEXT_UNSTORED},
     {"Symptom", "worked_on_by", .text = WF_TEXT_UNSTORED},
 
     {"Task", "owner", .text = WF_TEXT_NAME},
@@ -1052,6 +1069,11 @@ const struct wf_field_row wf_field_rows[] = {
     {"Team", "name", .text = WF_TEXT_NAME, .example = "runtime"},
     {"Team", "restricted", .paging = WF_PAGING_ANNOUNCED},
     {"Team", "synced_members", .text = WF_TEXT_NAME, .traits = WF_SET_BY_CLUSTER},
+
+    {"TeamMembersChanged", "added", .text = WF_TEXT_NAME},
+    {"TeamMembersChanged", "removed", .text = WF_TEXT_NAME},
+    {"TeamMembersChanged", "synced_added", .text = WF_TEXT_NAME},
+    {"TeamMembersChanged", "synced_removed", .text = WF_TEXT_NAME},
 
     {"TeamPage", "accepted_by", .text = WF_TEXT_NAME},
     {"TeamPage", "description", .text = WF_TEXT_UNSTORED},

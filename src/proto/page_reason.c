@@ -33,6 +33,7 @@ static const char *const texts[] = {
     [KIND(POLICY_DELETED)] = "admin; the alert's escalation policy was deleted",
     [KIND(NOT_ROUTED)] = "admin; the alert's labels are incomplete and no route matches",
     [KIND(VOLUNTEER)] = "volunteered for it",
+    [KIND(MAINTENANCE_OWNER)] = "owner of the maintenance",
 };
 enum { KINDS = sizeof texts / sizeof *texts };
 

@@ -82,6 +82,7 @@
 #include "state/alerts/move.h"
 #include "state/responders/muster.h"
 #include "state/outages/outage_requests.h"
+#include "state/outages/place_requests.h"
 #include "state/chat/messages/chat_matches.h"
 #include "state/contact_methods/contacts.h"
 #include "state/self_monitoring/distress.h"

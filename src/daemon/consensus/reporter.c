@@ -180,7 +180,7 @@ static void hand_over_if_moved(struct wf_reporter *r, struct wf_node *node,
 static bool follow_own_move(const struct wf_reporter *r, struct wf_node *node,
                             const struct wf_node_status *s)
 {
-    struct wf_place here;
+    struct wf_member_place here;
     if (s->n != 1 || strcmp(s->self.address, r->config->advertise) == 0)
         return false;
     snprintf(here.name, sizeof here.name, "%s", s->self.name);
@@ -190,7 +190,7 @@ static bool follow_own_move(const struct wf_reporter *r, struct wf_node *node,
 }
 
 struct places {
-    struct wf_place items[WF_MEMBERS_MAX];
+    struct wf_member_place items[WF_MEMBERS_MAX];
     unsigned n;
 };
 

@@ -23,7 +23,7 @@ struct wf_reporter {
     bool begun;                    // this leader has proposed the beginning
     // What was recorded last: the index of the membership, and the addresses of the members.
     uint64_t recorded;
-    struct wf_place places[WF_MEMBERS_MAX];
+    struct wf_member_place places[WF_MEMBERS_MAX];
     char asked_by[WF_USER_NAME_MAX + 1]; // who asked for the last change by this leader
     uint64_t moves;                      // version of the addresses that the node has
     bool handing_over;          // to have its own new address put on record; that is done once

@@ -284,7 +284,9 @@ static void word_notice(struct wf_arena *a, struct wf_wording *w, const Wf__Deli
     const char *body = d->page->kind == WF__PAGE_KIND__REPORT ? strchr(text, '\n') : NULL;
 
     w->urgent = d->page->kind == WF__PAGE_KIND__TEST || d->page->kind == WF__PAGE_KIND__CLUSTER;
-    w->silent = d->page->notice_kind == WF__NOTICE_KIND__ALERTS_HELD;
+    w->silent = d->page->notice_kind == WF__NOTICE_KIND__ALERTS_HELD ||
+                d->page->notice_kind == WF__NOTICE_KIND__PLACE_ALERTS_HELD ||
+                d->page->notice_kind == WF__NOTICE_KIND__WAIT_EXTENDED;
     if (d->page->notice_kind == WF__NOTICE_KIND__MAINTENANCE_ENDING && *link) {
         w->link = link;
         add_link(a, w, "Extend it", link);

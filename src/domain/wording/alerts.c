@@ -38,6 +38,13 @@ static const struct {
     {WF__ALERT_KIND__COMMAND_CHANGE,
      "{user:user} is acting commander of {id}, in place of {to_users:user}"},
     {WF__ALERT_KIND__SITREP_DUE, "A sitrep is due for {id}"},
+    {WF__ALERT_KIND__HOLD_ENDING, "{?number}{other_id} has held {text} for a day. Its alerts page "
+                                  "at {ends_at:clock}, unless you release it and hold it again"},
+    {WF__ALERT_KIND__HOLD_ENDING, "Are you still working on {other_id}? The alerts of {text} page "
+                                  "their teams at {ends_at:clock}, unless you acknowledge"},
+    {WF__ALERT_KIND__MAINTENANCE_CAUSE,
+     "{detail} began alerting during the maintenance of {other_id:service} ({text}). Acknowledge "
+     "if that work is the cause; otherwise their teams are paged"},
     {WF__ALERT_KIND__OUTAGE_RETURNED,
      "The status page shows an outage< of {text}> again: a server that was cut off posted to {id}. "
      "If the outage ended with {other_id}, merge {id} into {other_id}"},
@@ -109,6 +116,10 @@ static const char *label_of(Wf__AlertKind kind)
         return "Status page";
     if (kind == WF__ALERT_KIND__COMMAND_CHANGE)
         return "Change of command";
+    if (kind == WF__ALERT_KIND__HOLD_ENDING)
+        return "Hold ends";
+    if (kind == WF__ALERT_KIND__MAINTENANCE_CAUSE)
+        return "Maintenance";
     return labels[kind];
 }
 

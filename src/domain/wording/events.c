@@ -229,6 +229,14 @@ static const struct wf_phrase *const by_kind[] = {
     ON(VENDOR_TICKET, {NULL, "{actor} recorded the ticket {ticket} with {vendor}: {state}"}),
     ON(IMPACT, {NULL, "{actor} recorded the impact. Support tickets: {support_tickets}, "
                       "customers affected: {customers_affected}"}),
+    ON(PLACE_HOLD, {"@ holds *", "{actor} held {place}: alerts with {matchers} wait"},
+       {NULL, "{?state=ACTIVE}The hold of {place} goes on: alerts with {matchers} wait"},
+       {NULL, "{?state=UNATTENDED}The alerts of {place} page, because the commander is not active"},
+       {NULL, "{?state=RELEASED}{released_by:user} ended the hold of {place}: its alerts page"},
+       {NULL, "{?state=RESOLVED}The hold of {place} ended with the incident: alerts that are still "
+              "open page within 10 minutes"},
+       {NULL, "{?state=EXPIRED}The hold of {place} reached its limit of a day: its alerts page"},
+       {NULL, "The hold of {place} ended, because its credential was revoked: its alerts page"}),
     ON(OUTREACH, {NULL, "{?outreach=CALLED}{actor} called {display_name}<: {note}>"},
        {NULL, "{?outreach=EMAILED}{actor} emailed {display_name}<: {note}>"},
        {NULL, "{?outreach=CONTACTED}{actor} contacted {display_name}<: {note}>"},

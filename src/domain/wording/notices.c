@@ -421,6 +421,40 @@ static const struct form notices[] = {
     NOTICE(ALERTS_STOPPED, "Stand down",
            HELD(ALERTS_IN " stopped paging", "You can stand down. ",
                 "You were paged for these alerts.")),
+#define SAY(head, rest) .text = head ". " rest, .subject = (head), .heading = (head), .lead = (rest)
+#define ALERTS          "{number} <{?number=1}alert><{!number=1}alerts>"
+#define COMMANDS        "{user:user} commands that outage< in {other_id}>.< New: {detail}.>"
+#define COMMANDER       .why = "You command this incident."
+#define PAGE_US(reason) LINK("Not that outage? Page your team", "/alerts"), .why = (reason)
+    NOTICE(PLACE_NEWS, "Waiting for you",
+           SAY("{other_id} holds {text}: " ALERTS
+               "<{!other_number=1} of {other_number} services> <{?number=1}waits><{!number=1}wait>",
+               "<New: {detail}. >Their teams are not paged while you are at work."),
+           LINK("See or page them", "/i/{other_id}"), COMMANDER),
+    NOTICE(PLACE_RECOVERING, "Recovering",
+           SAY("{text} has mostly recovered<: {number} of {other_number} services>",
+               "New alerts from there page again. Those that already wait for {other_id} keep "
+               "waiting."),
+           LINK("See what is left", "/i/{other_id}"), COMMANDER),
+    NOTICE(SYMPTOMS_LEFT, "Still broken",
+           SAY(ALERTS_IN " will page at {ends_at:clock}",
+               "Their cause has <{?other_number}ended without a sign of "
+               "recovery><{!other_number}recovered>: {text}. You can keep them waiting for 30 "
+               "minutes."),
+           LINK("Keep waiting", "/i/{other_id}"), COMMANDER),
+    NOTICE(WAIT_EXTENDED, "Not paging",
+           SAY(ALERTS_IN " will not page you before {ends_at:clock}",
+               "Their cause has ended: {text}. {user:user} gives them more time to recover< in "
+               "{other_id}>."),
+           LINK("Page your team now", "/alerts/{id}"),
+           .why = "You are the first responder for these services."),
+    NOTICE(PLACE_ALERTS_HELD, "Not paging",
+           SAY(ALERTS " from {text} <{?number=1}is><{!number=1}are> not paging you", COMMANDS),
+           PAGE_US("You are the first responder for these services.")),
+    NOTICE(PLACE_ALERTS_STOPPED, "Stand down",
+           SAY("You can stand down. " ALERTS " from {text} stopped paging",
+               "{user:user} commands that outage< in {other_id}>.< Waiting: {detail}.>"),
+           PAGE_US("You were paged for these alerts.")),
     NOTICE(POSTS_SUPERSEDED, "Warning",
            .text = "{id} has changed while a server was without a quorum. Posts that it accepted, "
                    "now superseded: {number}. People may have read them. Check the timeline, and "
@@ -506,6 +540,12 @@ static const struct plain_form {
      {.label = "Degraded mode",
       .subject = "Watchfire needs you: {2:fault}",
       .why = "You are paged about problems of Watchfire itself."}},
+    {WF__PAGE_KIND__CLUSTER,
+     "Are you still working on $? *",
+     {.label = "Hold ends",
+      .subject = "Are you still working on {1}?",
+      LINK("Open the incident", "/i/{1}"),
+      COMMANDER}},
     {WF__PAGE_KIND__ON_CALL, "*", {.label = "On-call", LINK("Open on-call", "/oncall")}},
     {WF__PAGE_KIND__REPORT,
      "Week of $: *",

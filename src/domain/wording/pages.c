@@ -31,6 +31,7 @@ static const struct wf_phrase page_reasons[] = {
     REASON(SERVICE_OWNER, "nobody acknowledged, owner of {name:service}"),
     REASON(SERVICE_RESPONDER, "for {name}"),
     REASON(SCHEDULE_OWNER, "owner of the schedule"),
+    REASON(MAINTENANCE_OWNER, "owner of the maintenance"),
     REASON(COMMANDER_ON_CALL, "on call as incident commander"),
     REASON(NEXT_COMMANDER, "incident commander; nobody else has accepted"),
     REASON(REQUESTED_COMMANDER, "paged the incident commander"),

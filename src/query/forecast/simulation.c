@@ -84,7 +84,9 @@ static void note_delays(struct simulation *s, const struct wf_forecast *x)
         const char *name =
             title(s, h->kind == WF__HOLD_KIND__SILENCE ? "silence" : "service", h->name);
         if (h->kind == WF__HOLD_KIND__DEPENDENCY && wf_schema_version(s->db) >= WF_SCHEMA_9) {
-            NOTE(s, "waits for %s of %s until %s, if nobody acts again", h->alert_id, name,
+            NOTE(s, "waits for %s until %s, if nobody acts again",
+                 *h->place_hold_id ? h->cause
+                                   : wf_arena_printf(s->arena, "%s of %s", h->alert_id, name),
                  wf_rfc3339(wf_timestamp_ms(h->ends_at) / 1000 * 1000, (char[WF_RFC3339_SIZE]){0}));
             continue;
         }

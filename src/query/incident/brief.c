@@ -12,6 +12,7 @@
 #include "state/responders/muster.h"
 #include "query/outages/outage.h"
 #include "state/services/service_changes.h"
+#include "state/outages/symptoms.h"
 #include "query/incident/alert_timeline.h"
 
 enum { TIMELINE_LINES = 20 };
@@ -79,6 +80,7 @@ void wf_brief_fill(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__
     b->n_changes = wf_changes_of_incident(db, a, incident, &b->changes);
     wf_muster_brief(db, a, incident, b);
     b->n_outages = wf_outages_of_incident(db, a, incident, &b->outages);
+    b->n_place_holds = wf_place_holds_shown(db, a, incident, &b->place_holds);
     timeline(db, a, (int64_t)incident, b);
     b->n_alert_timeline = wf_timeline_of_alerts(
         db, a, wf_arena_printf(a, "INC-%llu", (unsigned long long)incident), &b->alert_timeline);

@@ -18,13 +18,15 @@ Wf__TimelineLine *wf_symptom_line(struct wf_db *db, struct wf_arena *a, const Wf
     }
     line->at =
         wf_arena_time(a, wf_db_int(db, 0, "SELECT min(held_at) FROM symptoms WHERE cause = ?", "i",
-                                   wf_alert_number(o->cause->id)));
-    line->alert_id = o->cause->id;
+                                   wf_cause_number(o->cause->id)));
+    line->alert_id = o->place_hold ? "" : o->cause->id;
     line->alert_action = WF__PAGER_ACTION__SUPPRESSED;
     line->text = wf_arena_printf(
-        a, "%u alert%s in %s waited for %s (%s)%s", all, all == 1 ? "" : "s",
-        wf_service_list(db, a, names, o->n_services), o->cause->id,
-        wf_display_name_of(db, a, "service", o->cause->service),
+        a, "%u alert%s in %s waited for %s%s", all, all == 1 ? "" : "s",
+        wf_service_list(db, a, names, o->n_services),
+        o->place_hold ? wf_arena_printf(a, "the outage of %s", o->place_hold->place)
+                      : wf_arena_printf(a, "%s (%s)", o->cause->id,
+                                        wf_display_name_of(db, a, "service", o->cause->service)),
         open == 0 ? "" : wf_arena_printf(a, "; %u %s still open", open, open == 1 ? "is" : "are"));
     return line;
 }

@@ -49,14 +49,15 @@ static void add_choices(struct wf_db *db, struct wf_arena *a, const Wf__GetOutag
 
 struct wf_link_outage wf_link_outage_of(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m)
 {
-    const Wf__GetOutageResponse *r = wf_outage_around(db, a, m);
+    const Wf__GetOutageResponse *r = wf_outage_around(db, a, m, NULL);
     struct wf_link_outage out = {0};
 
     // The alert's own symptoms come last, and matter more than those of its cause.
     for (size_t i = r->n_outages; i-- > 0 && out.n_waiting == 0;) {
         const Wf__Outage *o = r->outages[i];
         out.cause_id = o->cause->id;
-        out.cause_service = wf_display_name_of(db, a, "service", o->cause->service);
+        out.cause_service = o->place_hold ? o->place_hold->place
+                                          : wf_display_name_of(db, a, "service", o->cause->service);
         out.worker = *o->worked_on_by ? wf_display_name_of(db, a, "user", o->worked_on_by) : "";
         out.is_cause = strcmp(o->cause->id, m->id) == 0;
         out.waiting = wf_arena_calloc(a, o->n_services + 1, sizeof *out.waiting);

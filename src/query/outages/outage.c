@@ -11,19 +11,19 @@
 #include "state/core/resources/things.h"
 #include "state/incident/incident.h"
 #include "state/outages/cause_tables.h"
+#include "state/outages/place_holds.h"
 #include "state/services/service_names.h"
-#include "state/outages/nearby_alerts.h"
+#include "query/outages/cause_choices.h"
+#include "state/outages/cause_facts.h"
 #include "state/outages/symptoms.h"
 
 enum {
     OUTAGES_MAX = 10,
     SERVICES_MAX = 200,
     EXAMPLES_MAX = 3,
-    ALERTING_MIN = 3, // with fewer services, nobody is asked which is the cause
-    ALERTING_MAX = 100,
 };
 
-static Wf__Alert *read_brief(struct wf_db *db, struct wf_arena *a, int64_t number)
+Wf__Alert *wf_outage_alert(struct wf_db *db, struct wf_arena *a, int64_t number)
 {
     Wf__Alert *m = wf_alert_read(db, a, number);
 
@@ -58,7 +58,7 @@ static void add_examples(struct wf_db *db, struct wf_arena *a, int64_t cause,
                                numbers, EXAMPLES_MAX);
 
     for (size_t i = 0; i < n; i++) {
-        Wf__Alert *m = read_brief(db, a, numbers[i]);
+        Wf__Alert *m = wf_outage_alert(db, a, numbers[i]);
         if (!m)
             continue;
         s->alerts = wf_arena_grow(a, s->alerts, s->n_alerts++, m);
@@ -78,17 +78,38 @@ static int by_team(const void *x, const void *y)
     return order != 0 ? order : strcmp(a->service, b->service);
 }
 
+static Wf__Outage *describe(struct wf_db *db, struct wf_arena *a,
+                            const struct wf_cause_facts *cause)
+{
+    Wf__Outage *o = WF_NEW(a, Wf__Outage, wf__outage__init);
+
+    o->worked_on_by = cause->worker;
+    o->maintenance = cause->maintenance;
+    o->named = wf_named_service_after(db, a, cause->number, "") != NULL;
+    if (cause->ended && cause->row.until != 0 && wf_has_symptoms(db, cause->number))
+        o->waits_until = wf_arena_time(a, cause->row.until);
+    if (cause->alert) {
+        o->cause = wf_outage_alert(db, a, cause->number);
+        return o;
+    }
+    o->place_hold = wf_place_hold_of(db, a, cause->number);
+    o->cause = WF_NEW(a, Wf__Alert, wf__alert__init);
+    o->cause->id = cause->id;
+    o->cause->incident_id = cause->place_hold->incident_id;
+    o->cause->signal = WF_NEW(a, Wf__Signal, wf__signal__init);
+    o->cause->signal->summary = cause->title;
+    return o;
+}
+
 Wf__Outage *wf_outage_of_cause(struct wf_db *db, struct wf_arena *a, int64_t cause)
 {
     if (wf_schema_version(db) < WF_SCHEMA_9 ||
         !wf_db_int(db, 0, "SELECT 1 FROM symptoms WHERE cause = ?", "i", cause))
         return NULL;
-    const Wf__Alert *whole = wf_alert_read(db, a, cause);
-    if (!whole)
+    struct wf_cause_facts facts;
+    if (!wf_cause_facts(db, a, cause, &facts))
         return NULL;
-    Wf__Outage *o = WF_NEW(a, Wf__Outage, wf__outage__init);
-    o->worked_on_by = wf_cause_worker(whole);
-    o->cause = read_brief(db, a, cause);
+    Wf__Outage *o = describe(db, a, &facts);
     o->services = wf_arena_calloc(a, SERVICES_MAX, sizeof(void *));
     sqlite3_stmt *q =
         wf_db_query(db,
@@ -123,99 +144,40 @@ size_t wf_outages_of_incident(struct wf_db *db, struct wf_arena *a, uint64_t inc
 
     if (wf_schema_version(db) < WF_SCHEMA_9)
         return 0;
-    // Its own alerts that are causes, and the causes of its own alerts.
-    size_t found = wf_rows_numbers(
+    // Its place holds, its own alerts that are causes, and the causes of its own alerts.
+    size_t found = wf_place_holds_of(db, incident, false, causes, OUTAGES_MAX / 2);
+    found += wf_rows_numbers(
         db,
         wf_db_query(db,
                     "SELECT n FROM marks WHERE kind = ?1 AND name = 'INC-' || ?2"
                     " AND EXISTS(SELECT 1 FROM symptoms WHERE cause = n)"
                     " UNION SELECT cause FROM marks CROSS JOIN symptoms ON alert = n"
-                    " WHERE kind = ?1 AND name = 'INC-' || ?2 ORDER BY 1",
-                    "ii", (int64_t)WF_MARK_ALERTS, (int64_t)incident),
-        causes, OUTAGES_MAX);
+                    " WHERE kind = ?1 AND name = 'INC-' || ?2 AND cause < ?3 ORDER BY 1",
+                    "iii", (int64_t)WF_MARK_ALERTS, (int64_t)incident, WF_PLACE_CAUSE),
+        causes + found, OUTAGES_MAX - found);
     *out = wf_arena_calloc(a, OUTAGES_MAX, sizeof(void *));
     for (size_t i = 0; i < found; i++)
         n += ((*out)[n] = wf_outage_of_cause(db, a, causes[i])) != NULL;
     return n;
 }
 
-// --- which is the cause? ------------------------------------------------------------------------
-
-struct alerting {
-    int64_t worst; // the earliest of the most severe alerts that can be named
-    Wf__AlertSeverity severity;
-    bool follows; // `worst` is merged or grouped behind another alert
-    int64_t first;
-    uint32_t alerts;
-    bool pages; // one of its alerts waits for no cause
-};
-
-static void count_alert(void *ctx, const Wf__Alert *m)
-{
-    struct alerting *s = g_hash_table_lookup(ctx, m->service);
-    const Wf__Hold *h = m->hold ? m->hold : m->ack_hold;
-    int64_t number = wf_alert_number(m->id);
-    bool follows = *m->merged_into || (h && h->kind == WF__HOLD_KIND__GROUP);
-
-    if (m->shadow || (m->hold && wf_hold_is_planned(m->hold)))
-        return;
-    if (!s)
-        g_hash_table_insert(ctx, g_strdup(m->service), s = g_new0(struct alerting, 1));
-    if (s->alerts == 0 || follows < s->follows ||
-        (follows == s->follows && (m->signal->severity < s->severity ||
-                                   (m->signal->severity == s->severity && number < s->worst)))) {
-        s->worst = number;
-        s->severity = m->signal->severity;
-        s->follows = follows;
-    }
-    s->first = s->alerts++ == 0 ? number : MIN(s->first, number);
-    s->pages |= !follows && (!h || h->kind != WF__HOLD_KIND__DEPENDENCY);
-}
-
-static int by_first(const void *x, const void *y)
-{
-    int64_t a = ((const struct alerting *)x)->first, b = ((const struct alerting *)y)->first;
-
-    return (a > b) - (a < b);
-}
-
-static void add_alerting(struct wf_db *db, struct wf_arena *a, int64_t near, wf_unix_ms at,
-                         Wf__GetOutageResponse *out)
-{
-    g_autoptr(GHashTable) services = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    size_t paging = 0;
-    bool named = false;
-
-    if (wf_schema_version(db) < WF_SCHEMA_9)
-        return;
-    wf_nearby_alerts(db, near, at - WF_CAUSE_WINDOW_MS, at + WF_CAUSE_WINDOW_MS, count_alert,
-                     services);
-    g_autoptr(GList) all = g_list_sort(g_hash_table_get_values(services), by_first);
-    for (const GList *s = all; s; s = s->next) {
-        const struct alerting *found = s->data;
-        paging += found->pages;
-        named |= wf_db_int(db, 0, "SELECT 1 FROM named_causes WHERE cause = ?", "i", found->worst);
-    }
-    // A person may have named the wrong cause, so the question remains.
-    if (g_hash_table_size(services) < ALERTING_MIN || (paging < 2 && !named))
-        return;
-    out->alerting = wf_arena_calloc(a, ALERTING_MAX, sizeof(void *));
-    for (const GList *s = all; s && out->n_alerting < ALERTING_MAX; s = s->next) {
-        const struct alerting *found = s->data;
-        Wf__AlertingService *row = WF_NEW(a, Wf__AlertingService, wf__alerting_service__init);
-        row->alerts = found->alerts;
-        if ((row->alert = read_brief(db, a, found->worst)))
-            out->alerting[out->n_alerting++] = row;
-    }
-}
-
 // --- the request --------------------------------------------------------------------------------
 
-Wf__GetOutageResponse *wf_outage_around(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m)
+static void add_incident(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
+                         Wf__GetOutageResponse *out)
+{
+    out->incident_id = inc->id;
+    out->n_place_holds =
+        wf_place_holds_shown(db, a, wf_incident_number(inc->id), &out->place_holds);
+}
+
+Wf__GetOutageResponse *wf_outage_around(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
+                                        const Wf__Alert *cause)
 {
     Wf__GetOutageResponse *out = WF_NEW(a, Wf__GetOutageResponse, wf__get_outage_response__init);
     const Wf__Symptom *symptom = wf_symptom_of(db, a, m);
-    const int64_t causes[] = {symptom ? wf_alert_number(symptom->cause_id) : 0,
+    const Wf__Incident *inc = wf_open_incident_of(db, a, m);
+    const int64_t causes[] = {symptom ? wf_cause_number(symptom->cause_id) : 0,
                               wf_alert_number(m->id)};
 
     for (size_t i = 0; i < G_N_ELEMENTS(causes); i++) {
@@ -223,28 +185,27 @@ Wf__GetOutageResponse *wf_outage_around(struct wf_db *db, struct wf_arena *a, co
         if (o)
             out->outages = wf_arena_grow(a, out->outages, out->n_outages++, o);
     }
-    if (m->state != WF__ALERT_STATE__RESOLVED && m->urgency == WF__URGENCY__HIGH && !m->shadow &&
-        wf_is_ordinary_alert(db, m->signal, m))
-        add_alerting(db, a, wf_alert_number(m->id), wf_timestamp_ms(m->triggered_at), out);
+    if (inc)
+        add_incident(db, a, inc, out);
+    if (cause || wf_may_be_named(db, m))
+        wf_cause_choices_add(db, a, cause ? cause : wf_cause_to_propose(db, a, m),
+                             wf_alert_number(m->id), wf_timestamp_ms(m->triggered_at), out);
     return out;
 }
 
 // An incident without an open alert looks around its declaration.
-static Wf__GetOutageResponse *around_incident(struct wf_db *db, struct wf_arena *a, uint64_t number)
+static Wf__GetOutageResponse *around_incident(struct wf_db *db, struct wf_arena *a, uint64_t number,
+                                              const Wf__Alert *cause)
 {
     Wf__GetOutageResponse *out = WF_NEW(a, Wf__GetOutageResponse, wf__get_outage_response__init);
     const Wf__Incident *inc = wf_incident_read(db, a, number, false);
 
     out->n_outages = wf_outages_of_incident(db, a, number, &out->outages);
-    if (!inc || inc->resolved_at || inc->drill)
-        return out;
-    int64_t first = wf_db_int(db, 0,
-                              "SELECT min(n) FROM marks CROSS JOIN open_alerts ON id = n"
-                              " WHERE kind = ? AND name = ?",
-                              "is", (int64_t)WF_MARK_ALERTS, inc->id);
-    const Wf__Alert *m = wf_alert_read(db, a, first);
-    add_alerting(db, a, m ? first : INT64_MAX,
-                 wf_timestamp_ms(m ? m->triggered_at : inc->declared_at), out);
+    if (inc)
+        add_incident(db, a, inc, out);
+    if (inc && !inc->resolved_at && !inc->drill)
+        wf_cause_choices_add(db, a, cause ? cause : wf_cause_of_incident(db, a, inc), INT64_MAX,
+                             wf_timestamp_ms(inc->declared_at), out);
     return out;
 }
 
@@ -252,16 +213,20 @@ int wf_query_outage(struct wf_state_reader *r, const Wf__GetOutageRequest *q,
                     ProtobufCMessage **out, struct wf_err *err)
 {
     uint64_t incident = 0;
-    Wf__Alert *m = NULL;
+    Wf__Alert *m = NULL, *cause = NULL;
 
     if (!*q->alert_id == !*q->incident_id)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
                               "give either alert_id or incident_id");
     int rc = *q->alert_id ? wf_alert_get(r, q->alert_id, &m, err)
                           : wf_reader_need_incident(r, q->incident_id, &incident, err);
+    if (rc == WF_OK && *q->cause_id)
+        rc = wf_alert_get(r, q->cause_id, &cause, err);
+    if (cause && !wf_may_be_named(r->db, cause))
+        cause = NULL;
     if (rc == WF_OK)
-        *out = &(m ? wf_outage_around(r->db, &r->arena, m)
-                   : around_incident(r->db, &r->arena, incident))
+        *out = &(m ? wf_outage_around(r->db, &r->arena, m, cause)
+                   : around_incident(r->db, &r->arena, incident, cause))
                     ->base;
     return rc;
 }

@@ -159,11 +159,29 @@ static bool reached_limit(const struct page *p, const struct wait *w)
     return w->ended >= wf_timestamp_ms(p->alert->triggered_at) + limit;
 }
 
+static const char *why_the_hold_ended(const struct page *p, const struct wait *w, const char *it)
+{
+    const Wf__PlaceHold *hold = w->cause.place_hold;
+
+    switch (hold->state) {
+    case WF__PLACE_HOLD_STATE__UNATTENDED:
+        return ". Its commander is no longer active.";
+    case WF__PLACE_HOLD_STATE__RELEASED:
+        return wf_arena_printf(p->a, ", until %s ended that hold.", person(p, hold->released_by));
+    case WF__PLACE_HOLD_STATE__RESOLVED:
+        return wf_arena_printf(p->a, ". Its incident is resolved. %s is still open.", it);
+    case WF__PLACE_HOLD_STATE__EXPIRED:
+        return ". That hold has reached its limit of a day.";
+    default:
+        return ".";
+    }
+}
+
 // Returns what follows "Held for 48 min behind ALT-9 (postgres)". `it` is the page's alert.
 static const char *why_it_ended(const struct page *p, const struct wait *w, const char *it)
 {
     const Wf__Alert *cause = w->cause.alert;
-    struct wf_cause row;
+    const struct wf_cause row = w->cause.row;
 
     if (wf_symptom_is_released(p->db, wf_alert_number(p->alert->id))) {
         wf_unix_ms worsened = wf_timestamp_ms(p->alert->worsened_at);
@@ -171,12 +189,16 @@ static const char *why_it_ended(const struct page *p, const struct wait *w, cons
                    ? wf_arena_printf(p->a, ". %s then got worse.", it)
                    : ", until somebody asked for this page.";
     }
+    if (w->cause.place_hold)
+        return why_the_hold_ended(p, w, it);
     if (*cause->merged_into)
         return wf_arena_printf(p->a, ", which was merged into %s.", cause->merged_into);
     if (cause->resolved_at)
         return wf_arena_printf(p->a, ", which recovered %s ago. %s has not.",
                                length_of(p, p->now - wf_timestamp_ms(cause->resolved_at)), it);
-    if (!wf_cause_read(p->db, p->a, wf_alert_number(cause->id), &row) || row.phase == WF_CAUSE_IDLE)
+    if (*w->cause.maintenance && row.until <= w->ended)
+        return ", which is in maintenance. Nobody has said that the planned work is the cause.";
+    if (row.alert == 0 || row.phase == WF_CAUSE_IDLE)
         return wf_arena_printf(p->a, ". %s no longer pages anybody.", cause->id);
     if (row.until <= w->ended && *w->cause.worker)
         return wf_arena_printf(p->a, ". %s has %s, but has shown no activity for %s.",
@@ -199,11 +221,14 @@ static bool tell_wait(const struct page *p)
 
     if (!read_wait(p, &w))
         return false;
-    d->situation_id = w.cause.alert->id;
-    d->situation = wf_arena_printf(p->a, "%s%s for %s behind %s (%s)%s", bundle ? p->alert->id : "",
-                                   bundle ? " was held" : "Held", length_of(p, w.ended - w.began),
-                                   w.cause.alert->id, w.cause.service,
-                                   why_it_ended(p, &w, bundle ? p->alert->id : "This alert"));
+    const char *behind = w.cause.alert
+                             ? wf_arena_printf(p->a, "behind %s (%s)", w.cause.id, w.cause.service)
+                             : wf_arena_printf(p->a, "in the outage of %s", w.cause.service);
+    d->situation_id = w.cause.alert ? w.cause.id : "";
+    d->situation =
+        wf_arena_printf(p->a, "%s%s for %s %s%s", bundle ? p->alert->id : "",
+                        bundle ? " was held" : "Held", length_of(p, w.ended - w.began), behind,
+                        why_it_ended(p, &w, bundle ? p->alert->id : "This alert"));
     const Wf__Incident *inc = may_name(p, w.cause.incident) ? w.cause.incident : NULL;
     if (inc) {
         d->situation = wf_arena_printf(p->a, "%s %s", d->situation, incident_line(p, inc));
@@ -250,8 +275,8 @@ static void word_hold(const struct page *p, Wf__Hold *h)
 {
     struct wf_cause_facts cause;
 
-    if (!h || h->kind != WF__HOLD_KIND__DEPENDENCY ||
-        !wf_cause_facts(p->db, p->a, wf_alert_number(h->alert_id), &cause))
+    if (wf_cause_of_hold(h) == 0 || *h->place_hold_id ||
+        !wf_cause_facts(p->db, p->a, wf_cause_of_hold(h), &cause))
         return;
     h->cause = *cause.worker ? wf_arena_printf(p->a, "%s, acknowledged by %s", cause.title,
                                                person(p, cause.worker))

@@ -166,7 +166,8 @@ Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
     wf_holds_count(op, WF_SILENCE_STEPS - c.steps);
     // Another leader is no new cause: thousands may follow one after the other.
     if (h && (!m->hold || m->hold->kind != h->kind || strcmp(m->hold->name, h->name) != 0 ||
-              strcmp(m->hold->route, h->route) != 0))
+              strcmp(m->hold->route, h->route) != 0 ||
+              strcmp(m->hold->place_hold_id, h->place_hold_id) != 0))
         note_hold(op, a, h);
     if (!h && !has_begun(m))
         h = op->s->hooks->primary_hold(op, a);

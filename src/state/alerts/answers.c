@@ -22,6 +22,7 @@
 #include "state/alerts/link_notes.h"
 #include "state/outages/outage_requests.h"
 #include "state/escalation/person_state.h"
+#include "state/outages/place_requests.h"
 #include "state/alerts/quiet.h"
 #include "state/outbox/call_link.h"
 #include "state/chat/messages/chat_matches.h"
@@ -30,6 +31,7 @@
 #include "state/notices/notices.h"
 #include "state/outbox/outbox.h"
 #include "state/outbox/slices.h"
+#include "state/outages/symptom_news.h"
 #include "state/integrations/late.h"
 #include "state/services/restriction.h"
 #include "state/services/service.h"
@@ -243,30 +245,63 @@ static const char *answer_and_tell(struct wf_op *op, Wf__Page *p, const Wf__Acto
     return tell(op, (int64_t)p->alert, p->alerts, answer, *changed);
 }
 
-// Whoever names a cause from their page also acknowledges it. Returns what to say, or NULL after refusing.
-static const char *act_on_outage(struct wf_op *op, Wf__Page *p, const Wf__Actor *by,
-                                 const Wf__AnswerCommand *c)
+// Whoever names a cause from their page also acknowledges it, unless its alert has gone to somebody else.
+static Wf__HoldAlertsResponse *name_cause(struct wf_op *op, Wf__Page *p, const Wf__Actor *by,
+                                          const Wf__Actor *member, const Wf__HoldAlertsRequest *r)
 {
-    Wf__Actor member = *by;
-
-    member.role = WF__ROLE__RESPONDER; // a link has no admin's rights
-    if (op->spooled) {
-        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_A_CAUSE,
-                  "this needs a quorum: acknowledge or escalate the alerts instead");
-        return NULL;
-    }
-    if (c->release)
-        return wf_outage_release_words(op, wf_outage_release(op, &member, c->release));
+    const Wf__Alert *m = wf_alert_read(&op->s->db, op->arena, (int64_t)p->alert);
+    const Wf__PagedPerson *reader = m ? wf_alert_person(m, by->name) : NULL;
+    bool given_away =
+        wf_has_schema(op, WF_SCHEMA_10) && p->alerts <= 1 && reader && reader->relieved;
     struct wf_meta before = wf_apply_try(op);
-    answer_all(op, p, by, WF__ANSWER__ACKNOWLEDGE, &(uint32_t){0});
+
+    if (p->kind == WF__PAGE_KIND__ALERT && !given_away)
+        answer_all(op, p, by, WF__ANSWER__ACKNOWLEDGE, &(uint32_t){0});
     op->contact = wf_contact_id(op->arena, (int64_t)p->contact); // the naming rests on it
-    const Wf__HoldAlertsResponse *held = wf_outage_hold(op, &member, c->hold);
+    Wf__HoldAlertsResponse *held = wf_outage_hold(op, member, r);
     op->contact = NULL;
     if (held)
         wf_apply_keep(op);
     else
         wf_apply_take_back(op, &before);
-    return wf_outage_hold_words(op, held);
+    return held;
+}
+
+// Sets the result, unless it refuses.
+static void act_on_outage(struct wf_op *op, Wf__Page *p, const Wf__Actor *by,
+                          const Wf__AnswerCommand *c, Wf__AnswerResult *out)
+{
+    bool has_places = wf_has_schema(op, WF_SCHEMA_10);
+    Wf__Actor member = *by;
+
+    member.role = WF__ROLE__RESPONDER; // a link has no admin's rights
+    if (op->spooled && !(has_places && (c->release || c->release_place))) {
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_A_CAUSE,
+                  "this needs a quorum: acknowledge or escalate the alerts instead");
+        return;
+    }
+    wf_spooled_heed(op, by->name, 0);
+    if (c->release) {
+        out->text = wf_outage_release_words(op, wf_outage_release(op, &member, c->release));
+    } else if (c->release_place) {
+        out->released_places = wf_place_release(op, &member, c->release_place);
+    } else if (c->hold_place) {
+        op->contact = wf_contact_id(op->arena, (int64_t)p->contact); // the hold rests on it
+        out->held_place = wf_place_hold(op, &member, c->hold_place);
+        op->contact = NULL;
+    } else {
+        Wf__HoldAlertsResponse *held = name_cause(op, p, by, &member, c->hold);
+        out->text = wf_outage_hold_words(op, held);
+        out->held_alerts = has_places ? held : NULL;
+    }
+}
+
+// From schema 10, the quiet messages about an outage have links too.
+static bool acts_on_outage(const struct wf_op *op, const Wf__Page *p, const Wf__AnswerCommand *c)
+{
+    return (c->hold || c->release || c->hold_place || c->release_place) &&
+           (p->kind == WF__PAGE_KIND__ALERT ||
+            (wf_has_schema(op, WF_SCHEMA_10) && wf_is_outage_notice(p->notice_kind)));
 }
 
 void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
@@ -288,7 +323,8 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
     }
     if (!wf_need_range(op, "answer", c->answer,
                        !c->extend_minutes && !c->stop && !c->call_commander && !c->take_command &&
-                           !c->hold && !c->release && !*c->note,
+                           !c->hold && !c->release && !c->hold_place && !c->release_place &&
+                           !*c->note,
                        WF__ANSWER__SNOOZE) ||
         !wf_need_range(op, "snooze_seconds", c->snooze_seconds, 0, WF_ACK_MAX_S) ||
         !need_no_leak(op, p, made_at(op, p)) || (!c->stop && !wf_need_trusted_contact(op, contact)))
@@ -314,9 +350,9 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
         if (!wf_fits(op))
             return;
         text = "";
-    } else if ((c->hold || c->release) && p->kind == WF__PAGE_KIND__ALERT) {
-        if (!(text = act_on_outage(op, p, by, c)))
-            return;
+    } else if (acts_on_outage(op, p, c)) {
+        act_on_outage(op, p, by, c, WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init));
+        return;
     } else if (*c->note && p->kind == WF__PAGE_KIND__ALERT) {
         if (!(text = wf_link_note_add(op, p, by, c)))
             return;

@@ -13,6 +13,7 @@
 #include "state/alerts/ledger.h"
 #include "state/self_monitoring/operators.h"
 #include "state/escalation/person_state.h"
+#include "state/outages/place_holds.h"
 
 // The rows of a service's alert. A call has one for each person who has answered.
 #define ACKNOWLEDGED ""
@@ -231,7 +232,9 @@ void wf_quiet_fall_due(struct wf_op *op, const char *number)
             wf_db_query(&op->s->db,
                         "SELECT name FROM marks WHERE kind = ? AND part = 'alert' AND n = ?", "ii",
                         (int64_t)WF_MARK_ACCEPTED, alert));
-        if (accepted)
+        if (wf_cause_is_place(alert))
+            wf_place_hold_revoked(op, alert);
+        else if (accepted)
             wf_due_by(op, WF_DUE_ACCEPTED, accepted, op->time);
         else if (there && *a.m->service)
             end_for_service(op, &a, grant, by);

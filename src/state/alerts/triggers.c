@@ -9,6 +9,7 @@
 #include "state/alerts/worsening.h"
 #include "state/integrations/episodes.h"
 #include "state/integrations/late.h"
+#include "state/outages/causes.h"
 #include "state/alert_rules/flapping.h"
 #include "state/alert_rules/holds.h"
 #include "state/services/service.h"
@@ -67,7 +68,8 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
         s->ticket == a.m->signal->ticket ? s->severity < a.m->signal->severity : !s->ticket;
     bool begins = !known || a.m->doubted || (urgency < a.m->urgency && worse);
     bool worsens = worse && !a.m->doubted; // a doubted alert begins anew in any case
-    bool replaces = begins || worse || wf_silence_misses(op, &a, s);
+    bool replaces =
+        begins || worse || wf_silence_misses(op, &a, s) || wf_symptom_has_moved(op, &a, s);
     wf_alert_keep_redacted(a.m, s, replaces && !worse);
     wf_decoy_fired(op, &a, by, s, replaces);
     if (begins) {

@@ -33,6 +33,7 @@
 #include "state/integrations/episodes.h"
 #include "state/outages/cause_tables.h"
 #include "state/alert_rules/holds.h"
+#include "state/outages/places_seen.h"
 #include "state/maintenance/service_maintenance.h"
 #include "state/postmortems/actions.h"
 #include "state/probes/vital.h"
@@ -76,6 +77,7 @@ static bool raise_schema(struct wf_op *op, uint32_t schema)
     bool had_rounds = wf_has_schema(op, WF_SCHEMA_5);
     bool had_entry_reminders = wf_has_schema(op, WF_SCHEMA_8);
     bool had_causes = wf_has_schema(op, WF_SCHEMA_9);
+    bool had_places = wf_has_schema(op, WF_SCHEMA_10);
     wf_schema_raise(&s->db, (int)schema);
     s->schema = (int)schema;
     if (!had_promises && wf_has_schema(op, WF_SCHEMA_4))
@@ -88,6 +90,10 @@ static bool raise_schema(struct wf_op *op, uint32_t schema)
         wf_causes_migrated(op);
         wf_chat_groups_migrated(op);
     }
+    if (had_causes && !had_places && wf_has_schema(op, WF_SCHEMA_10))
+        wf_causes_get_places(op);
+    if (!had_places && wf_has_schema(op, WF_SCHEMA_10))
+        wf_places_migrated(op);
     return true;
 }
 

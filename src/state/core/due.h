@@ -100,9 +100,11 @@ enum wf_due {
     WF_DUE_CHAT_TEXT = 4437,  // an alert's cards get its new text
     WF_DUE_CHAT_GROUP = 4438, // a Slack user group may have the wrong members
     WF_DUE_TEAM_POSTS = 4439, // the channels of an incident's teams may need a post or an edit
+    WF_DUE_BRIEF = 4440,      // a pinned brief may call a service broken that no longer is
 
     WF_DUE_NEEDLESS_PAGE = 4220, // a user is told that a cut-off node's page needed nobody
     WF_DUE_ALL_CLEAR = 4221,     // a user is told that "Watchfire needs you" is over
+    WF_DUE_AWAITED = 4224,       // alerts stop waiting for the answers in a spool
 
     WF_DUE_RESEND = 145,       // an incident's recipients get its current state after a merge
     WF_DUE_RESEND_STORY = 146, // likewise, the subscribers of a story on the status page
@@ -111,6 +113,7 @@ enum wf_due {
     WF_DUE_EXPIRY = 4300, // a token or client certificate that is in use expires soon
 
     WF_DUE_OFFBOARDING = 5370, // a deactivated user is offboarded
+    WF_DUE_GRACE = 5371,       // the deactivated users' hour is extended if the cluster has stalled
 
     WF_DUE_SLICE = 148, // the bookkeeping of large pages continues
 

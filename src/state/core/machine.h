@@ -124,6 +124,7 @@ struct wf_state {
     struct wf_heeded {
         char person[WF_USER_NAME_MAX + 1];
         int64_t alert;
+        uint64_t page; // the answered page, if it has several alerts: its alias, or else its number
     } heeded;
     void (*on_busy)(void *ctx); // see wf_state_on_busy()
     void *busy_ctx;
@@ -172,6 +173,7 @@ struct wf_op {
     // The private incident that the rule may use, because the request's texts are hidden; or 0.
     uint64_t private_incident;
     const Wf__Actor *leasing; // the alerts that this sender opens get a lease afterwards
+    bool from_prometheus;     // Alert.from_prometheus of the signal that is being taken in
     const char *wait_route;   // Alert.wait_route of the next new alert, which clears it; or NULL
     Wf__Result result;
     Wf__ErrorDetail detail;

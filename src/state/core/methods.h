@@ -49,6 +49,8 @@
     WRITE(Incident, RemoveIncidentMember, RESPONDER, REMOVE_INCIDENT_MEMBER, remove_incident_member, wf_incident_remove_member) \
     WRITE(Incident, ChangeIncidentState, RESPONDER, CHANGE_INCIDENT_STATE, change_incident_state, wf_incident_change_state) \
     WRITE(Incident, MergeIncident, RESPONDER, MERGE_INCIDENT, merge_incident, wf_incident_merge) \
+    WRITE(Incident, HoldPlace, RESPONDER, HOLD_PLACE, hold_place, wf_incident_hold_place) \
+    WRITE(Incident, ReleasePlace, RESPONDER, RELEASE_PLACE, release_place, wf_incident_release_place) \
     WRITE(Incident, UpdateIncident, RESPONDER, UPDATE_INCIDENT, update_incident, wf_incident_update) \
     WRITE(Incident, OfferRole, RESPONDER, OFFER_ROLE, offer_role, wf_role_offer) \
     WRITE(Incident, AcceptRole, RESPONDER, ACCEPT_ROLE, accept_role, wf_role_accept) \

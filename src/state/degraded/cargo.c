@@ -121,6 +121,8 @@ static const struct {
     {"symptoms", "alert IN (" OPEN " UNION SELECT alert FROM symptoms WHERE fits(?1, alert)"
                  " AND cause IN (SELECT alert FROM causes))"},
     {"symptom_counts", "cause IN (SELECT alert FROM causes)"},
+    {"place_holds", "cause IN (SELECT alert FROM causes UNION SELECT cause FROM symptoms"
+                    " WHERE alert IN (" OPEN "))"},
     {"outage_alerts", "0"},
     {"paged", "fits(?1, alert)"},
     {"quiet", "fits(?1, alert)"},
@@ -236,6 +238,7 @@ static const struct {
     {"outbound_status", "1"},
     {"outbox", "1"},
     {"overrides", "1"},
+    {"places_seen", "1"},
     {"probes", "1"},
     {"proposed_contacts", "1"},
     {"recoveries", "1"},

@@ -62,6 +62,8 @@ bool wf_spooled_takes(int request_case)
     case WF__COMMAND__REQUEST_OUTCOME:
     case WF__COMMAND__REQUEST_DISTRESS:
     case WF__COMMAND__REQUEST_CHAT:
+    case WF__COMMAND__REQUEST_RELEASE_ALERTS:
+    case WF__COMMAND__REQUEST_RELEASE_PLACE:
         return true;
     default:
         return false;
@@ -71,7 +73,8 @@ bool wf_spooled_takes(int request_case)
 bool wf_spooled_takes_at(int request_case, int schema)
 {
     return wf_spooled_takes(request_case) &&
-           (request_case != WF__COMMAND__REQUEST_CALL_COMMANDER || schema >= WF_SCHEMA_6);
+           (request_case != WF__COMMAND__REQUEST_CALL_COMMANDER || schema >= WF_SCHEMA_6) &&
+           (request_case != WF__COMMAND__REQUEST_RELEASE_ALERTS || schema >= WF_SCHEMA_10);
 }
 
 static bool is_provisional(uint64_t number)

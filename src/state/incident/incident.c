@@ -108,6 +108,19 @@ static bool contested(const Wf__Incident *inc)
     return false;
 }
 
+// A hold of a place depends on its incident and that incident's commander. incident 0: of any incident.
+static void look_at_place_holds(struct wf_op *op, int64_t incident)
+{
+    if (!op->s->may_have.causes || !wf_has_schema(op, WF_SCHEMA_10))
+        return;
+    wf_db_run(&op->s->db,
+              WF_DUE_INSERT "SELECT ?1, alert, ?2 FROM causes WHERE service = ''"
+                            " AND ?3 IN (0, incident)" WF_DUE_SOONER,
+              "iii", (int64_t)WF_DUE_CAUSE, op->time, incident);
+    if (sqlite3_changes(op->s->db.conn) > 0)
+        wf_due_count_rows(op);
+}
+
 void wf_incident_store(struct wf_op *op, const Wf__Incident *inc)
 {
     Wf__Incident doc = *inc;
@@ -131,6 +144,7 @@ void wf_incident_store(struct wf_op *op, const Wf__Incident *inc)
               (int64_t)wf_timestamp_ms(inc->declared_at),
               (int64_t)wf_timestamp_ms(inc->resolved_at), (int64_t)contested(inc), bytes, len);
     wf_due_set(op, WF_DUE_ROLES, inc->id, wf_roles_due(inc));
+    look_at_place_holds(op, number);
     op->s->hooks->summons_look(op, inc);
     op->s->hooks->loop_look(op, inc);
     op->s->hooks->customers_look(op, inc);
@@ -143,6 +157,7 @@ bool wf_incident_is_commanded(struct wf_op *op, const Wf__Incident *inc)
 
 void wf_incident_command_changed(struct wf_op *op, const char *id)
 {
+    look_at_place_holds(op, (int64_t)wf_incident_number(id));
     if (wf_db_int(&op->s->db, 0, "SELECT 1 FROM marks WHERE kind = ? AND name BETWEEN ? AND ?",
                   "iss", (int64_t)WF_MARK_COMMANDED, id, *id ? id : "~"))
         op->s->hooks->alerts_look(op, wf_arena_printf(op->arena, "#%s", id));

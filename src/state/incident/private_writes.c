@@ -33,7 +33,7 @@ enum treatment {
     UNSUPPORTED,
     HIDE,
     PAGE,   // the page gets no text, which becomes a note instead
-    PUBLIC, // the text is meant for customers
+    PUBLIC, // the text is meant for customers, or for everybody whose alerts wait
 };
 
 static enum treatment treatment_of(const Wf__Command *c)
@@ -71,6 +71,8 @@ static enum treatment treatment_of(const Wf__Command *c)
     case WF__COMMAND__REQUEST_POST_STATUS:
     case WF__COMMAND__REQUEST_EDIT_STATUS_POST:
     case WF__COMMAND__REQUEST_WITHDRAW_STATUS_POST:
+    case WF__COMMAND__REQUEST_HOLD_PLACE:
+    case WF__COMMAND__REQUEST_RELEASE_PLACE:
         return PUBLIC;
     default:
         return UNSUPPORTED;

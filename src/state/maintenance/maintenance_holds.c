@@ -213,6 +213,7 @@ void wf_maintenance_holds_changed(struct wf_op *op, const Wf__Maintenance *old,
     } else {
         wf_db_run(db, "DELETE FROM maintenance_services WHERE name = ?", "s", name);
         wf_due_set(op, WF_DUE_MAINTENANCE, name, 0);
+        wf_marks_drop(db, WF_MARK_PLANNER, name);
     }
     review_services(op, old, op->time);
     review_services(op, m, op->time);

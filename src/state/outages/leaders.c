@@ -194,7 +194,7 @@ Wf__Hold *wf_leaders_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf
         return wf_hold_new(c, WF__HOLD_KIND__GROUP, s->name, leader, 0);
     if (c->without_causes)
         return NULL;
-    return wf_schema_version(c->db) >= WF_SCHEMA_9 ? wf_cause_hold(c, since)
+    return wf_schema_version(c->db) >= WF_SCHEMA_9 ? wf_cause_hold(c, since, urgency)
                                                    : dependency_hold_before_schema_9(c, since);
 }
 

@@ -3,7 +3,6 @@
 
 #include "proto/time.h"
 #include "state/core/db/rows.h"
-#include "state/outages/causes.h"
 
 enum {
     READ_MAX = 15000, // in each direction, to limit the work of one command
@@ -35,4 +34,11 @@ void wf_nearby_alerts(struct wf_db *db, int64_t near, wf_unix_ms from, wf_unix_m
         wf_db_done(q);
     }
     wf_arena_free(&own);
+}
+
+void wf_alerts_near_cause(struct wf_db *db, const struct wf_cause *cause,
+                          void (*visit)(void *ctx, const Wf__Alert *m), void *ctx)
+{
+    wf_nearby_alerts(db, cause->alert, cause->opened_at - WF_CAUSE_WINDOW_MS,
+                     cause->planned ? INT64_MAX : cause->began_at + WF_CAUSE_WINDOW_MS, visit, ctx);
 }

@@ -44,9 +44,14 @@ unsigned wf_alerting_beside(struct wf_db *db, const Wf__Alert *m, wf_unix_ms now
 void wf_symptom_count_begin(struct wf_op *op, const struct wf_alert *a, int64_t cause)
 {
     wf_db_run(&op->s->db,
-              "INSERT INTO symptom_counts VALUES(?1, ?2, ?3, 1, 0, 0, 0, ?4) ON CONFLICT DO UPDATE"
+              "INSERT INTO symptom_counts(cause, service, team, waiting, recovered, released,"
+              " elsewhere, unreported) VALUES(?1, ?2, ?3, 1, 0, 0, 0, ?4) ON CONFLICT DO UPDATE"
               " SET team = ?3, waiting = waiting + 1, unreported = ?4",
               "issi", cause, a->m->service, a->service->team, a->number);
+    if (wf_cause_is_place(cause))
+        wf_db_run(&op->s->db,
+                  "UPDATE symptom_counts SET recovered_at = 0 WHERE cause = ? AND service = ?",
+                  "is", cause, a->m->service);
 }
 
 void wf_symptom_count_end(struct wf_op *op, const struct wf_alert *a, int64_t cause,
@@ -55,8 +60,10 @@ void wf_symptom_count_end(struct wf_op *op, const struct wf_alert *a, int64_t ca
     const Wf__Alert *m = a->m;
     bool merged = *m->merged_into, recovered = m->state == WF__ALERT_STATE__RESOLVED && !merged;
     bool held = m->hold || (m->ack_hold && m->ack_hold->kind == WF__HOLD_KIND__DEPENDENCY);
+    const Wf__Hold *h = m->hold ? m->hold : m->ack_hold;
     // An alert whose service was renamed goes on waiting, and is counted under the new name.
-    bool renamed = held && wf_alert_number((m->hold ? m->hold : m->ack_hold)->alert_id) == cause;
+    bool renamed = held && (wf_cause_is_place(cause) ? wf_cause_of_hold(h)
+                                                     : wf_alert_number(h->alert_id)) == cause;
     bool elsewhere = !recovered && !renamed && (held || merged);
 
     wf_db_run(&op->s->db,

@@ -15,7 +15,8 @@ static inline bool wf_is_stand_down(Wf__NoticeKind kind)
 {
     return kind == WF__NOTICE_KIND__INCIDENT_RESOLVED || kind == WF__NOTICE_KIND__INCIDENT_MERGED ||
            kind == WF__NOTICE_KIND__TEAM_REQUEST_ACCEPTED ||
-           kind == WF__NOTICE_KIND__ALERTS_STOPPED || kind == WF__NOTICE_KIND__ALL_CLEAR ||
+           kind == WF__NOTICE_KIND__ALERTS_STOPPED ||
+           kind == WF__NOTICE_KIND__PLACE_ALERTS_STOPPED || kind == WF__NOTICE_KIND__ALL_CLEAR ||
            kind == WF__NOTICE_KIND__ALERT_ALREADY_RESOLVED ||
            kind == WF__NOTICE_KIND__ALERT_ALREADY_ACKNOWLEDGED;
 }

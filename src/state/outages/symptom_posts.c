@@ -38,6 +38,7 @@ static struct post read_post(struct wf_op *op, int64_t cause, const char *team)
 static const char *shows_of(struct wf_op *op, const struct wf_cause_facts *cause,
                             const struct wf_symptom_sum *sum)
 {
+    const Wf__Alert *m = cause->alert;
     uint8_t hash[WF_HASH_SIZE];
     char hex[WF_HASH_HEX_SIZE];
 
@@ -45,8 +46,10 @@ static const char *shows_of(struct wf_op *op, const struct wf_cause_facts *cause
         return wf_arena_printf(op->arena, "0 %u %u %u", sum->recovered, sum->released,
                                sum->elsewhere);
     const char *about =
-        wf_arena_printf(op->arena, "%d %s %s %s", cause->alert->resolved_at != NULL,
-                        cause->alert->merged_into, cause->worker, cause->incident_id);
+        wf_arena_printf(op->arena, "%d %s %s %s", m ? m->resolved_at != NULL : cause->ended,
+                        m ? m->merged_into : "", cause->worker, cause->incident_id);
+    if (cause->row.extended_at != 0 || cause->row.planned)
+        about = wf_arena_printf(op->arena, "%s %lld", about, (long long)cause->row.extended_at);
     wf_hash_pair(about, strlen(about), NULL, 0, hash); // so that no user's name is stored
     return wf_arena_printf(op->arena, "1 %u %s", sum->waiting, wf_hex(hash, 8, hex));
 }
@@ -61,7 +64,7 @@ static const char *room_of(struct wf_op *op, const char *name)
 // team "": the brief of the cause's incident.
 static void follow_post(struct wf_op *op, const struct wf_cause_facts *cause, const char *team)
 {
-    int64_t number = wf_alert_number(cause->alert->id);
+    int64_t number = cause->number;
     const char *room = *team ? room_of(op, team) : "";
 
     if (!room)
@@ -98,7 +101,7 @@ void wf_symptom_posts_follow(struct wf_op *op, const struct wf_cause_facts *caus
         return;
     sqlite3_stmt *q = wf_db_query(
         db, "SELECT DISTINCT team FROM symptom_counts WHERE cause = ? AND team <> '' ORDER BY team",
-        "i", wf_alert_number(cause->alert->id));
+        "i", cause->number);
     while (wf_db_next(db, q))
         teams = wf_arena_grow(op->arena, teams, n++, wf_arena_text(op->arena, wf_db_text(q, 0)));
     for (size_t i = 0; i < n; i++, op->work++)

@@ -9,13 +9,9 @@
 #include "state/core/db/schema.h"
 #include "state/core/resources/display_names.h"
 #include "state/core/resources/things.h"
-#include "state/incident/incident.h"
 #include "state/outages/cause_tables.h"
-
-const char *wf_cause_worker(const Wf__Alert *cause)
-{
-    return wf_alert_person(cause, cause->acknowledged_by) ? cause->acknowledged_by : "";
-}
+#include "state/outages/place_holds.h"
+#include "state/outages/cause_facts.h"
 
 // The time is the state's, so that the answer does not change between commands.
 static struct wf_cause_match predict(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m)
@@ -27,7 +23,7 @@ static struct wf_cause_match predict(struct wf_db *db, struct wf_arena *a, const
 
     if (service)
         service->shadow = m->shadow;
-    if (!service || !wf_cause_find(&c, wf_timestamp_ms(m->triggered_at), false, &found))
+    if (!service || !wf_cause_find(&c, wf_timestamp_ms(m->triggered_at), m->urgency, false, &found))
         found = (struct wf_cause_match){.limit = now, .pages_at = now};
     found.pages_at = MAX(found.pages_at, wf_timestamp_ms(m->ack_ends_at));
     return found;
@@ -35,31 +31,39 @@ static struct wf_cause_match predict(struct wf_db *db, struct wf_arena *a, const
 
 static const char *describe(struct wf_db *db, struct wf_arena *a, const Wf__Symptom *s)
 {
-    const char *service = wf_display_name_of(db, a, "service", s->cause_service);
+    const char *name = *s->place ? wf_arena_printf(a, "the outage of %s", s->place)
+                                 : wf_display_name_of(db, a, "service", s->cause_service);
+    const char *worker =
+        *s->worked_on_by ? wf_display_name_of(db, a, "user", s->worked_on_by) : "being paged";
 
     if (s->ended_at)
-        return wf_arena_printf(a, "Waited for %s (%s)", service, s->cause_id);
+        return *s->place ? wf_arena_printf(a, "Waited for %s", name)
+                         : wf_arena_printf(a, "Waited for %s (%s)", name, s->cause_id);
     if (s->cause_resolved_at)
-        return wf_arena_printf(a, "Waiting to recover after %s", service);
-    return wf_arena_printf(a, "Waiting for %s (%s)", service,
-                           *s->worked_on_by ? wf_display_name_of(db, a, "user", s->worked_on_by)
-                                            : "being paged");
+        return wf_arena_printf(a, "Waiting to recover after %s", name);
+    return wf_arena_printf(a, "Waiting for %s%s (%s)", *s->maintenance ? "the maintenance of " : "",
+                           name, worker);
 }
 
-static void add_cause(struct wf_db *db, struct wf_arena *a, const Wf__Alert *cause, Wf__Symptom *s)
+static void add_cause(struct wf_db *db, struct wf_arena *a, const struct wf_cause_facts *cause,
+                      Wf__Symptom *s)
 {
-    const Wf__Incident *inc =
-        *cause->incident_id ? wf_incident_read(db, a, wf_incident_number(cause->incident_id), false)
-                            : NULL;
+    const Wf__Alert *m = cause->alert;
 
-    if (inc && *inc->duplicate_of)
-        inc = wf_incident_survivor(db, a, inc);
     s->cause_id = cause->id;
-    s->cause_service = cause->service;
-    s->cause_summary = cause->signal->summary;
-    s->cause_resolved_at = cause->resolved_at;
-    s->worked_on_by = wf_cause_worker(cause);
-    s->incident_id = inc && !inc->resolved_at && !inc->visibility ? inc->id : "";
+    s->worked_on_by = cause->worker;
+    s->incident_id = cause->incident_id;
+    s->maintenance = cause->maintenance;
+    if (!m) {
+        s->place = cause->place_hold->place;
+        s->cause_summary = cause->title;
+        s->cause_resolved_at = cause->place_hold->ended_at;
+        return;
+    }
+    s->cause_service = m->service;
+    s->cause_summary = m->signal->summary;
+    s->cause_resolved_at = m->resolved_at;
+    s->cause_expired = m->resolved_at && !wf_alert_has_recovered(db, a, m);
 }
 
 static Wf__Symptom *symptom_of(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
@@ -80,10 +84,10 @@ static Wf__Symptom *symptom_of(struct wf_db *db, struct wf_arena *a, const Wf__A
     s->named = sqlite3_column_int(q, 1);
     s->held_at = wf_arena_time(a, sqlite3_column_int64(q, 3));
     wf_db_done(q);
-    const Wf__Alert *cause = wf_alert_read(db, a, of);
-    if (!cause) // retention has deleted it
+    struct wf_cause_facts cause;
+    if (!wf_cause_facts(db, a, of, &cause)) // retention has deleted it
         return NULL;
-    add_cause(db, a, cause, s);
+    add_cause(db, a, &cause, s);
     s->released = wf_symptom_is_released(db, number);
     if (ended != 0) {
         s->ended_at = wf_arena_time(a, ended);
@@ -126,4 +130,32 @@ void wf_symptoms_fill(struct wf_db *db, struct wf_arena *a, Wf__Alert *m)
     m->symptoms = wf_symptom_counts(db, a, wf_alert_number(m->id));
     if (h && limit != 0) // it rises when a second service has symptoms
         h->ends_at = wf_arena_time(a, limit);
+}
+
+Wf__PlaceHold *wf_place_hold_of(struct wf_db *db, struct wf_arena *a, int64_t cause)
+{
+    wf_unix_ms now = wf_db_int(db, 0, "SELECT time FROM meta", "");
+    struct wf_place_hold hold;
+    struct wf_cause row;
+
+    if (!wf_place_hold_read(db, a, cause, &hold))
+        return NULL;
+    if (wf_cause_read(db, a, cause, &row) && row.until > now) {
+        hold.m->pages_at = wf_arena_time(a, row.until);
+        hold.m->waiting = wf_symptom_counts(db, a, cause);
+        hold.m->recovering = wf_place_recovery_at(db, a, cause, now).most;
+    }
+    return hold.m;
+}
+
+size_t wf_place_holds_shown(struct wf_db *db, struct wf_arena *a, uint64_t incident,
+                            Wf__PlaceHold ***out)
+{
+    int64_t causes[WF_PLACE_HOLDS_SHOWN];
+    size_t found = wf_place_holds_of(db, incident, false, causes, WF_PLACE_HOLDS_SHOWN), n = 0;
+
+    *out = wf_arena_calloc(a, found + 1, sizeof(void *));
+    for (size_t i = 0; i < found; i++)
+        n += ((*out)[n] = wf_place_hold_of(db, a, causes[i])) != NULL;
+    return n;
 }

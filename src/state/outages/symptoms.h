@@ -12,7 +12,10 @@ Wf__SymptomCounts *wf_symptom_counts(struct wf_db *db, struct wf_arena *a, int64
 // Sets Alert.symptom and Alert.symptoms, and brings the end of a cause's hold up to date.
 void wf_symptoms_fill(struct wf_db *db, struct wf_arena *a, Wf__Alert *m);
 
-// Returns the user who works on the cause, or did when it ended: whoever has acknowledged it. Or "".
-const char *wf_cause_worker(const Wf__Alert *cause);
+// Returns a place hold with the fields that are set when it is read, or NULL.
+Wf__PlaceHold *wf_place_hold_of(struct wf_db *db, struct wf_arena *a, int64_t cause);
+// Writes an incident's place holds likewise, the newest first, and returns their number.
+size_t wf_place_holds_shown(struct wf_db *db, struct wf_arena *a, uint64_t incident,
+                            Wf__PlaceHold ***out);
 
 #endif

@@ -2,6 +2,7 @@
 // The part of outbox.h that sends messages about no alert, and limits their rate.
 #include "base/limits/delivery.h"
 #include "state/notices/notices.h"
+#include "state/outages/symptom_news.h"
 #include "state/outbox/outbox.h"
 
 // The subject of a user's codes and tests. No service is called so.
@@ -36,7 +37,8 @@ bool wf_outbox_send_notice(struct wf_op *op, Wf__Page *p)
 {
     enum { HOUR_MS = 3600000 };
     static const char answers[] = "the answers"; // a subject; they neither have a limit nor use one
-    bool answer = wf_notice_is_answer(op, p->notice_kind);
+    bool answer =
+        wf_notice_is_answer(op, p->notice_kind) || wf_is_unlimited_outage_notice(p->notice_kind);
 
     op->work++;
     if (!answer &&

@@ -118,6 +118,8 @@ static const struct column columns[] = {
     {BY1("support_tickets", "doc", "id", OF_INCIDENT("incident"), "'INC-' || incident"), &wf__support_ticket__descriptor,
      .since = WF_SCHEMA_4},
     {INCIDENT_PART(BY2, "private_texts", "text", ", placeholder"), .treatment = PRIVATE, .since = WF_SCHEMA_6},
+    {BY1("place_holds", "doc", "cause", OF_INCIDENT("incident"), "'INC-' || incident"), &wf__place_hold__descriptor,
+     .treatment = LIVE, .since = WF_SCHEMA_10},
 };
 
 // The other TEXT and BLOB columns, by the reason why the sweep above leaves them out.
@@ -193,7 +195,8 @@ static const struct wf_text_columns other_columns[] = {
     {"private_texts", .columns = "placeholder"},
     {"restricted_incidents", .columns = "salt"},
     {"lapsed", .columns = "ops_group recipient"},
-    {"causes", .columns = "service"},
+    {"causes", .columns = "service place"},
+    {"place_holds", .columns = "user"},
     {"named_causes", .columns = "service user"},
     {"symptoms", .columns = "service"},
     {"alerting_services", .columns = "service"},

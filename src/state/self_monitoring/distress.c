@@ -18,13 +18,18 @@ static bool is_urgent(const Wf__Contact *c)
     return false;
 }
 
+static wf_unix_ms last_page_at(struct wf_op *op, const char *subject, const Wf__Contact *to)
+{
+    return wf_db_int(&op->s->db, 0,
+                     "SELECT max(made_at) FROM pages INDEXED BY pages_about"
+                     " WHERE subject = ? AND contact = ? AND kind",
+                     "si", subject, wf_contact_number(to->id));
+}
+
 static void tell(struct wf_op *op, const Wf__Contact *to, const Wf__DistressCommand *c)
 {
     const char *subject = c->poison ? WF_SUBJECT_POISON : "the cluster"; // no service is called so
-    wf_unix_ms last = wf_db_int(&op->s->db, 0,
-                                "SELECT max(made_at) FROM pages INDEXED BY pages_about"
-                                " WHERE subject = ? AND contact = ? AND kind",
-                                "si", subject, wf_contact_number(to->id));
+    wf_unix_ms last = last_page_at(op, subject, to);
 
     if (last > op->time - WF_DISTRESS_MS && (last > c->since_ms || !op->s->alone || op->spooled))
         return;
@@ -79,5 +84,20 @@ void wf_distress(struct wf_op *op, const Wf__DistressCommand *c)
             wf_step_people(db, op->arena, policy->steps[i], op->time, &people);
         else
             wf_owners_admins(db, op->arena, &people);
+    }
+}
+
+void wf_distress_page(struct wf_op *op, const char *user, const char *subject, const char *text,
+                      wf_unix_ms since)
+{
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    size_t n = wf_contacts_of(&op->s->db, op->arena, user, all);
+
+    for (size_t i = 0; i < n; i++) {
+        if (!is_urgent(all[i]) || last_page_at(op, subject, all[i]) >= since)
+            continue;
+        Wf__Page *p = wf_outbox_new(op, all[i], WF__PAGE_KIND__CLUSTER);
+        p->text = text;
+        wf_outbox_send(op, p, subject, op->time);
     }
 }

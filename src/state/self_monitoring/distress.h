@@ -10,5 +10,8 @@
 #define WF_SUBJECT_POISON "a poison entry" // of a page about a log entry that crashes servers
 
 void wf_distress(struct wf_op *op, const Wf__DistressCommand *c);
+// Pages one person likewise, on each contact method for urgent pages that has had no page with that subject since then.
+void wf_distress_page(struct wf_op *op, const char *user, const char *subject, const char *text,
+                      wf_unix_ms since);
 
 #endif

@@ -343,7 +343,7 @@ TEST(a_late_cause_stops_symptoms_only_after_the_merge)
     is(1, SILENCED);
 }
 
-TEST(naming_and_releasing_need_a_quorum_and_earlier_namings_hold)
+TEST(naming_needs_a_quorum_and_earlier_namings_hold)
 {
     add_services("");
     raise_in("web");
@@ -356,14 +356,127 @@ TEST(naming_and_releasing_need_a_quorum_and_earlier_namings_hold)
     AT(SYD);
     assert_int_not_equal(ask("sam", "hold_alerts", "'behind':'ALT-1'"), WF_OK);
     AT(SYD);
-    assert_int_not_equal(ask("sam", "release_alerts", "'behind':'ALT-1'"), WF_OK);
-    AT(SYD);
     ok("ada", "trigger_alert", "'service':'shop','signal':{'key':'more','summary':'more'}");
     nothing_until(200);
     heal();
     nothing_until(300);
     is(2, SILENCED);
     is(3, SILENCED);
+}
+
+// --- places -------------------------------------------------------------------------------------
+
+static void raise_at(const char *service, const char *key, const char *region)
+{
+    ok("ada", "trigger_alert",
+       "'service':'%s','signal':{'key':'%s','summary':'%s fails','labels':[{'name':'region',"
+       "'value':'%s'}]}",
+       service, key, key, region);
+}
+
+// sam commands INC-1, which holds eu. ALT-1 of shop waits.
+static void held_place(void)
+{
+    add_services("");
+    ok("sam", "declare_incident", "'title':'eu is down'");
+    ok("sam", "hold_place", "'incident_id':'INC-1','matchers':['region=eu']");
+    raise_at("shop", "shop", "eu");
+    is(1, SILENCED);
+    lose_quorum_at(100);
+}
+
+static void nobody_is_paged_again(int s)
+{
+    heal();
+    nothing_until(s);
+}
+
+TEST(a_hold_goes_on_and_no_new_one_is_made)
+{
+    held_place();
+    AT(SYD);
+    assert_int_not_equal(ask("sam", "hold_place", "'incident_id':'INC-1','matchers':['region=us']"),
+                         WF_OK);
+    AT(SYD);
+    raise_at("api", "late", "eu");
+    nothing_until(200);
+    AT(SYD);
+    raise_at("api", "other", "us");
+    syd_pages("chris", 200);
+    nobody_is_paged_again(400);
+    is(2, SILENCED);
+    is(3, TRIGGERED);
+}
+
+TEST(the_server_pages_a_silent_commander_and_then_the_team)
+{
+    held_place();
+    nothing_until(1799);
+    run(1800 + DELAY_MAX);
+    assert_int_equal(n_sent - n_seen, 1);
+    assert_non_null(strstr(sent[n_seen].text, "\"topic\":\"sam\""));
+    assert_non_null(strstr(sent[n_seen++].text, "Are you still working on INC-1?"));
+    nothing_until(2399);
+    syd_pages("ricardo", 2400);
+    nobody_is_paged_again(2600);
+    is(1, TRIGGERED);
+}
+
+TEST(the_commander_s_notes_at_the_server_keep_the_hold)
+{
+    held_place();
+    for (int s = 1200; s <= 3600; s += 1200) {
+        nothing_until(s);
+        AT(SYD);
+        ok("sam", "add_note", "'incident_id':'INC-1','text':'Failing over','without_quorum':true");
+    }
+    nothing_until(3700);
+    heal();
+    run(3900);
+    for (const struct message *m; (m = next_message());)
+        assert_null(strstr(m->line, "ricardo"));
+    is(1, SILENCED);
+}
+
+TEST(releasing_the_place_at_the_server_pages_once)
+{
+    held_place();
+    AT(SYD);
+    ok("chris", "release_place", "'incident_id':'INC-1'");
+    syd_pages("ricardo", 110);
+    nobody_is_paged_again(400);
+    is(1, TRIGGERED);
+    assert_int_equal(recorded("The hold of eu has changed"), 1);
+}
+
+TEST(a_team_s_release_at_the_server_lasts_through_the_merge)
+{
+    held_place();
+    AT(SYD);
+    raise_at("api", "late", "eu");
+    nothing_until(200);
+    AT(SYD);
+    ok("chris", "release_alerts", "'behind':'HOLD-1','services':['api']");
+    syd_pages("chris", 200);
+    nobody_is_paged_again(400);
+    is(1, SILENCED);
+    is(2, TRIGGERED);
+}
+
+TEST(without_a_quorum_no_planner_is_asked)
+{
+    char end[WF_RFC3339_SIZE];
+
+    add_services("'web'");
+    ok("ada", "create_maintenance",
+       "'maintenance':{'name':'m','manager':'chris','services':['web'],'ends_at':'%s'}",
+       wf_rfc3339(rig.began + 3600000, end));
+    raise_in("web");
+    lose_quorum_at(100);
+    AT(SYD);
+    raise_in("shop");
+    syd_pages("ricardo", 110);
+    nothing_until(200);
 }
 
 int main(void)
@@ -386,7 +499,13 @@ int main(void)
         CASE(a_cause_that_opened_and_ended_without_a_quorum_has_its_grace),
         CASE(escalating_at_the_server_releases_for_good),
         CASE(a_late_cause_stops_symptoms_only_after_the_merge),
-        CASE(naming_and_releasing_need_a_quorum_and_earlier_namings_hold),
+        CASE(naming_needs_a_quorum_and_earlier_namings_hold),
+        CASE(a_hold_goes_on_and_no_new_one_is_made),
+        CASE(the_server_pages_a_silent_commander_and_then_the_team),
+        CASE(the_commander_s_notes_at_the_server_keep_the_hold),
+        CASE(releasing_the_place_at_the_server_pages_once),
+        CASE(a_team_s_release_at_the_server_lasts_through_the_merge),
+        CASE(without_a_quorum_no_planner_is_asked),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

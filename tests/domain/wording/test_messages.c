@@ -210,7 +210,9 @@ static void every_kind_of_notice_is_worded_from_its_facts(void **state)
         bool ending = kind == WF__NOTICE_KIND__INCIDENT_RESOLVED ||
                       kind == WF__NOTICE_KIND__INCIDENT_MERGED ||
                       kind == WF__NOTICE_KIND__TEAM_REQUEST_ACCEPTED;
-        bool held = kind == WF__NOTICE_KIND__ALERTS_HELD || kind == WF__NOTICE_KIND__ALERTS_STOPPED;
+        bool held =
+            kind == WF__NOTICE_KIND__ALERTS_HELD || kind == WF__NOTICE_KIND__ALERTS_STOPPED ||
+            (kind >= WF__NOTICE_KIND__PLACE_NEWS && kind <= WF__NOTICE_KIND__PLACE_ALERTS_STOPPED);
         facts.other_id = answer || ending || held ? "INC-2" : "x-1"; // otherwise it is a schedule
         const char *text = from_facts(kind, &facts);
         bool only_email =

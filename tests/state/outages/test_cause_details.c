@@ -196,16 +196,17 @@ CASE(an_answer_that_expires_a_moment_late_still_pages_its_owner_first)
     is(2, SILENCED);
 }
 
-CASE(maintenance_keeps_the_answer_but_not_the_symptoms)
+CASE(maintenance_asks_again_in_place_of_an_expired_answer)
 {
     answered_outage();
     recover(2);
     ok("ada", "update_service", "'service':{'name':'db','maintenance_ends_at':'%s'}",
        wf_rfc3339(rig.w.now + 7200000, (char[WF_RFC3339_SIZE]){0}));
     until(1);
-    assert_int_equal(predicted(3), 1800);
-    until(1801);
-    got("1800 ricardo NTFY ALT-3");
+    assert_int_equal(predicted(3), 2400);
+    until(2401);
+    got("1800 sam NTFY ALT-4"); // the request about the maintenance
+    got("2400 ricardo NTFY ALT-3");
 }
 
 CASE(a_commander_s_action_counts_before_a_late_timer)
@@ -754,7 +755,7 @@ int main(void)
         PAGING_TEST(a_worse_cause_has_ten_more_minutes),
         PAGING_TEST(a_page_that_has_failed_holds_nothing),
         PAGING_TEST(an_answer_that_expires_a_moment_late_still_pages_its_owner_first),
-        PAGING_TEST(maintenance_keeps_the_answer_but_not_the_symptoms),
+        PAGING_TEST(maintenance_asks_again_in_place_of_an_expired_answer),
         PAGING_TEST(a_commander_s_action_counts_before_a_late_timer),
         PAGING_TEST(another_cause_raises_the_limit_only_while_it_holds),
         PAGING_TEST(a_symptom_s_steps_count_from_its_release),

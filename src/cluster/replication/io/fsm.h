@@ -103,6 +103,9 @@ struct wf_fsm {
     // Returns the bytes of disk that loading an image of that size needs besides the file. NULL:
     // none.
     uint64_t (*image_room)(void *ctx, uint64_t size);
+    // Returns the size of a compressed image after decompression, from the file's first chunk. Returns 0
+    // for any other file. Any thread. NULL: images are never compressed.
+    uint64_t (*image_unpacked_size)(const char *path);
 };
 
 #endif

@@ -235,11 +235,11 @@ bool wf_node_remove_old_images(struct wf_node *node);
 
 // Sets the current addresses of members that have moved since they were added (copied; at most
 // WF_MEMBERS_MAX).
-struct wf_place {
+struct wf_member_place {
     char name[WF_NODE_NAME_MAX + 1];
     char address[WF_ADDRESS_MAX + 1];
 };
-void wf_node_set_places(struct wf_node *node, const struct wf_place *places, unsigned n);
+void wf_node_set_places(struct wf_node *node, const struct wf_member_place *places, unsigned n);
 
 // Reports that gossip believes peer `id` to be down. If the peer is our leader, our election timer
 // fires early. The first remaining voter fires at once, the others follow in turn. The votes still

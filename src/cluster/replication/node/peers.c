@@ -157,7 +157,7 @@ const char *peers_place(const struct wf_node *n, const char *name)
     return NULL;
 }
 
-void wf_node_set_places(struct wf_node *n, const struct wf_place *places, unsigned count)
+void wf_node_set_places(struct wf_node *n, const struct wf_member_place *places, unsigned count)
 {
     WF_ASSERT(count <= WF_MEMBERS_MAX);
     memcpy(n->peers->places, places, count * sizeof *places);

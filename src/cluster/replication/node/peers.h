@@ -120,7 +120,7 @@ struct roll {
 struct peers {
     struct peer all[PEERS_MAX];
     unsigned n;
-    struct wf_place places[WF_MEMBERS_MAX]; // new addresses of members that have moved
+    struct wf_member_place places[WF_MEMBERS_MAX]; // new addresses of members that have moved
     unsigned n_places;
     uint64_t configuration_seen, roll_seen; // the membership last given to the net
     const void *configuration_servers;

@@ -34,13 +34,23 @@ static const char *while_waiting(struct wf_db *db, struct wf_arena *a,
                                          services, n == 1 ? "is" : "are");
     const char *in = *cause->incident_id ? wf_arena_printf(a, " in %s", cause->incident_id) : "";
 
-    if (*cause->alert->merged_into)
+    if (cause->place_hold && cause->ended)
+        return wf_arena_printf(a,
+                               "%s yet: the outage of %s is over. Whatever does not recover pages "
+                               "within %d minutes.",
+                               alerts, cause->service, WF_CAUSE_GRACE_MS / 60000);
+    if (cause->row.extended_at != 0)
+        return wf_arena_printf(a,
+                               "%s yet: %s has ended, and the commander gives them %d minutes "
+                               "to recover%s.",
+                               alerts, cause->title, WF_KEEP_WAITING_MS / 60000, in);
+    if (cause->alert && *cause->alert->merged_into)
         return wf_arena_printf(a,
                                "%s: %s was merged into %s. What still waits for %s pages within "
                                "%d minutes.",
                                alerts, cause->title, cause->alert->merged_into, cause->alert->id,
                                WF_CAUSE_GRACE_MS / 60000);
-    if (cause->alert->resolved_at)
+    if (cause->ended)
         return wf_arena_printf(a,
                                "%s yet: %s has recovered (%s). Whatever does not recover too pages "
                                "within %d minutes.",
@@ -67,15 +77,15 @@ static const char *after_waiting(struct wf_arena *a, const struct wf_cause_facts
         if (parts[i].n > 0)
             fates = wf_arena_printf(a, "%s%s %u alert%s %s", fates, *fates ? "," : ":", parts[i].n,
                                     plural(parts[i].n), parts[i].fate);
-    return wf_arena_printf(a, "Nothing in %s waits for %s (%s) any more%s.", services,
-                           cause->service, cause->alert->id, fates);
+    return wf_arena_printf(a, "Nothing in %s waits for %s%s any more%s.", services, cause->service,
+                           cause->alert ? wf_arena_printf(a, " (%s)", cause->id) : "", fates);
 }
 
 static void offer_release(struct wf_arena *a, Wf__ChatCard *card,
                           const struct wf_cause_facts *cause, const char *what)
 {
     wf_chat_button(a, card, wf_arena_printf(a, "Not %s: page us", cause->service),
-                   "release %s behind %s", what, cause->alert->id);
+                   "release %s behind %s", what, cause->id);
 }
 
 // It always has a card, so that an edit removes the button.
@@ -88,7 +98,7 @@ static void complete_post(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d)
     d->card = WF_NEW(a, Wf__ChatCard, wf__chat_card__init);
     if (!wf_cause_facts(db, a, number, &cause)) {
         d->page->text =
-            wf_arena_printf(a, "Nothing waits for %s any more.", wf_alert_id(a, number));
+            wf_arena_printf(a, "Nothing waits for %s any more.", wf_cause_id(a, number));
         return;
     }
     const struct wf_symptom_sum sum = wf_symptom_sum(db, number, post->team);
@@ -112,7 +122,7 @@ static void complete_notice(struct wf_db *db, struct wf_arena *a, Wf__Delivery *
     for (size_t i = 1; i < p->n_held_services; i++)
         services = wf_arena_printf(a, "%s %s", services, p->held_services[i]);
     if (strlen(services) > WF_CHAT_BUTTON_MAX - REST_OF_COMMAND ||
-        !wf_cause_facts(db, a, wf_alert_number(p->facts->id), &cause))
+        !wf_cause_facts(db, a, wf_cause_number(p->facts->id), &cause))
         return;
     d->card = WF_NEW(a, Wf__ChatCard, wf__chat_card__init);
     offer_release(a, d->card, &cause, services);
@@ -263,7 +273,9 @@ static const char *read_words(struct wf_typed *t, const char ***words, size_t *n
         *words = wf_arena_grow(t->op->arena, *words, (*n)++, wf_arena_text(t->op->arena, word));
     word = wf_typed_word(t);
     if (*word && !*t->rest)
-        return wf_typed_alert_id(t, word);
+        return wf_has_schema(t->op, WF_SCHEMA_10) && wf_cause_is_place(wf_cause_number(word))
+                   ? wf_arena_text(t->op->arena, word)
+                   : wf_typed_alert_id(t, word);
     wf_typed_refuse(t, usage);
     return NULL;
 }

@@ -196,7 +196,10 @@ const void *wf_typed_ask(struct wf_typed *t, Wf__Command__RequestCase which, con
 {
     const ProtobufCMessage *m = request;
     // Servers of earlier releases cannot merge a chat command.
-    bool spoolable = wf_spooled_takes((int)which) && wf_has_schema(t->op, WF_SCHEMA_5);
+    bool spoolable =
+        wf_spooled_takes((int)which) &&
+        wf_has_schema(t->op,
+                      which == WF__COMMAND__REQUEST_RELEASE_ALERTS ? WF_SCHEMA_10 : WF_SCHEMA_5);
     bool posts = may_post(t) && wf_is_post_at((int)which, t->op->s->schema);
 
     if (!spoolable && !posts && !wf_typed_need_quorum(t))

@@ -82,6 +82,7 @@ static bool changes_brief(const Wf__Event *e)
     case WF__EVENT__WHAT_STATUS_CHANGED:
     case WF__EVENT__WHAT_TASK:
     case WF__EVENT__WHAT_IMPACT:
+    case WF__EVENT__WHAT_PLACE_HOLD:
     case WF__EVENT__WHAT_CUSTOMERS:
     case WF__EVENT__WHAT_OUTREACH:
     case WF__EVENT__WHAT_TICKETS:

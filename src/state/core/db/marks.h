@@ -28,9 +28,10 @@
       "1 for the packed actor, and for the user, who created the token") \
     X(REDEEMED, 14, "<node>", "<hex>|revoked", ALL, "1 if the request with that hash has used the join token") \
     X(JOINED, 15, "<node>", "<region> <address>", ALL, "1 while the autopilot manages its role") \
-    X(BEAT, 20, "<heartbeat>", "state|pinged|well|started|spared|excused|excuses", ALL, "its HeartbeatState; the times of the " \
-      "last ping, the last good ping and the run's start; how often its deadline was extended; when maintenance or " \
-      "a silence last extended it, and how often they have") \
+    X(BEAT, 20, "<heartbeat>", "state|pinged|well|started|spared|excused|excuses|alertmanager|key", ALL, "its HeartbeatState; " \
+      "the times of the last ping, the last good ping and the run's start; how often its deadline was extended; when " \
+      "maintenance or a silence last extended it, and how often they have; 1 if Alertmanager has pinged it; the " \
+      "number of the integration key that pinged last") \
     X(LEASE, 21, "<number>", "", BY_NAME, "the milliseconds of that alert's lease; negative in its last part") \
     X(IMPAIRED, 22, "<region>", "", ALL, "1 if it abstains from the votes on probes") \
     X(VITAL, 28, "<metric>", "is|value|at", ALL, "1 for each health metric; the last pushed value, and its time") \
@@ -160,8 +161,12 @@
     X(PAGE_NOTE, 3591, "<incident>", "<alert>", NONE, "the event of the note that has that page's private message") \
     X(ACTIVE, 3592, "<incident>", "<user>", ALL, "when the user last did something in the open incident") \
     X(RELEASED, 3600, "<number>", "", BY_NAME, "1 if that open alert never waits for a cause again") \
-    X(SYMPTOM_NEWS, 3601, "<number>", "|alerts|user <user>|stopped <user>", NONE, "when whoever works on that cause was " \
-      "last told of its symptoms, and how many there were; 1 if the user was told that their alerts wait, or have stopped") \
+    X(SYMPTOM_NEWS, 3601, "<number>", "|alerts|user <user>|stopped <user>|batch|left|recovering", NONE, "when whoever " \
+      "works on that cause was last told of its symptoms, and how many there were; 1 if the user was told that their " \
+      "alerts wait, or have stopped; since when a place's unfinished batch of news reports; the end of the wait of " \
+      "which the commander was told; 1 if the commander was told that the place has mostly recovered") \
+    X(PLANNER, 3602, "<maintenance>", "|<service>", ALL, "the last request that has asked its planner, or else that " \
+      "service's responders, whether the work is the cause of other alerts") \
     X(ANSWERED, 3820, "<user>", "", ALL, "when the user last responded to an alert") \
     X(REVIEWED, 3821, "", "alert|seq", ALL, "of the unfinished pass over held pages: its last alert; the last event " \
       "before it began") \
@@ -177,6 +182,8 @@
     WF_MARK_ROW_CHAT_MATCH(X) \
     X(DISTRESSED, 4223, "<user>", "<number>|<number> <node>", NONE, "when that \"Watchfire needs you\" page was made, " \
       "with the node if a log entry has crashed it, until the user gets the all-clear") \
+    X(AWAITED, 4224, "<number>", "", NONE, "1 while that alert's answer is still in a spool; the number may be " \
+      "provisional") \
     X(POSTMORTEM_SAVED, 4270, "<incident>", "<field>", NONE, "the event that last changed that part of its post-mortem") \
     X(DATED_NOTE, 4271, "<incident>", "<number>", NONE, "that event, a note with happened_at, until the " \
       "post-mortem's timeline is drafted") \

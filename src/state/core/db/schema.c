@@ -1,15 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/core/db/schema.h"
-
-#include <pthread.h>
-#include <string.h>
-
-#include "base/assert.h"
 #include "state/core/db/marks.h"
-#include "state/core/db/migration.h"
+#include "state/core/db/schema_steps.h"
 
 // Step i brings a file of version i to version i + 1. A step that was released is never edited.
-static wf_migration_step steps[WF_SCHEMA_VERSION] = {
+wf_migration_step wf_schema_steps[WF_SCHEMA_VERSION] = {
     {
         "CREATE TABLE meta(id INTEGER PRIMARY KEY CHECK(id = 1), applied INTEGER NOT NULL,"
         " term INTEGER NOT NULL, time INTEGER NOT NULL, digest BLOB NOT NULL,"
@@ -687,91 +681,30 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
     },
     {
         // Schema 10
-        NULL,
+        // state/outages/cause_tables.h. place: a struct wf_place, in little-endian order.
+        "ALTER TABLE causes ADD place BLOB NOT NULL DEFAULT x''",
+        "ALTER TABLE causes ADD planned INTEGER NOT NULL DEFAULT 0",
+        "ALTER TABLE causes ADD request INTEGER NOT NULL DEFAULT 0",
+        "ALTER TABLE causes ADD extended_at INTEGER NOT NULL DEFAULT 0",
+        "CREATE INDEX causes_planned ON causes(service, labels) WHERE planned = 1",
+        "CREATE INDEX causes_asked ON causes(request) WHERE request > 0",
+        // Its key gets the place, which wf_causes_get_places() fills in.
+        "CREATE TABLE earlier_namings AS SELECT * FROM named_causes",
+        "DROP TABLE named_causes",
+        "CREATE TABLE named_causes(service TEXT NOT NULL, cause INTEGER NOT NULL,"
+        " user TEXT NOT NULL, seq INTEGER NOT NULL, at INTEGER NOT NULL, place INTEGER NOT NULL,"
+        " insists INTEGER NOT NULL, PRIMARY KEY(service, place, cause)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX named_causes_of ON named_causes(cause)",
+        "INSERT INTO named_causes SELECT *, 0, 0 FROM earlier_namings",
+        "DROP TABLE earlier_namings",
+        // state/outages/place_holds.h. recovered_at: when the last of a service's held alerts was resolved, or 0.
+        "CREATE TABLE place_holds(cause INTEGER PRIMARY KEY, incident INTEGER NOT NULL,"
+        " user TEXT NOT NULL, seq INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX place_holds_of ON place_holds(incident)",
+        "ALTER TABLE symptom_counts ADD recovered_at INTEGER NOT NULL DEFAULT 0",
+        "ALTER TABLE symptom_counts ADD last_alert INTEGER NOT NULL DEFAULT 0",
+        // state/outages/places_seen.h
+        "CREATE TABLE places_seen(part INTEGER NOT NULL, value INTEGER NOT NULL,"
+        " seen_at INTEGER NOT NULL, PRIMARY KEY(part, value)) STRICT, WITHOUT ROWID",
     },
 };
-
-int wf_schema_version(struct wf_db *db)
-{
-    return (int)wf_db_int(db, 0, "PRAGMA user_version", "");
-}
-
-void wf_schema_raise(struct wf_db *db, int version)
-{
-    char pragma[64];
-    int from = wf_schema_version(db);
-
-    WF_ASSERT(version <= WF_SCHEMA_VERSION && (from < version || db->broken));
-    wf_migration_run(db, steps, from, version);
-    sqlite3_snprintf(sizeof pragma, pragma, "PRAGMA user_version = %d", version);
-    wf_db_exec(db, pragma);
-}
-
-// Release ed3c0644 used the same version numbers for other tables. Such a state is not damaged, and stays.
-static int need_our_tables(struct wf_db *db, struct wf_err *err)
-{
-    int rc = wf_schema_check(db, err);
-
-    if (rc == WF_OK || db->broken)
-        return rc;
-    return wf_fail_reason(
-        err, WF_FAILED_PRECONDITION, WF_WHY_OTHER_TABLES,
-        "another release wrote this data. If it is from before 0.1.0, run "
-        "`watchfired convert --from DATA_DIR --to FILE` (docs/operate/converting.md)");
-}
-
-int wf_schema_prepare(struct wf_db *db, struct wf_err *err)
-{
-    int version = wf_schema_version(db);
-
-    if (db->broken)
-        return wf_db_fault(db, err);
-    if (version < 0 || version > WF_SCHEMA_VERSION)
-        return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_SCHEMA_NEWER,
-                              "the state has schema version %d, but this version supports only %d: "
-                              "install a newer watchfired",
-                              version, WF_SCHEMA_VERSION);
-    if (version > 0)
-        return need_our_tables(db, err);
-    wf_db_exec(db, "BEGIN IMMEDIATE");
-    wf_schema_raise(db, 1);
-    wf_db_exec(db, "COMMIT");
-    return wf_db_fault(db, err);
-}
-
-// Building the reference database takes milliseconds, so each version's result is kept. Failures are
-// kept in db.
-static void expected_fingerprint(struct wf_db *db, int version, uint8_t out[WF_HASH_SIZE])
-{
-    static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
-    static uint8_t fingerprints[WF_SCHEMA_VERSION + 1][WF_HASH_SIZE];
-    static bool known[WF_SCHEMA_VERSION + 1];
-
-    pthread_mutex_lock(&lock);
-    if (!known[version])
-        known[version] =
-            wf_migration_expected(steps, version, fingerprints[version], &db->fault) == WF_OK;
-    db->broken |= !known[version];
-    memcpy(out, fingerprints[version], WF_HASH_SIZE);
-    pthread_mutex_unlock(&lock);
-}
-
-int wf_schema_check(struct wf_db *db, struct wf_err *err)
-{
-    uint8_t found[WF_HASH_SIZE], expected[WF_HASH_SIZE];
-    int version = wf_schema_version(db);
-
-    if (db->broken)
-        return wf_db_fault(db, err);
-    if (version < 1 || version > WF_SCHEMA_VERSION)
-        return wf_fail_reason(
-            err, version > WF_SCHEMA_VERSION ? WF_FAILED_PRECONDITION : WF_DATA_LOSS, WF_WHY_SCHEMA,
-            "schema version %d, but this version supports 1 to %d", version, WF_SCHEMA_VERSION);
-    expected_fingerprint(db, version, expected);
-    wf_migration_fingerprint(db, found);
-    if (!db->broken && memcmp(found, expected, sizeof found) != 0)
-        return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_SCHEMA,
-                              "not the tables of a watchfire state; a backup from before 0.1.0 "
-                              "needs `watchfired convert`");
-    return wf_db_fault(db, err);
-}

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// The commands with which a commander holds a place, and anybody ends that hold.
+#ifndef WF_STATE_PLACE_REQUESTS_H
+#define WF_STATE_PLACE_REQUESTS_H
+
+#include "state/core/machine.h"
+
+// Each carries out the request for that person, and returns the response; NULL after refusing.
+Wf__HoldPlaceResponse *wf_place_hold(struct wf_op *op, const Wf__Actor *by,
+                                     const Wf__HoldPlaceRequest *r);
+Wf__ReleasePlaceResponse *wf_place_release(struct wf_op *op, const Wf__Actor *by,
+                                           const Wf__ReleasePlaceRequest *r);
+
+void wf_incident_hold_place(struct wf_op *op, const Wf__HoldPlaceRequest *r);
+void wf_incident_release_place(struct wf_op *op, const Wf__ReleasePlaceRequest *r);
+
+#endif
