@@ -212,6 +212,9 @@ static void put_brief(struct wf_cli *cli, const Wf__GetBriefResponse *b)
     if (b->n_outages > 0)
         fputc('\n', cli->out);
     wf_cli_put_outages(cli, b->outages, b->n_outages);
+    wf_cli_put_place_holds(cli, b->place_holds, b->n_place_holds);
+    if (b->incident)
+        wf_cli_offer_place(cli, b->incident->id, b->shared_place);
     put_list(cli, "Recent deploys", &b->base, "changes");
     put_sitrep(cli, b);
     put_status(cli, b);

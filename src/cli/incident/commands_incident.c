@@ -3,6 +3,7 @@
 #include "cli/core/commands/command_params.h"
 #include "cli/incident/actions.h"
 #include "cli/incident/details.h"
+#include "cli/incident/places.h"
 #include "cli/incident/runs.h"
 #include "cli/paging/declare.h"
 #include "cli/paging/runs.h"
@@ -113,6 +114,27 @@ static const struct wf_cli_command commands[] = {
      VIEW("incident", "duplicate_of"),
      .done = "{incident.id} is a duplicate of {incident.duplicate_of}: {incident.title}",
      .next = "watchfire brief {incident.duplicate_of}"},
+    {.noun = "incident",
+     .verb = "hold",
+     .summary = "Let the alerts of a region, cluster or zone wait while you command",
+     INCIDENT_CALL("HoldPlace"),
+     .params = PARAMS(
+         INCIDENT_ARG,
+         NEED_FLAG(
+             "match", 0, "matchers", FORM,
+             "the place, as in region=eu-west-1; repeat it to narrow the hold, as in env=prod"),
+         FLAG("dry-run", 0, "dry_run", BOOL, "only show what it would hold"), EPOCH_FLAG),
+     .send = wf_cli_send_place_hold,
+     VIEW("hold", "id")},
+    {.noun = "incident",
+     .verb = "release",
+     .summary = "End an incident's holds of places, so that their alerts page",
+     INCIDENT_CALL("ReleasePlace"),
+     .params = PARAMS(INCIDENT_ARG,
+                      FLAG("match", 0, "matchers", FORM,
+                           "only the holds with this matcher, as in region=eu-west-1 (all)")),
+     .id = "holds.id",
+     .show = wf_cli_show_place_release},
     {.noun = "incident",
      UPDATE_VERB("incident", "id"),
      .summary = "Change the title, severity, services or components",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Command table: who has which role, and hand-offs.
 #include "cli/core/commands/command_params.h"
+#include "cli/incident/places.h"
 #include "cli/incident/runs.h"
 #include "watchfire/v1/incident.pb-c.h"
 
@@ -30,6 +31,7 @@ static const struct wf_cli_command commands[] = {
      .presets = IC,
      .params = PARAMS(INCIDENT_ARG, NAME_ARG, EXPIRES_FLAG, EPOCH_FLAG, WITHOUT_QUORUM_FLAG),
      VIEW("role", "offer.to"),
+     .show = wf_cli_show_role_change,
      .done = OFFERED,
      .next = "{role.offer.to} runs: watchfire ic accept {INCIDENT}"},
     {.noun = "ic",
@@ -39,6 +41,7 @@ static const struct wf_cli_command commands[] = {
      .presets = IC,
      .params = PARAMS(INCIDENT_ARG, ROLE_EPOCH_FLAG, WITHOUT_QUORUM_FLAG),
      VIEW("role", "holder"),
+     .show = wf_cli_show_role_change,
      .done = HELD,
      .next = "watchfire brief {INCIDENT}\nwatchfire sitrep post {INCIDENT}"},
     {.noun = "ic",
@@ -163,6 +166,7 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(INCIDENT_ARG, ROLE_ARG, NAME_ARG, GROUP_FLAG, EXPIRES_FLAG, EPOCH_FLAG,
                       WITHOUT_QUORUM_FLAG),
      VIEW("role", "offer.to"),
+     .show = wf_cli_show_role_change,
      .done = OFFERED,
      .next = "{role.offer.to} runs: watchfire role accept {INCIDENT} {role.role}/{role.group}"},
     {.noun = "role",
@@ -171,6 +175,7 @@ static const struct wf_cli_command commands[] = {
      INCIDENT_CALL("AcceptRole"),
      .params = PARAMS(INCIDENT_ARG, ROLE_ARG, GROUP_FLAG, ROLE_EPOCH_FLAG, WITHOUT_QUORUM_FLAG),
      VIEW("role", "holder"),
+     .show = wf_cli_show_role_change,
      .done = HELD,
      .next = "watchfire brief {INCIDENT}"},
     {.noun = "role",

@@ -147,6 +147,7 @@ static const char *when_it_pages_again(const Wf__Alert *a)
 static void put_facts(struct wf_cli *cli, const Wf__Alert *a)
 {
     bool over = a->state == WF__ALERT_STATE__RESOLVED;
+    bool for_place = a->symptom && *a->symptom->place;
     bool stays_silent =
         a->silence && wf_timestamp_ms(a->silence->ends_at) > wf_timestamp_ms(a->ack_ends_at);
     const struct {
@@ -154,11 +155,16 @@ static void put_facts(struct wf_cli *cli, const Wf__Alert *a)
         const char *label, *text;
     } facts[] = {
         {*a->service && !over, "State",
-         *a->acknowledged_by ? "{state} by {acknowledged_by}" : "{state}"},
+         a->hold && a->hold->kind == WF__HOLD_KIND__DEPENDENCY ? "waiting"
+         : *a->acknowledged_by                                 ? "{state} by {acknowledged_by}"
+                                                               : "{state}"},
         {!waits_for_cause(a), "Silenced by", a->hold ? "{hold.cause}" : ""},
         {!waits_for_cause(a), "Until", a->hold ? "{hold.ends_at}" : ""},
         {a->symptom, "Symptom", "{symptom.description}"},
-        {a->symptom, "Cause", "{symptom.cause_id}: {symptom.cause_summary}"},
+        {a->symptom, for_place ? "Held place" : "Cause",
+         for_place ? "{symptom.place} ({symptom.cause_id})"
+                   : "{symptom.cause_id}: {symptom.cause_summary}"},
+        {a->symptom, "Maintenance", "{symptom.maintenance}"},
         {a->symptoms, "Symptoms", "{symptoms.alerts} waiting: watchfire alert symptoms {id}"},
         {*a->no_quorum, "No quorum", "shown from the spool of region {no_quorum}"},
         {a->shadow, "Shadow mode", "it pages nobody"},
@@ -239,6 +245,11 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     wf_print_staleness(&cli->printer, response);
     if (cli->args.command->next)
         wf_cli_hint(cli, cli->args.command->next, response);
+    else if (waits_for_cause(a) && response->descriptor == &wf__get_alert_response__descriptor)
+        wf_cli_hint(cli,
+                    "to page its team now: watchfire alert release --behind "
+                    "{alert.symptom.cause_id} --service {alert.service}",
+                    response);
     else if (*a->service && a->state == WF__ALERT_STATE__TRIGGERED &&
              response->descriptor == &wf__get_alert_response__descriptor)
         wf_cli_hint(cli, "watchfire alert ack {alert.id}", response);

@@ -7,6 +7,7 @@
 #include "base/hash.h"
 #include "base/limits/alerts.h"
 #include "cli/core/input/request.h"
+#include "cli/paging/outage.h"
 #include "proto/arena.h"
 #include "proto/fields.h"
 #include "cli/core/input/typed.h"
@@ -279,6 +280,9 @@ int wf_cli_run_incident_resolve(struct wf_cli *cli)
     bool wanted = wf_cli_args_get(&cli->args, "alerts") != NULL;
     struct job j;
     int code = wf_cli_run_shown(cli, cli->args.command->show);
+    bool tells = code == WF_CLI_EXIT_OK && wf_cli_for_people(cli);
+    if (tells && !wanted)
+        wf_cli_put_still_broken(cli, wf_cli_args_get(&cli->args, "INCIDENT"));
     if (code != WF_CLI_EXIT_OK || (!wanted && !(wf_cli_for_people(cli) && cli->terminal_err)))
         return code;
     g_autofree char *id = g_uuid_string_random();
@@ -290,6 +294,8 @@ int wf_cli_run_incident_resolve(struct wf_cli *cli)
         code = act(&j);
     else if (j.n > 0)
         wf_cli_hint(cli, "watchfire alert resolve --incident {INCIDENT}", NULL);
+    if (tells && wanted)
+        wf_cli_put_still_broken(cli, q.incident_id);
     wf_arena_free(&j.arena);
     return wanted ? code : WF_CLI_EXIT_OK;
 }

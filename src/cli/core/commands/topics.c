@@ -34,6 +34,7 @@ const struct wf_cli_group wf_cli_groups[] = {
                   "hold --behind 41\n"
                   "symptoms 41\n"
                   "release --behind 41 --team payments\n"
+                  "release --behind 41 --undo\n"
                   "note 42 'Restarted the worker'\n"
                   "notes 42\n"
                   "history 42\n"
@@ -75,6 +76,8 @@ const struct wf_cli_group wf_cli_groups[] = {
     ),
     GROUP("Incidents",
         {"incident", "declare 'Checkout is failing' --severity sev1\n"
+                     "hold 42 --match region=eu-west-1\n"
+                     "release 42\n"
                      "resolve 42", "incidents"},
         {"brief", "42", NULL},
         {"ic", "offer 42 ada\n"

@@ -183,11 +183,27 @@ static int set_time(ProtobufCMessage **at, enum wf_cli_kind kind, const char *te
     return WF_OK;
 }
 
+// Alerts can also wait behind a place hold, for which its incident may stand.
+static bool is_place_hold(const char *id)
+{
+    return strncasecmp(id, "HOLD-", strlen("HOLD-")) == 0 ||
+           strncasecmp(id, "INC-", strlen("INC-")) == 0;
+}
+
+static int set_upper_case(char **at, const char *text, struct wf_err *err)
+{
+    g_autofree char *upper = g_ascii_strup(text, -1);
+
+    return set_string(at, upper, err);
+}
+
 static int set_scalar(void *at, const ProtobufCFieldDescriptor *f, enum wf_cli_kind kind,
                       const char *text, struct wf_err *err)
 {
     switch (f->type) {
     case PROTOBUF_C_TYPE_STRING:
+        if (kind == WF_PARAM_ALERT && strcmp(f->name, "behind") == 0 && is_place_hold(text))
+            return set_upper_case(at, text, err);
         if (kind == WF_PARAM_ALERT)
             return set_id(at, "alert", "ALT", text, err);
         return kind == WF_PARAM_INCIDENT ? set_id(at, "incident", "INC", text, err)
