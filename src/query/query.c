@@ -8,6 +8,9 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "proto/time.h"
+#include "query/outages/outage_summary.h"
+#include "query/outages/shared_place.h"
+#include "query/outages/silent_sources.h"
 #include "state/accounts/accounts.h"
 #include "state/accounts/deactivation.h"
 #include "query/audit/audit_log.h"
@@ -250,6 +253,8 @@ static int query_brief(struct wf_state_reader *r, const Wf__GetBriefRequest *req
     answer->status = wf_status_newest(r->db, &r->arena, number);
     wf_entry_brief(r->db, &r->arena, answer);
     wf_brief_fill(r->db, &r->arena, number, answer);
+    answer->outage_summary = wf_outage_summary(r, number, WF_SUMMARY_FULL);
+    answer->shared_place = wf_shared_place_offer(r->db, &r->arena, number);
     *out = &answer->base;
     return WF_OK;
 }
@@ -466,12 +471,22 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
 
 // --- dispatch -----------------------------------------------------------------------------------
 
-#define GENERIC(r, typed, out, err)  wf_things_query(r, request, out, err)
+#define GENERIC(r, typed, out, err)  query_resource(r, request, out, err)
 #define NO_QUERY(r, typed, out, err) no_query(request, err)
 #define NO_READ(...)
 #define READ(service, method, least, in_api, query)                                                \
     if (strcmp(name, #method "Request") == 0)                                                      \
         return query(r, (const Wf__##method##Request *)request, out, err);
+
+static int query_resource(struct wf_state_reader *r, const ProtobufCMessage *request,
+                          ProtobufCMessage **out, struct wf_err *err)
+{
+    int rc = wf_things_query(r, request, out, err);
+
+    if (rc == WF_OK && (*out)->descriptor == &wf__get_heartbeat_response__descriptor)
+        wf_heartbeat_fill_source(r, ((Wf__GetHeartbeatResponse *)*out)->heartbeat);
+    return rc;
+}
 
 static int no_query(const ProtobufCMessage *request, struct wf_err *err)
 {

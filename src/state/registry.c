@@ -103,6 +103,7 @@
 #include "state/maintenance/maintenance_ending.h"
 #include "state/maintenance/maintenance_holds.h"
 #include "state/maintenance/maintenance.h"
+#include "state/outages/brief_refresh.h"
 #include "state/status_page/news.h"
 #include "state/status_page/returned.h"
 #include "state/status_page/site.h"
@@ -176,6 +177,7 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_CAUSE] = wf_cause_fall_due,
     [WF_DUE_SYMPTOMS] = wf_symptoms_fall_due,
     [WF_DUE_SYMPTOM_NEWS] = wf_symptom_news_fall_due,
+    [WF_DUE_BRIEF] = wf_brief_fall_due,
     [WF_DUE_DEPENDENTS] = wf_dependents_fall_due,
     [WF_DUE_LATE_FIRING] = wf_late_firing_fall_due,
     [WF_DUE_FLAPPING] = wf_flapping_fall_due,

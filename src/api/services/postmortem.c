@@ -55,8 +55,9 @@ static bool write_document(struct wf_api *api, struct wf_arena *a,
                            struct wf_buf *out, struct wf_err *err)
 {
     Wf__GetPostmortemRequest get = WF__GET_POSTMORTEM_REQUEST__INIT;
-    struct wf_document_options options = {q->format, q->version,
-                                          wf_zone_named(q->read ? q->read->time_zone : "")};
+    struct wf_document_options options = {.format = q->format,
+                                          .version = q->version,
+                                          .zone = wf_zone_named(q->read ? q->read->time_zone : "")};
 
     get.incident_id = q->incident_id;
     get.with_alerts = true;
@@ -72,6 +73,7 @@ static bool write_document(struct wf_api *api, struct wf_arena *a,
     // Text that an older release stored for both versions is internal, unless customers can read it.
     if (q->version == WF__POSTMORTEM_VERSION__PUBLIC && !got->postmortem->on_status_site)
         got->postmortem->separate_versions = true;
+    options.outage = got->outage_summary;
     wf_document_write(out, got->postmortem, &options);
     if (!wf_buf_cstr(out))
         no_memory(err);

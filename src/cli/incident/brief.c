@@ -209,9 +209,10 @@ static void put_brief(struct wf_cli *cli, const Wf__GetBriefResponse *b)
         wf_cli_put_called(cli, b->called, b->n_called);
     }
     put_list(cli, "Alerts", &b->base, "alerts");
-    if (b->n_outages > 0)
-        fputc('\n', cli->out);
-    wf_cli_put_outages(cli, b->outages, b->n_outages);
+    wf_cli_put_outage_summary(cli, b->outage_summary);
+    for (size_t i = 0; i < b->n_outages; i++)
+        if (b->outages[i]->waits_until) // the commander has to decide about these
+            wf_cli_put_outages(cli, &b->outages[i], 1);
     wf_cli_put_place_holds(cli, b->place_holds, b->n_place_holds);
     if (b->incident)
         wf_cli_offer_place(cli, b->incident->id, b->shared_place);

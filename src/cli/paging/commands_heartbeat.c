@@ -3,6 +3,7 @@
 #include "cli/core/commands/command_params.h"
 #include "cli/core/cli.h"
 #include "cli/core/input/team_flags.h"
+#include "cli/paging/triage.h"
 #include "watchfire/v1/heartbeat.pb-c.h"
 
 static int create(struct wf_cli *cli)
@@ -12,6 +13,11 @@ static int create(struct wf_cli *cli)
         return wf_cli_default_run(cli);
     wf_fail(&err, WF_INVALID_ARGUMENT, "the schedule is missing: pass --every or --cron");
     return wf_cli_report_local(cli, &err);
+}
+
+static int close_stale(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, wf_cli_close_stale);
 }
 
 #define HEARTBEAT_CALL(m) .service = &wf__heartbeat_service__descriptor, .method = m
@@ -81,6 +87,12 @@ static const struct wf_cli_command commands[] = {
      .presets = PRESETS({"heartbeat.paused", "false"}),
      VIEW("heartbeat", "name"),
      .done = "{heartbeat.name} expects pings again"},
+    {.noun = "heartbeat",
+     .verb = "close-stale",
+     .summary = "Resolve the alerts that a Prometheus has not repeated since it returned",
+     HEARTBEAT_CALL("GetHeartbeat"),
+     .params = PARAMS(ARG("HEARTBEAT", "name", STRING, "the heartbeat that it pings")),
+     .run = close_stale},
     {.noun = "heartbeat",
      DELETE_VERB("{HEARTBEAT} will be deleted, and nobody is paged when its job stops"),
      .summary = "Delete a heartbeat",

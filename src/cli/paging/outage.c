@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/paging/outage.h"
 
+#include "domain/pager/outage_text.h"
+
 #include <glib.h>
 #include <string.h>
 
@@ -88,7 +90,9 @@ static void put_service(struct wf_cli *cli, const Wf__ServiceSymptoms *s)
                         s->waiting > 0 && s->released > 0 ? "; " : "",
                         s->released > 0 ? "{released} no longer waiting" : "",
                         s->waiting + s->released > 0 && s->resolved > 0 ? "; " : "",
-                        s->resolved > 0 ? "{resolved} resolved" : "");
+                        s->resolved == 0 ? ""
+                        : s->unknown > 0 ? "{resolved} ended, {unknown} without a sign of recovery"
+                                         : "{resolved} resolved");
 
     wf_cli_line(cli, line, &s->base);
 }
@@ -183,6 +187,44 @@ static void put_alerting(struct wf_cli *cli, const Wf__GetOutageResponse *r)
             proposed && *row->reason ? " (it {reason})" : "");
         wf_cli_line(cli, line, &row->base);
     }
+}
+
+// Only the template's own words are in `line`, so that names cannot add fields to it.
+static void put_summary_service(struct wf_cli *cli, struct wf_arena *a, const Wf__OutageService *s)
+{
+    wf_cli_line(cli,
+                wf_arena_printf(a, "  %s{service}: %s%s%s", *s->team ? "team {team}, " : "",
+                                wf_outage_service_text(a, s),
+                                s->n_behind > 0 ? " for {behind}" : "",
+                                s->pages_at ? ", would page {pages_at}" : ""),
+                &s->base);
+}
+
+void wf_cli_put_outage_summary(struct wf_cli *cli, const Wf__OutageSummary *summary)
+{
+    struct wf_outage_line lines[WF_OUTAGE_GROUPS];
+    size_t n = wf_outage_lines(summary, lines);
+    struct wf_arena a;
+
+    if (n == 0)
+        return;
+    fputs(summary->ended_at ? "\nWhen it was resolved:\n" : "\n", cli->out);
+    wf_arena_init_sure(&a);
+    for (size_t i = 0; i < n; i++) {
+        wf_cli_line(cli, wf_arena_printf(&a, "%s: {description}.", lines[i].name),
+                    &lines[i].group->base);
+        for (size_t k = 0; k < lines[i].group->n_services; k++)
+            put_summary_service(cli, &a, lines[i].group->services[k]);
+    }
+    wf_arena_free(&a);
+    for (size_t i = 0; i < summary->n_sources; i++)
+        if (summary->sources[i]->n_unrepeated_alert_ids > 0)
+            wf_cli_line(cli,
+                        "To close what {title} has not repeated: watchfire heartbeat close-stale "
+                        "{heartbeat}",
+                        &summary->sources[i]->base);
+    if (summary->incomplete)
+        wf_cli_line(cli, "There are more alerts than these numbers include.", NULL);
 }
 
 int wf_cli_show_outage(struct wf_cli *cli, const ProtobufCMessage *response)

@@ -12,6 +12,8 @@ int wf_cli_show_outage(struct wf_cli *cli, const ProtobufCMessage *response);
 
 // Prints each cause, and below it a line for each service with symptoms.
 void wf_cli_put_outages(struct wf_cli *cli, Wf__Outage *const *outages, size_t n);
+// Prints what is broken, recovered and unknown, with a line for each service. summary may be NULL.
+void wf_cli_put_outage_summary(struct wf_cli *cli, const Wf__OutageSummary *summary);
 // Prints a line for each hold that has not ended.
 void wf_cli_put_place_holds(struct wf_cli *cli, Wf__PlaceHold *const *holds, size_t n);
 // Prints the command that holds the place. place may be NULL.

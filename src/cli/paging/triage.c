@@ -12,6 +12,7 @@
 #include "proto/fields.h"
 #include "cli/core/input/typed.h"
 #include "watchfire/v1/alert.pb-c.h"
+#include "watchfire/v1/heartbeat.pb-c.h"
 
 #define METHOD(name) "/watchfire.v1.AlertService/" name
 
@@ -245,10 +246,22 @@ static int act(struct job *j)
     return code == WF_CLI_EXIT_OK && j->result.n_failures > 0 ? WF_CLI_EXIT_REFUSED : code;
 }
 
+static int act_and_print(struct job *j)
+{
+    struct wf_cli *cli = j->cli;
+    struct wf_err err;
+    int code = act(j);
+    if (cli->quiet)
+        wf_print_id(&cli->printer, &j->result.base, "updated");
+    else if (!wf_cli_for_people(cli) &&
+             wf_print(&cli->printer, &j->result.base, NULL, &err) != WF_OK)
+        code = wf_cli_report_local(cli, &err);
+    return code;
+}
+
 int wf_cli_run_bulk(struct wf_cli *cli)
 {
     ProtobufCMessage *request;
-    struct wf_err err;
     struct job j;
     int code = wf_cli_request(cli, &request);
     if (code != WF_CLI_EXIT_OK)
@@ -256,14 +269,8 @@ int wf_cli_run_bulk(struct wf_cli *cli)
     job_init(&j, cli, request);
     protobuf_c_message_free_unpacked(request, NULL);
     code = select_alerts(&j);
-    if (code == WF_CLI_EXIT_OK) {
-        code = act(&j);
-        if (cli->quiet)
-            wf_print_id(&cli->printer, &j.result.base, "updated");
-        else if (!wf_cli_for_people(cli) &&
-                 wf_print(&cli->printer, &j.result.base, NULL, &err) != WF_OK)
-            code = wf_cli_report_local(cli, &err);
-    }
+    if (code == WF_CLI_EXIT_OK)
+        code = act_and_print(&j);
     wf_arena_free(&j.arena);
     return code;
 }
@@ -298,6 +305,57 @@ int wf_cli_run_incident_resolve(struct wf_cli *cli)
         wf_cli_put_still_broken(cli, q.incident_id);
     wf_arena_free(&j.arena);
     return wanted ? code : WF_CLI_EXIT_OK;
+}
+
+// Shows the first of the alerts, as the preview of a filter does.
+static int find_unrepeated(struct job *j, const Wf__SilentSource *source)
+{
+    Wf__ListAlertsResponse *found =
+        wf_arena_message(&j->arena, &wf__list_alerts_response__descriptor);
+    Wf__GetAlertRequest q = WF__GET_ALERT_REQUEST__INIT;
+    ProtobufCMessage *response;
+
+    j->ids = source->unrepeated_alert_ids;
+    j->n = source->n_unrepeated_alert_ids;
+    j->found = found;
+    if (j->cli->yes)
+        return WF_CLI_EXIT_OK;
+    for (size_t i = 0; i < j->n && i < PREVIEWED; i++) {
+        q.alert_id = j->ids[i];
+        if (wf_cli_look(j->cli, METHOD("GetAlert"), &q.base, &response, NULL) == WF_CLIENT_OK)
+            found->alerts = wf_arena_grow(&j->arena, found->alerts, found->n_alerts++,
+                                          ((Wf__GetAlertResponse *)keep(j, response))->alert);
+    }
+    wf_cli_hint(j->cli, "{description} An alert that still fires opens again with its next repeat.",
+                &source->base);
+    if (agrees(j))
+        return WF_CLI_EXIT_OK;
+    fprintf(j->cli->err, "Nothing was changed. Stale alerts: %zu. Add -y to confirm.\n", j->n);
+    return WF_CLI_EXIT_USAGE;
+}
+
+int wf_cli_close_stale(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__Heartbeat *h = ((const Wf__GetHeartbeatResponse *)response)->heartbeat;
+    const Wf__SilentSource *source = h && h->condition ? h->condition->silent_source : NULL;
+    Wf__ResolveAlertRequest single = WF__RESOLVE_ALERT_REQUEST__INIT;
+    g_autofree char *id = g_uuid_string_random();
+    int code = WF_CLI_EXIT_OK;
+    struct job j;
+
+    if (source && !source->returned_at) {
+        wf_cli_say(cli, "watchfire: ",
+                   "the source is still silent, so nobody knows which of its alerts are over");
+        return WF_CLI_EXIT_REFUSED;
+    }
+    single.request_id = id;
+    job_init(&j, cli, &single.base);
+    if (source)
+        code = find_unrepeated(&j, source);
+    if (code == WF_CLI_EXIT_OK)
+        code = act_and_print(&j);
+    wf_arena_free(&j.arena);
+    return code;
 }
 
 // --- notes --------------------------------------------------------------------------------------

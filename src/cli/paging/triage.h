@@ -15,6 +15,8 @@ int wf_cli_run_silence_like(struct wf_cli *cli);
 int wf_cli_show_history(struct wf_cli *cli, const ProtobufCMessage *response);
 // Resolves an incident, and offers to resolve its open alerts.
 int wf_cli_run_incident_resolve(struct wf_cli *cli);
+// Takes a GetHeartbeatResponse, and resolves the alerts that its source has not repeated since it returned.
+int wf_cli_close_stale(struct wf_cli *cli, const ProtobufCMessage *response);
 
 // Prints the alert's newest notes, if it has any and a node answers quickly.
 void wf_cli_put_alert_notes(struct wf_cli *cli, const char *id);

@@ -6,6 +6,7 @@
 #include "base/text/words.h"
 #include "domain/pager/alert_kind.h"
 #include "domain/pager/delivery/channel.h"
+#include "domain/pager/outage_text.h"
 #include "domain/wording/describe.h"
 
 enum { NOTICE_ROOM = 100 }; // characters for the problem and its subject, which the reader knows
@@ -136,7 +137,7 @@ static const char *state_word(const Wf__Delivery *d)
     if (d->page->reminder)
         return d->page->call_page ? "You were called" : "Still open";
     if (d->alert->state == WF__ALERT_STATE__RESOLVED)
-        return "Resolved";
+        return wf_alert_end_word(d->alert);
     return d->alert->state == WF__ALERT_STATE__ACKNOWLEDGED ? "Acknowledged" : "Update";
 }
 

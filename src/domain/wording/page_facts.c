@@ -8,6 +8,7 @@
 #include "base/text/utf8.h"
 #include "base/text/words.h"
 #include "domain/pager/alert_kind.h"
+#include "domain/pager/outage_text.h"
 #include "domain/wording/problems.h"
 #include "domain/wording/senders.h"
 #include "proto/time.h"
@@ -411,6 +412,10 @@ static void add_status(struct page *p)
     if (wf_alert_is_incident_duty(m))
         add(p, WF_FACT_STATUS, "Status",
             m->state == WF__ALERT_STATE__RESOLVED ? "closed" : "pending");
+    else if (wf_alert_end_is_in_doubt(m))
+        add(p, WF_FACT_STATUS, wf_alert_end_word(m),
+            m->expired ? "its source stopped repeating it, so the problem may not be over"
+                       : m->unknown_because);
     else if (m->state == WF__ALERT_STATE__RESOLVED)
         add(p, WF_FACT_STATUS, "Resolved by", m->resolved_by);
     else if (*m->merged_into)

@@ -92,13 +92,17 @@ static const struct wf_phrase causes[] = {
 
 // News about an alert, for a person or in a chat thread.
 static const struct wf_phrase updates[] = {
+    {"$ alerts were acknowledged or resolved. The time-out resolved ALT-$",
+     "{1} alerts were acknowledged or have ended. ALT-{2} has expired, and may not be over"},
+    {"$ alerts were acknowledged or resolved. ALT-$ was closed *",
+     "{1} alerts were acknowledged or have ended. ALT-{2} was closed {3}"},
     {"$ alerts were acknowledged or resolved. *",
      "{1} alerts were acknowledged or resolved. {2:update}"},
     {"ALT-$ is over (*)", "ALT-{1} is resolved ({2:cause})"},
     {"ALT-$ comes to nobody", "ALT-{1} now pages nobody"},
     {"ALT-$ comes to *", "ALT-{1} now pages {2:people}"},
     {"Its source $ ALT-$", "The integration {1} ALT-{2}"},
-    {"The time-out resolved ALT-$", "The idle timeout resolved ALT-{1}"},
+    {"The time-out resolved ALT-$", "ALT-{1} has expired, and may not be over"},
     {"* is coming for ALT-$", "{1} accepted ALT-{2}"},
     {"* comes later for ALT-$", "{1} will respond to ALT-{2} later"},
     {"* cannot come for ALT-$", "{1} declined ALT-{2}"},

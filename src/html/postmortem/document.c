@@ -8,6 +8,7 @@
 #include "base/limits/trackers.h"
 #include "base/text/utf8.h"
 #include "documents/markdown/markdown.h"
+#include "domain/pager/outage_text.h"
 #include "domain/pager/postmortem.h"
 #include "proto/names.h"
 #include "proto/time.h"
@@ -114,9 +115,8 @@ static void row(const struct writer *w, const char *const around[2], const char 
     wf_buf_puts(w->out, w->f->row[1]);
 }
 
-static void begin_table(const struct writer *w, const char *heading, const char *const *heads)
+static void begin_rows(const struct writer *w, const char *const *heads)
 {
-    put(w, w->f->heading, heading);
     wf_buf_puts(w->out, w->f->table[0]);
     row(w, w->f->head, heads);
     if (!w->f->below_head)
@@ -125,6 +125,12 @@ static void begin_table(const struct writer *w, const char *heading, const char 
     for (; *heads; heads++)
         wf_buf_puts(w->out, w->f->below_head);
     wf_buf_puts(w->out, w->f->row[1]);
+}
+
+static void begin_table(const struct writer *w, const char *heading, const char *const *heads)
+{
+    put(w, w->f->heading, heading);
+    begin_rows(w, heads);
 }
 
 struct local_time {
@@ -280,6 +286,42 @@ static void timeline(const struct writer *w, const Wf__Postmortem *p)
     wf_buf_puts(w->out, w->f->table[1]);
 }
 
+static void outage_rows(const struct writer *w, struct wf_arena *a,
+                        const struct wf_outage_line *line)
+{
+    for (size_t i = 0; i < line->group->n_services; i++) {
+        const Wf__OutageService *s = line->group->services[i];
+        struct local_time since = local(w, s->since);
+        row(w, w->f->cell,
+            (const char *const[]){line->name, s->team, s->service,
+                                  wf_arena_printf(a, "%s %s", since.date, since.clock),
+                                  wf_outage_service_text(a, s), NULL});
+    }
+}
+
+static void outage(const struct writer *w, const Wf__OutageSummary *summary)
+{
+    struct wf_outage_line lines[WF_OUTAGE_GROUPS];
+    size_t n = wf_outage_lines(summary, lines);
+    struct wf_arena a;
+
+    if (n == 0)
+        return;
+    wf_arena_init_sure(&a);
+    put(w, w->f->heading,
+        summary->ended_at ? "Services when the incident was resolved" : "Services now");
+    for (size_t i = 0; i < n; i++)
+        put(w, w->f->paragraph, wf_arena_printf(&a, "%s: %s.", lines[i].name, lines[i].text));
+    begin_rows(w, (const char *const[]){
+                      "State", "Team", "Service",
+                      wf_arena_printf(&a, "Since (%s)", local(w, summary->ended_at).zone), "Alerts",
+                      NULL});
+    for (size_t i = 0; i < n; i++)
+        outage_rows(w, &a, &lines[i]);
+    wf_buf_puts(w->out, w->f->table[1]);
+    wf_arena_free(&a);
+}
+
 static void actions(const struct writer *w, const Wf__Postmortem *p)
 {
     struct writer cells = keeping_markdown(w, "|");
@@ -324,6 +366,8 @@ void wf_document_write(struct wf_buf *out, const Wf__Postmortem *p,
     for (size_t i = 0; i < t.n_sections; i++) {
         if (!is_public && p->n_timeline > 0 && i == t.n_sections - 1)
             timeline(&w, p);
+        if (!is_public && i == t.n_sections - 1)
+            outage(&w, options->outage);
         section(&w, &t, i);
     }
     if (!is_public && p->n_actions > 0)

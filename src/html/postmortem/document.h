@@ -12,7 +12,8 @@
 struct wf_document_options {
     Wf__DocumentFormat format;
     Wf__PostmortemVersion version;
-    struct wf_time_zone zone; // for HTML; Markdown is in UTC
+    struct wf_time_zone zone;        // for HTML; Markdown is in UTC
+    const Wf__OutageSummary *outage; // for the internal version; may be NULL
 };
 
 // Owners are shown as p has them, so the caller replaces them with display names. The public version

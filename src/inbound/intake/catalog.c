@@ -95,6 +95,7 @@ const struct wf_integration wf_integrations[] = {
          .info = "Sev3 Sev4",
          .warning = "Sev2",
          .error = "Sev1",
+         .region = AZURE_TRACKED "{data.alertContext.properties.region}",
          .label_sets = {"data.customProperties"},
          .labels = {{"alertname", "{data.essentials.alertRule}"},
                     {"resource_group", "{data.essentials.targetResourceGroup}"}}}},
@@ -172,6 +173,7 @@ const struct wf_integration wf_integrations[] = {
          .warning = "*Warn/* */P3",
          .error = "*",
          .tags = "tags",
+         .region_labels = "availability-zone availability_zone zone",
          .labels = {{"host", "{host}"},
                     {"monitor", "{monitor}"}}}},
 
@@ -228,6 +230,7 @@ const struct wf_integration wf_integrations[] = {
          .resolves = "closed",
          .severity = "{incident.severity}",
          .error = "no?severity",
+         .region_labels = "location zone",
          .label_sets = {"incident.policy_user_labels",
                         "incident.resource.labels",
                         "incident.metric.labels"},

@@ -22,8 +22,11 @@ struct wf_mapping {
     const char *resolves, *acknowledges, *updates, *ignores;
     const char *severity; // a template
     const char *critical, *info, *warning,
-        *error;                                // patterns for it, in this order; then common words
-    const char *tags;                          // the path of a list, or of "a,b"
+        *error;         // patterns for it, in this order; then common words
+    const char *tags;   // the path of a list, or of "a,b"
+    const char *region; // a template for the label "region", unless the sender has set that
+    const char *
+        region_labels; // or else the labels that name a cloud's zone or region, separated by spaces
     const char *label_sets[WF_MAPPING_LABELS]; // paths of objects or lists of labels
     struct {
         const char *name, *value; // the value is a template

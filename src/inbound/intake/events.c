@@ -37,6 +37,7 @@ static void read_payload(struct wf_intake *in, const json_t *root, Wf__Signal *s
     s->runbook_url = WF_INTAKE_FIRST(in, details, "runbook_url", "runbook");
     for (size_t i = 0; i < sizeof labels / sizeof *labels; i++)
         wf_intake_label_values(in, s, labels[i], json_object_get(payload, labels[i]));
+    wf_intake_region(in, s, json_string_value(json_object_get(details, "region")));
     read_links(in, root, s);
 }
 

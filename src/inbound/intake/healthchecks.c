@@ -78,6 +78,14 @@ static enum outcome outcome_of_body(struct wf_intake *in)
     return wf_word_among(status, "down fail failed failure error") ? FAILED : SUCCEEDED;
 }
 
+static bool is_from_alertmanager(struct wf_intake *in)
+{
+    const char *text =
+        wf_text_of_bytes(in->arena, in->body.data, MIN(in->body.len, (size_t)WF_FORM_BYTES_MAX));
+    return text[strspn(text, " \t\r\n")] == '{' && strstr(text, "\"alerts\"") &&
+           strstr(text, "\"labels\"");
+}
+
 // The end of a job's output says why it failed.
 static const char *details_of(struct wf_intake *in, const struct report *r)
 {
@@ -117,6 +125,8 @@ int wf_intake_ping(struct wf_intake *in, const char *name, const char *word, str
                   : r.outcome == STARTED ? WF__INTAKE_ACTION__PING_STARTED
                                          : WF__INTAKE_ACTION__PING,
                   &s);
+    in->items[in->n_items - 1]->from_prometheus =
+        r.outcome == SUCCEEDED && is_from_alertmanager(in);
     return WF_OK;
 }
 

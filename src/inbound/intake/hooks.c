@@ -191,7 +191,11 @@ static int element_of(struct wf_intake *in, json_t *element, struct wf_err *err)
 
 static int alertmanager_body(struct wf_intake *in, json_t *root, struct wf_err *err)
 {
-    return wf_intake_each(in, root, json_is_array(root) ? element_of : group_of, err);
+    int rc = wf_intake_each(in, root, json_is_array(root) ? element_of : group_of, err);
+    // Grafana can send to this address too, and adds its organisation.
+    for (size_t i = 0; i < in->n_items && !json_object_get(root, "orgId"); i++)
+        in->items[i]->from_prometheus = in->items[i]->action == WF__INTAKE_ACTION__TRIGGER;
+    return rc;
 }
 
 static int grafana_body(struct wf_intake *in, json_t *root, struct wf_err *err)
@@ -244,6 +248,7 @@ static int mapped_of(struct wf_intake *in, json_t *root, struct wf_err *err)
     if (!labels && !json_is_object(root))
         wf_intake_labels_unread(&s);
     wf_intake_tags(in, &s, field(in, root, "tags"));
+    wf_intake_region(in, &s, json_string_value(json_object_get(root, "region")));
     wf_intake_add(in, WF__INTAKE_ACTION__TRIGGER, &s);
     return WF_OK;
 }

@@ -50,6 +50,7 @@ static int event_of(struct wf_intake *in, json_t *root, struct wf_err *err)
         s.details = wf_intake_lines(in, details);
         s.url = wf_intake_member(in, root, "client_url");
         s.runbook_url = WF_INTAKE_FIRST(in, details, "runbook_url", "runbook");
+        wf_intake_region(in, &s, json_string_value(json_object_get(details, "region")));
     }
     for (size_t i = 0; trigger && i < json_array_size(contexts); i++) {
         const json_t *link = json_array_get(contexts, i);

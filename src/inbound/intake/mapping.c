@@ -2,6 +2,7 @@
 #include "inbound/intake/mapping.h"
 
 #include <fnmatch.h>
+#include <glib.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -87,6 +88,17 @@ static void add_tags(struct wf_intake *in, Wf__Signal *s, const json_t *tags)
     }
 }
 
+// Azure shows "West Europe" for the region westeurope.
+static const char *compact(struct wf_intake *in, const char *name)
+{
+    char *out = wf_arena_text(in->arena, name), *end = out;
+    for (; *name; name++)
+        if (*name != ' ')
+            *end++ = g_ascii_tolower(*name);
+    *end = '\0';
+    return out;
+}
+
 static void describe(struct wf_intake *in, const struct wf_mapping *m, json_t *root, Wf__Signal *s)
 {
     s->summary = render(in, root, m->summary);
@@ -101,6 +113,10 @@ static void describe(struct wf_intake *in, const struct wf_mapping *m, json_t *r
         wf_intake_tag_set(in, s, wf_mapping_follow(root, m->label_sets[i]));
     if (m->tags)
         add_tags(in, s, wf_mapping_follow(root, m->tags));
+    if (m->region)
+        wf_intake_region(in, s, compact(in, render(in, root, m->region)));
+    if (m->region_labels)
+        wf_intake_region_of_labels(in, s, m->region_labels);
 }
 
 static void add_update(struct wf_intake *in, const struct wf_mapping *m, json_t *root, Wf__Signal s)

@@ -104,6 +104,7 @@ static int alerts_of(struct wf_intake *in, json_t *root, struct wf_err *err)
             in->skewed = true;
         }
         wf_intake_alert(in, alert, key, seconds == 0);
+        in->items[i]->from_prometheus = seconds > 0;
         in->items[i]->may_be_over = doubt;
         in->items[i]->ends_ms = in->doubt_ms > 0 && given ? ends : 0;
         in->items[i]->lease_seconds =

@@ -61,6 +61,12 @@ void wf_intake_labels_text(struct wf_intake *in, Wf__Signal *s, const char *text
 void wf_intake_tag_set(struct wf_intake *in, Wf__Signal *s, json_t *tags);
 // Records that labels may be missing, so that no rule suppresses the alert for lack of a label.
 void wf_intake_labels_unread(Wf__Signal *s);
+// Adds the label "region", unless the signal has one. region may be NULL, and counts only if it can be the name of one
+// region. Call it after the sender's own labels were added.
+void wf_intake_region(struct wf_intake *in, Wf__Signal *s, const char *region);
+// Like wf_intake_region(), if the signal's labels with these names all give one cloud region or its zones, as
+// "location=us-east1-b" does.
+void wf_intake_region_of_labels(struct wf_intake *in, Wf__Signal *s, const char *names);
 // Adds a value for each part of "a,b".
 void wf_intake_label_parts(struct wf_intake *in, Wf__Signal *s, const char *name, const char *text);
 // Adds the label "tags" for a list, or for "a,b".

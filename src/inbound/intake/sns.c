@@ -102,6 +102,18 @@ static const json_t *metric_of(const json_t *trigger)
     return m ? m : trigger;
 }
 
+// "Region" is a name for people, such as "EU (Ireland)". The metrics of global services are kept in one region, which
+// says nothing about the problem.
+static const char *region_of(struct wf_intake *in, const json_t *alarm, const json_t *metric)
+{
+    const char *arn = wf_intake_member(in, alarm, "AlarmArn");
+    const char *region = after(after_some(after(arn, "arn:"), LOWER "-", 32), ":cloudwatch:");
+    if (!region || wf_word_among(wf_intake_member(in, metric, "Namespace"),
+                                 "AWS/Route53 AWS/CloudFront AWS/Billing AWS/GlobalAccelerator"))
+        return NULL;
+    return wf_arena_copy(in->arena, region, strcspn(region, ":"));
+}
+
 static Wf__IntakeAction read_alarm(struct wf_intake *in, const json_t *alarm, Wf__Signal *s)
 {
     const json_t *trigger = metric_of(json_object_get(alarm, "Trigger"));
@@ -125,6 +137,7 @@ static Wf__IntakeAction read_alarm(struct wf_intake *in, const json_t *alarm, Wf
     for (size_t i = 0; i < json_array_size(dimensions); i++)
         wf_intake_label(in, s, wf_intake_member(in, json_array_get(dimensions, i), "name"),
                         wf_intake_member(in, json_array_get(dimensions, i), "value"));
+    wf_intake_region(in, s, region_of(in, alarm, trigger));
     return wf_word_among(state, "OK") ? WF__INTAKE_ACTION__RESOLVE : WF__INTAKE_ACTION__TRIGGER;
 }
 
@@ -149,10 +162,13 @@ static int notify(struct wf_intake *in, const json_t *root, bool checked, struct
     wf_intake_label(in, &s, "signature", checked ? "" : "not checked");
     wf_intake_label(in, &s, "topic", wf_intake_member(in, root, "TopicArn"));
     wf_arena_init(&tree, WF_JSON_MEMORY_MAX);
-    if (wf_json_tree(s.details, strlen(s.details), JSON_DECODE_INT_AS_REAL, &tree, &alarm, &e) ==
-            WF_OK &&
-        json_object_get(alarm, "AlarmName"))
+    if (wf_json_tree(s.details, strlen(s.details), JSON_DECODE_INT_AS_REAL, &tree, &alarm, &e) !=
+        WF_OK)
+        alarm = NULL;
+    if (json_object_get(alarm, "AlarmName"))
         action = read_alarm(in, alarm, &s);
+    else if (json_object_get(alarm, "detail-type")) // an event of EventBridge
+        wf_intake_region(in, &s, json_string_value(json_object_get(alarm, "region")));
     s.key = wf_intake_key(in, s.key);
     if (checked || action == WF__INTAKE_ACTION__TRIGGER)
         wf_intake_add(in, action, &s);

@@ -2,6 +2,7 @@
 // The top of the page behind a link, which says what has happened. Only the first piece of news is a banner.
 #include <string.h>
 
+#include "domain/pager/outage_text.h"
 #include "inbound/replies/link_parts.h"
 #include "proto/time.h"
 
@@ -41,12 +42,28 @@ static void put_reminder(struct link_page *p)
     }
 }
 
+static void put_doubtful_end(struct link_page *p)
+{
+    const Wf__Alert *a = p->alert;
+    const char *end = wf_link_open_status(p, "you", WF_ICON_INFO);
+
+    put_time(p, a->expired ? "<b>Expired at " : "<b>Closed at ", a->resolved_at);
+    put(p, ".</b> ",
+        a->expired ? "Its source stopped repeating it, so the problem may not be over."
+                   : a->unknown_because,
+        WF_SUMMARY_MAX, end);
+}
+
 static void put_response(struct link_page *p)
 {
     const Wf__Alert *a = p->alert;
     bool mine = strcmp(p->resolved ? a->resolved_by : a->acknowledged_by, p->page->user) == 0;
     const Google__Protobuf__Timestamp *at = p->resolved ? a->resolved_at : a->acknowledged_at;
 
+    if (p->resolved && wf_alert_end_is_in_doubt(a)) {
+        put_doubtful_end(p);
+        return;
+    }
     // acknowledged_at is the first acknowledgement, which may be that of a former holder.
     for (size_t i = 0; !p->resolved && i < a->n_people; i++)
         if (a->people[i]->answered_at && strcmp(a->people[i]->user, a->acknowledged_by) == 0)

@@ -19,6 +19,7 @@
 #include "state/core/queries/team_filter.h"
 #include "state/core/resources/things.h"
 #include "state/alerts/alerts.h"
+#include "state/integrations/sources.h"
 #include "state/outbox/not_notified.h"
 #include "state/alert_rules/matches.h"
 #include "state/services/service_names.h"
@@ -317,6 +318,7 @@ static void fill_page(struct search *s, struct wf_page *page, Wf__ListAlertsResp
             continue;
         wf_not_notified_fill(r->db, &r->arena, m, &budget);
         wf_symptoms_fill(r->db, &r->arena, m);
+        wf_alert_fill_unknown(r->db, &r->arena, m);
         wf_silence_fill(r->db, &r->arena, m, &steps);
         if (!wf_page_take(page, &m->base, key))
             continue;

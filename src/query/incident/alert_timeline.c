@@ -17,6 +17,7 @@
 #include "state/incident/private_writes.h"
 #include "state/alerts/alerts.h"
 #include "query/outages/outage.h"
+#include "state/integrations/sources.h"
 #include "state/services/service_changes.h"
 #include "query/incident/symptom_lines.h"
 
@@ -160,7 +161,23 @@ static void add_alert(struct lines *l, int64_t number, size_t until, int64_t *bu
     wf_db_done(q);
 }
 
-// Adds when the alert was resolved. Only its source can say that it has recovered.
+// Only its source can say that an alert has recovered. Before schema 10, only the stored sentence told of an expiry.
+static const char *resolution_text(struct lines *l, const Wf__Alert *m, const Wf__Event *e)
+{
+    static const char timeout[] = "The time-out resolved ";
+    bool by_source = e->actor && e->actor->role == WF__ROLE__INGEST;
+    const char *silent = wf_alert_ended_in_gap(l->db, l->a, m);
+
+    if (m->expired || (e->actor && e->actor->kind == WF__ACTOR_KIND__NODE &&
+                       strncmp(e->text, timeout, strlen(timeout)) == 0))
+        return wf_arena_printf(l->a, "%s expired: its source stopped repeating it", m->id);
+    if (silent)
+        return wf_arena_printf(l->a, "%s was closed while %s was silent, so its state was unknown",
+                               m->id, silent);
+    return wf_arena_printf(l->a, "%s %s", m->id, by_source ? "recovered" : "resolved");
+}
+
+// Adds when the alert was resolved.
 static void add_resolution(struct lines *l, int64_t number)
 {
     const Wf__Alert *m = wf_alert_read(l->db, l->a, number);
@@ -181,10 +198,7 @@ static void add_resolution(struct lines *l, int64_t number)
     }
     wf_db_done(q);
     if (e)
-        add(l, e,
-            wf_arena_printf(l->a, "%s %s", m->id,
-                            e->actor && e->actor->role == WF__ROLE__INGEST ? "recovered"
-                                                                           : "resolved"));
+        add(l, e, resolution_text(l, m, e));
 }
 
 // --- notes ---------------------------------------------------------------------------------------

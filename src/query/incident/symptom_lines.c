@@ -9,10 +9,11 @@ Wf__TimelineLine *wf_symptom_line(struct wf_db *db, struct wf_arena *a, const Wf
 {
     Wf__TimelineLine *line = WF_NEW(a, Wf__TimelineLine, wf__timeline_line__init);
     const char **names = wf_arena_calloc(a, o->n_services + 1, sizeof(void *));
-    unsigned all = 0, open = 0;
+    unsigned all = 0, open = 0, unknown = 0;
 
     for (size_t i = 0; i < o->n_services; i++) {
         names[i] = o->services[i]->service;
+        unknown += o->services[i]->unknown;
         open += o->services[i]->waiting + o->services[i]->released;
         all += o->services[i]->waiting + o->services[i]->released + o->services[i]->resolved;
     }
@@ -28,5 +29,8 @@ Wf__TimelineLine *wf_symptom_line(struct wf_db *db, struct wf_arena *a, const Wf
                       : wf_arena_printf(a, "%s (%s)", o->cause->id,
                                         wf_display_name_of(db, a, "service", o->cause->service)),
         open == 0 ? "" : wf_arena_printf(a, "; %u %s still open", open, open == 1 ? "is" : "are"));
+    if (unknown > 0)
+        line->text =
+            wf_arena_printf(a, "%s; %u ended without a sign of recovery", line->text, unknown);
     return line;
 }

@@ -1,4 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "query/outages/outage_summary.h"
+#include "state/chat/commands/chat_outage.h"
+#include "state/integrations/sources.h"
 #include "state/paging.h"
 
 #include <string.h>
@@ -153,6 +156,21 @@ static Wf__Delivery *envelope_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
     return d;
 }
 
+// The news of a resolve says so if the alert's source is silent.
+static void add_doubt(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d)
+{
+    static const char resolved[] = "Its source resolved ";
+    Wf__Page *p = d->page;
+
+    wf_alert_fill_unknown(db, a, d->alert);
+    const char *news = wf_arena_printf(a, "%s%s", resolved, d->alert->id),
+               *at = strstr(p->text, news);
+    if (at && p->kind != WF__PAGE_KIND__ALERT && d->alert->resolved_at &&
+        *d->alert->unknown_because)
+        p->text = wf_arena_printf(a, "%.*s%s was closed while its source is silent%s",
+                                  (int)(at - p->text), p->text, d->alert->id, at + strlen(news));
+}
+
 static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page *p)
 {
     Wf__Delivery *d = envelope_of(db, a, p);
@@ -164,8 +182,10 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
     d->alert = wf_alert_read(db, a, (int64_t)p->alert);
     if (d->alert && d->alert->latest) // pages show the source's latest text
         *d->alert->signal = wf_signal_current(d->alert);
-    if (d->alert)
+    if (d->alert) {
         add_guidance(db, a, d);
+        add_doubt(db, a, d);
+    }
     d->commander_callable = d->alert && wf_commander_callable(db, a, d->alert, p->user, 0);
     if (p->news)
         wf_news_complete(db, a, d);
@@ -179,6 +199,9 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
                                  !p->post && !wf_others_may_read(p->channel, d->address));
     }
     wf_chat_complete(db, a, d);
+    if (d->card && p->post && p->post->action == WF__CHAT_ACTION__BRIEF)
+        wf_chat_add_summary(db, a, d->card, wf_outage_summary_lasting(db, a, p->post->incident),
+                            true);
     d->stored_text = p->text;
     const Wf__PagedPerson *who =
         d->alert && p->kind == WF__PAGE_KIND__ALERT ? wf_alert_person(d->alert, p->user) : NULL;

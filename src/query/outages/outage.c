@@ -6,8 +6,12 @@
 #include <string.h>
 
 #include "proto/time.h"
+#include "query/outages/alert_samples.h"
+#include "query/outages/outage_summary.h"
+#include "query/outages/shared_place.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
+#include "state/core/private_texts.h"
 #include "state/core/resources/things.h"
 #include "state/incident/incident.h"
 #include "state/outages/cause_tables.h"
@@ -30,6 +34,7 @@ Wf__Alert *wf_outage_alert(struct wf_db *db, struct wf_arena *a, int64_t number)
     if (!m)
         return NULL;
     wf_symptoms_fill(db, a, m);
+    wf_alert_fill_unknown(db, a, m);
     m->n_people = m->signal->n_labels = 0;
     m->signal->details = "";
     if (m->latest)
@@ -66,6 +71,20 @@ static void add_examples(struct wf_db *db, struct wf_arena *a, int64_t cause,
         if (at && (!s->pages_at || wf_timestamp_ms(at) < wf_timestamp_ms(s->pages_at)))
             s->pages_at = at;
     }
+}
+
+static void count_unknown(struct wf_sampler *sampler, const struct wf_source_gaps *gaps,
+                          int64_t cause, Wf__ServiceSymptoms *s)
+{
+    sqlite3_stmt *q = wf_db_query(sampler->db,
+                                  "SELECT alert FROM symptoms WHERE cause = ? AND urgent IN (0, 1)"
+                                  " AND service = ? AND NOT EXISTS(SELECT 1 FROM open_alerts"
+                                  " WHERE id = alert)",
+                                  "is", cause, s->service);
+
+    while (wf_db_next(sampler->db, q))
+        s->unknown += wf_sample_end_is_in_doubt(sampler->db, gaps,
+                                                wf_sample(sampler, sqlite3_column_int64(q, 0)));
 }
 
 // Services without a team come last.
@@ -125,9 +144,13 @@ Wf__Outage *wf_outage_of_cause(struct wf_db *db, struct wf_arena *a, int64_t cau
         s->resolved = (uint32_t)sqlite3_column_int(q, 3);
         o->services[o->n_services++] = s;
     }
+    WF_SCOPED_SAMPLER(sampler, db, a);
+    const struct wf_source_gaps gaps = wf_source_gaps_since(db, a, WF_SOURCES_NOW);
     for (size_t i = 0; i < o->n_services; i++) {
         Wf__ServiceSymptoms *s = o->services[i];
         add_examples(db, a, cause, s);
+        if (s->resolved > 0)
+            count_unknown(&sampler, &gaps, cause, s);
         s->service = wf_service_current_name(db, a, s->service);
         const Wf__Service *service = (void *)wf_thing_find(db, a, &wf_kind_service, s->service);
         s->team = service ? service->team : "";
@@ -224,9 +247,18 @@ int wf_query_outage(struct wf_state_reader *r, const Wf__GetOutageRequest *q,
         rc = wf_alert_get(r, q->cause_id, &cause, err);
     if (cause && !wf_may_be_named(r->db, cause))
         cause = NULL;
-    if (rc == WF_OK)
-        *out = &(m ? wf_outage_around(r->db, &r->arena, m, cause)
-                   : around_incident(r->db, &r->arena, incident, cause))
-                    ->base;
-    return rc;
+    if (rc != WF_OK)
+        return rc;
+    Wf__GetOutageResponse *answer = m ? wf_outage_around(r->db, &r->arena, m, cause)
+                                      : around_incident(r->db, &r->arena, incident, cause);
+    // Only a request that names a private incident is checked for its members.
+    const Wf__Incident *own = m ? wf_open_incident_of(r->db, &r->arena, m) : NULL;
+    if (own && !wf_is_private(own))
+        incident = wf_incident_number(own->id);
+    if (incident != 0) {
+        answer->summary = wf_outage_summary(r, incident, WF_SUMMARY_FULL);
+        answer->shared_place = wf_shared_place_offer(r->db, &r->arena, incident);
+    }
+    *out = &answer->base;
+    return WF_OK;
 }

@@ -2,6 +2,7 @@
 // GetPostmortem, which state/postmortems/postmortem.h declares.
 #include <string.h>
 
+#include "query/outages/outage_summary.h"
 #include "state/core/events/events.h"
 #include "state/core/private_texts.h"
 #include "state/core/queries/reader.h"
@@ -77,6 +78,8 @@ int wf_query_postmortem(struct wf_state_reader *r, const Wf__GetPostmortemReques
         wf_timeline_add_alerts(r->db, a, p);
         answer->default_public_title = story_title(r->db, a, inc);
     }
+    if (q->published != WF__POSTMORTEM_VERSION__PUBLIC)
+        answer->outage_summary = wf_outage_summary(r, number, WF_SUMMARY_FULL);
     answer->public_url = wf_postmortem_public_url(r->db, a, p);
     p->n_actions = wf_actions_of(r->db, a, number, &p->actions);
     answer->postmortem = p;

@@ -2,6 +2,8 @@
 #include "query/wording/page_edit.h"
 
 #include "domain/pager/alert_kind.h"
+#include "domain/pager/outage_text.h"
+#include "query/outages/alert_samples.h"
 #include "state/contact_methods/contacts.h"
 #include "state/core/queries/reader.h"
 #include "state/core/resources/display_names.h"
@@ -38,12 +40,15 @@ static void word_alert(struct wf_state_reader *r, const Wf__Alert *m, const char
     const struct wf_page_status s = wf_page_status_of(m, user);
     const char *text = forms[s.state].text;
 
-    e->tone = forms[s.state].tone;
+    e->tone = wf_alert_end_is_in_doubt(m) ? WF__CHAT_TONE__UNSPECIFIED : forms[s.state].tone;
     e->answered = forms[s.state].answered;
     if (wf_alert_is_request(m) && s.state == WF_PAGE_ACKNOWLEDGED)
         text = "Accepted";
     if ((wf_alert_is_request(m) || wf_alert_is_incident_duty(m)) && s.state == WF_PAGE_RESOLVED)
         e->status = "Closed: it needs no answer any more";
+    else if (wf_alert_end_is_in_doubt(m))
+        e->status = m->expired ? "Expired: its source stopped repeating it"
+                               : wf_arena_printf(a, "Closed. %s", m->unknown_because);
     else if (s.state == WF_PAGE_MERGED)
         e->status = wf_arena_printf(a, "Merged into %s", s.name);
     else if (wf_user_responds(r->db, s.name))
@@ -55,18 +60,24 @@ static void word_alert(struct wf_state_reader *r, const Wf__Alert *m, const char
 
 static void word_bundle(struct wf_state_reader *r, const Wf__Page *p, Wf__PageEdit *e)
 {
-    unsigned acknowledged = 0, resolved = 0;
-    sqlite3_stmt *q =
-        wf_db_query(r->db, "SELECT doc FROM told CROSS JOIN alerts ON id = alert WHERE page = ?",
-                    "i", (int64_t)p->number);
+    WF_SCOPED_SAMPLER(sampler, r->db, &r->arena);
+    const struct wf_source_gaps gaps = wf_source_gaps_since(r->db, &r->arena, WF_SOURCES_NOW);
+    unsigned acknowledged = 0, resolved = 0, unknown = 0;
+    sqlite3_stmt *q = wf_db_query(
+        r->db, "SELECT doc, id FROM told CROSS JOIN alerts ON id = alert WHERE page = ?", "i",
+        (int64_t)p->number);
 
     while (wf_db_next(r->db, q)) {
         const uint8_t *doc = sqlite3_column_blob(q, 0);
         Wf__AlertState state = wf_alert_glance_at(doc, (size_t)sqlite3_column_bytes(q, 0)).state;
         acknowledged += state == WF__ALERT_STATE__ACKNOWLEDGED;
-        resolved += state == WF__ALERT_STATE__RESOLVED;
+        if (state == WF__ALERT_STATE__RESOLVED)
+            ++*(wf_sample_end_is_in_doubt(r->db, &gaps,
+                                          wf_sample(&sampler, sqlite3_column_int64(q, 1)))
+                    ? &unknown
+                    : &resolved);
     }
-    e->answered = acknowledged + resolved >= p->alerts;
+    e->answered = acknowledged + resolved + unknown >= p->alerts;
     e->tone = resolved >= p->alerts ? WF__CHAT_TONE__HEALTHY
               : e->answered         ? WF__CHAT_TONE__AT_RISK
                                     : WF__CHAT_TONE__URGENT;
@@ -76,6 +87,9 @@ static void word_bundle(struct wf_state_reader *r, const Wf__Page *p, Wf__PageEd
     else
         e->status = wf_arena_printf(&r->arena, "Of %u alerts: %u acknowledged, %u resolved",
                                     p->alerts, acknowledged, resolved);
+    if (unknown > 0)
+        e->status = wf_arena_printf(&r->arena, "%s, %u ended without a sign of recovery", e->status,
+                                    unknown);
 }
 
 // The edit's text is the request's outcome (state/chat/messages/cover_messages.h).

@@ -8,16 +8,19 @@
 #include "domain/pager/delivery/readers.h"
 #include "domain/wording/page_facts.h"
 #include "proto/time.h"
+#include "query/outages/shared_place.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
 #include "state/core/private_texts.h"
 #include "state/core/queries/reader.h"
 #include "state/core/resources/display_names.h"
 #include "state/incident/incident.h"
+#include "state/integrations/sources.h"
 #include "state/outages/cause_tables.h"
 #include "state/outages/dependencies.h"
 #include "state/outages/outage_counts.h"
 #include "state/outages/cause_facts.h"
+#include "state/outages/place_holds.h"
 
 enum {
     MINUTE_MS = 60000,
@@ -127,6 +130,31 @@ static const Wf__Incident *find_incident(const struct page *p)
     return best;
 }
 
+// Returns the worst and newest incident for which alerts wait or that holds a place, or NULL.
+static const Wf__Incident *find_holding_incident(const struct page *p)
+{
+    int64_t numbers[INCIDENTS_READ];
+    size_t n = wf_rows_numbers(
+        p->db,
+        wf_db_query(p->db,
+                    "SELECT DISTINCT incident FROM causes c WHERE incident > 0 AND (alert > ?"
+                    " AND until > ? OR EXISTS(SELECT 1 FROM symptom_counts WHERE cause = c.alert"
+                    " AND waiting > 0)) ORDER BY incident DESC",
+                    "ii", WF_PLACE_CAUSE, p->now),
+        numbers, INCIDENTS_READ);
+    const Wf__Incident *best = NULL;
+
+    for (size_t i = 0; i < n; i++) {
+        const Wf__Incident *inc = wf_incident_read(p->db, p->a, (uint64_t)numbers[i], false);
+        if (inc && *inc->duplicate_of)
+            inc = wf_incident_survivor(p->db, p->a, inc);
+        if (may_name(p, inc) && !inc->resolved_at &&
+            (!best || (inc->severity && (!best->severity || inc->severity < best->severity))))
+            best = inc;
+    }
+    return best;
+}
+
 // --- an alert that has waited -------------------------------------------------------------------
 
 struct wait {
@@ -177,6 +205,17 @@ static const char *why_the_hold_ended(const struct page *p, const struct wait *w
     }
 }
 
+static const char *how_the_cause_ended(const struct page *p, const Wf__Alert *cause, const char *it)
+{
+    const char *ago = length_of(p, p->now - wf_timestamp_ms(cause->resolved_at));
+
+    if (wf_alert_has_recovered(p->db, p->a, cause))
+        return wf_arena_printf(p->a, ", which recovered %s ago. %s has not.", ago, it);
+    return wf_arena_printf(p->a, ", which %s %s ago. %s, so it may still be broken.",
+                           cause->expired ? "expired" : "was closed", ago,
+                           cause->expired ? "Nobody repeated it" : "Its source is silent");
+}
+
 // Returns what follows "Held for 48 min behind ALT-9 (postgres)". `it` is the page's alert.
 static const char *why_it_ended(const struct page *p, const struct wait *w, const char *it)
 {
@@ -194,8 +233,7 @@ static const char *why_it_ended(const struct page *p, const struct wait *w, cons
     if (*cause->merged_into)
         return wf_arena_printf(p->a, ", which was merged into %s.", cause->merged_into);
     if (cause->resolved_at)
-        return wf_arena_printf(p->a, ", which recovered %s ago. %s has not.",
-                               length_of(p, p->now - wf_timestamp_ms(cause->resolved_at)), it);
+        return how_the_cause_ended(p, cause, it);
     if (*w->cause.maintenance && row.until <= w->ended)
         return ", which is in maintenance. Nobody has said that the planned work is the cause.";
     if (row.alert == 0 || row.phase == WF_CAUSE_IDLE)
@@ -250,6 +288,25 @@ static bool tell_incident(const struct page *p)
     return inc != NULL;
 }
 
+static void add_sentence(const struct page *p, const char *text)
+{
+    if (*text)
+        p->d->situation =
+            *p->d->situation ? wf_arena_printf(p->a, "%s %s", p->d->situation, text) : text;
+}
+
+// Such an incident is named at any age, also beside another. False if there is none.
+static bool tell_holding_incident(const struct page *p)
+{
+    const Wf__Incident *inc = find_holding_incident(p);
+
+    if (inc && strcmp(p->d->situation_id, inc->id) != 0)
+        add_sentence(p, incident_line(p, inc));
+    if (inc && wf_incident_number(p->d->situation_id) == 0)
+        p->d->situation_id = inc->id;
+    return inc != NULL;
+}
+
 static void tell_other_services(const struct page *p)
 {
     unsigned others = wf_alerting_beside(p->db, p->alert, p->now);
@@ -300,8 +357,11 @@ void wf_word_situation(struct wf_db *db, struct wf_arena *a, wf_unix_ms now, Wf_
         return;
     if (!card)
         tell_waiting(&p);
-    if (!tell_wait(&p) && !tell_incident(&p) && !*d->waiting)
+    bool waited = tell_wait(&p), told = waited || tell_incident(&p);
+    if (!tell_holding_incident(&p) && !told && !*d->waiting)
         tell_other_services(&p);
+    if (!waited)
+        add_sentence(&p, wf_shared_place_sentence(db, a, m, now));
 }
 
 void wf_state_word_situation(struct wf_state_reader *r, wf_unix_ms now, Wf__Delivery *d)

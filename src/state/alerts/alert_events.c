@@ -14,6 +14,7 @@ Wf__PagerRecord *wf_alert_record(struct wf_op *op, const struct wf_alert *a, int
     r->alert_id = a->m->id;
     r->service = a->m->service;
     r->step = a->m->step;
+    r->expired = a->m->expired && action == WF__PAGER_ACTION__RESOLVED;
     wf_figures_of_alert(op, a->m, r);
     return r;
 }

@@ -18,6 +18,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/queries/read_time.h"
 #include "state/core/resources/things.h"
+#include "state/integrations/sources.h"
 #include "state/responders/command_handover.h"
 #include "state/alerts/decoys.h"
 #include "state/alerts/ledger.h"
@@ -432,6 +433,7 @@ static void complete(struct wf_state_reader *r, Wf__Alert *a)
     wf_not_notified_fill(r->db, &r->arena, a, &(int){WF_NOT_NOTIFIED_ROWS});
     a->commander_status = wf_commander_status(r->db, &r->arena, a);
     wf_symptoms_fill(r->db, &r->arena, a);
+    wf_alert_fill_unknown(r->db, &r->arena, a);
     wf_silence_fill(r->db, &r->arena, a, &(int64_t){WF_SILENCE_STEPS});
     for (size_t i = 0; i < a->n_people; i++)
         if (wf_alert_fate(r->db, &r->arena, a, a->people[i], 0) == WF_FATE_FAILED)

@@ -23,6 +23,7 @@
 #include "state/alert_rules/merging.h"
 #include "state/services/service.h"
 #include "state/degraded/positions.h"
+#include "state/outages/brief_refresh.h"
 
 enum { REASSIGNED_MS = 5 * 60 * 1000 };
 
@@ -43,16 +44,21 @@ static void finish(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, co
     wf_alert_store(op, a, INT64_MAX);
     wf_episode_forget(op, m);
     wf_merging_end(op, m);
+    wf_briefs_alert_ended(op, a);
     if (m->commander_call_id[0] != '\0')
         wf_muster_dismiss(op, wf_alert_number(m->commander_call_id), by, sentence);
 }
 
 void wf_alert_resolve_by(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
 {
+    bool is_timeout =
+        a->service && by == &wf_the_pager; // of a lease, or the service's idle_timeout
+
     if (by->kind == WF__ACTOR_KIND__USER)
         wf_decoy_resolving(op, a);
     if (a->service && by != &wf_the_pager)
         wf_episode_resolved(op, a->m->signal->key);
+    a->m->expired = is_timeout && wf_has_schema(op, WF_SCHEMA_10);
     finish(op, a, by, wf_alert_note_by(op, a, by, WF__PAGER_ACTION__RESOLVED, "resolved"));
 }
 

@@ -9,6 +9,7 @@
 #include "state/alerts/worsening.h"
 #include "state/integrations/episodes.h"
 #include "state/integrations/late.h"
+#include "state/integrations/sources.h"
 #include "state/outages/causes.h"
 #include "state/alert_rules/flapping.h"
 #include "state/alert_rules/holds.h"
@@ -55,6 +56,8 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
         wf_alert_new(op, service->name, service, s, &a);
     if (!known && by == op->leasing)
         a.m->leased = true;
+    if (op->from_prometheus && by->role == WF__ROLE__INGEST && !a.m->from_prometheus)
+        wf_source_alerted(op, by, &a);
     a.service = wf_service_with_policy(&op->s->db, op->arena, service, a.m->policy);
     a.m->count += known;
     wf_unix_ms fired = wf_taken(op);

@@ -71,7 +71,7 @@ static Wf__SkippedWork alert_work(struct wf_op *op, const Wf__IntakeCommand *c, 
     service = service ? service : "(unknown)";
     item.began_ms = item.ends_ms = 0;
     item.lease_seconds = 0;
-    item.may_be_over = false;
+    item.may_be_over = item.from_prometheus = false;
     return new_work(op, wf_arena_printf(op->arena, "alert/%s", service),
                     wf_arena_pack(op->arena, &item.base),
                     wf_arena_printf(op->arena, "an alert of service %s", service));

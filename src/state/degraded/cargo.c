@@ -239,6 +239,8 @@ static const struct {
     {"outbox", "1"},
     {"overrides", "1"},
     {"places_seen", "1"},
+    {"source_gaps", "1"},
+    {"source_services", "last_at > (SELECT time FROM meta) - 31 * 86400000"},
     {"probes", "1"},
     {"proposed_contacts", "1"},
     {"recoveries", "1"},

@@ -30,6 +30,7 @@
 #include "state/services/service_names.h"
 #include "state/alert_rules/silence.h"
 #include "state/degraded/spooled.h"
+#include "state/integrations/sources.h"
 
 #define KEY_PREFIX "heartbeat/"
 
@@ -377,6 +378,7 @@ void wf_heartbeat_ping(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbea
 {
     set_mark(op, h, "pinged", op->time);
     wf_streak_forget(op, WF_STREAK_HEARTBEAT, h->name);
+    wf_source_pinged(op, by, h);
     if (h->paused)
         return;
     set_mark(op, h, "state", failed ? WF__HEARTBEAT_STATE__FAILED : WF__HEARTBEAT_STATE__WELL);
@@ -422,6 +424,8 @@ void wf_heartbeat_fall_due(struct wf_op *op, const char *name)
     if (!h || spare(op, h) || spare_after_restart(op, h))
         return;
     set_mark(op, h, "state", WF__HEARTBEAT_STATE__MISSING);
+    wf_unix_ms pinged = mark(&op->s->db, h, "pinged");
+    wf_source_missing(op, h, pinged != 0 ? pinged : wf_timestamp_ms(h->updated_at));
     trigger(op, &wf_the_pager, h,
             mark(&op->s->db, h, "started") ? "started but did not finish" : "is missing",
             mark(&op->s->db, h, "spared")
@@ -505,6 +509,8 @@ static void changed(struct wf_op *op, const void *before, const void *after)
         wf_streak_forget(op, WF_STREAK_HEARTBEAT, h->name);
     else if ((!h || strcmp(old->service, h->service) != 0) && mark(&op->s->db, old, "pinged"))
         wf_streak_reset(op, WF_STREAK_HEARTBEAT, old->name);
+    if (old)
+        wf_source_changed(op, old->name, h);
     if (!h)
         wf_marks_drop(&op->s->db, WF_MARK_BEAT, old->name);
     else if (!old || old->paused != h->paused)
@@ -519,6 +525,7 @@ static void complete(struct wf_state_reader *r, ProtobufCMessage *thing)
     wf_unix_ms pinged = mark(r->db, h, "pinged"), due = wf_due_at(r->db, WF_DUE_HEARTBEAT, h->name);
 
     c->state = (Wf__HeartbeatState)mark(r->db, h, "state");
+    c->stands_for_source = wf_heartbeat_stands_for_source(r->db, &r->arena, h);
     if (pinged != 0)
         c->pinged_at = wf_arena_time(&r->arena, pinged);
     wf_unix_ms started = mark(r->db, h, "started");

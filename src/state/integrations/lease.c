@@ -78,6 +78,22 @@ bool wf_lease_is_overdue(struct wf_op *op, int64_t alert)
     return due != 0 && due <= op->time;
 }
 
+wf_unix_ms wf_lease_renewed_at(struct wf_db *db, int64_t alert)
+{
+    sqlite3_stmt *q = wf_db_query(db,
+                                  "SELECT at, n FROM due d CROSS JOIN marks m ON m.kind = ?3"
+                                  " AND name = d.id AND part = ''"
+                                  " WHERE d.kind = ?2 AND d.id = CAST(?1 AS TEXT)",
+                                  "iii", alert, (int64_t)WF_DUE_LEASE, (int64_t)WF_MARK_LEASE);
+
+    if (!wf_db_next(db, q))
+        return 0;
+    wf_unix_ms due = sqlite3_column_int64(q, 0);
+    int64_t mark = sqlite3_column_int64(q, 1), ms = mark < 0 ? -mark : mark;
+    wf_db_done(q);
+    return due - ms - (mark < 0 ? 2 : 1) * half_reserve(ms);
+}
+
 void wf_lease_drop(struct wf_op *op, int64_t alert)
 {
     set(op, wf_due_id(op, alert), 0, 0);
@@ -166,6 +182,7 @@ static bool is_news(struct wf_state_reader *r, const char *service, wf_unix_ms n
     bool at_once = changed && m->text_updates < WF_TEXT_UPDATES_LOGGED;
     wf_arena_back(&r->arena, mark);
     item->action = WF__INTAKE_ACTION__RENEW;
+    item->from_prometheus = false;
     wf__signal__init(item->signal);
     item->signal->key = key;
     item->signal->summary = changed ? sent.summary : item->signal->summary;

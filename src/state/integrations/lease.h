@@ -17,6 +17,8 @@ void wf_lease_renew(struct wf_op *op, const Wf__Actor *by, int64_t alert, uint32
 void wf_lease_begin(struct wf_op *op, int64_t alert, uint32_t seconds);
 // True if the alert has a lease whose tick should have come.
 bool wf_lease_is_overdue(struct wf_op *op, int64_t alert);
+// Returns when the alert's lease last began, or 0 if it has none.
+wf_unix_ms wf_lease_renewed_at(struct wf_db *db, int64_t alert);
 void wf_lease_drop(struct wf_op *op, int64_t alert);
 void wf_lease_fall_due(struct wf_op *op, const char *number);
 

@@ -535,10 +535,12 @@ void wf_routing_key_intake(struct wf_op *op, const Wf__IntakeCommand *c)
     for (size_t i = 0; i < c->n_items; i++) {
         if (!wf_skips_enter_alert(op, c, i))
             continue;
+        op->from_prometheus = c->items[i]->from_prometheus;
         if (overtaken[i])
             wf_leave_out(op, key.service, c->items[i]);
         else
             take_in(op, &by, service, c->items[i]);
+        op->from_prometheus = false;
         wf_skips_leave(op);
         wf_arena_back(op->arena, mark);
     }

@@ -365,11 +365,6 @@ static void follow_end(struct wf_op *op, const Wf__Alert *m, struct wf_cause *ca
     cause->expected = cause->until;
 }
 
-bool wf_alert_has_recovered(struct wf_db *, struct wf_arena *, const Wf__Alert *m)
-{
-    return m->state == WF__ALERT_STATE__RESOLVED && !m->expired;
-}
-
 bool wf_cause_has_grace(const struct wf_cause *cause)
 {
     return cause->phase == WF_CAUSE_ENDED && cause->active_at >= cause->ended_at;

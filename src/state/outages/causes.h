@@ -84,8 +84,6 @@ bool wf_can_be_cause(struct wf_op *op, const Wf__Alert *m);
 // Returns a hash of the signal's values for the service's inhibit_equal. 0: it has no such setting. -1: a value is missing.
 int64_t wf_cause_labels(struct wf_db *db, const Wf__Service *of_cause, const char *service,
                         const Wf__Signal *signal);
-// True if the alert has ended because its problem has.
-bool wf_alert_has_recovered(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m);
 
 // Returns what decides which alerts an open alert could hold. The phase and the times of its holds are not set.
 struct wf_cause wf_cause_proposed(struct wf_db *db, const Wf__Service *service, const Wf__Alert *m);

@@ -15,6 +15,7 @@
 #include "state/core/due.h"
 #include "state/core/events/events.h"
 #include "state/incident/incident.h"
+#include "state/integrations/sources.h"
 #include "state/outages/cause_tables.h"
 #include "state/outages/symptom_news.h"
 #include "state/responders/muster.h"

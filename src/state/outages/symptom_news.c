@@ -10,6 +10,7 @@
 #include "state/core/db/marks.h"
 #include "state/core/db/rows.h"
 #include "state/core/due.h"
+#include "state/integrations/sources.h"
 #include "state/outages/cause_facts.h"
 #include "state/outages/outage_counts.h"
 #include "state/outages/place_holds.h"

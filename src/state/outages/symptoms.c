@@ -9,6 +9,7 @@
 #include "state/core/db/schema.h"
 #include "state/core/resources/display_names.h"
 #include "state/core/resources/things.h"
+#include "state/integrations/sources.h"
 #include "state/outages/cause_tables.h"
 #include "state/outages/place_holds.h"
 #include "state/outages/cause_facts.h"

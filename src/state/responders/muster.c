@@ -18,6 +18,7 @@
 #include "state/incident/notes.h"
 #include "state/alerts/alert_requests.h"
 #include "state/alerts/alert_text.h"
+#include "state/integrations/sources.h"
 #include "state/responders/incident_commander.h"
 #include "state/alerts/ledger.h"
 #include "state/escalation/person_state.h"
@@ -394,6 +395,7 @@ void wf_muster_brief(struct wf_db *db, struct wf_arena *a, uint64_t incident,
     for (size_t i = 0; i < n; i++) {
         if (!(m = wf_alert_read(db, a, all[i])))
             continue;
+        wf_alert_fill_unknown(db, a, m);
         m->n_people = m->signal->n_labels = 0;
         m->signal->details = "";
         if (m->latest)

@@ -6,6 +6,7 @@
 #include "base/limits/intake.h"
 #include "check.h"
 #include "inbound/intake/intake.h"
+#include "inbound/intake/legacy.h"
 
 static struct wf_arena arena;
 static struct wf_intake in;
@@ -18,6 +19,7 @@ struct request {
     const struct wf_protocol *protocol;
     const char *body; // with ' for "
     const char *parts[3], *query, *authorization, *content_type;
+    int (*fetch)(void *ctx, const char *url, struct wf_bytes *body);
 };
 
 static int admit(void *ctx, const char *key, struct wf_err *err)
@@ -51,6 +53,7 @@ static int post(struct request r)
                             .body = {(uint8_t *)body, strlen(body)},
                             .content_type = r.content_type,
                             .fresh = "fresh",
+                            .fetch = r.fetch,
                             .admit = admit};
     int rc = r.protocol->read(&in, &err);
     if (rc != WF_OK)
@@ -538,6 +541,106 @@ static void azure_health_events_share_an_alert(void **state)
     }
 }
 
+static const char *region(void)
+{
+    const char *found = "";
+    for (size_t i = 0; i < got->n_labels; i++)
+        if (strcasecmp(got->labels[i]->name, "region") == 0) {
+            assert_int_equal(got->labels[i]->n_more_values, 0);
+            found = got->labels[i]->value;
+        }
+    return found;
+}
+
+static void a_region_in_another_form_becomes_a_label(void **state)
+{
+#define GOOGLE(labels)                                                                             \
+    "google-cloud",                                                                                \
+        "{'incident':{'incident_id':'1','summary':'s','resource':{'labels':{" labels "}}}}"
+#define AZURE(region)                                                                              \
+    "azure-monitor", "{'data':{'essentials':{'alertRule':'r'},'alertContext':{'properties':{'"     \
+                     "trackingId':'T','region':'" region "'}}}}"
+    static const struct {
+        const char *tool, *body, *region;
+    } rows[] = {
+        {GOOGLE("'zone':'us-central1-a'"), "us-central1"},
+        {GOOGLE("'location':'europe-west4'"), "europe-west4"},
+        {GOOGLE("'location':'us'"), ""},
+        {GOOGLE("'location':'global'"), ""},
+        {GOOGLE("'region':'own','zone':'us-central1-a'"), "own"},
+        {AZURE("East US 2"), "eastus2"},
+        {AZURE("Global"), ""},
+        {AZURE("East US, West US"), ""},
+        {"datadog", "{'cycle':'1','title':'t','tags':'availability-zone:eu-west-1a'}", "eu-west-1"},
+        {"datadog", "{'cycle':'1','title':'t','tags':'zone:eu-west-1a,zone:us-east-1a'}", ""},
+        {"datadog", "{'cycle':'1','title':'t','tags':'zone:dmz'}", ""},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        SEND(wf_hook_named, rows[i].body, .parts = {rows[i].tool, "K"});
+        assert_string_equal(region(), rows[i].region);
+    }
+    event("trigger", "a", "{'custom_details':{'region':'eu-west-1'}}");
+    assert_item(0, TRIGGER, "a");
+    assert_string_equal(region(), "eu-west-1");
+    SEND(wf_events_v1, "{'service_key':'K','event_type':'trigger','details':{'region':'fra'}}");
+    assert_string_equal(region(), "fra");
+    SEND(wf_hook_json, "{'summary':'s','region':'fra'}", .parts = {"K"});
+    assert_item(0, TRIGGER, "s");
+    assert_string_equal(region(), "fra");
+}
+
+static int no_certificate(void *, const char *, struct wf_bytes *)
+{
+    return 500;
+}
+
+// An alarm whose signature cannot be checked still opens an alert.
+static void sns(const char *message)
+{
+    const char *body =
+        TEXT("{'Type':'Notification','MessageId':'1','Message':'%s','SigningCertURL':"
+             "'https://sns.eu-west-1.amazonaws.com/SimpleNotificationService-1.pem'}",
+             message);
+    post((struct request){
+        .protocol = &wf_hook_sns, .body = body, .parts = {"K"}, .fetch = no_certificate});
+}
+
+static void an_alarm_has_the_region_of_its_arn(void **state)
+{
+#define ALARM(arn, namespace)                                                                      \
+    "{\\'AlarmName\\':\\'a\\',\\'AlarmArn\\':\\'" arn                                              \
+    "\\',\\'Trigger\\':{\\'Namespace\\':\\'" namespace "\\'}}"
+    (void)state;
+    sns(ALARM("arn:aws:cloudwatch:eu-west-1:1:alarm:a", "AWS/RDS"));
+    assert_item(0, TRIGGER, "arn:aws:cloudwatch:eu-west-1:1:alarm:a");
+    assert_string_equal(region(), "eu-west-1");
+    sns(ALARM("arn:aws-us-gov:cloudwatch:us-gov-west-1:1:alarm:a", "AWS/RDS"));
+    assert_string_equal(region(), "us-gov-west-1");
+    sns(ALARM("arn:aws:cloudwatch:us-east-1:1:alarm:a", "AWS/Route53"));
+    assert_string_equal(region(), "");
+    sns("{\\'detail-type\\':\\'State-change\\',\\'region\\':\\'eu-north-1\\'}");
+    assert_string_equal(region(), "eu-north-1");
+    sns("text");
+    assert_string_equal(region(), "");
+}
+
+static void prometheus_and_alertmanager_are_recognised(void **state)
+{
+    static const char group[] = "{'status':'firing','alerts':[{'labels':{'alertname':'A'}}]}";
+    (void)state;
+    SEND(wf_hook_alertmanager, group, .parts = {"K"});
+    assert_true(in.items[0]->from_prometheus);
+    SEND(wf_prometheus_alerts, "[{'labels':{'alertname':'A'}}]", .authorization = "Bearer K");
+    assert_true(in.items[0]->from_prometheus);
+    SEND(wf_healthchecks_ping, group, .parts = {"K", "job"});
+    assert_true(in.items[0]->from_prometheus);
+    SEND(wf_healthchecks_ping, "{'alerts':3}", .parts = {"K", "job"});
+    assert_false(in.items[0]->from_prometheus);
+    SEND(wf_hook_grafana, group, .parts = {"K"});
+    assert_false(in.items[0]->from_prometheus);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -564,6 +667,9 @@ int main(void)
         cmocka_unit_test(zabbix_raises_an_acknowledged_problem),
         cmocka_unit_test(a_canceled_zabbix_escalation_opens_nothing),
         cmocka_unit_test(azure_health_events_share_an_alert),
+        cmocka_unit_test(a_region_in_another_form_becomes_a_label),
+        cmocka_unit_test(an_alarm_has_the_region_of_its_arn),
+        cmocka_unit_test(prometheus_and_alertmanager_are_recognised),
     };
     wf_arena_init_sure(&arena);
     int failed = cmocka_run_group_tests(tests, NULL, NULL);

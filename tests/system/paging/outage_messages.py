@@ -58,10 +58,10 @@ def declare(cause, post):
     step("the post and the brief follow the incident")
     slack.command(di, "declare %s sev1 postgres is down" % cause).text
     edited(post, "Di is working on it in INC-2.")
-    shows(slack.command(cy, "brief INC-2").text, "Waiting for postgres (%s)" % cause, "cart-team: 1 alert in cart",
-          "If nobody acts")
+    shows(slack.command(cy, "brief INC-2").text, "Broken", "3 services of 3 teams (2 alerts wait)",
+          "cart-team: cart (1 alert waits)", "If nobody acts")
     edited(wait_for("the pin", lambda: slack.channel("#inc-2-postgres-is-down").pins, 60)[0],
-           "search-team: 1 alert in search")
+           "search-team: search (1 alert waits)")
 
 
 def page_us(cause, post):

@@ -112,7 +112,7 @@ with Cluster() as c:
     amtool(key, "alert add Other --end 2020-01-01T00:00:00Z")
     becomes("inbox", "RESOLVED")
     amtool("x" * 32, "alert add Other", "integration key is not known", True)
-    wf("page prove " + becomes("db", "RESOLVED")["id"], "idle timeout resolved", True)  # root has no contact
+    wf("page prove " + becomes("db", "RESOLVED")["id"], "has expired", True)  # root has no contact
 
     step("matchers as people type them, and alerts beyond the limits")
     wf("service create shop --policy p")

@@ -136,7 +136,8 @@ const struct wf_cli_group wf_cli_groups[] = {
                   "update shop --down-after none --on-down default --expect ''\n"
                   "credentials shop --header-file token.txt", "monitor probes"},
         {"heartbeat", "create backup --service db --every 1d\n"
-                      "create report --service db --cron '0 6 * * mon' --grace 1h", "heartbeats"},
+                      "create report --service db --cron '0 6 * * mon' --grace 1h\n"
+                      "close-stale prometheus", "heartbeats"},
         {"mailbox", "create ups imaps://mail.example.com --account ups --service power\n"
                     "secret ups\nupdate ups --sender @example.com", "mailboxes"},
         {"vital", "push orders 1250", "metric"},

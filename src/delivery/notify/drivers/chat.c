@@ -6,6 +6,7 @@
 #include "delivery/notify/chat_card.h"
 #include "delivery/notify/chat_message.h"
 #include "domain/pager/match/signal.h"
+#include "domain/pager/outage_text.h"
 
 static const char slack_url[] = "https://slack.com";
 
@@ -91,6 +92,7 @@ static const char *text_of(const struct wf_letter *l, bool has_buttons)
 static Wf__ChatTone tone_of(const Wf__Delivery *d)
 {
     Wf__ChatTone tone = d->edit                                         ? d->edit->tone
+                        : wf_alert_end_is_in_doubt(d->alert)            ? WF__CHAT_TONE__UNSPECIFIED
                         : d->alert->state == WF__ALERT_STATE__RESOLVED  ? WF__CHAT_TONE__HEALTHY
                         : d->alert->state != WF__ALERT_STATE__TRIGGERED ? WF__CHAT_TONE__AT_RISK
                                                                         : WF__CHAT_TONE__URGENT;

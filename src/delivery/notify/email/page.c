@@ -7,6 +7,7 @@
 #include "base/text/words.h"
 #include "domain/pager/alert_kind.h"
 #include "domain/pager/match/signal.h"
+#include "domain/pager/outage_text.h"
 
 #define DRILL_MARK "[DRILL] "
 
@@ -39,7 +40,7 @@ static const char *state(const Wf__Alert *m)
     case WF__ALERT_STATE__ACKNOWLEDGED:
         return "Acknowledged";
     case WF__ALERT_STATE__RESOLVED:
-        return "Resolved";
+        return wf_alert_end_word(m);
     case WF__ALERT_STATE__SILENCED:
         return "Suppressed";
     default:
@@ -50,7 +51,7 @@ static const char *state(const Wf__Alert *m)
 static enum wf_email_tone tone(const Wf__Alert *m)
 {
     if (m->state == WF__ALERT_STATE__RESOLVED)
-        return WF_TONE_GOOD;
+        return wf_alert_end_is_in_doubt(m) ? WF_TONE_WARNING : WF_TONE_GOOD;
     if (wf_alert_is_deadline(m))
         return WF_TONE_WARNING;
     if (wf_alert_is_incident_duty(m) || wf_alert_is_request(m))
@@ -70,7 +71,9 @@ static const char *alert_subject(const struct wf_letter *l, const char *title)
 
     title += strlen(mark);
     if (p->kind == WF__PAGE_KIND__UPDATE && p->alerts > 1)
-        return wf_arena_printf(a, "%u alerts were acknowledged or resolved", p->alerts);
+        return wf_arena_printf(a, "%u alerts were acknowledged or %s", p->alerts,
+                               wf_alert_end_is_in_doubt(l->delivery->alert) ? "have ended"
+                                                                            : "resolved");
     if (p->call_page)
         return wf_arena_printf(a, "%sYou were called: %s", mark, title);
     if (p->reminder)

@@ -333,7 +333,6 @@ static const char *complete_action(struct draft *d, Wf__Delivery *delivery)
 {
     const Wf__Page *p = delivery->page;
     struct wf_incident_channel channel;
-    Wf__Outage **outages = NULL;
     Wf__Event *e;
 
     switch (p->post->action) {
@@ -353,8 +352,6 @@ static const char *complete_action(struct draft *d, Wf__Delivery *delivery)
     case WF__CHAT_ACTION__BRIEF:
         write_brief(d, p->channel, wf_sitrep_read(d->db, d->a, p->post->incident, 0),
                     wf_status_newest(d->db, d->a, p->post->incident));
-        size_t n = wf_chat_outages_of(d->db, d->a, d->inc, &outages);
-        wf_chat_add_outages(d->db, d->a, d->card, outages, n);
         return wf_arena_printf(d->a, "%s: %s", d->inc->id, d->inc->title);
     case WF__CHAT_ACTION__EVENT:
         e = wf_event_read(d->db, d->a, p->post->event);
@@ -423,7 +420,7 @@ const Wf__ChatCard *wf_state_chat_brief(struct wf_state_reader *r, struct wf_are
     struct wf_err err;
 
     write_brief(&d, chat, brief->sitrep, brief->status);
-    wf_chat_add_outages(r->db, a, d.card, brief->outages, brief->n_outages);
+    wf_chat_add_summary(r->db, a, d.card, brief->outage_summary, false);
     add_unreached(&d);
     return wf_reader_end(r, begun, WF_OK, &err) == WF_OK ? d.card : NULL;
 }

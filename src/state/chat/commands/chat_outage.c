@@ -3,8 +3,11 @@
 
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 
+#include "base/limits/alerts.h"
 #include "domain/pager/delivery/chat_command.h"
+#include "domain/pager/outage_text.h"
 #include "proto/time.h"
 #include "state/chat/commands/chat_brief.h"
 #include "state/core/db/marks.h"
@@ -13,11 +16,12 @@
 #include "state/core/refuse.h"
 #include "state/core/resources/display_names.h"
 #include "state/chat/messages/chat.h"
+#include "state/integrations/sources.h"
 #include "state/outages/cause_tables.h"
 #include "state/outages/outage_counts.h"
 #include "state/outages/cause_facts.h"
 
-enum { CAUSES_SHOWN = 3, SKIPPED_SHOWN = 5, OTHER_SERVICES_MIN = 2 };
+enum { TEAMS_SHOWN = 12, SKIPPED_SHOWN = 5, OTHER_SERVICES_MIN = 2 };
 
 static const char *plural(unsigned n)
 {
@@ -50,6 +54,11 @@ static const char *while_waiting(struct wf_db *db, struct wf_arena *a,
                                "%d minutes.",
                                alerts, cause->title, cause->alert->merged_into, cause->alert->id,
                                WF_CAUSE_GRACE_MS / 60000);
+    if (cause->ended && !wf_alert_has_recovered(db, a, cause->alert))
+        return wf_arena_printf(a,
+                               "%s yet: the alert of %s (%s) has ended without a sign of recovery. "
+                               "Whatever is still open pages within %d minutes.",
+                               alerts, cause->service, cause->id, WF_CAUSE_GRACE_MS / 60000);
     if (cause->ended)
         return wf_arena_printf(a,
                                "%s yet: %s has recovered (%s). Whatever does not recover too pages "
@@ -62,13 +71,38 @@ static const char *while_waiting(struct wf_db *db, struct wf_arena *a,
                            wf_display_name_of(db, a, "user", cause->worker), in);
 }
 
+// Counts the team's alerts that ended while they waited, but have not recovered.
+static unsigned count_doubtful(struct wf_db *db, struct wf_arena *a, int64_t cause,
+                               const char *team)
+{
+    struct wf_arena_mark mark = wf_arena_here(a);
+    unsigned n = 0;
+    sqlite3_stmt *q =
+        wf_db_query(db,
+                    "SELECT doc, ended_at FROM symptom_counts c CROSS JOIN symptoms s"
+                    " ON s.cause = c.cause AND urgent IN (0, 1) AND s.service = c.service"
+                    " CROSS JOIN alerts ON id = alert WHERE c.cause = ? AND team = ?"
+                    " AND recovered > 0 LIMIT ?",
+                    "isi", cause, team, (int64_t)WF_ALERTS_OPEN_MAX);
+
+    for (; wf_db_next(db, q); wf_arena_back(a, mark)) {
+        const Wf__Alert *m = wf_row_doc(db, a, &wf__alert__descriptor, q);
+        n += m && m->resolved_at && !*m->merged_into &&
+             wf_timestamp_ms(m->resolved_at) <= sqlite3_column_int64(q, 1) &&
+             !wf_alert_has_recovered(db, a, m);
+    }
+    return n;
+}
+
 static const char *after_waiting(struct wf_arena *a, const struct wf_cause_facts *cause,
-                                 const char *services, const struct wf_symptom_sum *sum)
+                                 const char *services, const struct wf_symptom_sum *sum,
+                                 unsigned doubtful)
 {
     const struct {
         unsigned n;
         const char *fate;
-    } parts[] = {{sum->recovered, "recovered"},
+    } parts[] = {{sum->recovered - doubtful, "recovered"},
+                 {doubtful, "ended without a sign of recovery"},
                  {sum->released, "went back to the team"},
                  {sum->elsewhere, "stayed suppressed for another reason"}};
     const char *fates = "";
@@ -104,7 +138,8 @@ static void complete_post(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d)
     const struct wf_symptom_sum sum = wf_symptom_sum(db, number, post->team);
     const char *services = wf_symptom_services(db, a, number, post->team);
     if (sum.waiting == 0) {
-        d->page->text = after_waiting(a, &cause, services, &sum);
+        unsigned doubtful = count_doubtful(db, a, number, post->team);
+        d->page->text = after_waiting(a, &cause, services, &sum, MIN(doubtful, sum.recovered));
         return;
     }
     d->page->text = while_waiting(db, a, &cause, services, sum.waiting);
@@ -175,42 +210,6 @@ void wf_chat_complete_outage(struct wf_db *db, struct wf_arena *a, Wf__Delivery 
 
 // --- the brief ----------------------------------------------------------------------------------
 
-size_t wf_chat_outages_of(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
-                          Wf__Outage ***out)
-{
-    int64_t causes[CAUSES_SHOWN];
-    size_t n = 0;
-
-    if (wf_schema_version(db) < WF_SCHEMA_9)
-        return 0;
-    size_t found = wf_rows_numbers(
-        db,
-        wf_db_query(db,
-                    "SELECT n FROM marks WHERE kind = ? AND name = ? AND EXISTS(SELECT 1"
-                    " FROM symptom_counts WHERE cause = n AND waiting > 0) ORDER BY n",
-                    "is", (int64_t)WF_MARK_ALERTS, inc->id),
-        causes, CAUSES_SHOWN);
-    *out = wf_arena_calloc(a, CAUSES_SHOWN, sizeof(void *));
-    for (size_t i = 0; i < found; i++) {
-        Wf__Outage *o = WF_NEW(a, Wf__Outage, wf__outage__init);
-        if (!(o->cause = wf_alert_read(db, a, causes[i])))
-            continue;
-        sqlite3_stmt *q = wf_db_query(db,
-                                      "SELECT service, team, waiting FROM symptom_counts"
-                                      " WHERE cause = ? ORDER BY team = '', team, service",
-                                      "i", causes[i]);
-        while (wf_db_next(db, q)) {
-            Wf__ServiceSymptoms *s = WF_NEW(a, Wf__ServiceSymptoms, wf__service_symptoms__init);
-            s->service = wf_arena_text(a, wf_db_text(q, 0));
-            s->team = wf_arena_text(a, wf_db_text(q, 1));
-            s->waiting = (uint32_t)sqlite3_column_int(q, 2);
-            o->services = wf_arena_grow(a, o->services, o->n_services++, s);
-        }
-        (*out)[n++] = o;
-    }
-    return n;
-}
-
 static Wf__ChatFact *add_fact(struct wf_arena *a, Wf__ChatCard *card, const char *name,
                               const char *value)
 {
@@ -222,44 +221,63 @@ static Wf__ChatFact *add_fact(struct wf_arena *a, Wf__ChatCard *card, const char
     return fact;
 }
 
-// Each team has a line: "Payments: 3 alerts in cart and checkout".
-static void add_outage(struct wf_db *db, struct wf_arena *a, Wf__ChatCard *card,
-                       const Wf__Outage *o)
+// Returns "Payments: cart and checkout (3 alerts wait)" for n services of one team.
+static const char *team_line(struct wf_db *db, struct wf_arena *a,
+                             Wf__OutageService *const *services, size_t n)
 {
-    const char **names = wf_arena_calloc(a, o->n_services + 1, sizeof *names), *lines = "";
-    wf_unix_ms first = 0;
-    unsigned alerts = 0;
-    size_t n = 0;
+    const char **names = wf_arena_calloc(a, n, sizeof *names), *team = services[0]->team;
+    unsigned waiting = 0;
 
-    for (size_t i = 0; i < o->n_services; i++) {
-        const Wf__ServiceSymptoms *s = o->services[i];
-        if (s->waiting > 0)
-            names[n++] = s->service;
-        alerts += s->waiting;
-        if (s->pages_at && (first == 0 || wf_timestamp_ms(s->pages_at) < first))
-            first = wf_timestamp_ms(s->pages_at);
-        if (n == 0 || (i + 1 < o->n_services && strcmp(o->services[i + 1]->team, s->team) == 0))
-            continue;
-        lines = wf_arena_printf(a, "%s%s%s: %u alert%s in %s", lines, *lines ? "\n" : "",
-                                *s->team ? wf_display_name_of(db, a, "team", s->team) : "No team",
-                                alerts, plural(alerts), wf_service_list(db, a, names, n));
-        n = alerts = 0;
+    for (size_t i = 0; i < n; i++) {
+        names[i] = services[i]->service;
+        waiting += services[i]->waiting;
     }
-    if (!*lines)
-        return;
-    add_fact(a, card,
-             wf_arena_printf(a, "Waiting for %s (%s)",
-                             wf_display_name_of(db, a, "service", o->cause->service), o->cause->id),
-             lines);
-    if (first != 0)
-        add_fact(a, card, "If nobody acts, the first pages", "")->at_ms = first;
+    return wf_arena_printf(a, "%s: %s%s",
+                           *team ? wf_display_name_of(db, a, "team", team) : "No team",
+                           wf_service_list(db, a, names, n),
+                           waiting == 0 ? ""
+                                        : wf_arena_printf(a, " (%u alert%s)", waiting,
+                                                          waiting == 1 ? " waits" : "s wait"));
 }
 
-void wf_chat_add_outages(struct wf_db *db, struct wf_arena *a, Wf__ChatCard *card,
-                         Wf__Outage *const *outages, size_t n)
+static const char *group_text(struct wf_db *db, struct wf_arena *a,
+                              const struct wf_outage_line *line)
 {
-    for (size_t i = 0; i < n; i++)
-        add_outage(db, a, card, outages[i]);
+    const Wf__OutageGroup *g = line->group;
+    const char *text = line->text;
+    size_t first = 0, teams = 0;
+
+    for (size_t i = 1; i <= g->n_services; i++) {
+        if (i < g->n_services && strcmp(g->services[i]->team, g->services[first]->team) == 0)
+            continue;
+        if (teams++ < TEAMS_SHOWN)
+            text = wf_arena_printf(a, "%s\n%s", text,
+                                   team_line(db, a, g->services + first, i - first));
+        first = i;
+    }
+    return teams > TEAMS_SHOWN ? wf_arena_printf(a, "%s\nand %zu more", text, teams - TEAMS_SHOWN)
+                               : text;
+}
+
+void wf_chat_add_summary(struct wf_db *db, struct wf_arena *a, Wf__ChatCard *card,
+                         const Wf__OutageSummary *summary, bool pinned)
+{
+    struct wf_outage_line lines[WF_OUTAGE_GROUPS];
+    wf_unix_ms first = INT64_MAX;
+
+    if (!summary || summary->ended_at)
+        return;
+    for (size_t i = 0, n = wf_outage_lines(summary, lines); i < n; i++) {
+        add_fact(a, card, lines[i].name, group_text(db, a, &lines[i]));
+        for (size_t k = 0; k < lines[i].group->n_services; k++)
+            if (lines[i].group->services[k]->pages_at)
+                first = MIN(first, wf_timestamp_ms(lines[i].group->services[k]->pages_at));
+    }
+    if (pinned && summary->n_sources > 0 && !summary->sources[0]->returned_at)
+        add_fact(a, card, wf_arena_printf(a, "Last ping of %s", summary->sources[0]->title), "")
+            ->at_ms = wf_timestamp_ms(summary->sources[0]->silent_since);
+    if (first != INT64_MAX)
+        add_fact(a, card, "If nobody acts, the first pages", "")->at_ms = first;
 }
 
 // --- commands -----------------------------------------------------------------------------------

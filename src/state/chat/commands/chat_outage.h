@@ -8,13 +8,10 @@
 // Completes a delivery that is a team's post or a notice about waiting alerts, or an alert's card.
 void wf_chat_complete_outage(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d);
 
-// Adds the alerts that wait, by team, to a brief.
-void wf_chat_add_outages(struct wf_db *db, struct wf_arena *a, Wf__ChatCard *card,
-                         Wf__Outage *const *outages, size_t n);
-// Writes the outages of an incident for a pinned brief, and returns their number. They have only the counts of the
-// alerts that wait, which cost the sender little.
-size_t wf_chat_outages_of(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
-                          Wf__Outage ***out);
+// Adds what is broken, recovered and unknown, by team, to the brief of an open incident. summary may be NULL. A pinned
+// brief's summary says no durations, so it gets a time instead.
+void wf_chat_add_summary(struct wf_db *db, struct wf_arena *a, Wf__ChatCard *card,
+                         const Wf__OutageSummary *summary, bool pinned);
 // Adds a button that names the incident's first open alert as the cause, if other services are alerting.
 void wf_chat_offer_cause(struct wf_db *db, struct wf_arena *a, Wf__ChatCard *card,
                          const Wf__Incident *inc);

@@ -706,5 +706,19 @@ wf_migration_step wf_schema_steps[WF_SCHEMA_VERSION] = {
         // state/outages/places_seen.h
         "CREATE TABLE places_seen(part INTEGER NOT NULL, value INTEGER NOT NULL,"
         " seen_at INTEGER NOT NULL, PRIMARY KEY(part, value)) STRICT, WITHOUT ROWID",
+        // state/integrations/sources.h
+        "CREATE TABLE source_gaps(heartbeat TEXT NOT NULL, returned_at INTEGER NOT NULL,"
+        " pinged_at INTEGER NOT NULL, missing_at INTEGER NOT NULL, key INTEGER NOT NULL,"
+        " environment INTEGER NOT NULL, region INTEGER NOT NULL, datacenter INTEGER NOT NULL,"
+        " dc INTEGER NOT NULL, cluster INTEGER NOT NULL, zone INTEGER NOT NULL,"
+        " availability_zone INTEGER NOT NULL, PRIMARY KEY(heartbeat, returned_at))"
+        " STRICT, WITHOUT ROWID",
+        "CREATE INDEX source_gaps_until ON source_gaps(returned_at)",
+        "CREATE TABLE source_services(service TEXT, key INTEGER, environment INTEGER,"
+        " region INTEGER, datacenter INTEGER, dc INTEGER, cluster INTEGER, zone INTEGER,"
+        " availability_zone INTEGER, first_at INTEGER NOT NULL, last_at INTEGER NOT NULL,"
+        " PRIMARY KEY(service, key, environment, region, datacenter, dc, cluster, zone,"
+        " availability_zone)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX source_services_since ON source_services(last_at)",
     },
 };
