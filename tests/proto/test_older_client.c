@@ -5,6 +5,7 @@
 #include "base/version.h"
 #include "check.h"
 #include "proto/arena.h"
+#include "proto/downgrade.h"
 #include "proto/older_client.h"
 #include "watchfire/v1/schedule.pb-c.h"
 #include "watchfire/v1/stakeholder.pb-c.h"
@@ -85,6 +86,24 @@ static void each_field_is_judged_by_its_own_release(void **state)
     wf_arena_free(&a);
 }
 
+static void assert_known_to_supported_clients(const ProtobufCMessageDescriptor *type)
+{
+    for (unsigned i = 0; i < type->n_fields; i++) {
+        const ProtobufCFieldDescriptor *f = &type->fields[i];
+        if (wf_proto_since(type->name, f->id) > WF_SCHEMA_SUPPORTED)
+            fail_msg("%s.%s is new: plan shifts after wf_keep_newer_fields()", type->name, f->name);
+    }
+}
+
+// The API plans a schedule's shifts from the request alone, and not from what the state machine keeps.
+static void supported_clients_know_all_that_shifts_depend_on(void **state)
+{
+    (void)state;
+    assert_known_to_supported_clients(&wf__schedule__descriptor);
+    assert_known_to_supported_clients(&wf__layer__descriptor);
+    assert_known_to_supported_clients(&wf__hours__descriptor);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -92,6 +111,7 @@ int main(void)
         cmocka_unit_test(a_new_element_inherits_nothing),
         cmocka_unit_test(a_client_that_knows_the_field_decides),
         cmocka_unit_test(each_field_is_judged_by_its_own_release),
+        cmocka_unit_test(supported_clients_know_all_that_shifts_depend_on),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

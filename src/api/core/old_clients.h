@@ -14,9 +14,4 @@ bool wf_client_is_too_old(const struct wf_api *api, struct wf_call *call);
 int wf_permit_client(const struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
                      struct wf_err *err);
 
-// The `export` and `apply` of release 0.7.0 refuse unknown fields. That release knows maintenance only as announcements,
-// and no user's state. Returns the function that reduces a packed response for it, on any thread; or NULL.
-typedef void (*wf_response_filter)(struct wf_buf *response);
-wf_response_filter wf_filter_for_old_client(struct wf_call *call);
-
 #endif

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "api/core/context.h"
-#include "api/core/old_clients.h"
 #include "api/core/pending_posts.h"
 #include "api/core/pool_call.h"
 #include "api/core/private_replies.h"
@@ -162,10 +161,6 @@ int wf_read_append_info(struct wf_buf *b, const Wf__ReadInfo *info, struct wf_er
 void wf_read_reply(struct wf_api *api, struct wf_call *call, int rc, const Wf__ReadInfo *info,
                    struct wf_err *err)
 {
-    wf_response_filter filter = wf_filter_for_old_client(call);
-
-    if (rc == WF_OK && filter)
-        filter(&api->scratch);
     if (rc == WF_OK)
         rc = wf_reveal_scratch(api, call, err);
     if (rc == WF_OK && wf_read_append_info(&api->scratch, info, err) == WF_OK)
@@ -323,7 +318,6 @@ struct pooled {
     wf_unix_ms now;
     struct wf_principal who;
     const char *member; // see wf_call_member_name()
-    wf_response_filter filter;
 };
 
 static bool is_stopped(void *job)
@@ -354,8 +348,6 @@ static int run_pooled(struct wf_pool_job *job, struct wf_state_reader *reader,
     s.who = wf_state_depends_on_caller(reader, &p->who, p->request) ? &p->who : NULL;
     rc = s.view.index < info->applied_index ? state_is_replaced(&job->err)
                                             : query_cached(&s, p->request, &job->err);
-    if (rc == WF_OK && p->filter)
-        p->filter(&packed);
     if (rc == WF_OK)
         rc = wf_reveal_packed(reader, p->c.call, p->member, &packed, &job->err);
     wf_state_reader_unpin(reader);
@@ -385,7 +377,6 @@ static void answer_on_pool(struct wf_api *api, struct wf_call *call,
         p->request = request;
         p->who = *who;
         p->member = wf_call_member_name(api, call, &p->who);
-        p->filter = wf_filter_for_old_client(call);
         p->cache = scans ? NULL : api->reads->of_lists;
         p->asked_at = uv_hrtime();
         p->now = wf_api_time(api);

@@ -13,7 +13,6 @@
 #include "api/services/rules.h"
 #include "api/services/schedule.h"
 #include "proto/fields.h"
-#include "proto/older_client.h"
 
 enum { ROOM = WF_COMMAND_MAX - 1024 }; // the rest is for request id, caller and name
 // The front's work for one request, and what counts beyond 1 for each change.
@@ -33,20 +32,6 @@ static int check_user(const Wf__User *u, struct wf_err *err)
     return rc == WF_OK ? rc : wf_wrap(err, rc, "user %.63s", u->name);
 }
 
-// The shifts must be planned with what an older client's layers keep. Returns NULL without memory.
-static Wf__Change *with_newer_fields(struct wf_arena *a, const Wf__Change *given,
-                                     const Wf__Schedule *before, int client_schema)
-{
-    struct wf_arena scratch;
-    if (!wf_arena_try_sure(&scratch))
-        return NULL;
-    Wf__Change *c = wf_arena_clone(&scratch, &given->base);
-    wf_keep_newer_fields(&scratch, &c->config->schedule->base, &before->base, client_schema);
-    c = wf_arena_clone(a, &c->base); // before lasts only until the next query
-    wf_arena_free(&scratch);
-    return c;
-}
-
 static int plan_schedule(const struct wf_staging *g, Wf__StagedChange *s, struct wf_err *err)
 {
     const Wf__ConfigChanged *c = s->change->config;
@@ -58,9 +43,6 @@ static int plan_schedule(const struct wf_staging *g, Wf__StagedChange *s, struct
     int rc = wf_state_query(g->reader, &get.base, &found, err);
     if (rc == WF_OK && c->action == WF__CONFIG_ACTION__UPDATED)
         before = *((Wf__GetScheduleResponse *)found)->schedule;
-    if (g->client_schema != 0 &&
-        !(s->change = with_newer_fields(g->arena, s->change, &before, g->client_schema)))
-        return no_memory(err);
     if (rc == WF_OK || rc == WF_NOT_FOUND)
         rc = wf_plan_change(g->reader, s->change->config->schedule, &before, g->now, g->arena,
                             &s->plan, err);
@@ -143,8 +125,7 @@ static void stage(struct wf_api *api, struct wf_call *call, const struct wf_prin
     c.name = r->name;
     c.staged = r->staged;
     wf_arena_init(&arena, WF_CALL_MEMORY_MAX);
-    const struct wf_staging g = {api->reader, wf_api_time(api), wf_call_client_schema(call),
-                                 &arena};
+    const struct wf_staging g = {api->reader, wf_api_time(api), &arena};
     if (wf_staging_fill(&g, r->changes, r->n_changes, &c, &err) == WF_OK)
         wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who,
                       &(struct wf_write_extra){.body = &c.base});

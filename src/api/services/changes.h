@@ -10,7 +10,6 @@
 struct wf_staging {
     struct wf_state_reader *reader;
     wf_unix_ms now;
-    int client_schema;
     struct wf_arena *arena; // for the command
 };
 

@@ -300,9 +300,7 @@ void wf_preview_changes(struct wf_api *api, struct wf_call *call, const struct w
         p->peer = *wf_call_peer(call);
         wf_write_caller(api, &p->who, &p->peer, &p->caller);
         p->caller.client_schema = (uint32_t)wf_call_client_schema(call);
-        p->staging = (struct wf_staging){.now = wf_api_time(api),
-                                         .client_schema = wf_call_client_schema(call),
-                                         .arena = &p->scratch};
+        p->staging = (struct wf_staging){.now = wf_api_time(api), .arena = &p->scratch};
         p->limit = (struct wf_state_limit){is_over, p};
         p->max_ms =
             large || who->role == WF__ROLE__ADMIN ? WF_PREVIEW_LARGE_MS : WF_PREVIEW_SMALL_MS;

@@ -17,7 +17,6 @@
 #include "domain/pager/time/plan.h"
 #include "domain/pager/time/rota.h"
 #include "proto/fields.h"
-#include "proto/older_client.h"
 #include "proto/time.h"
 #include "query/oncall/zone_use.h"
 
@@ -367,18 +366,6 @@ int wf_plan_request(struct wf_state_reader *reader, ProtobufCMessage *request, w
                                             : WF_OK;
 }
 
-// The shifts must be planned with what an older client's layers keep. Returns a copy.
-static Wf__UpdateScheduleRequest *with_newer_fields(struct wf_arena *a,
-                                                    const Wf__UpdateScheduleRequest *q,
-                                                    const Wf__Schedule *before, int client_schema)
-{
-    Wf__UpdateScheduleRequest *copy = wf_arena_clone(a, &q->base);
-    for (unsigned i = 0; client_schema != 0 && i < wf__schedule__descriptor.n_fields; i++)
-        wf_keep_newer_fields_in(a, &wf__schedule__descriptor.fields[i], &copy->schedule->base,
-                                &before->base, client_schema);
-    return copy;
-}
-
 // The state is as new as the request: the rules that stay are those that it meets.
 static void update(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                    const Wf__ReadInfo *info)
@@ -401,8 +388,7 @@ static void update(struct wf_api *api, struct wf_call *call, const struct wf_pri
         return;
     if (before) {
         s = *before;
-        Wf__UpdateScheduleRequest *copy =
-            with_newer_fields(&arena, q, before, wf_call_client_schema(call));
+        Wf__UpdateScheduleRequest *copy = wf_arena_clone(&arena, &q->base);
         wf_complete_follow_request(api->reader, &arena, before, wf_api_time(api), copy);
         q = copy;
     }

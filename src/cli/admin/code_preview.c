@@ -75,7 +75,7 @@ struct warning {
     const char *code, *advice;
 };
 
-// Returns no code for a mere notice. Where release 0.3.0 had a code of its own, that code stays.
+// Returns no code for a mere notice. docs/spec/configuration-as-code.md lists the codes.
 static struct warning warning_of(const Wf__Consequence *c)
 {
     static const struct {

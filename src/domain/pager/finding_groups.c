@@ -68,8 +68,7 @@ static const char *sentence(struct wf_arena *a, const Wf__DoctorFinding *f)
     bool named = strcmp(text, f->problem) != 0 && f->subject[word] != '\0' &&
                  strncmp(text, f->subject, word) == 0 && text[word] == ' ';
     const char *subject = wf_finding_subject(a, f->subject);
-    // Servers before 0.4.0 describe a server by its subject.
-    return *f->user || url || named || strstr(text, f->subject) || strstr(text, subject)
+    return *f->user || url || named || strstr(text, subject)
                ? text
                : wf_arena_printf(a, "%s: %s", subject, text);
 }

@@ -58,7 +58,7 @@ static const struct {
      "{!user}No incident commander has accepted {id}: find a commander yourself"},
     {WF__ALERT_KIND__SELF_MONITORING,
      "The shifts of {id:schedule} are planned only until {ends_at:time}: "
-     "check that tzdata is installed on the <{?to_program}nodes><{!to_program}servers>"},
+     "check that tzdata is installed on the servers"},
 };
 
 // Before schema 5, only the summary tells these requests apart. The rules see "USER: SUMMARY".

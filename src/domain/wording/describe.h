@@ -29,7 +29,7 @@ struct wf_time_zone {
 enum wf_medium {
     WF_MEDIUM_API,
     WF_MEDIUM_PERSON,  // a notification, or the page behind its link
-    WF_MEDIUM_PROGRAM, // a script or webhook provider, which keeps the texts of 0.3.0
+    WF_MEDIUM_PROGRAM, // a script or webhook provider
 };
 
 // Who reads the text. Only the arena is required.

@@ -10,8 +10,7 @@ static const struct wf_phrase channels[] = {
     {"EXEC", "script"},     {"$", "{1:lower}"},           {0}};
 
 // Stored text says "node". Use this list only for sentences about servers that quote no user's text.
-static const struct wf_phrase servers[] = {{"*", "{?to_program}{1}"},
-                                           {"Node $ *", "Server {1} {2:server}"},
+static const struct wf_phrase servers[] = {{"Node $ *", "Server {1} {2:server}"},
                                            {"* node *", "{1:server} server {2:server}"},
                                            {"* node's *", "{1:server} server's {2:server}"},
                                            {"* nodes *", "{1} servers {2:server}"},
@@ -19,8 +18,6 @@ static const struct wf_phrase servers[] = {{"*", "{?to_program}{1}"},
                                            {"* nodes", "{1} servers"},
                                            {"* node", "{1} server"},
                                            {0}};
-
-#define SERVER "<{?to_program}node><{!to_program}server>"
 
 // "ada (step 1, by name), bob (step 1, by name) and 3 more"
 static const struct wf_phrase people[] = {
@@ -73,11 +70,11 @@ static const struct wf_phrase causes[] = {
     {"$ has room again", "{1:service} has room again"},
     {"a new call follows", "a new request replaces it"},
     {"a newer one takes its place", "a newer alert replaces it"},
-    {"the node goes on, or is down", "the " SERVER " is no longer stalled, or is down"},
-    {"the node is back, or answers no more", "the " SERVER " has rejoined, or no longer responds"},
+    {"the node goes on, or is down", "the server is no longer stalled, or is down"},
+    {"the node is back, or answers no more", "the server has rejoined, or no longer responds"},
     {"the node has stored one, or has started again",
-     "the " SERVER " has made a backup, or has restarted"},
-    {"the node *", "the " SERVER " {1}"},
+     "the server has made a backup, or has restarted"},
+    {"the node *", "the server {1}"},
     {"most voters have room", "a majority of voters has free disk space"},
     {"no mail to subscribers fails any more", "emails to subscribers no longer fail"},
     {"the status site's copy is up to date", "the status page's mirror is up to date"},
@@ -126,7 +123,7 @@ static const struct wf_phrase pages[] = {
 
 // What became of a notification. A provider's own words follow in parentheses.
 static const struct wf_phrase deliveries[] = {
-    {"* (the node *", "{!to_program}{1:delivery} (the Watchfire server {2}"},
+    {"* (the node *", "{1:delivery} (the Watchfire server {2}"},
     {"$ is asked*", "being sent through {1:provider}<{2}>"},
     {"$ has taken it*", "accepted by {1:provider}<{2}>"},
     {"$ delivered it*", "delivered by {1:provider}<{2}>"},

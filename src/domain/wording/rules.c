@@ -364,8 +364,6 @@ static bool put_value(struct writer *w, struct slice name, const struct slice *c
         return put_people(w);
     if (equals(name, "to_person"))
         return (w->to->medium == WF_MEDIUM_PERSON) != negated;
-    if (equals(name, "to_program"))
-        return (w->to->medium == WF_MEDIUM_PROGRAM) != negated;
     bool captured = *name.p >= '1' && *name.p < '0' + CAPTURES;
     struct slice value =
         captured ? captures[*name.p - '0'] : slice_of(field_text(w, name, 0, buffer));

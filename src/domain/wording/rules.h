@@ -26,7 +26,7 @@
 //     {1:where}      "schedule ops" as "schedule Operations"; see wf_resource_phrase_lists
 //     {?closed}      only a condition: the field is set. {?to=MAJOR}: it has that value
 //     {!closed}      the opposite. A zero counts as not set only in an int32
-//     {?to_person}   the audience's medium is WF_MEDIUM_PERSON; likewise {?to_program}
+//     {?to_person}   the audience's medium is WF_MEDIUM_PERSON
 //     <: {reason}>   a part that is left out if one of its values is empty
 #ifndef WF_WORDING_RULES_H
 #define WF_WORDING_RULES_H

@@ -219,16 +219,13 @@ static void html_head(const struct writer *w, const char *title)
 
 // --- the body ------------------------------------------------------------------------------------
 
-// The Markdown export keeps the headings of 0.2.0, because scripts may look for them.
 static void section(const struct writer *w, const struct wf_postmortem_text *t, size_t i)
 {
-    static const char *const last_first[] = {"The remedy", "What happened", "Our apology"};
     const struct wf_postmortem_section *s = &t->sections[i];
-    const char *heading = w->f == &markdown ? last_first[t->n_sections - 1 - i] : s->heading;
     struct writer prose = keeping_markdown(w, "");
 
-    if (*heading)
-        put(w, w->f->heading, heading);
+    if (*s->heading)
+        put(w, w->f->heading, s->heading);
     if (w->f == &html && *s->markdown)
         put_rendered(w, s->markdown);
     else

@@ -179,9 +179,6 @@ static void complete(struct wf_state_reader *r, ProtobufCMessage *thing)
     Wf__Silence *s = (Wf__Silence *)thing;
     Wf__SkippedServices *skipped = wf_silence_skipped(r->db, &r->arena, s);
 
-    // Older CLIs refuse to export a silence with unknown fields. Only a restriction needs the author.
-    if (!wf_restrictions_exist(r->db))
-        s->author = NULL;
     if (!skipped)
         return;
     s->condition = WF_NEW(&r->arena, Wf__SilenceCondition, wf__silence_condition__init);

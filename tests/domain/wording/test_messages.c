@@ -354,14 +354,14 @@ static void replies_have_no_command_and_no_id(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
 
-static void programs_keep_their_texts(void **state)
+static void scripts_get_the_current_wording(void **state)
 {
     (void)state;
     to.medium = WF_MEDIUM_PERSON;
     assert_string_equal(wf_describe_reason(&to, "ada calls, by name"), "requested by Ada King");
     to.medium = WF_MEDIUM_PROGRAM;
-    assert_string_equal(wf_describe_reason(&to, "step 1, by name"), "step 1, named directly");
-    assert_string_equal(described("Watchfire", "node/a", "Node a is down").title, "");
+    assert_string_equal(described("Watchfire", "node/a", "Node a is down").title,
+                        "Server a is down");
     to.medium = WF_MEDIUM_API;
 }
 
@@ -369,7 +369,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(watchfires_own_alerts_say_what_they_are),
-        TEST(programs_keep_their_texts),
+        TEST(scripts_get_the_current_wording),
         TEST(self_monitoring_has_no_command_and_no_id),
         TEST(every_kind_of_notice_is_worded_from_its_facts),
         TEST(a_notice_without_facts_shows_its_stored_text),

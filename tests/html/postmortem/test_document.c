@@ -49,10 +49,10 @@ static void markdown_has_the_parts_in_their_order(void **state)
     assert_string_equal(wf_buf_text(&out),
                         "# Down\n\nPost-mortem of INC-4, from 2012-06-30 03:18 to 2012-06-30 03:18 "
                         "UTC. Owner: ada. Published 2012-06-30.\n\n"
-                        "## Our apology\n\nDown\n\n## What happened\n\nDown\n\n"
+                        "Down\n\n## What happened\n\nDown\n\n"
                         "## Timeline\n\n| UTC | Who | What |\n|---|---|---|\n"
                         "| 2012-06-30 03:18 | ada | Down |\n\n"
-                        "## The remedy\n\n(not written yet)\n\n"
+                        "## What we are changing\n\n(not written yet)\n\n"
                         "## Actions\n\n| State | Owner | By | Action |\n|---|---|---|---|\n"
                         "| OVERDUE | ada | 2012-06-30 | Down |\n\n");
 }

@@ -11,8 +11,7 @@ from harness.pages import PATIENCE_S, Pager
 
 VERSIONS = (pathlib.Path(__file__).resolve().parents[3] / "src/base/version.h").read_text()
 SCHEMA = int(re.search(r"WF_SCHEMA_VERSION = WF_SCHEMA_(\d+)", VERSIONS)[1])
-OLD = [{"User-Agent": "watchfire/0.1.0"}, {"User-Agent": "watchfire/0.3.0"}, {"Watchfire-Schema": "5"},
-       {"Watchfire-Schema": str(SCHEMA - 2)}]
+OLD = [{"Watchfire-Schema": str(schema)} for schema in (5, SCHEMA - 2)]
 CURRENT = [{}, {"User-Agent": "curl/8.0"}, {"Watchfire-Schema": "-1x"},
            *({"Watchfire-Schema": str(schema)} for schema in (SCHEMA - 1, SCHEMA, SCHEMA + 1))]
 
