@@ -45,13 +45,13 @@ jobs:
           # Firefox refuses to run as root in another user's home directory.
           chown root: "$HOME"
 
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the compatibility tests and lint.new_files read the history
           persist-credentials: false
 
       # The toolchain, actionlint and ntfy come from conda-forge.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
           post-cleanup: none
@@ -60,7 +60,7 @@ jobs:
         timeout-minutes: 10
         run: deploy/toolchain.sh
 
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@v6
         id: cache
         with:
           path: /var/cache/ci
@@ -74,13 +74,13 @@ jobs:
         run: bash -c "$COMMAND"
 
       # Pull requests read the cache of the main branch, and do not crowd it out.
-      - uses: actions/cache/save@v4
+      - uses: actions/cache/save@v6
         if: ${{ !cancelled() && github.ref == 'refs/heads/main' && steps.cache.outcome == 'success' }}
         with:
           path: /var/cache/ci
           key: ${{ steps.cache.outputs.cache-primary-key }}
 
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: ${{ failure() }}
         with:
           name: logs-${{ inputs.cache }}-${{ github.run_attempt }}
