@@ -1,3 +1,7 @@
+if(CMAKE_VERSION VERSION_LESS 4.4)
+  message(FATAL_ERROR "Watchfire needs CMake 4.4 or later, but ${CMAKE_COMMAND} is version ${CMAKE_VERSION}. "
+                      "deploy/toolchain.sh installs it.")
+endif()
 cmake_minimum_required(VERSION 4.4)
 project(watchfire VERSION 0.9.0 LANGUAGES C)
 

@@ -19,7 +19,7 @@ build_programs() (
   mkdir -p .build
   cmake --preset release >.build/configure.log 2>&1 || {
     tail -n 30 .build/configure.log
-    echo "run.sh: CMake failed; see $root/.build/configure.log. If CMake or GCC is too old, run deploy/toolchain.sh."
+    echo "run.sh: CMake failed; see $root/.build/configure.log."
     exit 1
   }
   cmake --build --preset release --target watchfired watchfire

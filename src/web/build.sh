@@ -38,11 +38,7 @@ once() {
   echo "$sum" >"$stamp"
 }
 
-if ! printf 'v26\n%s\n' "$(node --version)" | sort --check=quiet --version-sort; then
-  echo "building the console needs Node.js 26 or later, but $(command -v node) is $(node --version):" \
-    "deploy/toolchain.sh installs it" >&2
-  exit 1
-fi
+"$root/deploy/need_node.sh"
 PATH=$web/node_modules/.bin:$PATH
 
 install() {

@@ -2,6 +2,7 @@
 set(python /usr/bin/python3 -B)
 add_test(NAME deps.debian12 COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_debian12.py)
 add_test(NAME deps.container COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_container.py)
+add_test(NAME deps.toolchain COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_toolchain.py)
 set_tests_properties(deps.debian12 deps.container PROPERTIES TIMEOUT 300)
 
 add_test(NAME lint.install COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_install.py)

@@ -4,6 +4,7 @@
 #   tests/tools/run.sh TOOL ARGUMENT...
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
+"$here/../../deploy/need_node.sh"
 tools=$here/../../.build/tools
 mkdir -p "$tools"
 (
