@@ -194,7 +194,9 @@ def check_evidence(d):
     evidence = json.loads(d.run("watchfire", "report", "evidence", "--from", "2000-01-01", "--json").stdout)
     roles = {(row["user"], row["role"]) for row in evidence["roles"] if not row["until"]}
     users = d.call("User/ListUsers", dict(pageSize=1000))["users"]
-    check(roles == {(user["name"], user["role"].removeprefix("ROLE_").lower()) for user in users}, f"roles: {roles}")
+    expected = {(user["name"], user["role"].removeprefix("ROLE_").lower()) for user in users}
+    expected |= {(user["name"], "auditor permission") for user in users if user.get("auditor")}
+    check(roles == expected, f"roles: {roles}")
     check(any(row["before"] and row["after"] for row in evidence["changes"]), "no change has its values")
     check(all(evidence[table] for table in ("teams", "tokens", "incidents", "incident-roles")), "a table is empty")
 
@@ -324,6 +326,12 @@ def test_yaml(release, facts):
             d.write("Site/RenameComponent", name="Gateway", newName="API")
         if release.schema >= 6:
             d.cli("import", "apply", "opsgenie", d.folder / "opsgenie.jsonl", "-y")
+        if release.schema >= 9:  # what make_fixtures.py changed through the API and SCIM
+            for old, new in ("secondary", "backup"), ("backup", "secondary"):
+                d.write("Schedule/RenameSchedule", name=old, newName=new)
+            d.write("Maintenance/AdjustMaintenance", name="reindex", action="MAINTENANCE_ACTION_EXTEND",
+                    extendBy="3600s")
+            d.write("Access/GrantRole", name="hal", kind="ACTOR_KIND_USER", role="ROLE_VIEWER")
         (d.folder / "export/silences.yaml").unlink()  # it also has the silences that were created by the API
         done = d.run("watchfire", "apply", d.folder / "export", "--dry-run", "--prune")
         check("Nothing to change" in done.stdout + done.stderr, done.stdout + done.stderr)
