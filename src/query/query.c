@@ -8,8 +8,6 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "proto/time.h"
-#include "query/outages/outage_summary.h"
-#include "query/outages/shared_place.h"
 #include "query/outages/silent_sources.h"
 #include "state/accounts/accounts.h"
 #include "state/accounts/deactivation.h"
@@ -252,9 +250,7 @@ static int query_brief(struct wf_state_reader *r, const Wf__GetBriefRequest *req
     answer->sitrep_interval = sitrep_interval(r, answer->incident);
     answer->status = wf_status_newest(r->db, &r->arena, number);
     wf_entry_brief(r->db, &r->arena, answer);
-    wf_brief_fill(r->db, &r->arena, number, answer);
-    answer->outage_summary = wf_outage_summary(r, number, WF_SUMMARY_FULL);
-    answer->shared_place = wf_shared_place_offer(r->db, &r->arena, number);
+    wf_brief_fill(r, number, answer);
     *out = &answer->base;
     return WF_OK;
 }

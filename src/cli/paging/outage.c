@@ -108,6 +108,8 @@ static const char *heading_of(const Wf__Outage *o)
                      "({place_hold.id}, {place_hold.state}):";
     if (o->cause && o->cause->expired)
         return "Symptoms of {cause.id} ({cause.service}, expired): {cause.signal.summary}";
+    if (o->cause && wf_alert_end_is_in_doubt(o->cause))
+        return "Symptoms of {cause.id} ({cause.service}, unknown): {cause.signal.summary}";
     if (*o->maintenance && o->cause && !o->cause->resolved_at)
         return *o->worked_on_by ? "Symptoms of {cause.id} ({cause.service}, maintenance "
                                   "{maintenance}, {worked_on_by}): {cause.signal.summary}"

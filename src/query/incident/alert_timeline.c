@@ -290,10 +290,8 @@ static int by_time(const void *a, const void *b)
 }
 
 size_t wf_timeline_of_alerts(struct wf_db *db, struct wf_arena *a, const char *incident_id,
-                             Wf__TimelineLine ***out)
+                             Wf__Outage *const *outages, size_t n_outages, Wf__TimelineLine ***out)
 {
-    Wf__Outage **outages = NULL;
-    size_t n_outages = wf_outages_of_incident(db, a, wf_incident_number(incident_id), &outages);
     struct lines l = {
         db, a, {.db = db}, wf_arena_calloc(a, LINES_MAX + n_outages, sizeof(void *)), 0};
     int64_t numbers[WF_LINKED_MAX], budget = WF_TIMELINE_SEARCH_MAX;
@@ -320,8 +318,14 @@ size_t wf_timeline_of_alerts(struct wf_db *db, struct wf_arena *a, const char *i
 
 void wf_timeline_add_alerts(struct wf_db *db, struct wf_arena *a, Wf__Postmortem *p)
 {
+    WF_SCOPED_SAMPLER(sampler, db, a);
     Wf__TimelineLine **more;
-    size_t n = wf_timeline_of_alerts(db, a, p->incident_id, &more), picked = p->n_timeline;
+    Wf__Outage **outages = NULL;
+    size_t n_outages = wf_outages_of_incident(db, a, wf_incident_number(p->incident_id), &outages);
+
+    wf_outages_count_unknown(&sampler, outages, n_outages);
+    size_t n = wf_timeline_of_alerts(db, a, p->incident_id, outages, n_outages, &more),
+           picked = p->n_timeline;
     Wf__TimelineLine **all = wf_arena_calloc(a, picked + n + 1, sizeof(void *));
 
     for (size_t i = 0; i < picked; i++)

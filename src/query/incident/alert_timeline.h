@@ -12,7 +12,7 @@
 // people made, with the responses, the changes of its services, and one line for the symptoms of each cause.
 // base/limits/reports.h has the limits.
 size_t wf_timeline_of_alerts(struct wf_db *db, struct wf_arena *a, const char *incident_id,
-                             Wf__TimelineLine ***out);
+                             Wf__Outage *const *outages, size_t n_outages, Wf__TimelineLine ***out);
 
 // Merges those lines into p->timeline, by time. The new timeline lives in the arena.
 void wf_timeline_add_alerts(struct wf_db *db, struct wf_arena *a, Wf__Postmortem *p);

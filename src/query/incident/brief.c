@@ -2,7 +2,10 @@
 #include "query/incident/brief.h"
 
 #include "base/limits/state.h"
+#include "query/outages/outage_summary.h"
+#include "query/outages/shared_place.h"
 #include "state/core/events/events.h"
+#include "state/core/queries/reader.h"
 #include "state/customers/summary.h"
 #include "state/customers/unreached.h"
 #include "state/incident/duplicates.h"
@@ -64,8 +67,20 @@ static void timeline(struct wf_db *db, struct wf_arena *a, int64_t incident,
         b->timeline[b->n_timeline++] = wf_event_timeline_line(a, events[n]);
 }
 
-void wf_brief_fill(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__GetBriefResponse *b)
+static void outage(struct wf_state_reader *r, uint64_t incident, Wf__GetBriefResponse *b)
 {
+    WF_SCOPED_SAMPLER(sampler, r->db, &r->arena);
+
+    b->outage_summary = wf_outage_summary_sampled(r, &sampler, incident);
+    b->shared_place = wf_shared_place_offer(&sampler, incident);
+    b->n_outages = wf_outages_of_incident(r->db, &r->arena, incident, &b->outages);
+    wf_outages_count_unknown(&sampler, b->outages, b->n_outages);
+}
+
+void wf_brief_fill(struct wf_state_reader *r, uint64_t incident, Wf__GetBriefResponse *b)
+{
+    struct wf_db *db = r->db;
+    struct wf_arena *a = &r->arena;
     struct wf_unreached unreached = wf_unreached_of(db, a, b->incident);
 
     b->unreached = unreached.all;
@@ -79,9 +94,10 @@ void wf_brief_fill(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__
     links(db, a, (int64_t)incident, b);
     b->n_changes = wf_changes_of_incident(db, a, incident, &b->changes);
     wf_muster_brief(db, a, incident, b);
-    b->n_outages = wf_outages_of_incident(db, a, incident, &b->outages);
+    outage(r, incident, b);
     b->n_place_holds = wf_place_holds_shown(db, a, incident, &b->place_holds);
     timeline(db, a, (int64_t)incident, b);
-    b->n_alert_timeline = wf_timeline_of_alerts(
-        db, a, wf_arena_printf(a, "INC-%llu", (unsigned long long)incident), &b->alert_timeline);
+    b->n_alert_timeline =
+        wf_timeline_of_alerts(db, a, wf_arena_printf(a, "INC-%llu", (unsigned long long)incident),
+                              b->outages, b->n_outages, &b->alert_timeline);
 }

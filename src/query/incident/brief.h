@@ -7,7 +7,6 @@
 
 // Fills in the open tasks, the vendors' tickets, the links and the newest lines of the timeline, in
 // the arena. The caller of this function fills in the rest.
-void wf_brief_fill(struct wf_db *db, struct wf_arena *a, uint64_t incident,
-                   Wf__GetBriefResponse *b);
+void wf_brief_fill(struct wf_state_reader *r, uint64_t incident, Wf__GetBriefResponse *b);
 
 #endif

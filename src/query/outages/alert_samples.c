@@ -222,28 +222,69 @@ static void read_alert(struct wf_sampler *s, struct wf_wire w, struct wf_alert_s
 
 // --- alerts -------------------------------------------------------------------------------------
 
-const struct wf_alert_sample *wf_sample(struct wf_sampler *s, int64_t number)
+static bool may_read(struct wf_sampler *s)
 {
-    struct wf_alert_sample *m = g_hash_table_lookup(s->alerts, &number);
+    s->exhausted |=
+        g_hash_table_size(s->alerts) >= WF_ALERT_SCAN_MAX || s->bytes > WF_ALERT_SCAN_BYTES;
+    return !s->exhausted;
+}
 
-    if (m)
-        return m;
-    if (g_hash_table_size(s->alerts) >= WF_ALERT_SCAN_MAX || s->bytes > WF_ALERT_SCAN_BYTES) {
-        s->exhausted = true;
-        return nullptr;
-    }
-    sqlite3_stmt *q = wf_db_query(s->db, "SELECT doc FROM alerts WHERE id = ?", "i", number);
-    if (!wf_db_next(s->db, q))
-        return nullptr;
+// Column 0 is the packed alert.
+static const struct wf_alert_sample *sample_row(struct wf_sampler *s, sqlite3_stmt *q,
+                                                int64_t number)
+{
     const uint8_t *doc = sqlite3_column_blob(q, 0);
     size_t length = (size_t)sqlite3_column_bytes(q, 0);
-    m = wf_arena_calloc(s->arena, 1, sizeof *m);
+    struct wf_alert_sample *m = wf_arena_calloc(s->arena, 1, sizeof *m);
+
     m->source.number = number;
     read_alert(s, wf_wire_of(doc, length), m);
-    wf_db_done(q);
     s->bytes += length;
     g_hash_table_insert(s->alerts, &m->source.number, m);
     return m;
+}
+
+const struct wf_alert_sample *wf_sample(struct wf_sampler *s, int64_t number)
+{
+    const struct wf_alert_sample *m = g_hash_table_lookup(s->alerts, &number);
+
+    if (m || !may_read(s))
+        return m;
+    sqlite3_stmt *q = wf_db_query(s->db, "SELECT doc FROM alerts WHERE id = ?", "i", number);
+    if (!wf_db_next(s->db, q))
+        return nullptr;
+    m = sample_row(s, q, number);
+    wf_db_done(q);
+    return m;
+}
+
+// A step to the next row costs much less than a search for it.
+void wf_sample_ahead(struct wf_sampler *s, const int64_t *ascending, size_t n)
+{
+    enum { STEPS_MAX = 8 };
+    sqlite3_stmt *q = nullptr;
+    int64_t at = 0;
+
+    for (size_t i = 0; i < n && may_read(s); i++) {
+        if (g_hash_table_contains(s->alerts, &ascending[i]))
+            continue;
+        if (q && ascending[i] - at > STEPS_MAX) {
+            wf_db_done(q);
+            q = nullptr;
+        }
+        if (!q)
+            q = wf_db_query(s->db, "SELECT doc, id FROM alerts WHERE id >= ? ORDER BY id", "i",
+                            ascending[i]);
+        while (at < ascending[i]) {
+            if (!wf_db_next(s->db, q))
+                return;
+            at = sqlite3_column_int64(q, 1);
+        }
+        if (at == ascending[i])
+            sample_row(s, q, at);
+    }
+    if (q)
+        wf_db_done(q);
 }
 
 bool wf_sample_end_is_in_doubt(struct wf_db *db, const struct wf_source_gaps *open,
@@ -257,11 +298,12 @@ bool wf_sample_end_is_in_doubt(struct wf_db *db, const struct wf_source_gaps *op
     return m->source.expired;
 }
 
-size_t wf_open_alert_numbers(struct wf_sampler *s, size_t max, int64_t **out)
+size_t wf_open_alert_numbers(struct wf_sampler *s, int64_t last, size_t max, int64_t **out)
 {
     *out = wf_arena_alloc(s->arena, max * sizeof **out);
     return wf_rows_numbers(
-        s->db, wf_db_query(s->db, "SELECT id FROM open_alerts WHERE id > 0 ORDER BY id DESC", ""),
+        s->db,
+        wf_db_query(s->db, "SELECT id FROM open_alerts WHERE id <= ? ORDER BY id DESC", "i", last),
         *out, max);
 }
 

@@ -40,13 +40,15 @@ void wf_sampler_clear(struct wf_sampler *s);
 
 // Returns NULL if there is no such alert, or the sampler is exhausted.
 const struct wf_alert_sample *wf_sample(struct wf_sampler *s, int64_t number);
+// Reads many alerts faster than wf_sample() would, which then has them.
+void wf_sample_ahead(struct wf_sampler *s, const int64_t *ascending, size_t n);
 // True if the alert is resolved, but has expired or its source is silent. `open` are the gaps that have not ended.
 bool wf_sample_end_is_in_doubt(struct wf_db *db, const struct wf_source_gaps *open,
                                const struct wf_alert_sample *m);
 // Returns the service's current name, as the samples have it.
 const char *wf_sampler_service(struct wf_sampler *s, const char *name);
-// Lists the newest open alerts in the arena, the newest first.
-size_t wf_open_alert_numbers(struct wf_sampler *s, size_t max, int64_t **out);
+// Lists the newest open alerts up to the number `last` in the arena, the newest first.
+size_t wf_open_alert_numbers(struct wf_sampler *s, int64_t last, size_t max, int64_t **out);
 
 // The values that a hold's matchers require of the environment and place. Other parts are 0.
 struct wf_held_place {

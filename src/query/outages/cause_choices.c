@@ -100,7 +100,8 @@ struct choices {
     struct wf_arena *a;
     const struct wf_cause *cause; // or NULL
     wf_unix_ms now;
-    GHashTable *rows; // by place and service
+    GHashTable *rows;      // by place and service
+    GHashTable *by_labels; // the same rows
 };
 
 static bool is_before(const struct standing *x, const struct standing *y)
@@ -128,6 +129,27 @@ static struct row *row_of(const struct choices *c, const Wf__Alert *m)
     row->first = INT64_MAX;
     row->shown.verdict = INT_MAX;
     g_hash_table_insert(c->rows, wf_arena_text(c->a, key), row);
+    return row;
+}
+
+// The hashes of a place take much longer than this look-up by its labels' text.
+static struct row *cached_row_of(const struct choices *c, const Wf__Alert *m)
+{
+    g_autoptr(GString) key = g_string_sized_new(256);
+    bool plain = m->signal->dropped_labels == 0;
+
+    g_string_append(key, m->service);
+    for (size_t i = 0; i < m->signal->n_labels; i++) {
+        const Wf__Label *l = m->signal->labels[i];
+        if (wf_place_part_of(l->name) == WF_PLACE_PARTS)
+            continue;
+        plain &= !l->cut && l->n_more_values == 0 && !strchr(l->value, '\n');
+        g_string_append(g_string_append_c(key, '\n'), l->name);
+        g_string_append(g_string_append_c(key, '='), l->value);
+    }
+    struct row *row = plain ? g_hash_table_lookup(c->by_labels, key->str) : row_of(c, m);
+    if (!row)
+        g_hash_table_insert(c->by_labels, g_strdup(key->str), row = row_of(c, m));
     return row;
 }
 
@@ -165,7 +187,7 @@ static void count_alert(void *ctx, const Wf__Alert *m)
 
     if (m->shadow || (m->hold && wf_hold_is_planned(m->hold)))
         return;
-    struct row *row = row_of(c, m);
+    struct row *row = cached_row_of(c, m);
     judge(c, row, m);
     row->first = MIN(row->first, wf_alert_number(m->id));
     row->pages |= !leader_of(m) && !waits(m);
@@ -208,7 +230,9 @@ void wf_cause_choices_add(struct wf_db *db, struct wf_arena *a, const Wf__Alert 
                           int64_t near, wf_unix_ms at, Wf__GetOutageResponse *out)
 {
     g_autoptr(GHashTable) rows = g_hash_table_new(g_str_hash, g_str_equal);
-    struct choices c = {db, a, NULL, wf_db_int(db, 0, "SELECT time FROM meta", ""), rows};
+    g_autoptr(GHashTable) by_labels = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    struct choices c = {db,   a,        NULL, wf_db_int(db, 0, "SELECT time FROM meta", ""),
+                        rows, by_labels};
     const Wf__Service *service =
         cause ? (void *)wf_thing_find(db, a, &wf_kind_service, cause->service) : NULL;
     struct wf_cause proposed;

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "proto/time.h"
-#include "query/outages/alert_samples.h"
 #include "query/outages/outage_summary.h"
 #include "query/outages/shared_place.h"
 #include "state/core/db/rows.h"
@@ -54,14 +53,23 @@ static void add_examples(struct wf_db *db, struct wf_arena *a, int64_t cause,
                          Wf__ServiceSymptoms *s)
 {
     int64_t numbers[EXAMPLES_MAX];
-    size_t n = wf_rows_numbers(db,
-                               wf_db_query(db,
-                                           "SELECT alert FROM symptoms s WHERE cause = ?1"
-                                           " AND urgent IN (0, 1) AND service = ?2"
-                                           " ORDER BY " STATUS ", alert LIMIT ?3",
-                                           "isi", cause, s->service, (int64_t)EXAMPLES_MAX),
-                               numbers, EXAMPLES_MAX);
+    // The index has these in order, which saves sorting thousands.
+    size_t n =
+        wf_rows_numbers(db,
+                        wf_db_query(db,
+                                    "SELECT alert FROM symptoms WHERE cause = ? AND ended_at = 0"
+                                    " AND service = ? ORDER BY alert",
+                                    "is", cause, s->service),
+                        numbers, EXAMPLES_MAX);
 
+    if (n < EXAMPLES_MAX)
+        n = wf_rows_numbers(db,
+                            wf_db_query(db,
+                                        "SELECT alert FROM symptoms s WHERE cause = ?1"
+                                        " AND urgent IN (0, 1) AND service = ?2"
+                                        " ORDER BY " STATUS ", alert LIMIT ?3",
+                                        "isi", cause, s->service, (int64_t)EXAMPLES_MAX),
+                            numbers, EXAMPLES_MAX);
     for (size_t i = 0; i < n; i++) {
         Wf__Alert *m = wf_outage_alert(db, a, numbers[i]);
         if (!m)
@@ -74,17 +82,37 @@ static void add_examples(struct wf_db *db, struct wf_arena *a, int64_t cause,
 }
 
 static void count_unknown(struct wf_sampler *sampler, const struct wf_source_gaps *gaps,
-                          int64_t cause, Wf__ServiceSymptoms *s)
+                          Wf__Outage *o)
 {
-    sqlite3_stmt *q = wf_db_query(sampler->db,
-                                  "SELECT alert FROM symptoms WHERE cause = ? AND urgent IN (0, 1)"
-                                  " AND service = ? AND NOT EXISTS(SELECT 1 FROM open_alerts"
-                                  " WHERE id = alert)",
-                                  "is", cause, s->service);
+    sqlite3_stmt *q = wf_db_query(sampler->db, "SELECT alert FROM symptoms WHERE cause = ?", "i",
+                                  wf_cause_number(o->cause->id));
 
-    while (wf_db_next(sampler->db, q))
-        s->unknown += wf_sample_end_is_in_doubt(sampler->db, gaps,
-                                                wf_sample(sampler, sqlite3_column_int64(q, 0)));
+    while (wf_db_next(sampler->db, q)) {
+        const struct wf_alert_sample *m = wf_sample(sampler, sqlite3_column_int64(q, 0));
+        if (!wf_sample_end_is_in_doubt(sampler->db, gaps, m))
+            continue;
+        // A service that was renamed may have two rows.
+        for (size_t i = 0; i < o->n_services; i++)
+            if (o->services[i]->unknown < o->services[i]->resolved &&
+                strcmp(o->services[i]->service, m->service) == 0) {
+                o->services[i]->unknown++;
+                break;
+            }
+    }
+}
+
+void wf_outages_count_unknown(struct wf_sampler *sampler, Wf__Outage *const *outages, size_t n)
+{
+    const struct wf_source_gaps gaps =
+        wf_source_gaps_since(sampler->db, sampler->arena, WF_SOURCES_NOW);
+
+    for (size_t i = 0; i < n; i++) {
+        bool any_resolved = false;
+        for (size_t k = 0; k < outages[i]->n_services; k++)
+            any_resolved |= outages[i]->services[k]->resolved > 0;
+        if (any_resolved)
+            count_unknown(sampler, &gaps, outages[i]);
+    }
 }
 
 // Services without a team come last.
@@ -144,13 +172,9 @@ Wf__Outage *wf_outage_of_cause(struct wf_db *db, struct wf_arena *a, int64_t cau
         s->resolved = (uint32_t)sqlite3_column_int(q, 3);
         o->services[o->n_services++] = s;
     }
-    WF_SCOPED_SAMPLER(sampler, db, a);
-    const struct wf_source_gaps gaps = wf_source_gaps_since(db, a, WF_SOURCES_NOW);
     for (size_t i = 0; i < o->n_services; i++) {
         Wf__ServiceSymptoms *s = o->services[i];
         add_examples(db, a, cause, s);
-        if (s->resolved > 0)
-            count_unknown(&sampler, &gaps, cause, s);
         s->service = wf_service_current_name(db, a, s->service);
         const Wf__Service *service = (void *)wf_thing_find(db, a, &wf_kind_service, s->service);
         s->team = service ? service->team : "";
@@ -255,10 +279,12 @@ int wf_query_outage(struct wf_state_reader *r, const Wf__GetOutageRequest *q,
     const Wf__Incident *own = m ? wf_open_incident_of(r->db, &r->arena, m) : NULL;
     if (own && !wf_is_private(own))
         incident = wf_incident_number(own->id);
+    WF_SCOPED_SAMPLER(sampler, r->db, &r->arena);
     if (incident != 0) {
-        answer->summary = wf_outage_summary(r, incident, WF_SUMMARY_FULL);
-        answer->shared_place = wf_shared_place_offer(r->db, &r->arena, incident);
+        answer->summary = wf_outage_summary_sampled(r, &sampler, incident);
+        answer->shared_place = wf_shared_place_offer(&sampler, incident);
     }
+    wf_outages_count_unknown(&sampler, answer->outages, answer->n_outages);
     *out = &answer->base;
     return WF_OK;
 }

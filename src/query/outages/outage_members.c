@@ -155,7 +155,6 @@ static int ascending(const void *x, const void *y)
     return (a > b) - (a < b);
 }
 
-// Rows that are read in the order of their numbers share their pages.
 static void add_symptoms(struct search *s)
 {
     g_autoptr(GArray) numbers = g_array_new(false, false, sizeof(int64_t));
@@ -168,6 +167,7 @@ static void add_symptoms(struct search *s)
     }
     s->found.incomplete |= numbers->len > MEMBERS_MAX;
     g_array_sort(numbers, ascending);
+    wf_sample_ahead(s->sampler, (const int64_t *)(void *)numbers->data, numbers->len);
     for (unsigned i = 0; i < numbers->len; i++) {
         const struct wf_alert_sample *m = wf_sample(s->sampler, g_array_index(numbers, int64_t, i));
         if (m && !m->shadow)
@@ -224,13 +224,15 @@ static void add_from_held_places(struct search *s)
         to = MAX(to, end_of(s, s->holds[i].m));
     }
     int64_t first = last_alert_at(s, from), last = last_alert_at(s, to);
-    size_t n = wf_open_alert_numbers(s->sampler, WF_OUTAGE_OPEN_ALERTS_READ, &open);
+    size_t n = wf_open_alert_numbers(s->sampler, first, WF_OUTAGE_OPEN_ALERTS_READ, &open);
     for (size_t i = 0; i < n; i++)
-        if (open[i] <= first)
-            add_if_held(s, neighbour(s, open[i]));
+        add_if_held(s, neighbour(s, open[i]));
+    // Most of these are members already, and the index is much smaller than the table.
     sqlite3_stmt *q =
-        wf_db_query(s->db, "SELECT id FROM alerts WHERE id > ? AND id <= ? ORDER BY id DESC", "ii",
-                    first, last);
+        wf_db_query(s->db,
+                    "SELECT id FROM alerts INDEXED BY alerts_of WHERE id >> 12 BETWEEN"
+                    " ?1 >> 12 AND ?2 >> 12 AND +id > ?1 AND +id <= ?2 ORDER BY id >> 12 DESC",
+                    "ii", first, last);
     while (s->neighbours >= 0 && wf_db_next(s->db, q))
         add_if_held(s, neighbour(s, sqlite3_column_int64(q, 0)));
     wf_db_done(q);

@@ -266,17 +266,18 @@ static void fill(struct summary *s, enum wf_summary_detail detail)
 }
 
 // r is NULL for a lasting text.
-static Wf__OutageSummary *summarize(struct wf_db *db, struct wf_arena *a, struct wf_state_reader *r,
+static Wf__OutageSummary *summarize(struct wf_sampler *sampler, struct wf_state_reader *r,
                                     uint64_t incident, enum wf_summary_detail detail)
 {
+    struct wf_db *db = sampler->db;
+    struct wf_arena *a = sampler->arena;
     const Wf__Incident *inc = wf_incident_read(db, a, incident, false);
 
     if (!inc || *inc->duplicate_of)
         return nullptr;
-    WF_SCOPED_SAMPLER(sampler, db, a);
     wf_unix_ms ended = wf_timestamp_ms(inc->resolved_at), began = wf_timestamp_ms(inc->declared_at);
     const struct wf_outage_members members =
-        wf_outage_members_of(&sampler, inc, inc->resolved_at ? ended : INT64_MAX);
+        wf_outage_members_of(sampler, inc, inc->resolved_at ? ended : INT64_MAX);
     wf_unix_ms now = wf_db_int(db, 0, "SELECT time FROM meta", "");
     for (size_t i = 0; i < members.n; i++) {
         const struct wf_sourced_alert *m = &members.alerts[i]->source;
@@ -290,27 +291,37 @@ static Wf__OutageSummary *summarize(struct wf_db *db, struct wf_arena *a, struct
                         .a = a,
                         .at = inc->resolved_at ? ended : now,
                         .out = WF_NEW(a, Wf__OutageSummary, wf__outage_summary__init)};
-    s.states = wf_outage_states_at(&sampler, &members, &gaps, s.at);
+    s.states = wf_outage_states_at(sampler, &members, &gaps, s.at);
     s.out->ended_at = inc->resolved_at;
     if (!inc->drill)
         s.out->n_sources = wf_silent_sources_of(
-            &sampler, &(struct wf_source_view){inc, &members, &s.states, &gaps, s.at, now, !r},
+            sampler, &(struct wf_source_view){inc, &members, &s.states, &gaps, s.at, now, !r},
             &s.out->sources);
     if (members.n == 0 && s.out->n_sources == 0)
         return nullptr;
-    s.out->incomplete = members.incomplete || sampler.exhausted;
+    s.out->incomplete = members.incomplete || sampler->exhausted;
     fill(&s, detail);
     return s.out;
+}
+
+Wf__OutageSummary *wf_outage_summary_sampled(struct wf_state_reader *r, struct wf_sampler *sampler,
+                                             uint64_t incident)
+{
+    return summarize(sampler, r, incident, WF_SUMMARY_FULL);
 }
 
 Wf__OutageSummary *wf_outage_summary(struct wf_state_reader *r, uint64_t incident,
                                      enum wf_summary_detail detail)
 {
-    return summarize(r->db, &r->arena, r, incident, detail);
+    WF_SCOPED_SAMPLER(sampler, r->db, &r->arena);
+
+    return summarize(&sampler, r, incident, detail);
 }
 
 Wf__OutageSummary *wf_outage_summary_lasting(struct wf_db *db, struct wf_arena *a,
                                              uint64_t incident)
 {
-    return summarize(db, a, nullptr, incident, WF_SUMMARY_COUNTS);
+    WF_SCOPED_SAMPLER(sampler, db, a);
+
+    return summarize(&sampler, nullptr, incident, WF_SUMMARY_COUNTS);
 }

@@ -36,7 +36,7 @@ struct shared {
 static struct survey survey_of(struct wf_sampler *sampler, wf_unix_ms since, size_t max)
 {
     int64_t *open;
-    size_t n = wf_open_alert_numbers(sampler, max, &open), i;
+    size_t n = wf_open_alert_numbers(sampler, INT64_MAX, max, &open), i;
     struct survey s = {sampler, wf_arena_calloc(sampler->arena, n + 1, sizeof(void *)), 0, false};
 
     for (i = 0; i < n; i++) {
@@ -154,20 +154,21 @@ static wf_unix_ms began_at(struct wf_sampler *sampler, const Wf__Incident *inc)
     return first ? MIN(first->source.triggered_at, declared) : declared;
 }
 
-Wf__SharedPlace *wf_shared_place_offer(struct wf_db *db, struct wf_arena *a, uint64_t incident)
+Wf__SharedPlace *wf_shared_place_offer(struct wf_sampler *sampler, uint64_t incident)
 {
     enum { SAMPLE = 2000 };
+    struct wf_db *db = sampler->db;
+    struct wf_arena *a = sampler->arena;
     const Wf__Incident *inc = wf_incident_read(db, a, incident, false);
 
     if (!inc || inc->resolved_at || inc->drill || wf_schema_version(db) < WF_SCHEMA_10)
         return nullptr;
-    WF_SCOPED_SAMPLER(sampler, db, a);
-    wf_unix_ms since = began_at(&sampler, inc) - WF_CAUSE_WINDOW_MS;
-    struct survey s = survey_of(&sampler, since, SAMPLE);
+    wf_unix_ms since = began_at(sampler, inc) - WF_CAUSE_WINDOW_MS;
+    struct survey s = survey_of(sampler, since, SAMPLE);
     drop_held(&s, incident);
     struct shared place = shared_place(&s, true);
     if (place.label && s.sampled) { // the button says how many alerts it stops
-        s = survey_of(&sampler, since, WF_OUTAGE_OPEN_ALERTS_READ);
+        s = survey_of(sampler, since, WF_OUTAGE_OPEN_ALERTS_READ);
         drop_held(&s, incident);
         place = shared_place(&s, true);
     }

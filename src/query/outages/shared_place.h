@@ -4,10 +4,10 @@
 #ifndef WF_QUERY_OUTAGES_SHARED_PLACE_H
 #define WF_QUERY_OUTAGES_SHARED_PLACE_H
 
-#include "state/core/machine.h"
+#include "query/outages/alert_samples.h"
 
 // Returns the place that the incident's commander is offered to hold, or NULL.
-Wf__SharedPlace *wf_shared_place_offer(struct wf_db *db, struct wf_arena *a, uint64_t incident);
+Wf__SharedPlace *wf_shared_place_offer(struct wf_sampler *sampler, uint64_t incident);
 
 // Returns a sentence for the page of that alert, or "". It reads only the newest alerts.
 const char *wf_shared_place_sentence(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,

@@ -71,7 +71,7 @@ static uint32_t read_open_alerts(const struct source *s, wf_unix_ms now, GHashTa
     int64_t *open;
 
     out->unrepeated_alert_ids = wf_arena_calloc(a, UNREPEATED_MAX, sizeof(void *));
-    for (size_t i = wf_open_alert_numbers(s->sampler, WF_OUTAGE_OPEN_ALERTS_READ, &open);
+    for (size_t i = wf_open_alert_numbers(s->sampler, INT64_MAX, WF_OUTAGE_OPEN_ALERTS_READ, &open);
          i-- > 0;) {
         const struct wf_alert_sample *m = wf_sample(s->sampler, open[i]);
         if (!m || m->source.triggered_at > s->gap->returned_at)
