@@ -17,15 +17,15 @@ enum {
     CAUSES_MAX = 1000,
     DUPLICATES_MAX = 20,
     NEIGHBOURS_MAX = 15000, // other alerts of the same time or services that are looked at
-    BEFORE_HOLD_MS =
-        3600 * 1000, // an alert that is resolved by now opened at most so long before the hold
+    OPENED_EARLIER_MS =
+        3600 * 1000, // a resolved alert of a held place opened at most so long before `from`
 };
 
 struct search {
     struct wf_sampler *sampler;
     struct wf_db *db;
     struct wf_arena *a;
-    wf_unix_ms until;
+    wf_unix_ms from, until;
     GHashTable *seen; // the numbers of the members
     struct wf_outage_members found;
     int64_t causes[CAUSES_MAX];
@@ -197,15 +197,14 @@ static wf_unix_ms end_of(const struct search *s, const Wf__PlaceHold *hold)
     return hold->ended_at ? MIN(wf_timestamp_ms(hold->ended_at), s->until) : s->until;
 }
 
-// Adds it if it was open while its place was held.
+// A hold comes minutes into the outage, so what has ended before the hold counts too.
 static void add_if_held(struct search *s, const struct wf_alert_sample *m)
 {
     for (size_t i = 0; m && m->pages && i < s->found.n_places; i++) {
         const Wf__PlaceHold *hold = s->holds[i].m;
         const struct wf_held_place *place = s->found.places[i];
         if (m->source.triggered_at <= end_of(s, hold) &&
-            (m->source.resolved_at == 0 ||
-             m->source.resolved_at > wf_timestamp_ms(hold->held_at)) &&
+            (m->source.resolved_at == 0 || m->source.resolved_at > s->from) &&
             wf_held_place_has(place, m->source.place) &&
             (place->exact || matches_fully(s, hold, m->source.number))) {
             add(s, m);
@@ -216,14 +215,14 @@ static void add_if_held(struct search *s, const struct wf_alert_sample *m)
 
 static void add_from_held_places(struct search *s)
 {
-    wf_unix_ms from = INT64_MAX, to = 0;
+    wf_unix_ms to = 0;
     int64_t *open;
 
     for (size_t i = 0; i < s->found.n_places; i++) {
-        from = MIN(from, wf_timestamp_ms(s->holds[i].m->held_at) - BEFORE_HOLD_MS);
+        s->from = MIN(s->from, wf_timestamp_ms(s->holds[i].m->held_at));
         to = MAX(to, end_of(s, s->holds[i].m));
     }
-    int64_t first = last_alert_at(s, from), last = last_alert_at(s, to);
+    int64_t first = last_alert_at(s, s->from - OPENED_EARLIER_MS), last = last_alert_at(s, to);
     size_t n = wf_open_alert_numbers(s->sampler, first, WF_OUTAGE_OPEN_ALERTS_READ, &open);
     for (size_t i = 0; i < n; i++)
         add_if_held(s, neighbour(s, open[i]));
@@ -303,6 +302,16 @@ static int oldest_first(const void *x, const void *y)
                      &(*(const struct wf_alert_sample *const *)y)->source.number);
 }
 
+wf_unix_ms wf_outage_begins_at(struct wf_sampler *s, const Wf__Incident *inc)
+{
+    const struct wf_alert_sample *first =
+        wf_sample(s, wf_db_int(s->db, 0, "SELECT min(n) FROM marks WHERE kind = ? AND name = ?",
+                               "is", (int64_t)WF_MARK_ALERTS, inc->id));
+    wf_unix_ms declared = wf_timestamp_ms(inc->declared_at);
+
+    return (first ? MIN(first->source.triggered_at, declared) : declared) - WF_CAUSE_WINDOW_MS;
+}
+
 struct wf_outage_members wf_outage_members_of(struct wf_sampler *sampler, const Wf__Incident *inc,
                                               wf_unix_ms until)
 {
@@ -310,6 +319,7 @@ struct wf_outage_members wf_outage_members_of(struct wf_sampler *sampler, const 
     struct search s = {.sampler = sampler,
                        .db = sampler->db,
                        .a = sampler->arena,
+                       .from = wf_outage_begins_at(sampler, inc),
                        .until = until,
                        .seen = seen,
                        .neighbours = NEIGHBOURS_MAX};

@@ -15,6 +15,9 @@ struct wf_outage_members {
     bool incomplete;
 };
 
+// Returns the time 15 minutes before the incident was declared, or before its first attached alert opened.
+wf_unix_ms wf_outage_begins_at(struct wf_sampler *s, const Wf__Incident *inc);
+
 // Returns the alerts that had opened by that time. Everything is in the sampler's arena.
 struct wf_outage_members wf_outage_members_of(struct wf_sampler *s, const Wf__Incident *inc,
                                               wf_unix_ms until);

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "domain/pager/match/signal.h"
-#include "proto/time.h"
 #include "query/outages/outage_members.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
@@ -144,16 +143,6 @@ static bool is_plain(const char *value)
     return !value[n] && n <= VALUE_SHOWN;
 }
 
-static wf_unix_ms began_at(struct wf_sampler *sampler, const Wf__Incident *inc)
-{
-    const struct wf_alert_sample *first = wf_sample(
-        sampler, wf_db_int(sampler->db, 0, "SELECT min(n) FROM marks WHERE kind = ? AND name = ?",
-                           "is", (int64_t)WF_MARK_ALERTS, inc->id));
-    wf_unix_ms declared = wf_timestamp_ms(inc->declared_at);
-
-    return first ? MIN(first->source.triggered_at, declared) : declared;
-}
-
 Wf__SharedPlace *wf_shared_place_offer(struct wf_sampler *sampler, uint64_t incident)
 {
     enum { SAMPLE = 2000 };
@@ -163,7 +152,7 @@ Wf__SharedPlace *wf_shared_place_offer(struct wf_sampler *sampler, uint64_t inci
 
     if (!inc || inc->resolved_at || inc->drill || wf_schema_version(db) < WF_SCHEMA_10)
         return nullptr;
-    wf_unix_ms since = began_at(sampler, inc) - WF_CAUSE_WINDOW_MS;
+    wf_unix_ms since = wf_outage_begins_at(sampler, inc);
     struct survey s = survey_of(sampler, since, SAMPLE);
     drop_held(&s, incident);
     struct shared place = shared_place(&s, true);

@@ -207,6 +207,42 @@ CASE(a_held_place_also_shows_what_pages_anyway)
     assert_int_equal(outage()->summary->recovered->alerts, 2);
 }
 
+CASE(a_held_place_shows_what_ended_before_the_hold)
+{
+    company();
+    prometheus_fires("mail", "long before", EU);
+    source_resolves("mail", "long before");
+    until(2000);
+    watchdog("'region=eu-west-1'");
+    prometheus_fires("db", "a", EU);
+    prometheus_fires("shop", "b", EU);
+    send_item("web", "TRIGGER", "c", EU, "");
+    until(2300);
+    source_resolves("shop", "b");
+    source_resolves("web", "c");
+    until(2600);
+    declare_from(2);
+    ok("ada", "update_heartbeat",
+       "'heartbeat':{'name':'prom','paused':true},'update_mask':'paused'");
+    hold_place("'region=eu-west-1'");
+    groups_are("| web | db mail shop");
+    const Wf__OutageGroup *unknown = outage()->summary->unknown;
+    assert_true(unknown->services[1]->unmonitored);
+    assert_int_equal(unknown->services[2]->stale, 1);
+}
+
+CASE(the_symptoms_of_a_cause_count_what_has_not_recovered)
+{
+    database_fails();
+    send_item("web", "TRIGGER", "leased", EU, ",'lease_seconds':60");
+    source_resolves("web", "b");
+    until(200);
+    const Wf__ServiceSymptoms *web = outage()->outages[0]->services[1];
+    assert_int_equal(web->resolved, 2);
+    assert_int_equal(web->unknown, 1);
+    assert_true(timeline_has("1 ended without a sign of recovery"));
+}
+
 CASE(the_history_is_thinned_and_ends_with_the_present)
 {
     company();
@@ -307,6 +343,8 @@ int main(void)
         SOURCE_TEST(a_resolved_incident_keeps_the_groups_of_its_end),
         SOURCE_TEST(a_merged_incident_brings_its_alerts),
         SOURCE_TEST(a_held_place_also_shows_what_pages_anyway),
+        SOURCE_TEST(a_held_place_shows_what_ended_before_the_hold),
+        SOURCE_TEST(the_symptoms_of_a_cause_count_what_has_not_recovered),
         SOURCE_TEST(the_history_is_thinned_and_ends_with_the_present),
         SOURCE_TEST(pages_say_which_place_the_alerts_share),
         SOURCE_TEST(a_place_is_offered_if_there_is_another_and_until_it_is_held),

@@ -171,6 +171,19 @@ CASE(a_team_has_one_post_that_is_edited_until_the_end)
                      1);
 }
 
+CASE(a_post_calls_no_expired_alert_recovered)
+{
+    with_channel();
+    answered_cause();
+    ok(NULL, "intake",
+       "'key_hash':" KEY ",'items':[{'action':'INTAKE_ACTION_TRIGGER','lease_seconds':60,"
+       "'signal':{'key':'a','summary':'down'}}]");
+    until(300);
+    assert_int_equal(drain("#t edit: Nothing in web waits for db (ALT-1) any more: 1 alert ended "
+                           "without a sign of recovery."),
+                     1);
+}
+
 CASE(redacting_the_cause_edits_the_post)
 {
     with_channel();
@@ -317,6 +330,7 @@ int main(void)
         PAGING_TEST(those_who_were_paged_are_stood_down),
         PAGING_TEST(nobody_is_told_in_shadow_mode),
         PAGING_TEST(a_team_has_one_post_that_is_edited_until_the_end),
+        PAGING_TEST(a_post_calls_no_expired_alert_recovered),
         PAGING_TEST(redacting_the_cause_edits_the_post),
         PAGING_TEST(a_post_that_cannot_be_edited_is_followed_only_by_the_end),
         PAGING_TEST(a_post_names_no_quiet_incident),

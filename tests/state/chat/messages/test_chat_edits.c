@@ -229,6 +229,25 @@ CASE(a_message_about_several_alerts_counts_them)
     got("110 sam edit: All 2 are resolved");
 }
 
+CASE(a_message_calls_no_expired_alert_resolved)
+{
+    with_direct_message();
+    fire("b");
+    fire("c");
+    ok("ada", "update_service",
+       "'service':{'name':'web','idle_timeout':'600s'},'update_mask':'idleTimeout'");
+    until(100);
+    got("60 sam SLACK ALT-2+1");
+    until(700);
+    bool single = false, bundle = false;
+    for (const struct message *m; (m = next_message());) {
+        single |= strstr(m->line, "edit: Expired: its source stopped repeating it") != NULL;
+        bundle |= strstr(m->line, "0 resolved, 2 ended without a sign of recovery") != NULL;
+    }
+    assert_true(single);
+    assert_true(bundle);
+}
+
 CASE(a_request_changes_only_for_whoever_has_answered)
 {
     connect_slack("");
@@ -290,6 +309,7 @@ int main(void)
         PAGING_TEST(a_direct_message_follows_its_alert),
         PAGING_TEST(a_direct_message_says_that_its_alert_was_reassigned),
         PAGING_TEST(a_message_about_several_alerts_counts_them),
+        PAGING_TEST(a_message_calls_no_expired_alert_resolved),
         PAGING_TEST(a_request_changes_only_for_whoever_has_answered),
         PAGING_TEST(a_message_that_arrives_after_the_answer_is_edited),
         PAGING_TEST(somebody_who_has_lost_access_gets_no_edit),
