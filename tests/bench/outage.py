@@ -31,13 +31,17 @@ class Bench:
         self.slowest = 0.0
 
     def send(self, service: int, status: str, region: str, pods: range) -> None:
+        def alert(pod: int) -> dict[str, Any]:
+            name = f"api-7d9f8b6c5-{pod}"
+            labels = dict(alertname="TargetDown", severity="critical", env="prod", region=region, cluster="main",
+                          zone=region + "abc"[pod % 3], namespace=f"s{service}", job="api", pod=name)
+            return dict(status=status, fingerprint=f"{region}/{pod}", labels=labels,
+                        generatorURL="https://prometheus.example.org/graph?g0.expr=up",
+                        annotations=dict(summary=f"{name} is down", description="It has not answered for 5 minutes."))
+
         for first in range(0, len(pods), BATCH):
-            self.pager.post(f"/hooks/alertmanager/{service:032}", dict(alerts=[dict(
-                status=status, fingerprint=f"{region}/{pod}", generatorURL="https://prometheus.example.org/graph?g0.expr=up",
-                labels=dict(alertname="TargetDown", severity="critical", env="prod", region=region, cluster="main",
-                            zone=region + "abc"[pod % 3], namespace=f"s{service}", job="api", pod=f"api-7d9f8b6c5-{pod}"),
-                annotations=dict(summary=f"api-7d9f8b6c5-{pod} is down", description="It has not answered for 5 minutes."),
-            ) for pod in pods[first:first + BATCH]]))
+            self.pager.post(f"/hooks/alertmanager/{service:032}",
+                            dict(alerts=[alert(pod) for pod in pods[first:first + BATCH]]))
 
     def cpu_at_rest(self) -> float:
         now = time.clock_gettime(self.clock.value) * 1000

@@ -40,6 +40,19 @@
     ALERT_CALL("AcknowledgeAlert"), .params = PARAMS(ALERTS_ARG, BULK_FLAGS), .view = "alert",     \
                                     .id = "alert.id", .run = wf_cli_run_ack
 
+static const char *state_word(const ProtobufCMessage *alert)
+{
+    const Wf__Alert *m = (const Wf__Alert *)alert;
+
+    if (m->expired || !*m->unknown_because)
+        return m->expired ? "expired" : NULL;
+    return m->state == WF__ALERT_STATE__RESOLVED                   ? "unknown"
+           : m->state == WF__ALERT_STATE__TRIGGERED                ? "triggered, stale"
+           : m->state == WF__ALERT_STATE__ACKNOWLEDGED             ? "acknowledged, stale"
+           : m->hold && m->hold->kind == WF__HOLD_KIND__DEPENDENCY ? "waiting, stale"
+                                                                   : "silenced, stale";
+}
+
 static const struct wf_cli_command commands[] = {
     {.noun = "alert",
      LIST_VERB("alerts", "id"),
@@ -314,7 +327,8 @@ const struct wf_cli_part wf_cli_alert = {
     .tables = TABLES(
         {&wf__alert__descriptor,
          COLUMNS(TEXT("ID", "id"), {.header = "SERVICE", .path = "service", .empty = "(call)"},
-                 TEXT("SHADOW", "shadow"), TEXT("STATE", "state"),
+                 TEXT("SHADOW", "shadow"),
+                 {.header = "STATE", .path = "state", .instead = state_word},
                  TEXT("SEVERITY", "signal.severity"), AGO("OPENED", "triggered_at"),
                  TEXT("WHERE", "subject"),
                  {.header = "SUMMARY", .path = "latest.summary", .otherwise = {"signal.summary"}})},

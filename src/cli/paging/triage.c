@@ -386,7 +386,10 @@ int wf_cli_show_history(struct wf_cli *cli, const ProtobufCMessage *response)
         return wf_cli_show(cli, response);
     for (size_t i = 0; i < r->n_occurrences; i++) {
         const Wf__AlertOccurrence *o = r->occurrences[i];
-        wf_cli_line(cli, "{alert.id}, {alert.triggered_at}, {alert.state}: {alert.signal.summary}",
+        wf_cli_line(cli,
+                    o->alert && o->alert->expired
+                        ? "{alert.id}, {alert.triggered_at}, expired: {alert.signal.summary}"
+                        : "{alert.id}, {alert.triggered_at}, {alert.state}: {alert.signal.summary}",
                     &o->base);
         if (o->n_notes > 0)
             wf_print_named_list(&cli->printer, &o->base, "notes", 2);

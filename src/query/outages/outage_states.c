@@ -115,7 +115,7 @@ static void add_point(struct wf_arena *a, struct wf_outage_states *out, wf_unix_
     if (p && p->broken == services[WF_OUTAGE_BROKEN] &&
         p->recovered == services[WF_OUTAGE_RECOVERED] && p->unknown == services[WF_OUTAGE_UNKNOWN])
         return;
-    if (out->n_history < 2 || wf_timestamp_ms(p->at) / slice_ms != at / slice_ms) {
+    if (!p || out->n_history == 1 || wf_timestamp_ms(p->at) / slice_ms != at / slice_ms) {
         p = out->history[out->n_history++] = WF_NEW(a, Wf__OutagePoint, wf__outage_point__init);
         p->at = wf_arena_time(a, at);
     }

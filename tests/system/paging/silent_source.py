@@ -69,9 +69,11 @@ def source_dies() -> None:
     c.wf("heartbeat create prometheus --service prometheus --every 1h --label region=eu-west-1")
     watchdog()
     c.wf("heartbeat update prometheus --every 1s --grace 1s")
-    wait_for("the heartbeat to be missing", lambda: "unknownBecause" in c.call("AlertService/GetAlert", alertId="ALT-2")["alert"], 60)
+    wait_for("the heartbeat to be missing",
+             lambda: "unknownBecause" in c.call("AlertService/GetAlert", alertId="ALT-2")["alert"], 60)
     alertmanager("postgres", "postgres is down", "resolved")
     shows(c.wf("alert show ALT-2"), "Prometheus eu-west-1 is silent, so the problem may not be over.")
+    shows(c.wf("alert list"), "ALT-2 postgres unknown", "ALT-3 cart waiting, stale", "ALT-4 search resolved")
     shows(c.wf("brief INC-2"), "Unknown: Prometheus eu-west-1 has been silent for",
           "2 alerts are stale, and 1 service is unmonitored.", "team mail-team, mail: unmonitored")
     shows(slack.command(di, "brief INC-2").text, "has been silent for", "mail-team: mail")

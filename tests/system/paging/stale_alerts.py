@@ -56,5 +56,5 @@ with Cluster(1) as c:
     print(said)
     check(code != 0 and "Over" in said and "Firing" not in said and "Add -y" in said, "it did not ask about one alert")
     check(open_alerts() == ["Firing", "Over"], "an alert was closed unasked")
-    check(cli.ok("heartbeat", "close-stale", "prometheus", "-y") == "Resolved 1 alert\n", "it did not resolve one alert")
+    check(cli.ok("heartbeat", "close-stale", "prometheus", "-y") == "Resolved 1 alert\n", "wrong count")
     check(open_alerts() == ["Firing"], "the wrong alert was closed")

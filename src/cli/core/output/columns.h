@@ -19,6 +19,8 @@ struct wf_column {
     bool method;       // the path of a call, shown by its last part
     const char *empty; // shown if there is no value, where that matters; NULL: nothing
     int beyond;        // do not show a number or milliseconds from -beyond to beyond
+    const char *(*instead)(
+        const ProtobufCMessage *item); // returns the cell's text, or NULL for the usual one
 };
 
 // The columns of one type. A table of them ends with a NULL type.

@@ -64,6 +64,8 @@ static void put_cell(struct wf_table *t, const struct wf_column *col, const Prot
         cell = wf_code_name(atoi(cell));
     if (strcmp(col->path, "actor_name") == 0 && wf_id_number("key-", cell) != 0)
         cell = "An integration"; // as in the console and in exported post-mortems
+    if (col->instead && col->instead(item))
+        cell = col->instead(item);
     if (!*cell && col->empty)
         cell = col->empty;
     if (col->method && strrchr(cell, '/'))
