@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// In a storm, the lists of alerts show problems: identical alerts share a row, and a cause stands for its symptoms.
+// In a storm, the lists of alerts show problems: similar alerts share a row, and a cause stands for its symptoms.
 import assert from 'node:assert/strict';
 import { DESK, goTo, look, PHONE, receiver, sees, step, withServer } from './harness.mjs';
 import { times } from './setups.mjs';
@@ -48,7 +48,7 @@ await withServer(async (server) => {
   for (let i = 1; i < 200; i += 50) await Promise.all(times(Math.min(50, 200 - i), (k) => crash(i + k)));
   await goTo(page, '/');
   await sees(page, '201 triggered alerts');
-  await sees(page, '200 identical alerts');
+  await sees(page, '200 similar alerts');
   await sees(page, 'Acknowledge my 201 alerts');
   await isOnFirstScreen('The database is down');
   await look(page, 'folded-dashboard');
@@ -83,7 +83,7 @@ await withServer(async (server) => {
   await goTo(page, '/services/cluster?view=alerts');
   await sees(page, '1 triggered alert');
   await page.getByRole('link', { name: 'Activity 201' }).waitFor();
-  await sees(page, '200 identical alerts');
+  await sees(page, '200 similar alerts');
   await look(page, 'folded-service');
   await call('AlertService/ResolveAlert', { alertId: database });
 
@@ -92,7 +92,7 @@ await withServer(async (server) => {
   for (const i of [200, 201]) await crash(i);
   await goTo(page, '/');
   await button('Acknowledge 2 alerts like ALT-202').click();
-  await sees(page, '202 identical alerts');
+  await sees(page, '202 similar alerts');
   await page.setViewportSize(PHONE);
 
   step('a cause stands for its symptoms, which have their own rows where a filter hides it');
@@ -111,6 +111,23 @@ await withServer(async (server) => {
   await sees(page, /Waiting for postgres \(/);
   await look(page, 'folded-symptom');
 
+  step('symptoms are Waiting and not Silenced, and the dashboard names their cause');
+  await goTo(page, '/alerts');
+  await page.getByRole('link', { name: 'Waiting 3' }).click();
+  await sees(page, '3 of 3 alerts');
+  await look(page, 'folded-waiting');
+  await page.getByRole('link', { name: 'Silenced', exact: true }).click();
+  await sees(page, 'No alerts match');
+  await goTo(page, '/');
+  await sees(page, 'Still open: 203 acknowledged, 3 waiting');
+  await sees(
+    page.getByRole('region', { name: 'Waiting alerts' }),
+    /Waiting for postgres.*postgres is down.*3 alerts of/s,
+  );
+  await look(page, 'folded-dashboard-waiting');
+  await goTo(page, '/services');
+  await sees(page.getByRole('row', { name: /checkout/ }), '2 waiting');
+
   step('Select all resolves the cause, and none of its symptoms');
   await page.setViewportSize(DESK);
   await goTo(page, '/alerts');
@@ -123,4 +140,35 @@ await withServer(async (server) => {
   await sees(page, '3 of 3 alerts');
   await sees(page, 'Waiting to recover after postgres');
   assert.equal((await counts()).silenced, 3);
+
+  step('production has its own row, a row names what differs, and a silence keeps to its cluster');
+  await page.setViewportSize(PHONE);
+  const restart = (cluster, namespace) =>
+    trigger('cluster', 'Pod restarts', { alertname: 'Restart', cluster, namespace });
+  const staging = await restart('staging', 'batch');
+  await restart('staging', 'shop');
+  await restart('prod', 'payments');
+  await goTo(page, '/alerts?state=triggered');
+  await sees(page, '2 problems, 3 alerts');
+  await sees(page.getByRole('row', { name: /staging/ }), /2 similar alerts\s+namespace differs/);
+  await look(page, 'folded-places');
+  await goTo(page, `/alerts/${staging}`);
+  await button('Silence alerts like this').click();
+  await sees(page, 'Matches 2 open alerts');
+  await page.getByRole('checkbox', { name: /cluster:/ }).uncheck();
+  await sees(page, 'Matches 3 open alerts');
+  await sees(page, 'in every cluster');
+  await look(page, 'folded-silence');
+
+  step('maintenance names its dependents before it is booked, and when it is edited');
+  await goTo(page, '/services/postgres');
+  await button('Schedule maintenance').click();
+  await sees(page, /2 other services depend on what this silences:.*catalog.*checkout.*you are paged once/s);
+  await look(page, 'maintenance-dependents');
+  await button('Schedule maintenance', page.getByRole('dialog')).click();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  const [{ name }] = (await call('MaintenanceService/ListMaintenances', {})).maintenances;
+  await goTo(page, `/maintenance/${name}/edit`);
+  await sees(page, '2 other services depend on');
+  await look(page, 'maintenance-edit-dependents');
 });

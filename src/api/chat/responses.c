@@ -103,10 +103,11 @@ static const char *without_markdown(struct wf_visit *v, const char *text)
 }
 
 // Without a quorum, the private copy has the newest alerts.
-static const char *with_open_alerts(struct wf_visit *v, const char *text)
+static const char *with_open_alerts(struct wf_visit *v, const char *text,
+                                    const Wf__ChatStatus *asked)
 {
     struct wf_state_reader *real = wf_spool_view(v->api, v->spooled);
-    text = wf_state_with_open_alerts(v->api->reader, v->arena, text);
+    text = wf_state_with_open_alerts(v->api->reader, v->arena, text, asked);
     wf_spool_unview(v->api, real);
     return text;
 }
@@ -226,7 +227,7 @@ static void read_result(struct answer *a)
     a->text = r->text;
     a->home = *r->home ? r->home : NULL;
     if (!r->for_visitor && strncasecmp(typed + strspn(typed, " "), "status", strlen("status")) == 0)
-        a->text = with_health(v, with_open_alerts(v, a->text));
+        a->text = with_health(v, with_open_alerts(v, a->text, r->status));
     if (v->spooled && !r->rejected)
         a->text = with_quorum_warning(v, a->text, r->stale);
     a->card = r->brief ? brief_card(a, r->brief) : r->card;

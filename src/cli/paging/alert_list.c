@@ -37,7 +37,7 @@ Wf__ListAlertsResponse *wf_cli_with_folded_notes(struct wf_arena *a,
 
     for (size_t i = 0; i < shown->n_alerts && i < shown->n_identical; i++) {
         Wf__Alert *m = shown->alerts[i];
-        const char *note = wf_folded_note(a, m, shown->identical[i]);
+        const char *note = wf_folded_note(a, shown, i);
         if (!*note || !m->signal)
             continue;
         const char **summary =
@@ -47,7 +47,7 @@ Wf__ListAlertsResponse *wf_cli_with_folded_notes(struct wf_arena *a,
     return shown;
 }
 
-// Names the commands that open the first cause and the first row of identical alerts.
+// Names the commands that open the first cause and the first row of similar alerts.
 static void hint_at_rows(struct wf_cli *cli, const Wf__ListAlertsResponse *found)
 {
     size_t i = 0;

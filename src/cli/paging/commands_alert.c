@@ -8,6 +8,7 @@
 #include "cli/paging/outage.h"
 #include "cli/paging/runs.h"
 #include "cli/paging/triage.h"
+#include "domain/pager/waiting.h"
 #include "watchfire/v1/alert.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
 
@@ -25,8 +26,9 @@
     F("team", "team", LIST, "only alerts of this team's services"), \
     F("assignee", "assignee", STRING, "only alerts assigned to this user"), \
     F("incident", "incident_id", INCIDENT, "only alerts attached to this incident"), \
-    F("behind", "behind", ALERT, "only the symptoms that wait for this cause"), \
-    F("same-as", "same_as", ALERT, "only this alert and those that are identical to it"), \
+    F("behind", "behind", ALERT, "only the alerts that wait for this cause, or place hold (HOLD-3)"), \
+    F("waiting", "waiting", BOOL, "only alerts that wait for a cause, a place or a maintenance"), \
+    F("same-as", "same_as", ALERT, "only this alert and those that are similar to it"), \
     F("match", "matchers", FORM, "only alerts with this label, as in env=prod; may be repeated")
 #define LIST_FILTER(n, f, k, h) FLAG(n, 0, f, k, h)
 // triage.c reads these itself. An enum parameter would need a field of the request. --team takes one team.
@@ -44,13 +46,14 @@ static const char *state_word(const ProtobufCMessage *alert)
 {
     const Wf__Alert *m = (const Wf__Alert *)alert;
 
+    if (wf_alert_is_waiting(m))
+        return *m->unknown_because ? "waiting, stale" : "waiting";
     if (m->expired || !*m->unknown_because)
         return m->expired ? "expired" : NULL;
-    return m->state == WF__ALERT_STATE__RESOLVED                   ? "unknown"
-           : m->state == WF__ALERT_STATE__TRIGGERED                ? "triggered, stale"
-           : m->state == WF__ALERT_STATE__ACKNOWLEDGED             ? "acknowledged, stale"
-           : m->hold && m->hold->kind == WF__HOLD_KIND__DEPENDENCY ? "waiting, stale"
-                                                                   : "silenced, stale";
+    return m->state == WF__ALERT_STATE__RESOLVED       ? "unknown"
+           : m->state == WF__ALERT_STATE__TRIGGERED    ? "triggered, stale"
+           : m->state == WF__ALERT_STATE__ACKNOWLEDGED ? "acknowledged, stale"
+                                                       : "silenced, stale";
 }
 
 static const struct wf_cli_command commands[] = {

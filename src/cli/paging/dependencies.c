@@ -13,8 +13,10 @@ static void append_state(GString *line, const Wf__DependencyNode *node)
     const struct {
         uint32_t n;
         const char *word;
-    } parts[] = {
-        {c->triggered, "triggered"}, {c->acknowledged, "acknowledged"}, {c->silenced, "silenced"}};
+    } parts[] = {{c->triggered, "triggered"},
+                 {c->acknowledged - c->waiting_acknowledged, "acknowledged"},
+                 {c->waiting, "waiting"},
+                 {c->silenced - (c->waiting - c->waiting_acknowledged), "silenced"}};
     size_t start = line->len;
 
     for (size_t i = 0; i < G_N_ELEMENTS(parts); i++)
@@ -23,8 +25,6 @@ static void append_state(GString *line, const Wf__DependencyNode *node)
                                    parts[i].word);
     if (line->len == start)
         g_string_append(line, "no open alerts");
-    if (node->waiting > 0)
-        g_string_append_printf(line, "; %u waiting for a cause", node->waiting);
 }
 
 static bool needs(const Wf__DependencyNode *node, const Wf__DependencyNode *other)

@@ -7,6 +7,7 @@
 #include "base/limits/state.h"
 #include "cli/core/output/text.h"
 #include "cli/core/output/wrap.h"
+#include "domain/wording/maintenance.h"
 #include "proto/arena.h"
 #include "proto/fields.h"
 #include "proto/time.h"
@@ -135,6 +136,18 @@ static void tell_routes(struct output *o, const Wf__ServiceActivity *a)
 
 // --- maintenance ---
 
+static void tell_dependents(struct output *o, const ProtobufCMessage *response, const char *owner)
+{
+    const ProtobufCFieldDescriptor *f =
+        protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "dependents");
+    size_t n = f ? *(const size_t *)((const char *)response + f->quantifier_offset) : 0;
+
+    if (n > 0)
+        say(o, wf_dependents_text(&o->arena,
+                                  *(const char *const *const *)((const char *)response + f->offset),
+                                  n, owner));
+}
+
 static void tell_state(struct output *o, const Wf__Maintenance *m)
 {
     const Wf__MaintenanceStatus *s = m->status;
@@ -218,6 +231,7 @@ int wf_cli_show_maintenance_change(struct wf_cli *cli, const ProtobufCMessage *r
     if (m) {
         tell_state(&o, m);
         tell_effects(&o, m);
+        tell_dependents(&o, response, m->manager);
     }
     for (size_t i = 0; i < n; i++)
         warn(&o, TEXT(&o, "a separate window overlaps, and stays as it is: %s",
@@ -248,6 +262,7 @@ static int show_window(struct wf_cli *cli, const ProtobufCMessage *response)
         if (strcmp(r->windows[i]->maintenance, r->maintenance) != 0 || *r->windows[i]->silence)
             say(&o, TEXT(&o, "%s also has %s.", s->name, window_text(&o, r->windows[i], false)));
     tell_routes(&o, activity_of(&o, s->name));
+    tell_dependents(&o, response, "whoever booked it");
     wf_cli_hint(cli,
                 later && *r->maintenance
                     ? "to call it off: watchfire maintenance cancel {maintenance}"

@@ -16,12 +16,10 @@ static int create(struct wf_cli *cli, struct wf_arena *a, const Wf__Alert *alert
     Wf__Silence s = WF__SILENCE__INIT;
     ProtobufCMessage *response = NULL;
     struct wf_err err;
-    const char *matcher = wf_matcher_like(a, alert->signal);
     g_autofree char *id = g_ascii_strdown(alert->id, -1);
     s.name = wf_arena_printf(a, "like-%s-%06x", id, g_random_int() >> 8);
     s.service = alert->service;
-    s.matchers = &matcher;
-    s.n_matchers = 1;
+    s.n_matchers = wf_matchers_like(a, alert->signal, &s.matchers);
     s.ends_at = wf_arena_time(a, cli->printer.now + (int64_t)seconds * 1000);
     s.comment = wf_arena_printf(a, "Alerts like %s", alert->id);
     q.silence = &s;

@@ -298,7 +298,8 @@ static void print_alerts(struct wf_cli *cli, const char *title, Wf__HandoffAlert
         Wf__AlertState state = alerts[i]->state;
         wf_table_clean_cell(&t, alerts[i]->id);
         wf_table_clean_cell(&t, alerts[i]->service);
-        wf_table_clean_cell(&t, state == WF__ALERT_STATE__TRIGGERED      ? "triggered"
+        wf_table_clean_cell(&t, alerts[i]->waiting                       ? "waiting"
+                                : state == WF__ALERT_STATE__TRIGGERED    ? "triggered"
                                 : state == WF__ALERT_STATE__ACKNOWLEDGED ? "acknowledged"
                                                                          : "silenced");
         wf_table_clean_cell(&t, alerts[i]->acknowledged_by);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "domain/pager/alert_kind.h"
+#include "domain/pager/match/place.h"
 #include "domain/wording/rules.h"
 #include "domain/wording/problems.h"
 #include "domain/wording/subject.h"
@@ -191,12 +192,30 @@ static bool may_be_cut_off(const Wf__Alert *m)
     return own == &wf_problems[WF_PROBLEM_NODE_UNREACHABLE];
 }
 
+// Lists give each environment and place its own row, so the subject never leaves them out.
 static void set_subject(struct wf_arena *a, Wf__Alert *m)
 {
     struct wf_subject subject;
 
     wf_subject_of_alert(&subject, m, NULL, 0);
     m->subject = wf_subject_text(a, &subject, wf_alert_title(m), WF_SUBJECT_ROOM);
+    const char *shown = wf_arena_printf(a, "%s %s", wf_alert_title(m), m->subject);
+    const char *place = shown ? wf_subject_place(a, m, shown) : "";
+    const char *both =
+        *place ? wf_arena_printf(a, "%s%s%s", m->subject, *m->subject ? " " : "", place) : NULL;
+    if (both)
+        m->subject = both;
+}
+
+static void set_place_labels(struct wf_arena *a, Wf__Alert *m)
+{
+    m->place_labels = (const char **)wf_arena_calloc(a, WF_PLACE_PARTS, sizeof *m->place_labels);
+    m->n_place_labels = 0;
+    for (enum wf_place_part part = 0; m->place_labels && part < WF_PLACE_PARTS; part++) {
+        const Wf__Label *l = wf_place_label(m->signal, part);
+        if (l)
+            m->place_labels[m->n_place_labels++] = l->name;
+    }
 }
 
 void wf_describe_alert(struct wf_audience *to, Wf__Alert *m)
@@ -241,4 +260,5 @@ void wf_describe_alert(struct wf_audience *to, Wf__Alert *m)
         title = wf_arena_printf(to->arena, "%s%s", mark, title);
     m->title = title && strcmp(title, summary) != 0 ? title : "";
     set_subject(to->arena, m);
+    set_place_labels(to->arena, m);
 }

@@ -6,7 +6,11 @@
 #include "proto/arena.h"
 #include "watchfire/v1/alert.pb-c.h"
 
-// Returns "+14 symptoms in 8 services", "+199 identical alerts", "Waiting for postgres (Di)", several of them, or "".
-const char *wf_folded_note(struct wf_arena *a, const Wf__Alert *m, uint32_t identical);
+// Returns "namespace, pod and summary differ", or "".
+const char *wf_differences_text(struct wf_arena *a, const Wf__AlertDifferences *d);
+
+// Returns "+14 symptoms in 8 services", "+199 similar alerts; pod differs", "Waiting for postgres (Di)", several of
+// them, or "".
+const char *wf_folded_note(struct wf_arena *a, const Wf__ListAlertsResponse *list, size_t row);
 
 #endif

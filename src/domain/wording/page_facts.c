@@ -305,6 +305,20 @@ static void add_problem(struct page *p, const Wf__AlertProblem *alerts)
         add(p, WF_FACT_SUBJECT, "Where", where);
 }
 
+// If the page lists problems of one service in several places, each begins with its place, which no medium cuts off.
+static const char *with_place(struct page *p, const Wf__Alert *m, const char *problem)
+{
+    const char *place = p->kinds & WF_FACT_SUBJECT ? wf_subject_place(p->a, m, "") : "";
+
+    for (size_t i = 0; *place && i < p->extent->n_problems; i++) {
+        const Wf__Alert *other = p->extent->problems[i]->examples[0];
+        if (strcmp(other->service, m->service) == 0 &&
+            strcmp(wf_subject_place(p->a, other, ""), place) != 0)
+            return wf_arena_printf(p->a, "[%s] %s", place, problem);
+    }
+    return problem;
+}
+
 static void add_list(struct page *p)
 {
     const Wf__PageExtent *e = p->extent;
@@ -314,7 +328,7 @@ static void add_list(struct page *p)
         const Wf__AlertProblem *alerts = e->problems[i];
         WF_ASSERT(alerts->n_examples > 0);
         const Wf__Alert *first = alerts->examples[0];
-        const char *problem = problem_of(p->a, first);
+        const char *problem = with_place(p, first, problem_of(p->a, first));
         if (wf_alert_is_request(first))
             problem = wf_arena_printf(p->a, "%s: %s", wf_page_invitation(p->a, first), problem);
         struct wf_fact *f = add(p, WF_FACT_LISTED, "", problem);

@@ -11,6 +11,7 @@
 #include "base/text/words.h"
 #include "domain/pager/alert_kind.h"
 #include "domain/pager/match/labels.h"
+#include "domain/pager/match/place.h"
 #include "domain/wording/filter.h"
 #include "domain/wording/senders.h"
 #include "domain/wording/sensitive_names.h"
@@ -506,5 +507,19 @@ const char *wf_subject_text(struct wf_arena *a, const struct wf_subject *s, cons
     if (count < s->alerts)
         snprintf(to, sizeof text - (size_t)(to - text), " and %u more", s->alerts - count);
     const char *copy = wf_arena_text(a, text);
+    return copy ? copy : "";
+}
+
+const char *wf_subject_place(struct wf_arena *a, const Wf__Alert *m, const char *shown)
+{
+    char text[WF_PLACE_PARTS * (PLACE_MAX + 1)] = "", *to = text;
+
+    for (enum wf_place_part part = 0; has_subject(m) && part < WF_PLACE_PARTS; part++) {
+        const Wf__Label *l = wf_place_label(m->signal, part);
+        if (l && *l->value && strlen(l->value) <= PLACE_MAX && is_harmless(l->value) &&
+            !find_word(shown, l->value) && !find_word(text, l->value))
+            to = stpcpy(stpcpy(to, to > text ? " " : ""), l->value);
+    }
+    const char *copy = *text ? wf_arena_text(a, text) : NULL;
     return copy ? copy : "";
 }

@@ -41,4 +41,8 @@ void wf_subject_of_alerts(struct wf_subject *out, Wf__Alert *const *examples, si
 const char *wf_subject_text(struct wf_arena *a, const struct wf_subject *s, const char *shown,
                             size_t room);
 
+// Returns the values of the alert's environment and place that the text `shown` lacks: "prod eu-west-1". Returns "" if
+// there is none, or if the arena is full.
+const char *wf_subject_place(struct wf_arena *a, const Wf__Alert *m, const char *shown);
+
 #endif

@@ -8,6 +8,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
 #include "state/alerts/alerts.h"
+#include "state/outages/cause_ids.h"
 #include "state/outages/cause_tables.h"
 #include "query/alerts/alert_glance.h"
 #include "state/alerts/alert_scan.h"
@@ -109,6 +110,8 @@ static void read_field(struct wf_listed *m, const struct wf_wire_field *f)
         m->handling = hash_hold(m->handling, f);
         break;
     case ALERT_URGENCY:
+        m->low_urgency = f->value == WF__URGENCY__LOW;
+        [[fallthrough]];
     case ALERT_ACKNOWLEDGED_BY:
     case ALERT_INCIDENT_ID:
     case ALERT_SHADOW:
@@ -128,14 +131,22 @@ struct wf_listed wf_listed_read(const Wf__ListAlertsRequest *q, int64_t number, 
     struct wf_wire w = wf_wire_of(doc.data, doc.len);
     struct wf_listed m = {.number = number};
 
-    for (struct wf_wire_field f; wf_wire_next(&w, &f) && (whole || f.number <= ALERT_STATE);)
+    for (struct wf_wire_field f; wf_wire_next(&w, &f) && (whole || f.number <= ALERT_URGENCY);)
         read_field(&m, &f);
+    m.waiting = wf_packed_alert_is_waiting(doc, m.state);
     if (!compares)
         return m;
     const struct wf_alert_glance g = wf_alert_glance_at(doc.data, doc.len);
     m.rule = g.named ? g.rule : hash_stems(g.scope, &g.summary);
     m.wording = g.named ? wf_hash_wording(&g.summary) : 0;
+    m.location = wf_packed_alert_place(doc.data, doc.len);
     return m;
+}
+
+bool wf_listed_in_tab(const Wf__ListAlertsRequest *q, const struct wf_listed *m)
+{
+    return (!q->state || m->state == q->state) &&
+           (!q->waiting || m->waiting == (q->waiting == WF__WAITING_FILTER__WAITING));
 }
 
 // --- all matches --------------------------------------------------------------------------------
@@ -235,13 +246,14 @@ static uint64_t problem_of(GHashTable *rules, const struct wf_listed *m)
 
     if (m->is_cause || m->in_merge)
         return hash_number(0, (uint64_t)m->number);
-    return hash_number(m->rule, r && r->n > WF_RULE_WORDINGS_MAX ? 0 : m->wording);
+    return hash_number(hash_number(m->rule, m->location),
+                       r && r->n > WF_RULE_WORDINGS_MAX ? 0 : m->wording);
 }
 
 // Identical alerts have the same identity.
 static uint64_t identity_of(GHashTable *rules, const struct wf_listed *m)
 {
-    return hash_number(hash_number(problem_of(rules, m) ^ m->handling, m->state),
+    return hash_number(hash_number(problem_of(rules, m) ^ m->handling, m->state * 2U + m->waiting),
                        (uint64_t)m->cause);
 }
 
@@ -260,18 +272,18 @@ static void keep_identical(GArray *matches, GHashTable *rules, const struct wf_l
             match_at(matches, i)->place = WF_PLACE_NONE;
 }
 
-// The state filter hides a cause like any other filter. A triggered alert never stands behind a cause.
+// A tab hides a cause like any other filter. A triggered alert never stands behind a cause.
 static bool stands_behind_cause(const GArray *matches, const struct wf_listed *m,
-                                Wf__AlertState state)
+                                const Wf__ListAlertsRequest *q)
 {
     const struct wf_listed *cause = wf_listed_find(matches, m->cause);
 
-    return cause && cause->place == WF_PLACE_ROW && (!state || cause->state == state) &&
-           !m->is_cause && m->state != WF__ALERT_STATE__TRIGGERED;
+    return cause && cause->place == WF_PLACE_ROW && wf_listed_in_tab(q, cause) && !m->is_cause &&
+           m->state != WF__ALERT_STATE__TRIGGERED;
 }
 
 // The oldest alert gets the row, so that the row stays in place while more arrive.
-static void fold_problems(GArray *matches, GHashTable *rules, Wf__AlertState state)
+static void fold_problems(GArray *matches, GHashTable *rules, const Wf__ListAlertsRequest *q)
 {
     g_autoptr(GHashTable) rows = g_hash_table_new(g_int64_hash, g_int64_equal);
 
@@ -279,7 +291,7 @@ static void fold_problems(GArray *matches, GHashTable *rules, Wf__AlertState sta
         struct wf_listed *m = match_at(matches, i);
         if (m->place != WF_PLACE_ROW)
             continue;
-        if (stands_behind_cause(matches, m, state)) {
+        if (stands_behind_cause(matches, m, q)) {
             m->place = WF_PLACE_SYMPTOM;
             continue;
         }
@@ -287,6 +299,8 @@ static void fold_problems(GArray *matches, GHashTable *rules, Wf__AlertState sta
         struct wf_listed *row = g_hash_table_lookup(rows, &m->identity);
         if (row) {
             row->identical++;
+            m->next_similar = row->next_similar;
+            row->next_similar = m;
             m->place = WF_PLACE_IDENTICAL;
         } else {
             g_hash_table_insert(rows, &m->identity, m);
@@ -314,17 +328,32 @@ static int read_named(struct wf_db *db, const Wf__ListAlertsRequest *q, const ch
     return WF_OK;
 }
 
+// Sets only the number of a place hold.
+static int read_cause(struct wf_db *db, const Wf__ListAlertsRequest *q, struct wf_listed *out,
+                      struct wf_err *err)
+{
+    out->number = wf_cause_number(q->behind);
+    if (!wf_cause_is_place(out->number))
+        return read_named(db, q, q->behind, out, err);
+    if (wf_schema_version(db) >= WF_SCHEMA_10 &&
+        wf_db_int(db, 0, "SELECT 1 FROM place_holds WHERE cause = ?", "i", out->number))
+        return WF_OK;
+    return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT, "there is no place hold %s",
+                          q->behind);
+}
+
 int wf_listed_fold(struct wf_db *db, const Wf__ListAlertsRequest *q, GArray *matches,
                    struct wf_err *err)
 {
     struct wf_listed cause = {0}, model = {0};
-    int rc = *q->behind ? read_named(db, q, q->behind, &cause, err) : WF_OK;
+    int rc = *q->behind ? read_cause(db, q, &cause, err) : WF_OK;
 
     if (rc == WF_OK && *q->same_as)
         rc = read_named(db, q, q->same_as, &model, err);
     if (rc != WF_OK)
         return rc;
-    if ((q->fold || *q->behind || *q->same_as) && wf_schema_version(db) >= WF_SCHEMA_9)
+    if ((q->fold || q->group_waiting || *q->behind || *q->same_as) &&
+        wf_schema_version(db) >= WF_SCHEMA_9)
         read_symptoms(db, matches);
     if (*q->behind)
         keep_symptoms_of(matches, cause.number);
@@ -334,6 +363,6 @@ int wf_listed_fold(struct wf_db *db, const Wf__ListAlertsRequest *q, GArray *mat
     if (*q->same_as)
         keep_identical(matches, rules, &model, q->state);
     if (q->fold)
-        fold_problems(matches, rules, q->state);
+        fold_problems(matches, rules, q);
     return WF_OK;
 }

@@ -4,12 +4,14 @@
 #include <glib.h>
 #include <string.h>
 
+#include "domain/pager/match/place.h"
 #include "domain/wording/senders.h"
+#include "state/alerts/alert_scan.h"
 
 // Field numbers of Alert, Signal and Label.
 enum { ALERT_SERVICE = 2, ALERT_SIGNAL = 3, ALERT_STATE = 4, ALERT_URGENCY = 5 };
 enum { SIGNAL_KEY = 1, SIGNAL_SUMMARY = 2, SIGNAL_SEVERITY = 3, SIGNAL_LABELS = 8 };
-enum { LABEL_NAME = 1, LABEL_VALUE = 2 };
+enum { LABEL_NAME = 1, LABEL_VALUE = 2, LABEL_MORE_VALUES = 3 };
 
 uint64_t wf_hash_field(uint64_t hash, const struct wf_wire_field *f)
 {
@@ -103,4 +105,53 @@ struct wf_alert_glance wf_alert_glance_at(const uint8_t *doc, size_t length)
 struct wf_alert_glance wf_alert_glance_in_group(const uint8_t *doc, size_t length)
 {
     return glance(doc, length, false);
+}
+
+// wf_place_value() is slow for tens of thousands of alerts, and they have few different values.
+static uint64_t hash_place_value(enum wf_place_part part, const struct wf_wire_field *value)
+{
+    enum { CACHED = 256 };
+    static thread_local struct {
+        uint64_t raw, normalized;
+    } cache[CACHED];
+    uint64_t raw = wf_hash_field(part + 1, value) | 1;
+    size_t slot = (raw >> 32 ^ raw >> 1) % CACHED;
+
+    if (cache[slot].raw != raw) {
+        g_autofree char *text = g_strndup((const char *)value->data, value->len);
+        cache[slot].raw = raw;
+        cache[slot].normalized = (uint64_t)wf_place_value(part, text) * (2U * part + 1);
+    }
+    return cache[slot].normalized;
+}
+
+// Returns 0 for a label that names no environment or place.
+static uint64_t hash_place_label(const struct wf_wire_field *label)
+{
+    enum { NAME_SIZE = 32 };
+    struct wf_wire w = wf_wire_of(label->data, label->len);
+    struct wf_wire_field f;
+    char name[NAME_SIZE];
+    uint64_t hash = 0;
+
+    if (!wf_wire_next(&w, &f) || f.number != LABEL_NAME || f.len >= sizeof name)
+        return 0;
+    *(char *)mempcpy(name, f.data, f.len) = '\0';
+    enum wf_place_part part = wf_place_part_of(name);
+    while (part != WF_PLACE_PARTS && wf_wire_next(&w, &f) && f.number <= LABEL_MORE_VALUES)
+        hash += hash_place_value(part, &f);
+    return hash;
+}
+
+// The order of the labels does not matter.
+uint64_t wf_packed_alert_place(const uint8_t *doc, size_t length)
+{
+    struct wf_wire_field signal = wf_packed_field(doc, length, ALERT_SIGNAL);
+    struct wf_wire w = wf_wire_of(signal.data, signal.len);
+    uint64_t hash = 0;
+
+    for (struct wf_wire_field f; wf_wire_next(&w, &f) && f.number <= SIGNAL_LABELS;)
+        if (f.number == SIGNAL_LABELS)
+            hash += hash_place_label(&f);
+    return hash;
 }

@@ -24,6 +24,10 @@ struct wf_alert_glance wf_alert_glance_at(const uint8_t *doc, size_t length);
 // Leaves the service out of the hashes. A group is in two services while it is being moved.
 struct wf_alert_glance wf_alert_glance_in_group(const uint8_t *doc, size_t length);
 
+// Returns a hash of the alert's environment and place (domain/pager/match/place.h), or 0 if it has neither. Alerts with
+// different hashes are never counted as one problem.
+uint64_t wf_packed_alert_place(const uint8_t *doc, size_t length);
+
 // Adds a field's bytes to a hash.
 uint64_t wf_hash_field(uint64_t hash, const struct wf_wire_field *f);
 // Hashes a summary without the words that have a digit: they are measurements, or the names of hosts and pods.

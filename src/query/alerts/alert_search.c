@@ -10,6 +10,7 @@
 #include "base/limits/delivery.h"
 #include "domain/pager/alert_kind.h"
 #include "domain/pager/match/matcher.h"
+#include "domain/pager/waiting.h"
 #include "proto/names.h"
 #include "proto/wire.h"
 #include "state/auth/access.h"
@@ -24,11 +25,14 @@
 #include "state/alert_rules/matches.h"
 #include "state/services/service_names.h"
 #include "state/alert_rules/silence.h"
+#include "query/alerts/alert_differences.h"
 #include "query/alerts/alert_fold.h"
 #include "state/alerts/alert_scan.h"
 #include "query/alerts/alert_words.h"
 #include "domain/wording/alerts.h"
+#include "state/outages/cause_ids.h"
 #include "state/outages/symptoms.h"
+#include "query/alerts/waiting_groups.h"
 
 enum { TEAM_CACHE = 1024, UNLIMITED_BYTES = 128 * 1024 };
 // A sort key is the alert's number, with its rank above these bits. It fits a page token.
@@ -59,7 +63,7 @@ struct search {
 
 bool wf_lists_open_alerts(const Wf__ListAlertsRequest *q)
 {
-    return q->open || *q->behind || *q->same_as ||
+    return q->open || *q->behind || *q->same_as || q->waiting == WF__WAITING_FILTER__WAITING ||
            (q->state && q->state != WF__ALERT_STATE__RESOLVED);
 }
 
@@ -73,7 +77,7 @@ bool wf_searches_alerts(const ProtobufCMessage *request)
 
 static bool folds(const Wf__ListAlertsRequest *q)
 {
-    return q->fold || q->fold_merged || *q->behind || *q->same_as;
+    return q->fold || q->fold_merged || q->group_waiting || *q->behind || *q->same_as;
 }
 
 static bool needs_all_matches(const Wf__ListAlertsRequest *q)
@@ -87,11 +91,6 @@ static int64_t number_of(int64_t key)
 }
 
 // --- filters ------------------------------------------------------------------------------------
-
-static bool has_state(const Wf__ListAlertsRequest *q, const struct wf_listed *m)
-{
-    return !q->state || m->state == q->state;
-}
 
 static bool is_in_team(struct search *s, const char *name)
 {
@@ -161,15 +160,19 @@ static bool is_request_or_test(struct search *s, const struct wf_alert_scan *sca
     return request;
 }
 
-// Higher ranks come first. In a folded list, a storm must not push a cause or a single alert down.
+// Higher ranks come first. In a folded list, a storm must not push a cause or a single alert down, and an
+// acknowledged alert that waits stands with the other waiting alerts.
 static int64_t rank_of(const Wf__ListAlertsRequest *q, const struct wf_listed *m)
 {
     enum { STATES = WF__ALERT_STATE__RESOLVED, SEVERITIES = WF__ALERT_SEVERITY__INFO + 1 };
-    int rank = (WF__ALERT_STATE__RESOLVED - m->state) * SEVERITIES + WF__ALERT_SEVERITY__INFO -
-               m->severity;
+    int state = q->fold && m->waiting ? WF__ALERT_STATE__SILENCED : m->state;
+    int rank =
+        (WF__ALERT_STATE__RESOLVED - state) * SEVERITIES + WF__ALERT_SEVERITY__INFO - m->severity;
 
+    if (q->urgent_first && !m->low_urgency)
+        rank += STATES * SEVERITIES;
     if (q->fold)
-        return (m->is_cause * STATES * SEVERITIES + rank) * 2 + (m->identical == 0);
+        return (m->is_cause * 2 * STATES * SEVERITIES + rank) * 2 + (m->identical == 0);
     return q->problems_first ? rank : 0;
 }
 
@@ -177,10 +180,8 @@ static void accept_match(struct search *s, const struct wf_listed *m)
 {
     if (m->place == WF_PLACE_NONE)
         return;
-    s->counts->triggered += m->state == WF__ALERT_STATE__TRIGGERED;
-    s->counts->acknowledged += m->state == WF__ALERT_STATE__ACKNOWLEDGED;
-    s->counts->silenced += m->state == WF__ALERT_STATE__SILENCED;
-    if (m->place == WF_PLACE_ROW && has_state(s->q, m))
+    wf_alert_counts_add(s->counts, m->state, m->waiting);
+    if (m->place == WF_PLACE_ROW && wf_listed_in_tab(s->q, m))
         s->keys[s->n_keys++] = m->number | rank_of(s->q, m) << NUMBER_BITS;
 }
 
@@ -238,9 +239,10 @@ static int prepare(struct search *s, struct wf_err *err)
     if (needs_all_matches(s->q) && !wf_lists_open_alerts(s->q))
         return wf_fail_reason(
             err, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
-            "open: required with problems_first, count, all_ids, fold and fold_merged");
+            "open: required with problems_first, count, all_ids, fold, fold_merged and "
+            "group_waiting");
     int rc = check_id("merged_into", s->q->merged_into, err);
-    if (rc == WF_OK)
+    if (rc == WF_OK && !wf_cause_is_place(wf_cause_number(s->q->behind)))
         rc = check_id("behind", s->q->behind, err);
     if (rc == WF_OK)
         rc = check_id("same_as", s->q->same_as, err);
@@ -287,7 +289,7 @@ static void fill_ids(struct search *s, Wf__ListAlertsResponse *answer)
         answer->alert_ids[answer->n_alert_ids++] = wf_alert_id(a, number_of(s->keys[i]));
     for (size_t i = 0; i < n_matches; i++) {
         const struct wf_listed *m = &g_array_index(s->matches, struct wf_listed, i);
-        if (m->place == WF_PLACE_IDENTICAL && has_state(s->q, m))
+        if (m->place == WF_PLACE_IDENTICAL && wf_listed_in_tab(s->q, m))
             answer->alert_ids[answer->n_alert_ids++] = wf_alert_id(a, m->number);
     }
 }
@@ -302,6 +304,7 @@ static void fill_page(struct search *s, struct wf_page *page, Wf__ListAlertsResp
         answer->folded = wf_arena_calloc(&r->arena, page->size, sizeof *answer->folded);
     if (s->q->fold) {
         answer->identical = wf_arena_calloc(&r->arena, page->size, sizeof *answer->identical);
+        answer->differences = wf_reader_rows(r, page->size);
         answer->problems = (uint32_t)s->n_keys;
     }
     answer->alerts = wf_reader_rows(r, page->size);
@@ -325,10 +328,15 @@ static void fill_page(struct search *s, struct wf_page *page, Wf__ListAlertsResp
         answer->alerts[answer->n_alerts++] = m;
         if (s->q->fold_merged)
             answer->folded[answer->n_folded++] = wf_listed_find(s->matches, number)->merged;
-        if (s->q->fold)
-            answer->identical[answer->n_identical++] =
-                wf_listed_find(s->matches, number)->identical;
+        if (s->q->fold) {
+            const struct wf_listed *row = wf_listed_find(s->matches, number);
+            answer->identical[answer->n_identical++] = row->identical;
+            answer->differences[answer->n_differences++] =
+                wf_alert_differences(r->db, &r->arena, row);
+        }
     }
+    if (s->q->group_waiting)
+        wf_waiting_groups_fill(r->db, &r->arena, s->matches, answer);
 }
 
 // limit may be NULL.

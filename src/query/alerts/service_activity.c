@@ -71,6 +71,10 @@ static void count_alert(struct survey *s, struct wf_bytes doc)
     counts->triggered += state == WF__ALERT_STATE__TRIGGERED;
     counts->acknowledged += state == WF__ALERT_STATE__ACKNOWLEDGED;
     counts->silenced += state == WF__ALERT_STATE__SILENCED;
+    if (wf_packed_alert_is_waiting(doc, (Wf__AlertState)state)) {
+        counts->waiting++;
+        counts->waiting_acknowledged += state == WF__ALERT_STATE__ACKNOWLEDGED;
+    }
 }
 
 static const Wf__ServiceActivity *on_call_for(struct survey *s, const Wf__Service *service)
@@ -120,6 +124,8 @@ static Wf__ServiceActivity *activity_of(struct survey *s, const Wf__Service *ser
         activity->triggered = counts->triggered;
         activity->acknowledged = counts->acknowledged;
         activity->silenced = counts->silenced;
+        activity->waiting = counts->waiting;
+        activity->waiting_acknowledged = counts->waiting_acknowledged;
     }
     return activity;
 }

@@ -6,8 +6,10 @@
 #include "base/text/words.h"
 #include "domain/pager/alert_kind.h"
 #include "domain/pager/delivery/chat_command.h"
+#include "domain/pager/waiting.h"
 #include "domain/wording/alerts.h"
 #include "domain/wording/page_facts.h"
+#include "domain/wording/subject.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/chat/commands/chat_brief.h"
@@ -133,6 +135,8 @@ static const char *standing_of(const struct home *h, const Wf__Alert *m)
 {
     if (m->state == WF__ALERT_STATE__TRIGGERED)
         return wf_arena_printf(h->a, "Triggered %s", time_of(h, m->triggered_at));
+    if (wf_alert_is_waiting(m))
+        return m->symptom && !m->symptom->ended_at ? m->symptom->description : "Waiting";
     if (m->snoozed && m->ack_ends_at)
         return wf_arena_printf(h->a, "Snoozed until %s", time_of(h, m->ack_ends_at));
     return m->state == WF__ALERT_STATE__ACKNOWLEDGED ? "Acknowledged" : "Suppressed";
@@ -144,11 +148,12 @@ static void add_alerts(struct home *h)
     const Wf__ListAlertsResponse *found = own_alerts(h, WF__ALERT_CATEGORY__PROBLEMS);
     for (size_t i = 0; found && i < found->n_alerts; i++) {
         const Wf__Alert *m = found->alerts[i];
+        const char *place = wf_subject_place(h->a, m, "");
         Wf__ChatCard *card =
             add_alert(h, m,
-                      wf_arena_printf(h->a, "%s · %s",
+                      wf_arena_printf(h->a, "%s%s%s · %s",
                                       *m->service ? name_of(h, "service", m->service) : "Watchfire",
-                                      standing_of(h, m)));
+                                      *place ? " in " : "", place, standing_of(h, m)));
         if (card && m->state == WF__ALERT_STATE__TRIGGERED)
             wf_chat_button(h->a, card, "Acknowledge", "ack %s", m->id)->primary = true;
         if (card)
@@ -159,6 +164,41 @@ static void add_alerts(struct home *h)
     if (found && *found->next_page_token)
         note_more(h);
     end_section(h, "No alert needs you.");
+}
+
+static void add_waiting_group(struct home *h, const Wf__WaitingGroup *g)
+{
+    const Wf__Symptom *s = g->symptom;
+    const char *others =
+        g->service_count > 1 ? wf_arena_printf(h->a, " and %u more", g->service_count - 1) : "";
+
+    add_item(h, s->description,
+             wf_arena_printf(h->a, "%u alert%s of %s%s · %s", g->alerts, g->alerts == 1 ? "" : "s",
+                             name_of(h, "service", g->services[0]), others,
+                             wf_text_or(s->incident_id, s->cause_id)),
+             wf_arena_printf(h->a, "/alerts?behind=%s", s->cause_id));
+}
+
+// A waiting alert may have paged nobody, so these are the alerts of the user's teams. Without a team, they are all.
+static void add_waiting(struct home *h)
+{
+    Wf__ListTeamsRequest mine = WF__LIST_TEAMS_REQUEST__INIT;
+    Wf__ListAlertsRequest q = WF__LIST_ALERTS_REQUEST__INIT;
+
+    begin_section(h, "Waiting");
+    mine.member = h->user;
+    const Wf__ListTeamsResponse *teams = query(h, &mine.base);
+    q.n_teams = teams ? teams->n_teams : 0;
+    q.teams = (const char **)wf_arena_calloc(h->a, q.n_teams + 1, sizeof *q.teams);
+    for (size_t i = 0; i < q.n_teams; i++)
+        q.teams[i] = teams->teams[i]->name;
+    q.waiting = WF__WAITING_FILTER__WAITING;
+    q.group_waiting = q.fold_merged = true;
+    q.page_size = 1;
+    const Wf__ListAlertsResponse *found = query(h, &q.base);
+    for (size_t i = 0; found && i < found->n_waiting_groups; i++)
+        add_waiting_group(h, found->waiting_groups[i]);
+    end_section(h, NULL);
 }
 
 static bool is_offered_role(const struct home *h, const Wf__Alert *m)
@@ -339,6 +379,7 @@ const Wf__ChatHome *wf_state_chat_home(struct wf_state_reader *r, struct wf_aren
         wf_chat_button(a, h.tab->card, "Declare an incident", "declare");
         wf_chat_button(a, h.tab->card, "Take over on-call", "takeover");
         add_alerts(&h);
+        add_waiting(&h);
         add_requests(&h);
         add_tasks(&h);
         add_shifts(&h);

@@ -7,9 +7,9 @@
 #include "base/arena.h"
 #include "state/state.h"
 
-// If the reply ends with WF_CHAT_OPEN_ALERTS, returns a copy in the arena with the open problems in its place. Returns
-// the reply itself otherwise, or if the alerts cannot be read.
+// If the reply ends with WF_CHAT_OPEN_ALERTS, returns a copy in the arena with what was asked for in its place. Returns
+// the reply itself otherwise, or if the alerts cannot be read. asked is NULL before schema 10.
 const char *wf_state_with_open_alerts(struct wf_state_reader *r, struct wf_arena *a,
-                                      const char *reply);
+                                      const char *reply, const Wf__ChatStatus *asked);
 
 #endif

@@ -8,6 +8,7 @@
 #include "base/limits/schedules.h"
 #include "domain/pager/alert_kind.h"
 #include "domain/pager/match/signal.h"
+#include "domain/pager/waiting.h"
 #include "proto/time.h"
 #include "state/core/queries/audience.h"
 #include "state/core/db/rows.h"
@@ -183,6 +184,7 @@ static void list_alerts(struct survey *s)
         row->title = wf_signal_line(s->a, wf_alert_title(m), TITLE_MAX);
         row->subject = m->subject;
         row->state = m->state;
+        row->waiting = wf_alert_is_waiting(m);
         row->acknowledged_by = m->acknowledged_by;
         row->ack_ends_at = m->ack_ends_at;
         if (f->snoozed)

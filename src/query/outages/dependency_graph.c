@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "domain/pager/waiting.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
 #include "state/core/resources/things.h"
@@ -80,7 +81,7 @@ static void drop_outer_edges(const Wf__GetDependenciesResponse *graph, Wf__Depen
     node->n_depends_on = kept;
 }
 
-// Reads two fields of each open alert without unpacking it. Tests and merged alerts do not count.
+// Reads a few fields of each open alert without unpacking it. Tests and merged alerts do not count.
 static void count_alerts(struct wf_state_reader *r, Wf__DependencyNode *node)
 {
     enum { ALERT_STATE = 4, ALERT_MERGED_INTO = 30 };
@@ -92,10 +93,9 @@ static void count_alerts(struct wf_state_reader *r, Wf__DependencyNode *node)
         if (wf_packed_alert_is_test(scan.doc) ||
             wf_packed_field(scan.doc.data, scan.doc.len, ALERT_MERGED_INTO).len > 0)
             continue;
-        uint64_t state = wf_packed_field(scan.doc.data, scan.doc.len, ALERT_STATE).value;
-        node->counts->triggered += state == WF__ALERT_STATE__TRIGGERED;
-        node->counts->acknowledged += state == WF__ALERT_STATE__ACKNOWLEDGED;
-        node->counts->silenced += state == WF__ALERT_STATE__SILENCED;
+        Wf__AlertState state =
+            (Wf__AlertState)wf_packed_field(scan.doc.data, scan.doc.len, ALERT_STATE).value;
+        wf_alert_counts_add(node->counts, state, wf_packed_alert_is_waiting(scan.doc, state));
         node->counts->unfiltered++;
         node->waiting += has_symptoms && wf_symptom_cause(r->db, scan.number) != 0;
     }

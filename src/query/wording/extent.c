@@ -82,14 +82,17 @@ static void count_alert(struct problem *p, int64_t alert)
     p->alerts++;
 }
 
-static struct rule *rule_of(struct survey *s, const struct wf_alert_glance *g)
+// A rule counts once for each environment and place, so that a storm in staging hides no alert of production.
+static struct rule *rule_of(struct survey *s, const struct wf_alert_glance *g, sqlite3_stmt *row)
 {
-    struct rule *r = g_hash_table_lookup(s->by_hash, &g->rule);
+    const uint8_t *doc = sqlite3_column_blob(row, 1);
+    uint64_t hash = g->rule ^ wf_packed_alert_place(doc, (size_t)sqlite3_column_bytes(row, 1));
+    struct rule *r = g_hash_table_lookup(s->by_hash, &hash);
 
     if (r)
         return r;
     r = wf_arena_alloc(s->a, sizeof *r);
-    *r = (struct rule){.all = {.hash = g->rule, .rank = g->rank, .rule = r}};
+    *r = (struct rule){.all = {.hash = hash, .rank = g->rank, .rule = r}};
     g_hash_table_insert(s->by_hash, &r->all.hash, r);
     g_ptr_array_add(s->rules, r);
     return r;
@@ -120,7 +123,7 @@ static unsigned count_problems(struct survey *s, sqlite3_stmt *rows)
         struct wf_alert_glance g = glance_at(s, rows);
         if (g.state == WF__ALERT_STATE__RESOLVED)
             continue;
-        struct rule *r = rule_of(s, &g);
+        struct rule *r = rule_of(s, &g, rows);
         struct problem *variant = variant_of(s, r, &g);
         count_alert(&r->all, sqlite3_column_int64(rows, 0));
         if (variant)

@@ -93,6 +93,8 @@ static const char *alert_status(const struct wording *w, const Wf__HandoffAlert 
         return wf_arena_printf(
             w->a, "by %s%s", name_of(w, "user", m->acknowledged_by),
             optional(w, ", until ", time_of(w, wf_timestamp_ms(m->ack_ends_at))));
+    if (m->waiting)
+        return "waiting";
     if (m->state == WF__ALERT_STATE__ACKNOWLEDGED)
         return wf_arena_printf(w->a, "acknowledged by %s", name_of(w, "user", m->acknowledged_by));
     return m->state == WF__ALERT_STATE__SILENCED ? "suppressed" : "not acknowledged";

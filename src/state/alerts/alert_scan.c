@@ -70,3 +70,15 @@ bool wf_alert_scan_next(struct wf_db *db, struct wf_alert_scan *scan)
     scan->bytes += (int64_t)scan->doc.len;
     return true;
 }
+
+bool wf_packed_alert_is_waiting(struct wf_bytes doc, Wf__AlertState state)
+{
+    enum { ALERT_HOLD = 20, ALERT_ACK_HOLD = 1020, HOLD_KIND = 1 };
+
+    if (state != WF__ALERT_STATE__SILENCED && state != WF__ALERT_STATE__ACKNOWLEDGED)
+        return false;
+    struct wf_wire_field hold = wf_packed_field(
+        doc.data, doc.len, state == WF__ALERT_STATE__SILENCED ? ALERT_HOLD : ALERT_ACK_HOLD);
+    return hold.len > 0 &&
+           wf_packed_field(hold.data, hold.len, HOLD_KIND).value == WF__HOLD_KIND__DEPENDENCY;
+}

@@ -25,5 +25,7 @@ bool wf_alert_scan_next(struct wf_db *db, struct wf_alert_scan *scan);
 struct wf_wire_field wf_packed_field(const uint8_t *data, size_t len, unsigned number);
 // Reads Signal.test without unpacking the alert.
 bool wf_packed_alert_is_test(struct wf_bytes doc);
+// The same for wf_alert_is_waiting(). state is the alert's.
+bool wf_packed_alert_is_waiting(struct wf_bytes doc, Wf__AlertState state);
 
 #endif

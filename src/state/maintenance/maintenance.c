@@ -16,6 +16,7 @@
 #include "state/alerts/ledger.h"
 #include "state/alert_rules/clocks.h"
 #include "state/maintenance/maintenance_adjust.h"
+#include "state/maintenance/maintenance_dependents.h"
 #include "state/maintenance/maintenance_holds.h"
 #include "state/maintenance/maintenance_reads.h"
 #include "state/maintenance/service_maintenance.h"
@@ -306,6 +307,7 @@ static void changed(struct wf_op *op, const void *before, const void *after)
         return;
     wf_maintenance_holds_changed(op, old, m);
     wf_service_maintenance_follow(op, old, m);
+    wf_maintenance_tell_dependents(op, old, m);
     if (old && (!m || m->n_services == 0))
         wf_grant_forget(op, WF_GRANT_MAINTENANCE, old->name);
 }
@@ -383,10 +385,13 @@ static void finish(struct wf_op *op, const ProtobufCMessage *request, const void
     *(size_t *)((char *)answer + f->quantifier_offset) =
         wf_maintenance_overlaps(op, m ? m : before, window_of(op, before), window_of(op, m),
                                 wf_field_at(answer, "overlaps"));
-    if (m)
-        wf_maintenance_fill_status(&op->s->db, op->arena,
-                                   *(Wf__Maintenance **)wf_field_at(answer, "maintenance"),
-                                   op->time);
+    if (!m)
+        return;
+    f = protobuf_c_message_descriptor_get_field_by_name(answer->descriptor, "dependents");
+    *(size_t *)((char *)answer + f->quantifier_offset) =
+        wf_maintenance_dependents(op, m, wf_field_at(answer, "dependents"));
+    wf_maintenance_fill_status(&op->s->db, op->arena,
+                               *(Wf__Maintenance **)wf_field_at(answer, "maintenance"), op->time);
 }
 
 const struct wf_kind wf_kind_maintenance = {

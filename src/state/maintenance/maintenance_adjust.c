@@ -9,6 +9,7 @@
 #include "state/core/refuse.h"
 #include "state/core/resources/ownership.h"
 #include "state/core/resources/update.h"
+#include "state/maintenance/maintenance_dependents.h"
 #include "state/maintenance/maintenance_reads.h"
 #include "state/services/restriction.h"
 
@@ -255,5 +256,7 @@ void wf_maintenance_adjust(struct wf_op *op, const Wf__AdjustMaintenanceRequest 
     if (deletes)
         return;
     answer->maintenance = m;
+    if (is.ends > op->time)
+        answer->n_dependents = wf_maintenance_dependents(op, m, &answer->dependents);
     wf_maintenance_fill_status(&op->s->db, op->arena, m, op->time);
 }

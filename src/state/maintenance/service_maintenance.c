@@ -11,6 +11,7 @@
 #include "state/core/resources/things.h"
 #include "state/alerts/ledger.h"
 #include "state/maintenance/maintenance_adjust.h"
+#include "state/maintenance/maintenance_dependents.h"
 #include "state/maintenance/maintenance_holds.h"
 #include "state/maintenance/maintenance_reads.h"
 
@@ -211,6 +212,8 @@ static void set_window(struct wf_op *op, const Wf__Service *old, const Wf__Servi
         if (all[i] != taker)
             wf_thing_drop(op, &wf_kind_maintenance, &all[i]->base, say(op, "deleted", all[i]));
     answer->maintenance = taker ? taker->name : "";
+    if (!op->bulk)
+        answer->n_dependents = wf_maintenance_dependents(op, taker, &answer->dependents);
 }
 
 // --- resuming ---

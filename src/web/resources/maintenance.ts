@@ -5,6 +5,7 @@ import { ownerField } from '../forms/common';
 import { crud } from '../forms/resource';
 import { screen } from '../forms/screen';
 import Detail from '../screens/maintenance/Detail.svelte';
+import EditAside from '../screens/maintenance/EditAside.svelte';
 import {
   announcementFields,
   repetitionFields,
@@ -37,6 +38,7 @@ export default screen<Maintenance>({
   mayEdit: ({ body }) => me.responds && (!body || mayAnnounce()),
   creator: ScheduleButton,
   detail: Detail,
+  aside: EditAside,
   order: (a, b) => rank(a) - rank(b) || moment(a.status?.startsAt) - moment(b.status?.startsAt),
   refresh: { everyMs: MINUTE / 4 },
   columns: [

@@ -6,7 +6,7 @@
   import { explain } from '../api/client';
   import { link, noAlertsText } from '../api/link';
   import { query, type Answer } from '../api/live';
-  import { count } from '../api/words';
+  import { count, word } from '../api/words';
   import Empty from '../parts/Empty.svelte';
   import Icon from '../parts/Icon.svelte';
   import NoneInMyTeams from '../parts/NoneInMyTeams.svelte';
@@ -19,6 +19,7 @@
   import { me } from '../shell/who.svelte';
   import { concernsAlerts } from './alerts/alerts';
   import BulkBar from './alerts/BulkBar.svelte';
+  import { shownCounts } from './alerts/counts';
   import Filters from './alerts/Filters.svelte';
   import type { Row } from './alerts/folding';
   import PagingElsewhere from './alerts/PagingElsewhere.svelte';
@@ -56,9 +57,10 @@
     };
   });
 
-  const { triggered, acknowledged, silenced, unfiltered, otherCategory } = $derived(answer.data?.counts ?? { triggered: 0, acknowledged: 0, silenced: 0, unfiltered: 0, otherCategory: 0 });
-  const tabs = $derived([['', 'Open', triggered + acknowledged + silenced], ['triggered', 'Triggered', triggered],
-    ['acknowledged', 'Acknowledged', acknowledged], ['silenced', 'Silenced', silenced], ['resolved', 'Resolved', 0]] as const);
+  const { unfiltered, otherCategory } = $derived(answer.data?.counts ?? { unfiltered: 0, otherCategory: 0 });
+  const { open, triggered, acknowledged, waiting, silenced } = $derived(shownCounts(answer.data?.counts));
+  const tabs = $derived([['', 'Open', open], ['triggered', 'Triggered', triggered], ['acknowledged', 'Acknowledged', acknowledged],
+    ['waiting', 'Waiting', waiting], ['silenced', 'Silenced', silenced], ['resolved', 'Resolved', 0]] as const);
   const total = $derived(answer.data?.selectable ?? 0);
   const resolved = $derived(filter.state === AlertState.RESOLVED);
   const selectable = $derived(me.responds && !resolved);
@@ -70,7 +72,7 @@
     if (asked === filter) for (const id of ids) selected.add(id);
   });
 
-  // Changes apply in the order of the clicks, although a row of identical alerts must first ask for their ids.
+  // Changes apply in the order of the clicks, although a row of similar alerts must first ask for their ids.
   let changing = Promise.resolve(), changeError = $state('');
   function change(how: 'add' | 'delete', rows: Row[]) {
     const asked = filter;
@@ -108,7 +110,7 @@
       {#if filter.sameAs}
         <div class="row wrap">
           <a class="button" href={linkWith({ same: '', 'same-state': '', alert: '' })}><Icon name="left" />Back to the list</a>
-          <h2>{filter.state ? `${tabs[filter.state][1]} alerts` : 'Alerts'} like {filter.sameAs}</h2>
+          <h2>{waiting && waiting === open ? 'Waiting alerts' : filter.state ? `${word(AlertState[filter.state])} alerts` : 'Alerts'} like {filter.sameAs}</h2>
         </div>
       {:else}
         <nav class="tabs" aria-label="Alert status">

@@ -6,8 +6,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "state/chat/commands/chat_commands.h"
+#include "base/text/date.h"
 #include "query/chat/chat_status.h"
+#include "state/chat/commands/chat_commands.h"
 
 #define LIST(...)                                                                                  \
     ({                                                                                             \
@@ -21,7 +22,7 @@
 #define SEARCH(text, ids) FINDS(ids, q.query = (text))
 #define ALL               q.page_size = 100
 
-// "1 2x200": ALT-1, then a row for ALT-2 and 199 identical alerts.
+// "1 2x200": ALT-1, then a row for ALT-2 and 199 similar alerts.
 static const char *rows_of(const Wf__ListAlertsResponse *r)
 {
     static char text[400];
@@ -80,7 +81,7 @@ static const char *chat_status(void)
     struct wf_arena a;
 
     wf_arena_init_sure(&a);
-    g_strlcpy(text, wf_state_with_open_alerts(rig.w.r, &a, WF_CHAT_OPEN_ALERTS), sizeof text);
+    g_strlcpy(text, wf_state_with_open_alerts(rig.w.r, &a, WF_CHAT_OPEN_ALERTS, NULL), sizeof text);
     wf_arena_free(&a);
     return text;
 }
@@ -97,9 +98,10 @@ static void the_database_alert_stands_above_200_crashing_pods(void **state)
     assert_true(r->problems == 2 && r->counts->triggered == 201 && r->n_alert_ids == 201);
     r = LIST(q.same_as = "ALT-77", q.all_ids = true);
     assert_int_equal(r->n_alert_ids, 200);
-    assert_string_equal(chat_status(), "ALT-1 k8s, NOT acknowledged: The database is down\n"
-                                       "ALT-2 k8s, NOT acknowledged: Pod web-0 is crash looping\n"
-                                       "    +199 identical alerts");
+    assert_string_equal(chat_status(),
+                        "ALT-1 k8s in prod, NOT acknowledged: The database is down\n"
+                        "ALT-2 k8s in prod, NOT acknowledged: Pod web-0 is crash looping\n"
+                        "    +199 similar alerts; pod and summary differ");
 }
 
 static void summaries_without_an_alertname_may_differ_in_numbers(void **state)
@@ -163,6 +165,7 @@ static void an_opened_row_survives_its_first_alert(void **state)
     FINDS("3 2", q.same_as = "ALT-1");
     assert_null(LIST(q.same_as = "ALT-99"));
     assert_null(LIST(q.behind = "ALT-99"));
+    assert_null(LIST(q.behind = "HOLD-1"));
     assert_null(LIST(q.behind = "postgres"));
     assert_null(LIST(q.fold = true));
 }
@@ -228,9 +231,10 @@ static void status_keeps_the_cause_and_says_what_it_leaves_out(void **state)
     ok("ada", "create_service", "'service':{'name':'k8s','policy':'p','shadow':true}");
     for (int i = 0; i < 12; i++, summary[strlen("Problem ")]++)
         trigger("k8s", "CRITICAL", "", summary, "");
-    assert_true(g_str_has_prefix(chat_status(), "ALT-1 db, acknowledged by sam: db fails\n"
-                                                "    +2 symptoms in 2 services\n"
-                                                "ALT-15 k8s, NOT acknowledged: Problem l\n"));
+    assert_true(g_str_has_prefix(chat_status(),
+                                 "ALT-1 db, acknowledged by sam: db fails\n"
+                                 "    +2 symptoms in 2 services\n"
+                                 "ALT-15 k8s in prod, NOT acknowledged: Problem l\n"));
     assert_true(g_str_has_suffix(
         chat_status(),
         "\n2 more problems are open, with 2 alerts NOT acknowledged: see the console."));
@@ -245,6 +249,79 @@ static void status_lists_a_request_until_it_is_accepted(void **state)
     assert_non_null(strstr(chat_status(), "\nALT-1 call, NOT acknowledged"));
     act("sam", "acknowledge", 1);
     assert_string_equal(chat_status(), "No alert is open.");
+}
+
+// labels: "cluster=prod namespace=shop".
+static void crash_with(const char *labels)
+{
+    g_auto(GStrv) pairs = g_strsplit_set(labels, " =", -1);
+    g_autoptr(GString) json = g_string_new("{'name':'alertname','value':'Crash'}");
+
+    for (char **p = pairs; *p; p += 2)
+        g_string_append_printf(json, ",{'name':'%s','value':'%s'}", p[0], p[1]);
+    ok("ada", "trigger_alert", "'service':'k8s','signal':{'summary':'Crash','labels':[%s]}",
+       json->str);
+}
+
+static void environments_and_places_never_share_a_row(void **state)
+{
+    (void)state;
+    quiet_services();
+    crash_with("cluster=staging");
+    crash_with("cluster=staging");
+    crash_with("cluster=prod");
+    crash_with("env=prod Region=eu");
+    crash_with("region=EU environment=Production");
+    crash_with("env=prod region=us");
+    crash_with("env=test region=eu");
+    crash_with("env=prod cluster=eu");
+    crash_with("");
+    FOLDS("9 8 7 6 3 4x2 1x2", ALL);
+    FINDS("2 1", q.same_as = "ALT-1");
+    act("sam", "resolve", 1);
+    FINDS("2", q.same_as = "ALT-1");
+}
+
+static void a_row_names_every_label_that_differs(void **state)
+{
+    (void)state;
+    quiet_services();
+    crash_with("team=a namespace=batch");
+    crash_with("namespace=batch team=a");
+    assert_string_equal(FOLDED(ALL)->differences[0]->description, "");
+    for (int i = 0; i < 150; i++)
+        crash_with(i == 77 ? "team=a namespace=payments" : "team=a namespace=batch");
+    assert_string_equal(FOLDED(ALL)->differences[0]->description, "namespace differs");
+    crash_with("team=a namespace=batch a=1 b=1 c=1 d=1 e=1 f=1 g=1 h=1 i=1 j=1");
+    const Wf__AlertDifferences *d = FOLDED(ALL)->differences[0];
+    assert_true(d->n_labels == 10 && d->label_count == 11 && !d->summaries && !d->sources);
+    assert_string_equal(d->description, "a, b, c, d and 7 more labels differ");
+}
+
+static void waiting_alerts_are_counted_apart_from_silenced_ones(void **state)
+{
+    (void)state;
+    answered_outage();
+    act("ricardo", "acknowledge", 3);
+    add_service("batch", "sam", "");
+    ok("ada", "create_maintenance",
+       "'maintenance':{'name':'m','services':['batch'],'ends_at':'%s'}",
+       WF_UTC_TEXT(rig.began + 3600000, "%FT%TZ"));
+    raise_in("batch");
+    const Wf__AlertCounts *c = FOLDED(q.waiting = WF__WAITING_FILTER__WAITING)->counts;
+    assert_true(c->silenced == 2 && c->acknowledged == 2);
+    assert_true(c->waiting == 2 && c->waiting_acknowledged == 1);
+    FOLDS("3 2", q.waiting = WF__WAITING_FILTER__WAITING);
+    FINDS("3 2", q.waiting = WF__WAITING_FILTER__WAITING);
+    FOLDS("4", q.waiting = WF__WAITING_FILTER__NOT_WAITING, q.state = WF__ALERT_STATE__SILENCED);
+    FOLDS("4 2", q.state = WF__ALERT_STATE__SILENCED);
+    const Wf__ListAlertsResponse *r = FOLDED(q.group_waiting = true);
+    assert_int_equal(r->n_waiting_groups, 1);
+    assert_string_equal(r->waiting_groups[0]->symptom->cause_id, "ALT-1");
+    assert_true(r->waiting_groups[0]->alerts == 2 && r->waiting_groups[0]->service_count == 2);
+    r = FOLDED(q.group_waiting = true, q.service = "web");
+    assert_true(r->waiting_groups[0]->alerts == 1 && r->waiting_groups[0]->n_services == 1);
+    assert_string_equal(r->waiting_groups[0]->services[0], "web");
 }
 
 static void a_search_excludes_words_and_matches_whole_labels(void **state)
@@ -296,6 +373,9 @@ int main(void)
         PAGING_TEST(identical_alerts_do_not_hide_a_cause),
         PAGING_TEST(status_keeps_the_cause_and_says_what_it_leaves_out),
         PAGING_TEST(status_lists_a_request_until_it_is_accepted),
+        PAGING_TEST(environments_and_places_never_share_a_row),
+        PAGING_TEST(a_row_names_every_label_that_differs),
+        PAGING_TEST(waiting_alerts_are_counted_apart_from_silenced_ones),
         PAGING_TEST(a_search_excludes_words_and_matches_whole_labels),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

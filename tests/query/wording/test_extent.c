@@ -94,6 +94,21 @@ static void a_rule_with_many_summaries_is_one_problem(void **state)
                         "Queue a is long|web-0, web-1, web-2 and 17 more|20 alerts");
 }
 
+static void a_storm_in_staging_hides_no_alert_of_production(void **state)
+{
+    (void)state;
+    begin_a_bundle();
+    for (int i = 0; i < 20; i++)
+        ok("ada", "trigger_alert",
+           "'service':'web','signal':{'summary':'A pod restarts','labels':["
+           "{'name':'cluster','value':'%s'},{'name':'pod','value':'web-%d'}]}",
+           i == 12 ? "prod" : "staging", i);
+    until(60);
+    assert_string_equal(heading(got("60 sam SMS ALT-2+19")->page),
+                        "20 alerts, 2 problems|[prod] A pod restarts: web-12|"
+                        "19 x [staging] A pod restarts: web-0, web-1, web-2 and 16 more");
+}
+
 // The page leaves while most of its alerts are only claimed, and is retried after they were moved.
 static void one_alert_among_thousands_is_named(void **state)
 {
@@ -182,6 +197,7 @@ int main(void)
         PAGING_TEST(the_worst_and_rarest_problem_comes_first),
         PAGING_TEST(different_summaries_of_one_rule_are_named),
         PAGING_TEST(a_rule_with_many_summaries_is_one_problem),
+        PAGING_TEST(a_storm_in_staging_hides_no_alert_of_production),
         PAGING_TEST(one_alert_among_thousands_is_named),
         PAGING_TEST(a_group_is_counted_when_its_page_is_sent),
         PAGING_TEST(a_moved_group_is_counted_at_once),

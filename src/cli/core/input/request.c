@@ -212,6 +212,10 @@ static int set_scalar(void *at, const ProtobufCFieldDescriptor *f, enum wf_cli_k
         *(protobuf_c_boolean *)at = strcmp(text, "true") == 0;
         return WF_OK;
     case PROTOBUF_C_TYPE_ENUM:
+        if (kind == WF_PARAM_BOOL) { // a switch chooses the enum's first value
+            *(int *)at = strcmp(text, "true") == 0;
+            return WF_OK;
+        }
         return enum_value(f->descriptor, text, at, err);
     case PROTOBUF_C_TYPE_MESSAGE:
         if (kind == WF_PARAM_WHEN || kind == WF_PARAM_PAST)

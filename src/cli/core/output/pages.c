@@ -118,7 +118,7 @@ bool wf_cli_page_is_short(ProtobufCMessage *request, const ProtobufCMessage *res
 
 // The fields of a response that continue on its next page. The limit counts the first.
 struct paged_fields {
-    const char *names[4];
+    const char *names[5];
 };
 
 static struct paged_fields paged_fields_of(const ProtobufCMessageDescriptor *d)
@@ -129,7 +129,7 @@ static struct paged_fields paged_fields_of(const ProtobufCMessageDescriptor *d)
     if (d == &wf__get_shadow_report_response__descriptor)
         return (struct paged_fields){{"steps"}};
     if (d == &wf__list_alerts_response__descriptor)
-        return (struct paged_fields){{"alerts", "folded", "identical"}};
+        return (struct paged_fields){{"alerts", "folded", "identical", "differences"}};
     if (d == &wf__list_probes_response__descriptor)
         return (struct paged_fields){{"probes", "heartbeats"}};
     while (i + 1 < d->n_fields && d->fields[i].label != PROTOBUF_C_LABEL_REPEATED)

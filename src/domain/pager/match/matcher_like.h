@@ -6,7 +6,8 @@
 #include "base/arena.h"
 #include "watchfire/v1/alert.pb-c.h"
 
-// Returns a matcher for the label alertname, or else for the summary. The arena must be one that does not fail.
-const char *wf_matcher_like(struct wf_arena *a, const Wf__Signal *s);
+// Lists a matcher for the label alertname, or else for the summary; and then one for each label that gives the alert's
+// environment or place, so that a silence for staging spares production. The arena must be one that does not fail.
+size_t wf_matchers_like(struct wf_arena *a, const Wf__Signal *s, const char ***out);
 
 #endif

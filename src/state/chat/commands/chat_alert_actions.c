@@ -3,6 +3,7 @@
 
 #include <glib.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <string.h>
 #include <strings.h>
 
@@ -317,6 +318,25 @@ void wf_verb_alert_note(struct wf_typed *t)
 
 // --- silences -----------------------------------------------------------------------------------
 
+// Returns the matchers with commas, each cut to that many bytes.
+static const char *matchers_text(struct wf_arena *a, const Wf__Silence *s, size_t most)
+{
+    const char *text = "";
+
+    for (size_t i = 0; i < s->n_matchers; i++)
+        text = wf_arena_printf(a, "%s%s%s", text, i > 0 ? ", " : "",
+                               wf_arena_cut(a, s->matchers[i], most));
+    return text;
+}
+
+static bool has_same_matchers(const Wf__Silence *a, const Wf__Silence *b)
+{
+    for (size_t i = 0; i < a->n_matchers && i < b->n_matchers; i++)
+        if (strcmp(a->matchers[i], b->matchers[i]) != 0)
+            return false;
+    return a->n_matchers == b->n_matchers;
+}
+
 // Returns a silence that already does what this one would, or NULL.
 static const Wf__Silence *same_silence(struct wf_op *op, const Wf__Silence *wanted)
 {
@@ -331,8 +351,8 @@ static const Wf__Silence *same_silence(struct wf_op *op, const Wf__Silence *want
 
     while (wf_db_next(db, q)) {
         const Wf__Silence *s = wf_row_doc(db, op->arena, &wf__silence__descriptor, q);
-        if (s && s->n_matchers == 1 && strcmp(s->matchers[0], wanted->matchers[0]) == 0 &&
-            s->n_hours == 0 && !*s->monthly && wf_timestamp_ms(s->starts_at) <= op->time &&
+        if (s && has_same_matchers(s, wanted) && s->n_hours == 0 && !*s->monthly &&
+            wf_timestamp_ms(s->starts_at) <= op->time &&
             (!found || strcmp(s->name, found->name) < 0))
             found = s;
     }
@@ -344,7 +364,7 @@ static void say_silenced(struct wf_typed *t, const Wf__Silence *s, const char *a
     struct wf_arena *a = t->op->arena;
 
     wf_typed_say(t, "Alerts of %s with %s are %ssilenced until %s.", s->service,
-                 wf_arena_cut(a, s->matchers[0], SUMMARY_SHOWN), already,
+                 matchers_text(a, s, SUMMARY_SHOWN), already,
                  wf_chat_time(a, wf_timestamp_ms(s->ends_at)));
     wf_typed_say(t, "To end that earlier, type: unsilence %s", s->name);
     wf_chat_button(a, wf_typed_card(t), "End the silence", "unsilence %s", s->name);
@@ -364,18 +384,19 @@ void wf_verb_silence(struct wf_typed *t)
                   "%s is a request, which cannot be silenced: resolve it instead", m->id);
         return;
     }
-    const char *matcher = wf_matcher_like(op->arena, m->signal);
+    s.n_matchers = wf_matchers_like(op->arena, m->signal, &s.matchers);
+    if (!wf_has_schema(op, WF_SCHEMA_10))
+        s.n_matchers = 1;
     if (!wf_typed_fill(t)) {
         if (open_form(t, m))
-            t->reply->form->text = wf_arena_printf(
-                op->arena, "Alerts of %s with %s will page nobody.", m->service, matcher);
+            t->reply->form->text =
+                wf_arena_printf(op->arena, "Alerts of %s with %s will page nobody.", m->service,
+                                matchers_text(op->arena, &s, INT_MAX));
         return;
     }
     s.name = wf_arena_printf(op->arena, "like-alt-%" PRId64 "-%" PRIu64, wf_alert_number(m->id),
                              op->s->meta.last_seq + 1);
     s.service = m->service;
-    s.matchers = &matcher;
-    s.n_matchers = 1;
     s.ends_at =
         wf_arena_time(op->arena, op->time + wf_typed_duration(wf_typed_value(t, "for"), NULL));
     s.comment = wf_text_or(wf_typed_prose(t, wf_typed_value(t, "reason")),

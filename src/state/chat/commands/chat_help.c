@@ -104,6 +104,8 @@ static bool explain(struct wf_typed *t, const char *word)
         if (v->topic &&
             (strcasecmp(word, v->name) == 0 || strcasecmp(word, topics[v->topic]) == 0)) {
             wf_typed_say(t, "%s%s%s: %s", v->name, *v->usage ? " " : "", v->usage, v->summary);
+            if (strcmp(v->name, "status") == 0 && wf_has_schema(t->op, WF_SCHEMA_10))
+                wf_typed_say(t, "status region=eu-west-1: show only the alerts with that label");
             any = true;
         }
     return any;

@@ -6,11 +6,12 @@
 #include "state/auth/access.h"
 #include "state/chat/commands/chat_commands.h"
 #include "state/core/db/rows.h"
+#include "state/core/private_texts.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
 #include "state/alerts/alerts.h"
 
-enum { SHOWN = 10 };
+enum { SHOWN = 10, INCIDENTS_LISTED = 5 };
 
 void wf_typed_say_incident(struct wf_typed *t, const Wf__Incident *inc)
 {
@@ -45,6 +46,43 @@ static void say_newest_alerts_v8(struct wf_typed *t)
                      n == 0 ? "No alert is open." : "More are open: watchfire alert list --open");
 }
 
+// Has the API worker list the incident's alerts before the others. It says nothing more of a private incident.
+static void list_first(struct wf_typed *t, const Wf__Incident *inc)
+{
+    Wf__ChatStatus *s = t->reply->status;
+
+    if (s && !wf_is_private(inc) && s->n_incidents < INCIDENTS_LISTED &&
+        (s->n_incidents == 0 || s->incidents[0] != wf_incident_number(inc->id)))
+        s->incidents[s->n_incidents++] = wf_incident_number(inc->id);
+}
+
+// The rest of the command is its matchers, which the API worker reads.
+static void ask_for_alerts(struct wf_typed *t, bool named)
+{
+    Wf__ChatStatus *s = WF_NEW(t->op->arena, Wf__ChatStatus, wf__chat_status__init);
+
+    s->named = named;
+    s->incidents = wf_arena_calloc(t->op->arena, INCIDENTS_LISTED, sizeof *s->incidents);
+    s->matchers = (const char **)wf_arena_calloc(t->op->arena, 1, sizeof *s->matchers);
+    if (*wf_typed_peek(t))
+        s->matchers[s->n_matchers++] = t->rest;
+    t->reply->status = s;
+}
+
+static void say_named_incident(struct wf_typed *t)
+{
+    const Wf__Incident *inc = wf_typed_incident(t);
+
+    if (!inc)
+        return;
+    wf_typed_say_incident(t, inc);
+    if (!wf_has_schema(t->op, WF_SCHEMA_10) || wf_is_private(inc))
+        return;
+    ask_for_alerts(t, true);
+    list_first(t, inc);
+    wf_typed_say(t, WF_CHAT_OPEN_ALERTS);
+}
+
 void wf_verb_status(struct wf_typed *t)
 {
     struct wf_db *db = &t->op->s->db;
@@ -52,16 +90,22 @@ void wf_verb_status(struct wf_typed *t)
     const Wf__Incident *inc;
 
     if (wf_typed_names_incident(t)) {
-        if ((inc = wf_typed_incident(t)))
-            wf_typed_say_incident(t, inc);
+        say_named_incident(t);
         return;
+    }
+    if (wf_has_schema(t->op, WF_SCHEMA_10)) {
+        ask_for_alerts(t, false);
+        if ((inc = wf_typed_incident_here(t)))
+            list_first(t, inc);
     }
     size_t n = wf_rows_numbers(
         db, wf_db_query(db, "SELECT id FROM incidents WHERE state <> 4 ORDER BY id DESC", ""), all,
         SHOWN + 1);
     for (size_t i = 0; i < n && i < SHOWN; i++)
-        if ((inc = wf_incident_read(db, t->op->arena, (uint64_t)all[i], false)))
+        if ((inc = wf_incident_read(db, t->op->arena, (uint64_t)all[i], false))) {
             wf_typed_say_incident(t, inc);
+            list_first(t, inc);
+        }
     if (n == 0 || n > SHOWN)
         wf_typed_say(t, "%s",
                      n == 0 ? "No incident is open." : "More are open: watchfire incident list");

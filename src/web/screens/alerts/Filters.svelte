@@ -14,7 +14,7 @@
     { title: 'Assigned to', chosen: param('assignee'), source: users },
     { title: 'Incident', chosen: param('incident') },
     { title: 'Merged into', chosen: param('merged') },
-    { title: 'Symptoms of', chosen: param('behind') },
+    { title: 'Waiting for', chosen: param('behind') },
   ];
   const active = $derived(filters.filter(({ chosen }) => chosen.value).length + (severity.value ? 1 : 0));
   let expanded = $state(!!(param('merged').value || param('behind').value));

@@ -14,14 +14,17 @@
   import { alerts, DURATIONS, headlineOf } from './alerts';
 
   const { alert, onclose }: { alert: Alert; onclose: () => void } = $props();
-  const { id, service, signal } = untrack(() => alert);
+  const { id, service, signal, placeLabels } = untrack(() => alert);
   // As in a silence, a label takes precedence over the alert's own field of the same name.
   const values = new Map([
     ['summary', signal!.summary],
     ['source', signal!.source],
     ...signal!.labels.filter(({ cut }) => !cut).map(({ name, value }) => [name, value] as const),
   ]);
-  let names = $state([values.get('alertname') ? 'alertname' : 'summary']);
+  // A silence for staging must spare production.
+  const places = placeLabels.filter((name) => values.get(name));
+  let names = $state([values.get('alertname') ? 'alertname' : 'summary', ...places]);
+  const unticked = $derived(places.filter((name) => !names.includes(name)));
   const tick = (name: string, on: boolean) =>
     (names = [...values.keys()].filter((one) => (one === name ? on : names.includes(one))));
   let ms = $state(DURATIONS['1 hour']),
@@ -68,6 +71,9 @@
   <label>Reason (optional) <input bind:value={comment} dir="auto" /></label>
   {#if !names.length}<div class="notice warn">
       <p>With nothing ticked, every alert of <Name kind="service" id={service} /> is silenced.</p>
+    </div>
+  {:else if unticked.length}<div class="notice warn">
+      <p>This silences such alerts in every <bdi data-technical>{unticked.join(' and ')}</bdi>.</p>
     </div>{/if}
   <div aria-live="polite">
     {#await matching then { alerts: found, silenced, skipped }}

@@ -8,10 +8,16 @@
 
   const { alert }: { alert: Alert } = $props();
   const icons = ['bell', 'bell', 'check', 'mute', 'check'] as const;
+  const waits = $derived(
+    alert.state !== AlertState.RESOLVED && alert.state !== AlertState.TRIGGERED && !!waitingText(alert),
+  );
+  // It has ended, but nothing says that its problem is over.
+  const inDoubt = $derived(alert.state === AlertState.RESOLVED && (alert.expired || !!alert.unknownBecause));
   const label = $derived.by(() => {
     if (alert.state === AlertState.TRIGGERED && (isRequest(alert) || isDuty(alert))) return 'Waiting';
-    if (alert.state === AlertState.SILENCED && waitingText(alert)) return 'Waiting';
+    if (waits) return 'Waiting';
     if (alert.state === AlertState.RESOLVED && isRequest(alert)) return 'Closed';
+    if (inDoubt) return alert.expired ? 'Expired' : 'Unknown';
     if (alert.state === AlertState.ACKNOWLEDGED && alert.snoozed) return 'Snoozed';
     return alert.state === AlertState.ACKNOWLEDGED && isRequest(alert) ? 'Accepted' : word(AlertState[alert.state]);
   });
@@ -20,8 +26,12 @@
 <span
   class={[
     'badge',
-    { fire: burns(alert), dim: alert.state === AlertState.SILENCED, ok: alert.state === AlertState.RESOLVED },
+    {
+      fire: burns(alert),
+      dim: waits || inDoubt || alert.state === AlertState.SILENCED,
+      ok: alert.state === AlertState.RESOLVED && !inDoubt,
+    },
   ]}
 >
-  <Icon name={icons[alert.state]} />{label}
+  <Icon name={waits ? 'clock' : inDoubt ? 'help' : icons[alert.state]} />{label}
 </span>

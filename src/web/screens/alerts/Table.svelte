@@ -25,7 +25,7 @@
     folded?: Record<string, number>; // by id, how many merged alerts the list leaves out
     current?: string;
     href?: (number: string) => string;
-    listHref?: (params: Record<string, string>) => string; // opens a row's identical alerts
+    listHref?: (params: Record<string, string>) => string; // opens a row's similar alerts
   }
   const {
     rows,
@@ -110,7 +110,7 @@
               .filter(Boolean)
               .join(' · ')}
           </small>
-          <Folded {alert} {identical} />
+          <Folded {row} />
           {#if folded[alert.id]}
             <a class="badge you merged" href="/alerts?merged={alert.id}">
               {count(folded[alert.id], 'merged alert')}<Icon name="right" />

@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-// The rows of a folded list. One row can stand for many identical alerts.
+// The rows of a folded list. One row can stand for many similar alerts.
 import { AlertState, type Alert, type ListAlertsResponse } from '$proto/alert_pb';
 
 export interface Row {
   alert: Alert;
   identical: number; // the other alerts that the row stands for
+  differences?: string; // "namespace and pod differ"
 }
 
 export const rowsOf = (page?: ListAlertsResponse): Row[] =>
-  page?.alerts.map((alert, i) => ({ alert, identical: page.identical.at(i) ?? 0 })) ?? [];
+  page?.alerts.map((alert, i) => ({
+    alert,
+    identical: page.identical.at(i) ?? 0,
+    differences: page.differences.at(i)?.description,
+  })) ?? [];
 
 export const alertsIn = (rows: Row[]) => rows.reduce((sum, { identical }) => sum + 1 + identical, 0);
 

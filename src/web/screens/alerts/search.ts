@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The alert list's filters, as URL parameters and as a request.
-import { AlertCategory, AlertSeverity, AlertState } from '$proto/alert_pb';
+import { AlertCategory, AlertSeverity, AlertState, WaitingFilter, type AlertCounts } from '$proto/alert_pb';
 import { address, param, setParams } from '../../shell/router.svelte';
 import { myTeams } from '../../shell/teams.svelte';
 import { alerts } from './alerts';
+import { shownCounts } from './counts';
 import { alertsIn, rowsOf, type Row } from './folding';
 
 const PAGE_SIZE = 25;
@@ -24,6 +25,14 @@ const read = (name: string) => param(name).value;
 const stateOf = (name: string) =>
   (Number(AlertState[name.toUpperCase() as keyof typeof AlertState]) || 0) as AlertState;
 
+// A waiting alert is silenced or acknowledged, but those tabs leave it to its own.
+const waitingOf = (tab: string): WaitingFilter =>
+  tab === 'waiting'
+    ? WaitingFilter.WAITING
+    : tab === 'silenced' || tab === 'acknowledged'
+      ? WaitingFilter.NOT_WAITING
+      : WaitingFilter.UNSPECIFIED;
+
 export const currentFilter = () => ({
   query: read('q').trim(),
   team: read('team'),
@@ -35,6 +44,7 @@ export const currentFilter = () => ({
   behind: read('behind'),
   sameAs: read('same'),
   state: stateOf((read('same') && read('same-state')) || read('state')),
+  waiting: waitingOf(read('state')),
   severity: (Number(AlertSeverity[read('severity').toUpperCase() as keyof typeof AlertSeverity]) || 0) as AlertSeverity,
 });
 export type Filter = ReturnType<typeof currentFilter>;
@@ -66,6 +76,14 @@ export const idsOf = async (filter: Filter) =>
 
 export const idsOfRow = async (filter: Filter, { alert, identical }: Row) =>
   identical ? idsOf({ ...filter, sameAs: alert.id, state: alert.state }) : [alert.id];
+
+function totalOf({ state, waiting }: Filter, counts?: AlertCounts): number {
+  const shown = shownCounts(counts);
+  if (!state) return waiting === WaitingFilter.WAITING ? shown.waiting : shown.open;
+  const standing = AlertState[state].toLowerCase() as 'triggered' | 'acknowledged' | 'silenced';
+  // The similar alerts of one row all wait, or none does.
+  return waiting === WaitingFilter.NOT_WAITING ? shown[standing] : (counts?.[standing] ?? 0);
+}
 
 // Reads enough rows for that many presses of "Show more", and the counts for the tabs.
 export async function search(filter: Filter, pages: number) {
@@ -111,8 +129,7 @@ export async function search(filter: Filter, pages: number) {
         })
       : undefined;
   const rows = [...found.values()];
-  const { triggered = 0, acknowledged = 0, silenced = 0 } = counts ?? {};
-  const total = [triggered + acknowledged + silenced, triggered, acknowledged, silenced, 0][filter.state];
+  const total = open ? totalOf(filter, counts) : 0;
   let selectable = page.nextPageToken ? total : alertsIn(rows);
   // The total includes symptoms, and causes come first.
   if (open && page.nextPageToken && rows.at(0)?.alert.symptoms) selectable = (await idsOf(filter)).length;

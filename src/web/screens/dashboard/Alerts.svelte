@@ -26,6 +26,7 @@
   import { myTeams } from '../../shell/teams.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
   import { updateAlerts } from '../alerts/bulk';
+  import { shownCounts, STANDINGS } from '../alerts/counts';
   import Folded from '../alerts/Folded.svelte';
   import { alertsIn, openingParams, rowsOf, subjectOf, type Row } from '../alerts/folding';
   import Severity from '../alerts/Severity.svelte';
@@ -35,6 +36,7 @@
   // The viewer's own alerts are added below, so the filter never hides them.
   const triggered = $derived(myTeams.on ? triggeredIn(myTeams.filter) : triggeredAlerts);
   const counts = $derived($triggered.data?.counts);
+  const open = $derived(shownCounts(counts));
   const waiting = $derived(me.responds ? waitingFor($myAlerts.data, me.name) : []);
   const mine = $derived(waiting.filter(isProblem));
   const acknowledgedByMe = (alert: Alert) =>
@@ -76,8 +78,7 @@
   const others = $derived(
     [
       total > alertsIn(shown) && `${total - alertsIn(shown)} more triggered`,
-      counts?.acknowledged && `${counts.acknowledged} acknowledged`,
-      counts?.silenced && `${counts.silenced} silenced`,
+      ...STANDINGS.slice(1).map((standing) => open[standing] && `${open[standing]} ${standing}`),
     ]
       .filter(Boolean)
       .join(', '),
@@ -148,7 +149,7 @@
 </script>
 
 {#snippet describe(row: Row)}
-  {const { alert, identical } = $derived(row)}
+  {const { alert } = $derived(row)}
   {const runbook = $derived(runbookOf(alert))}
   {const unsent = $derived(notNotifiedText(firstUnnotified(alert, me.name)))}
   <td class="severity"><Severity {alert} /></td>
@@ -161,7 +162,7 @@
         .join(' · ')}
       {#if runbook}· <a href={runbook} target="_blank" rel="noreferrer">Runbook</a>{/if}
     </small>
-    <Folded {alert} {identical} />
+    <Folded {row} />
     {#if unsent}<small class="warn unsent">{unsent}</small>{/if}
   </td>
 {/snippet}
@@ -216,6 +217,13 @@
       </footer>
     {/if}
   </section>
+{/if}
+{#if open.waiting}
+  {#await import('./Waiting.svelte') then { default: Waiting }}
+    <Waiting />
+  {:catch}
+    <Problem text="The waiting alerts could not be loaded. Check your connection and reload." />
+  {/await}
 {/if}
 {#if acknowledged.length}
   <section class="card">

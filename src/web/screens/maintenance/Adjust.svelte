@@ -10,6 +10,7 @@
   import { titleOf } from '../../forms/resource';
   import Dialog from '../../parts/Dialog.svelte';
   import { Preview } from '../oncall/preview.svelte';
+  import Dependents from './Dependents.svelte';
   import { maintenances, repeats, serviceNames, spanText, type Adjustment, type Span } from './maintenance';
   import Overlaps from './Overlaps.svelte';
 
@@ -104,6 +105,7 @@
   {:else if body}
     <p>The status page {action === CANCEL ? 'shows it as cancelled' : 'shows the new times'}.</p>
   {/if}
+  <Dependents trial={trial.result} />
   <Overlaps windows={trial.result?.overlaps} heading="Other planned work overlaps it, and stays as it is:" />
   <Consequences calls={[[MaintenanceService.method.adjustMaintenance, request]]} warningsOnly />
 </Dialog>

@@ -18,6 +18,7 @@
   import { go } from '../../shell/router.svelte';
   import { Preview } from '../oncall/preview.svelte';
   import { services } from '../services/stages';
+  import Dependents from './Dependents.svelte';
   import { announcementFields, repetitionFields, serviceFields, timeFields, titleField } from './fields';
   import { maintenances, mayAnnounce, routedText } from './maintenance';
   import Overlaps from './Overlaps.svelte';
@@ -90,6 +91,7 @@
     <Notices {form} />
     <Fields {form} fields={[{ ...titleField, required: announces }, ...serviceFields] as AnyField[]} />
     {#if routed}<p class="notice warn">{routed}</p>{/if}
+    <Dependents trial={overlapping.result} />
     <Fields {form} fields={timeFields as AnyField[]} />
     <Overlaps
       windows={overlapping.result?.overlaps}

@@ -130,7 +130,7 @@
       {:else if !isInvolved}<b>Acknowledge one of these alerts first{incident ? ', or ask the commander' : ''}.</b>{/if}
     </p>
     <ul class="rows" aria-label="Alerting services">
-      {#each rows as row (row.alert!.service)}
+      {#each rows as row (row.alert!.id)}
         {const alert = $derived(row.alert!)}
         <li>
           <label>

@@ -3,6 +3,7 @@
   import type { DependencyNode } from '$proto/service_pb';
   import { count, isolate } from '../../api/words';
   import Mark, { type Shape } from '../../parts/Mark.svelte';
+  import { shownCounts } from '../alerts/counts';
 
   interface Props {
     title: string; // empty for the service itself
@@ -15,12 +16,10 @@
 
   const nameOf = (node: DependencyNode): string => node.displayName || node.service;
 
-  // A symptom is silenced, or stays acknowledged.
-  function stateOf({ counts, waiting }: DependencyNode): { rank: number; text: string; tone: string; shape: Shape } {
-    const { triggered = 0, acknowledged = 0, silenced = 0 } = counts ?? {};
+  function stateOf({ counts }: DependencyNode): { rank: number; text: string; tone: string; shape: Shape } {
+    const { triggered, acknowledged, waiting, silenced } = shownCounts(counts);
     if (triggered) return { rank: 0, text: `${triggered} triggered`, tone: 'fire', shape: 'diamond' };
-    if (acknowledged && acknowledged + silenced > waiting)
-      return { rank: 1, text: `${acknowledged} acknowledged`, tone: 'warn', shape: 'triangle' };
+    if (acknowledged) return { rank: 1, text: `${acknowledged} acknowledged`, tone: 'warn', shape: 'triangle' };
     if (waiting) return { rank: 2, text: `${waiting} waiting`, tone: 'warn', shape: 'half' };
     if (silenced) return { rank: 3, text: `${silenced} silenced`, tone: 'dim', shape: 'open' };
     return { rank: 4, text: 'No alerts', tone: 'ok', shape: 'tick' };

@@ -8,6 +8,7 @@ import { local, MINUTE, moment } from '../../api/time';
 import { isolate } from '../../api/words';
 import type { Api, Cell } from '../../forms/resource';
 import { nameOf } from '../../shell/who.svelte';
+import { shownCounts, STANDINGS } from '../alerts/counts';
 import { services } from './stages';
 
 const BATCH = 1000, // the API's limit
@@ -44,14 +45,15 @@ function activityOf({ name }: Service) {
 export function alertsCell(service: Service): Cell | string {
   const activity = activityOf(service);
   if (!activity) return '';
-  const [first, ...rest] = (['triggered', 'acknowledged', 'silenced'] as const)
-    .filter((state) => activity[state])
-    .map((state) => `${activity[state]} ${state}`);
+  const open = shownCounts(activity);
+  const [first, ...rest] = STANDINGS.filter((standing) => open[standing]).map(
+    (standing) => `${open[standing]} ${standing}`,
+  );
   if (!first) return 'None';
   return {
     text: first,
     note: rest.join(', '),
-    tone: activity.triggered ? 'fire' : activity.acknowledged ? 'warn' : 'dim',
+    tone: open.triggered ? 'fire' : open.acknowledged || open.waiting ? 'warn' : 'dim',
   };
 }
 

@@ -28,12 +28,14 @@
   let writing = $state(false);
 
   const until = (at?: HandoffAlert['ackEndsAt']) => (at ? ` until ${wallClock(moment(at))}` : '');
-  const statusOf = ({ state, acknowledgedBy }: HandoffAlert) =>
-    state === AlertState.ACKNOWLEDGED
-      ? `Acknowledged by ${names([acknowledgedBy])}`
-      : state === AlertState.SILENCED
-        ? 'Suppressed'
-        : 'Triggered';
+  const statusOf = ({ state, acknowledgedBy, waiting }: HandoffAlert) =>
+    waiting
+      ? 'Waiting'
+      : state === AlertState.ACKNOWLEDGED
+        ? `Acknowledged by ${names([acknowledgedBy])}`
+        : state === AlertState.SILENCED
+          ? 'Suppressed'
+          : 'Triggered';
 </script>
 
 {#snippet note({ author, text, writtenAt }: HandoffNote, to: string[])}

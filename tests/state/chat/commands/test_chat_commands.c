@@ -202,7 +202,8 @@ static void a_mistyped_command_gets_its_nearest_match(void **state)
     slack("");
     assert_string_equal(reply("sam", "stauts"),
                         "Nothing was done: there is no \"stauts\". Did you mean status?\n"
-                        "status [INC-42]: show what is open");
+                        "status [INC-42]: show what is open\n"
+                        "status region=eu-west-1: show only the alerts with that label");
     assert_non_null(strstr(reply("sam", "Acknowledge 4"), "Did you mean ack?"));
     assert_non_null(strstr(reply("sam", "sev 1"), "Did you mean severity?"));
     assert_non_null(strstr(reply("sam", "help"), "\nFor shifts: who"));
