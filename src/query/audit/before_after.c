@@ -123,6 +123,31 @@ static void explain_first_profile(struct wf_audit_history *h, const Wf__User *af
         wf_describe_difference(&h->scratch, "display name", "", after->display_name, entry);
 }
 
+// The event has only the members who have joined or left, so the values show only those. before may be NULL.
+static void explain_team(struct wf_arena *a, struct wf_value_names names, const Wf__Team *before,
+                         const Wf__ConfigChanged *config, Wf__AuditEntry *entry)
+{
+    const Wf__TeamMembersChanged *m = config->members_changed;
+    Wf__Team others = before ? *before : *config->team, left = WF__TEAM__INIT,
+             joined = WF__TEAM__INIT;
+
+    others.n_members = others.n_synced_members = 0;
+    wf_describe_differences(a, names, &others.base, &config->team->base, entry);
+    left.members = m->removed;
+    left.n_members = m->n_removed;
+    left.synced_members = m->synced_removed;
+    left.n_synced_members = m->n_synced_removed;
+    joined.members = m->added;
+    joined.n_members = m->n_added;
+    joined.synced_members = m->synced_added;
+    joined.n_synced_members = m->n_synced_added;
+    size_t first = entry->n_changes;
+    wf_describe_differences(a, names, &left.base, &joined.base, entry);
+    for (size_t i = first; i < entry->n_changes; i++)
+        entry->changes[i]->field =
+            wf_arena_printf(a, "%s (changed entries)", entry->changes[i]->field);
+}
+
 static void explain_resource(struct wf_audit_history *h, const struct wf_past_change *c)
 {
     const Wf__ConfigChanged *config = c->event->config;
@@ -149,6 +174,8 @@ static void explain_resource(struct wf_audit_history *h, const struct wf_past_ch
         before = wf_arena_message(a, resource->descriptor);
     if (!before && config->thing_case == WF__CONFIG_CHANGED__THING_USER)
         explain_first_profile(h, config->user, c->entry);
+    else if (config->members_changed)
+        explain_team(a, names, (const Wf__Team *)before, config, c->entry);
     else
         wf_describe_differences(a, names, before, resource, c->entry);
 }

@@ -7,6 +7,7 @@
 #include "query/audit/tables.h"
 #include "state/core/db/rows.h"
 #include "state/core/methods.h"
+#include "state/core/resources/team_events.h"
 
 // clang-format off
 #define SPAN_COLUMNS \
@@ -148,6 +149,21 @@ static void follow_members(struct wf_audit_history *h, struct team_field *m, con
         m->open[m->n_open] = open[m->n_open];
 }
 
+static void follow_change(struct wf_audit_history *h, struct team_field *m, const char **added,
+                          size_t n_added, const char **removed, size_t n_removed,
+                          const struct wf_access_edge *edge)
+{
+    const char **users = wf_arena_calloc(&h->scratch, m->n_open + n_added + 1, sizeof *users);
+    size_t n = 0;
+
+    for (; n < m->n_open; n++)
+        users[n] = m->open[n]->what;
+    for (size_t i = 0; i < n_added; i++)
+        users[n++] = added[i];
+    users = wf_names_without(&h->scratch, users, n, removed, n_removed, &n);
+    follow_members(h, m, users, n, edge);
+}
+
 // A team can still name a user who was deactivated or removed, and who then has no access.
 static void add_member(struct wf_sheet *s, const char *team, const struct team_field *m,
                        const struct wf_access_span *listed)
@@ -180,6 +196,13 @@ static void add_members(struct wf_sheet *s, const char *name)
         struct wf_access_edge edge = wf_access_edge_of(h, &c, exists ? "removed" : "team deleted");
         Wf__Team *team = config->team;
         follow_members(h, &m[0], &team->manager, exists && *team->manager ? 1 : 0, &edge);
+        const Wf__TeamMembersChanged *d = config->members_changed;
+        if (d) {
+            follow_change(h, &m[1], d->added, d->n_added, d->removed, d->n_removed, &edge);
+            follow_change(h, &m[2], d->synced_added, d->n_synced_added, d->synced_removed,
+                          d->n_synced_removed, &edge);
+            continue;
+        }
         follow_members(h, &m[1], team->members, exists ? team->n_members : 0, &edge);
         follow_members(h, &m[2], team->synced_members, exists ? team->n_synced_members : 0, &edge);
     }

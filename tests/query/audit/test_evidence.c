@@ -144,6 +144,35 @@ static void deactivation_interrupts_all_access(void **state)
     assert_null(strchr(table("changes", "description before after target", 0, 9), '@'));
 }
 
+// The first events have the whole team, and those from schema 10 only the change.
+static void a_teams_history_continues_across_the_upgrade(void **state)
+{
+    int newest = world_schema;
+
+    (void)state;
+    world_schema = 9;
+    rig_open_in_memory();
+    world_schema = newest;
+    ok("ada", "create_team", "'team':{'name':'db','members':['sam']}");
+    until(DAY);
+    ok("ada", "update_team", "'team':{'name':'db','members':['sam','tia']}");
+    ok(NULL, "migrate", "'schema':10");
+    until(2 * DAY);
+    ok("ada", "update_team", "'team':{'name':'db','members':['tia','chris']}");
+    until(3 * DAY);
+    ok("ada", "update_team", "'team':{'name':'db','chat_channel':'#db'}");
+    until(4 * DAY);
+    ok("ada", "delete_team", "'name':'db'");
+    until(5 * DAY);
+    assert_string_equal(table("teams", "user from until", 0, 9),
+                        "ada,day 0,day 4\nsam,day 0,day 2\ntia,day 1,day 4\nchris,day 2,day 4\n");
+    assert_contains(table("changes", "before after", 2, 3),
+                    "members (changed entries): sam,members (changed entries): chris\n");
+    assert_contains(table("changes", "details", 3, 4), "#db");
+    assert_null(strstr(text, "members"));
+    rig_discard();
+}
+
 static void an_erased_user_keeps_only_the_user_name(void **state)
 {
     char hash[200];
@@ -250,6 +279,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(tokens_end_without_events),
         cmocka_unit_test(tokens_from_before_the_upgrade_are_not_left_out),
+        cmocka_unit_test(a_teams_history_continues_across_the_upgrade),
         PAGING_TEST(deactivation_interrupts_all_access),
         PAGING_TEST(an_erased_user_keeps_only_the_user_name),
         cmocka_unit_test(alerts_and_other_periods_cost_nothing),

@@ -25,6 +25,7 @@
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/queries/team_filter.h"
+#include "state/core/resources/team_events.h"
 #include "state/core/resources/update.h"
 
 enum { CREATE, UPDATE, DELETE, GET, LIST, METHODS }; // in each service's order
@@ -218,7 +219,8 @@ static void store(struct wf_op *op, const struct wf_kind *k, const ProtobufCMess
         k->changed(op, old, thing);
 }
 
-static void append_event(struct wf_op *op, int action, ProtobufCMessage *thing,
+// old is NULL unless the stored thing is being replaced.
+static void append_event(struct wf_op *op, int action, const void *old, ProtobufCMessage *thing,
                          const char *renamed_from, const char *sentence)
 {
     Wf__ConfigChanged *c = WF_NEW(op->arena, Wf__ConfigChanged, wf__config_changed__init);
@@ -233,13 +235,15 @@ static void append_event(struct wf_op *op, int action, ProtobufCMessage *thing,
     c->renamed_from = renamed_from;
     c->thing_case = (Wf__ConfigChanged__ThingCase)kind_field(thing->descriptor)->id;
     *(ProtobufCMessage **)wf_field_at(&c->base, kind_field(thing->descriptor)->name) = thing;
+    if (old && c->thing_case == WF__CONFIG_CHANGED__THING_TEAM && wf_has_schema(op, WF_SCHEMA_10))
+        wf_team_event_abridge(op->arena, c, old);
     e->config = c;
     wf_audit_change(op, wf_target_of(thing), sentence, wf_event_append(op, 0, e));
 }
 
 void wf_thing_event(struct wf_op *op, int action, ProtobufCMessage *thing, const char *sentence)
 {
-    append_event(op, action, thing, "", sentence);
+    append_event(op, action, NULL, thing, "", sentence);
 }
 
 bool wf_is_optional_name(const struct wf_state *s, int64_t kind, const char *named)
@@ -495,7 +499,7 @@ void wf_thing_replace(struct wf_op *op, const struct wf_kind *k, ProtobufCMessag
     ProtobufCMessage *old = wf_thing_find(&op->s->db, op->arena, k, wf_field_text(thing, "name"));
 
     forget_names(op, k, old);
-    wf_thing_event(op, WF__CONFIG_ACTION__UPDATED, thing, sentence);
+    append_event(op, WF__CONFIG_ACTION__UPDATED, old, thing, "", sentence);
     store(op, k, old, thing);
 }
 
@@ -553,7 +557,7 @@ void wf_thing_rename(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage
     const char *name = wf_field_text(thing, "name");
 
     forget_names(op, k, wf_thing_find(&op->s->db, op->arena, k, old_name));
-    append_event(op, WF__CONFIG_ACTION__UPDATED, thing, old_name,
+    append_event(op, WF__CONFIG_ACTION__UPDATED, NULL, thing, old_name,
                  wf_arena_printf(op->arena, "%s to %s", say(op, k, "renamed", old_name), name));
     wf_db_run(
         &op->s->db,

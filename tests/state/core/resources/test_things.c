@@ -51,6 +51,28 @@ static Wf__Team *team(struct world *w, const char *name)
     return a ? a->team : NULL;
 }
 
+static void a_new_member_is_logged_without_the_others(void **state)
+{
+    const char *members[] = {"tia", "ricardo", "chris"};
+    Wf__Team t = WF__TEAM__INIT;
+    struct world w;
+
+    (void)state;
+    world_open(&w);
+    t.name = "runtime";
+    t.members = members;
+    t.n_members = 2;
+    assert_int_equal(create(&w, "sam", &t), WF_OK);
+    t.n_members = 3;
+    assert_int_equal(update(&w, "sam", &t, MASK("members")), WF_OK);
+    const Wf__ConfigChanged *c = newest_event(&w)->config;
+    assert_int_equal(c->team->n_members, 0);
+    assert_int_equal(c->members_changed->n_added + c->members_changed->n_removed, 1);
+    assert_string_equal(c->members_changed->added[0], "chris");
+    assert_int_equal(team(&w, "runtime")->n_members, 3);
+    world_close(&w);
+}
+
 static void a_team_is_made_changed_and_deleted(void **state)
 {
     struct world w;
@@ -84,6 +106,9 @@ static void a_team_is_made_changed_and_deleted(void **state)
     assert_string_equal(now->chat_channel, "#runtime");
     assert_int_equal(now->n_members, 0);
     assert_int_equal(now->revision, w.result->seq);
+    e = newest_event(&w);
+    assert_string_equal(e->config->team->chat_channel, "#runtime");
+    assert_int_equal(e->config->members_changed->n_removed, 2);
     assert_int_equal(update(&w, "sam", &t, NULL), WF_INVALID_ARGUMENT);
     refused(&w, "NOTHING_TO_CHANGE", "runtime");
 
@@ -303,6 +328,7 @@ static void a_mask_names_new_fields_only_after_the_migration(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_new_member_is_logged_without_the_others),
         cmocka_unit_test(a_team_is_made_changed_and_deleted),
         cmocka_unit_test(who_may_change_a_team),
         cmocka_unit_test(everything_wrong_with_a_team_is_told_at_once),
