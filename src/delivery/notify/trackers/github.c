@@ -9,10 +9,11 @@
 #include "delivery/notify/trackers/ticket_text.h"
 #include "delivery/notify/trackers/vendors.h"
 #include "domain/pager/tracker.h"
+#include "proto/time.h"
 
 #define ISO_TIME "%Y-%m-%dT%H:%M:%SZ"
 
-enum { PAGE_SIZE = 50, CLOCK_SKEW_MS = 600000, REDIRECTS_MAX = 4 };
+enum { PAGE_SIZE = 50, PAGES_MAX = 100, CLOCK_SKEW_MS = 600000, REDIRECTS_MAX = 4 };
 
 static wf_tracker_step on_issue, on_changed_issues, on_new_issues;
 
@@ -207,10 +208,12 @@ static void look_up(struct wf_tracker_exchange *x)
                    x->tracker->project, PAGE_SIZE, ++x->page);
 }
 
-// Reads back to the time of the earlier attempt. Without one, the first page covers a restore from a recent backup.
+// Reads back to the time of the earlier attempt. Without one, it reads back to the action item's creation, because a
+// restore may have lost the attempt. An item from 0.7.0 or earlier has no such time, so only PAGES_MAX ends its search.
 static void on_new_issues(struct wf_tracker_exchange *x, int status, const json_t *body)
 {
     wf_unix_ms attempted_at = x->job->row.attempted_at;
+    wf_unix_ms since = attempted_at ? attempted_at : wf_timestamp_ms(x->job->action->created_at);
     size_t n = json_array_size(body);
     struct wf_ticket_facts ticket;
 
@@ -222,9 +225,9 @@ static void on_new_issues(struct wf_tracker_exchange *x, int status, const json_
             read_issue(x, issue, &ticket))
             x->found = ticket.key;
     }
-    if (attempted_at != 0 && n >= PAGE_SIZE &&
+    if ((attempted_at != 0 || x->page < PAGES_MAX) && n >= PAGE_SIZE &&
         strcmp(wf_provider_text(json_array_get(body, n - 1), "created_at"),
-               WF_UTC_TEXT(attempted_at - CLOCK_SKEW_MS, ISO_TIME)) >= 0)
+               WF_UTC_TEXT(since - CLOCK_SKEW_MS, ISO_TIME)) >= 0)
         look_up(x);
     else if (x->found)
         read_ticket(x, x->found);
@@ -245,7 +248,6 @@ static void ask_changes(struct wf_tracker_exchange *x)
 // After a long pause, the job's rounds of single tickets find what lies beyond the last page.
 static void on_changed_issues(struct wf_tracker_exchange *x, int status, const json_t *body)
 {
-    enum { PAGES_MAX = 100 };
     struct wf_ticket_facts ticket;
 
     if (!is_list(x, status, body))
