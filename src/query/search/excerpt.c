@@ -2,6 +2,7 @@
 #include "query/search/excerpt.h"
 
 #include <stdbool.h>
+#include <string.h>
 #include <sys/param.h>
 
 enum { WORDS = 24, BEFORE = 8 }; // of an excerpt, and of those before the word found
@@ -77,14 +78,14 @@ static int on_word(void *excerpt, int flags, const char *word, int len, int star
 void wf_excerpt(const Fts5ExtensionApi *api, Fts5Context *fts, sqlite3_context *result, int n,
                 sqlite3_value **arguments)
 {
-    struct excerpt e = {.out = sqlite3_str_new(NULL)};
-    int len = 0, rc = find_start(api, fts, &e);
+    struct wf_excerpt_source *source =
+        n == 1 ? sqlite3_value_pointer(arguments[0], WF_EXCERPT_SOURCE) : NULL;
+    struct excerpt e = {.text = source ? source->text(source, api->xRowid(fts)) : "",
+                        .out = sqlite3_str_new(NULL)};
+    int len = (int)strlen(e.text), rc = find_start(api, fts, &e);
 
-    (void)n, (void)arguments;
     for (int i = 0; rc == SQLITE_OK && i < api->xPhraseCount(fts); i++)
         rc = mark(api, fts, i, &e);
-    if (rc == SQLITE_OK)
-        rc = api->xColumnText(fts, 0, &e.text, &len);
     if (rc == SQLITE_OK && len > 0)
         rc = api->xTokenize(fts, e.text, len, &e, on_word);
     if (e.cut)

@@ -14,19 +14,20 @@
 #include "base/limits.h"
 #include "base/limits/state.h"
 #include "cluster/vfs/vfs.h"
-#include "proto/fields.h"
 #include "state/core/compaction_marks.h"
 #include "state/core/events/events.h"
 #include "state/core/mcp_scopes.h"
 #include "state/core/queries/page.h"
 #include "state/core/queries/reader.h"
+#include "query/search/excerpt.h"
 #include "query/search/search_prune.h"
+#include "query/search/search_words.h"
 #include "query/search/tokenizer.h"
 #include "watchfire/internal/v1/command.pb-c.h"
 #include "watchfire/v1/log.pb-c.h"
 
 enum {
-    SEARCH_VERSION = 4,
+    SEARCH_VERSION = 5,
     PROGRESS_OPS = 100, // of SQLite's machine between two looks at the limit: some microseconds
 };
 
@@ -35,6 +36,7 @@ enum {
 static void begin_anew(struct wf_db *db)
 {
     wf_db_exec(db, "DROP TABLE IF EXISTS words");
+    wf_db_exec(db, "DROP TABLE IF EXISTS replaceable");
     wf_db_exec(db, "DROP TABLE IF EXISTS covered");
     wf_db_exec(db, "DROP TABLE IF EXISTS pruned");
     wf_db_exec(db, "DROP TABLE IF EXISTS gaps");
@@ -43,10 +45,7 @@ static void begin_anew(struct wf_db *db)
     wf_db_exec(db, "CREATE TABLE covered(id INTEGER PRIMARY KEY CHECK(id = 1),"
                    " seq INTEGER NOT NULL, hash BLOB NOT NULL) STRICT");
     wf_db_exec(db, "INSERT INTO covered VALUES(1, 0, x'')");
-    // The incident's number is indexed as a word, too, so that its events are found without reading
-    // all others.
-    wf_db_exec(db, "CREATE VIRTUAL TABLE words USING fts5(text, incident,"
-                   " tokenize = '" WF_TOKENIZER "')");
+    wf_search_words_create(db);
 }
 
 static void make_tables(struct wf_db *db)
@@ -62,34 +61,6 @@ static void make_tables(struct wf_db *db)
     wf_db_exec(db, "COMMIT");
 }
 
-static int open_file(struct wf_search *x, const char *path, struct wf_err *err)
-{
-    const char *vfs = wf_plain_vfs(); // several connections commit and checkpoint
-    int rc =
-        vfs ? wf_db_open_vfs(&x->db, path, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, vfs, err)
-            : wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory opening %s", path);
-
-    if (rc != WF_OK)
-        return rc;
-    if (wf_tokenizer_register(x->db.conn) != SQLITE_OK) {
-        wf_db_close(&x->db);
-        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory opening %s", path);
-    }
-    // Of two that give a new file its journal at once, SQLite refuses one without waiting.
-    static pthread_mutex_t one_at_a_time = PTHREAD_MUTEX_INITIALIZER;
-
-    pthread_mutex_lock(&one_at_a_time);
-    wf_db_exec(&x->db, "PRAGMA journal_mode = WAL");
-    pthread_mutex_unlock(&one_at_a_time);
-    wf_db_exec(&x->db, "PRAGMA synchronous = NORMAL");
-    make_tables(&x->db);
-    rc = wf_db_fault(&x->db, err);
-    if (rc != WF_OK)
-        wf_db_close(&x->db);
-    x->open = rc == WF_OK;
-    return rc;
-}
-
 static void remove_files(const char *dir)
 {
     static const char *const parts[] = {"", "-wal", "-shm"};
@@ -101,6 +72,49 @@ static void remove_files(const char *dir)
     }
 }
 
+static int connect_to(struct wf_search *x, const char *path, struct wf_err *err)
+{
+    const char *vfs = wf_plain_vfs(); // several connections commit and checkpoint
+    int rc =
+        vfs ? wf_db_open_vfs(&x->db, path, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, vfs, err)
+            : wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory opening %s", path);
+
+    if (rc != WF_OK)
+        return rc;
+    if (wf_tokenizer_register(x->db.conn) == SQLITE_OK)
+        return WF_OK;
+    wf_db_close(&x->db);
+    return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory opening %s", path);
+}
+
+// Another version's file is deleted, because emptying it would return no space.
+static int open_file(struct wf_search *x, const char *dir, const char *path, struct wf_err *err)
+{
+    // Of two that give a new file its journal at once, SQLite refuses one without waiting.
+    static pthread_mutex_t one_at_a_time = PTHREAD_MUTEX_INITIALIZER;
+
+    pthread_mutex_lock(&one_at_a_time);
+    int rc = connect_to(x, path, err);
+    int64_t version = rc == WF_OK && dir ? wf_db_int(&x->db, 0, "PRAGMA user_version", "") : 0;
+    if (version != 0 && version != SEARCH_VERSION) {
+        wf_db_close(&x->db);
+        remove_files(dir);
+        rc = connect_to(x, path, err);
+    }
+    if (rc == WF_OK)
+        wf_db_exec(&x->db, "PRAGMA journal_mode = WAL");
+    pthread_mutex_unlock(&one_at_a_time);
+    if (rc != WF_OK)
+        return rc;
+    wf_db_exec(&x->db, "PRAGMA synchronous = NORMAL");
+    make_tables(&x->db);
+    rc = wf_db_fault(&x->db, err);
+    if (rc != WF_OK)
+        wf_db_close(&x->db);
+    x->open = rc == WF_OK;
+    return rc;
+}
+
 // Opens or creates the index in dir (NULL: in memory). Does nothing if it is open.
 static int search_open(struct wf_search *x, const char *dir, struct wf_err *err)
 {
@@ -109,11 +123,11 @@ static int search_open(struct wf_search *x, const char *dir, struct wf_err *err)
     if (x->open)
         return WF_OK;
     snprintf(path, sizeof path, dir ? "%s/search.db" : ":memory:", dir);
-    int rc = open_file(x, path, err);
+    int rc = open_file(x, dir, path, err);
     if (rc != WF_DATA_LOSS || !dir)
         return rc;
     remove_files(dir);
-    return open_file(x, path, err);
+    return open_file(x, dir, path, err);
 }
 
 void wf_search_close(struct wf_search *x)
@@ -132,59 +146,6 @@ static void search_recover(struct wf_search *x, const char *dir)
     wf_search_close(x);
     if (damaged && dir)
         remove_files(dir);
-}
-
-// --- what is written in an event ----------------------------------------------------------------
-
-static void put_strings(struct wf_buf *out, const ProtobufCMessage *m);
-
-static void put_value(struct wf_buf *out, const ProtobufCFieldDescriptor *f, const void *value)
-{
-    const void *p = *(void *const *)value;
-
-    if (!p)
-        return;
-    if (f->type == PROTOBUF_C_TYPE_STRING && *(const char *)p != '\0') {
-        wf_buf_puts(out, p);
-        wf_buf_putc(out, '\n');
-    } else if (f->type == PROTOBUF_C_TYPE_MESSAGE && f->descriptor != &wf__actor__descriptor) {
-        put_strings(out, p);
-    }
-}
-
-// Appends every text of a message except its author. Messages in events nest only a few levels.
-static void put_strings(struct wf_buf *out, const ProtobufCMessage *m)
-{
-    for (unsigned i = 0; i < m->descriptor->n_fields; i++) {
-        const ProtobufCFieldDescriptor *f = &m->descriptor->fields[i];
-        const char *at = (const char *)m + f->offset;
-        if (f->type != PROTOBUF_C_TYPE_STRING && f->type != PROTOBUF_C_TYPE_MESSAGE)
-            continue;
-        if (!wf_field_is_set(f, m)) // the members of a oneof share one place
-            continue;
-        if (f->label != PROTOBUF_C_LABEL_REPEATED) {
-            put_value(out, f, at);
-            continue;
-        }
-        size_t n = *(const size_t *)((const char *)m + f->quantifier_offset);
-        for (size_t k = 0; k < n; k++)
-            put_value(out, f, *(char *const *)at + k * sizeof(void *));
-    }
-}
-
-static void put_event(struct wf_buf *out, const Wf__Event *e)
-{
-    wf_buf_reset(out);
-    if (e->announcement[0] != '\0') {
-        wf_buf_puts(out, e->announcement);
-        wf_buf_putc(out, '\n');
-    }
-    if (e->what_case == WF__EVENT__WHAT_PAGER) { // only its sentence has an alert's summary
-        wf_buf_puts(out, e->text);
-        wf_buf_putc(out, '\n');
-    }
-    if (e->what_case != 0) // all members are messages
-        put_strings(out, (const ProtobufCMessage *)e->note);
 }
 
 // --- filling it ----------------------------------------------------------------------------------
@@ -239,11 +200,10 @@ static void index_disclosed(struct wf_db *db, struct wf_db *events, struct wf_ar
         const Wf__Event *e = wf_event_read(events, a, opening->pins[i]->seq);
         if (!e)
             continue;
-        put_event(text, e);
-        wf_db_run(db, "REPLACE INTO words(rowid, text, incident) VALUES(?, ?, ?)", "isi",
-                  (int64_t)e->seq, wf_buf_text(text),
-                  wf_db_int(events, 0, "SELECT incident FROM events WHERE seq = ?", "i",
-                            (int64_t)e->seq));
+        wf_search_words_replace(
+            db, e,
+            wf_db_int(events, 0, "SELECT incident FROM events WHERE seq = ?", "i", (int64_t)e->seq),
+            text);
     }
 }
 
@@ -258,10 +218,8 @@ static void take_in(struct wf_db *db, struct wf_db *events, sqlite3_stmt *q, str
         return; // damaged; a check of the log reports this
     if (e->what_case == WF__EVENT__WHAT_PRIVACY)
         index_disclosed(db, events, a, e, text);
-    put_event(text, e);
-    // index_disclosed() may have added it.
-    wf_db_run(db, "INSERT OR IGNORE INTO words(rowid, text, incident) VALUES(?, ?, ?)", "isi",
-              sqlite3_column_int64(q, 0), wf_buf_text(text), sqlite3_column_int64(q, 1));
+    wf_search_words_add(db, e, sqlite3_column_int64(q, 1),
+                        text); // index_disclosed() may have added it
 }
 
 // Returns the last event of this record in the index; 0 if there is none or the index was made from
@@ -440,15 +398,19 @@ static int is_over(void *ctx)
 
 // Begins a query for (seq, snippet) of events before a seq, newest first. Read the rows with
 // wf_db_next(). If the limit is over, the query ends early, and search_ended() returns true.
-static sqlite3_stmt *search_find(struct wf_search *x, const char *expression, int64_t before,
-                                 unsigned max, const struct wf_state_limit *limit)
+static sqlite3_stmt *search_find(struct wf_search *x, struct wf_excerpt_source *source,
+                                 const char *expression, int64_t before, unsigned max,
+                                 const struct wf_state_limit *limit)
 {
     sqlite3_progress_handler(x->db.conn, PROGRESS_OPS, is_over, (void *)limit);
-    return wf_db_query(&x->db,
-                       "SELECT rowid, excerpt(words)"
-                       " FROM words WHERE words MATCH ? AND rowid < ?"
-                       " ORDER BY rowid DESC LIMIT ?",
-                       "sii", expression, before, (int64_t)max);
+    sqlite3_stmt *q = wf_db_query(&x->db,
+                                  "SELECT rowid, excerpt(words, ?4)"
+                                  " FROM words WHERE words MATCH ?1 AND rowid < ?2"
+                                  " ORDER BY rowid DESC LIMIT ?3",
+                                  "siii", expression, before, (int64_t)max, (int64_t)0);
+    if (q)
+        (void)sqlite3_bind_pointer(q, 4, source, WF_EXCERPT_SOURCE, NULL);
+    return q;
 }
 
 // Call after the last row. True if the limit has ended the query.
@@ -489,6 +451,24 @@ static int need_expression(struct wf_state_reader *r, const Wf__SearchEventsRequ
                                         "query: no word to look for");
 }
 
+// Reads each hit's event once, for its excerpt and for the answer.
+struct hit_source {
+    struct wf_excerpt_source base;
+    struct wf_state_reader *reader;
+    struct wf_buf *text;
+    struct wf_arena_mark mark; // before the event
+    Wf__Event *event;
+};
+
+static const char *read_hit(struct wf_excerpt_source *base, int64_t seq)
+{
+    struct hit_source *s = (struct hit_source *)base;
+
+    s->mark = wf_arena_here(&s->reader->arena);
+    s->event = wf_event_read(s->reader->db, &s->reader->arena, (uint64_t)seq);
+    return s->event ? wf_search_text(s->event, s->text) : "";
+}
+
 static void find(struct wf_state_reader *r, const struct wf_principal *who, const char *expression,
                  struct wf_page *page, const struct wf_state_limit *limit,
                  Wf__SearchEventsResponse *answer)
@@ -496,16 +476,17 @@ static void find(struct wf_state_reader *r, const struct wf_principal *who, cons
     answer->hits = wf_reader_rows(r, page->size);
     // Unreadable hits must not end a page, or its token would reveal that they match.
     unsigned max = wf_reads_part_of_log(who) ? UINT_MAX : page->size + 1;
-    sqlite3_stmt *q = search_find(&r->search, expression, page->below, max, limit);
+    WF_SCOPED_BUF(text, WF_MESSAGE_MAX);
+    struct hit_source source = {.base = {read_hit}, .reader = r, .text = &text};
+    sqlite3_stmt *q = search_find(&r->search, &source.base, expression, page->below, max, limit);
     while (wf_db_next(&r->search.db, q)) {
-        struct wf_arena_mark mark = wf_arena_here(&r->arena);
-        Wf__SearchHit *hit = WF_NEW(&r->arena, Wf__SearchHit, wf__search_hit__init);
-        int64_t seq = sqlite3_column_int64(q, 0);
-        hit->event = wf_event_read(r->db, &r->arena, (uint64_t)seq);
-        if (hit->event && !wf_may_read_event(who, hit->event)) {
-            wf_arena_back(&r->arena, mark);
+        if (source.event && !wf_may_read_event(who, source.event)) {
+            wf_arena_back(&r->arena, source.mark);
             continue;
         }
+        Wf__SearchHit *hit = WF_NEW(&r->arena, Wf__SearchHit, wf__search_hit__init);
+        int64_t seq = sqlite3_column_int64(q, 0);
+        hit->event = source.event;
         hit->snippet = wf_arena_text(&r->arena, wf_db_text(q, 1));
         if (!hit->event || !wf_page_take(page, &hit->base, seq)) {
             wf_db_done(q);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/limits/state.h"
+#include "state/core/queries/reader.h"
 #include "query/search/search.h"
 
 // A limit that is over after it was looked at so many times.
@@ -458,6 +459,58 @@ static void the_index_outlasts_a_restart(void **state)
     world_close(&w);
 }
 
+static void opening_a_private_incident_replaces_its_placeholders(void **state)
+{
+    Wf__DeclareRestrictedCommand c = WF__DECLARE_RESTRICTED_COMMAND__INIT;
+    Wf__DeclareIncidentRequest r = WF__DECLARE_INCIDENT_REQUEST__INIT;
+    Wf__DiscloseIncidentRequest disclose = WF__DISCLOSE_INCIDENT_REQUEST__INIT;
+    uint8_t salt[WF_HASH_SIZE] = {1};
+    struct world w;
+
+    (void)state;
+    world_open(&w);
+    r.title = "Breach";
+    c.request = &r;
+    c.visibility = WF__INCIDENT_VISIBILITY__PRIVATE;
+    c.salt = (ProtobufCBinaryData){sizeof salt, salt};
+    assert_int_equal(world_do(&w, "ricardo", &c.base), WF_OK);
+    assert_int_equal(note(&w, "ricardo", "The quince key has leaked"), WF_OK);
+    assert_int_equal(hits(&w, "quince"), 0);
+    assert_true(hits(&w, "\"private incident\"") >= 2);
+    disclose.incident_id = INC;
+    assert_int_equal(world_do(&w, "ricardo", &disclose.base), WF_OK);
+    const Wf__SearchEventsResponse *a = find(&w, "quince", INC);
+    assert_int_equal(a->n_hits, 1);
+    assert_non_null(strstr(a->hits[0]->snippet, "The «quince» key has leaked"));
+    assert_int_equal(hits(&w, "\"private incident\""), 0);
+    world_close(&w);
+}
+
+static void the_index_has_no_copy_of_the_texts_after_an_upgrade(void **state)
+{
+    char text[4096] = "", path[200];
+    struct world w;
+    sqlite3 *old;
+
+    (void)state;
+    world_open_dir(&w);
+    declare(&w, "ricardo", "Outage");
+    memset(text, '.', sizeof text - 1);
+    memcpy(text, "quince", strlen("quince"));
+    for (int i = 0; i < 100; i++)
+        assert_int_equal(note(&w, "sam", text), WF_OK);
+    (void)snprintf(path, sizeof path, "%s/search.db", w.dir);
+    assert_int_equal(sqlite3_open(path, &old), SQLITE_OK);
+    assert_int_equal(
+        sqlite3_exec(old, "CREATE TABLE words AS SELECT zeroblob(1000000); PRAGMA user_version = 4",
+                     NULL, NULL, NULL),
+        SQLITE_OK);
+    assert_int_equal(sqlite3_close(old), SQLITE_OK);
+    assert_true(hits(&w, "quince") > 0);
+    assert_in_range(wf_db_int(&w.r->search.db, 0, "PRAGMA page_count", ""), 1, 20);
+    world_close(&w);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -466,6 +519,8 @@ int main(void)
         cmocka_unit_test(a_hit_that_was_corrected_says_so),
         cmocka_unit_test(nothing_typed_is_an_operator),
         cmocka_unit_test(a_plural_is_found_by_its_singular),
+        cmocka_unit_test(opening_a_private_incident_replaces_its_placeholders),
+        cmocka_unit_test(the_index_has_no_copy_of_the_texts_after_an_upgrade),
         cmocka_unit_test(a_damaged_index_is_made_again),
         cmocka_unit_test(another_history_starts_it_over),
         cmocka_unit_test(the_index_is_filled_in_steps),
