@@ -166,11 +166,11 @@ add_executable(bench_hours bench/hours.c)
 target_link_libraries(bench_hours PRIVATE wf_api PkgConfig::GLIB)
 
 # A node's disk use after a year of alerts, for tests/bench/year.sh.
-add_executable(bench_year bench/year/main.c bench/year/load.c bench/year/node.c)
+add_executable(bench_year bench/year/main.c bench/year/backups.c bench/year/load.c bench/year/node.c)
 target_link_libraries(bench_year PRIVATE wf_daemon wf_testcert)
 
 # Adds alerts and incidents to a stopped server, for tests/bench/features.py.
-add_executable(bench_history bench/year/history.c bench/year/load.c bench/year/node.c)
+add_executable(bench_history bench/year/history.c bench/year/backups.c bench/year/load.c bench/year/node.c)
 target_link_libraries(bench_history PRIVATE wf_daemon wf_testcert)
 
 # Load with another request each time, for tests/bench/commits.sh.

@@ -113,7 +113,8 @@ def planted(node, poison="no such word"):
     library = os.path.join(os.path.dirname(watchfire.binary("watchfired")), "tests", "system", "libplanted.so")
     return ["prlimit", "--core=0", "env", "LD_PRELOAD=" + library, "WF_POISON=" + poison,
             "ASAN_OPTIONS=verify_asan_link_order=0:" + os.environ.get("ASAN_OPTIONS", ""),
-            *["WF_%s=%s" % (name.upper(), flag(node, name)) for name in ("stuck", "full", "short", "hung", "failing", "wrong", "inodes", "quota")]]
+            *["WF_%s=%s" % (name.upper(), flag(node, name)) for name in ("stuck", "full", "short", "hung", "failing", "wrong", "inodes", "quota",
+                                                                    "tight")]]
 
 
 def answer_to(cluster, node, cert, method, **request):

@@ -36,7 +36,7 @@ if(TARGET watchfired)
   set_tests_properties(system.artifacts system.service system.ntfy system.deploy_helm system.deploy_compose
     system.helm_recovery system.helm_values system.compose_recovery
     system.terraform_team system.terraform_kinds system.terraform_failover system.terraform_plans
-    system.s3_backups system.s3_checks system.s3_restore system.s3_rehearsal system.backup_key
+    system.s3_backups system.s3_checks system.s3_restore system.s3_rehearsal system.backup_key system.differential_backups
     system.packaged_unit system.mailboxes system.breakages_backups system.breakages_senders system.ordinary_life
     PROPERTIES SKIP_RETURN_CODE 77)
 

@@ -9,9 +9,11 @@
 //   not made, and do not grow. With the file WF_SHORT it only says that it has none.
 //   With WF_INODES it has no inodes, and no database gets a new file. With WF_QUOTA it says that it
 //   has room, but nothing is allocated, and no database grows.
+//   With WF_TIGHT it says that it has 200 MiB.
 // - Its syncs, and its looks into a folder "backups", hang for as long as the file WF_HUNG is there.
 // - One sync fails: the next of a file whose path ends with what the file WF_FAILING holds.
 // - It stores a viewer as an admin for as long as the file WF_WRONG is there.
+// - Its wait for the hourly backup ends when the file WF_HOUR appears, which it then deletes.
 #include <dirent.h>
 #include <dlfcn.h>
 #include <errno.h>
@@ -20,6 +22,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 #include <netinet/in.h>
+#include <pthread.h>
 #include <sqlite3.h>
 #include <stdlib.h>
 #include <string.h>
@@ -114,11 +117,28 @@ int connect(int fd, __CONST_SOCKADDR_ARG address, socklen_t len)
 int statvfs(const char *path, struct statvfs *out)
 {
     int rc = REAL(statvfs)(path, out);
+    if (rc == 0 && is_there("WF_TIGHT"))
+        out->f_bavail = out->f_bfree = (200 << 20) / out->f_frsize;
     if (is_there("WF_FULL") || is_there("WF_SHORT"))
         out->f_bavail = out->f_bfree = 0;
     if (is_there("WF_INODES"))
         out->f_files = out->f_favail = 1;
     return rc;
+}
+
+int pthread_cond_clockwait(pthread_cond_t *cond, pthread_mutex_t *lock, clockid_t clock,
+                           const struct timespec *until)
+{
+    const char *flag = getenv("WF_HOUR");
+    struct timespec soon;
+    clock_gettime(clock, &soon);
+    soon.tv_sec++;
+    if (!flag || until->tv_sec < soon.tv_sec + 1800)
+        return REAL(pthread_cond_clockwait)(cond, lock, clock, until);
+    if (unlink(flag) == 0)
+        return ETIMEDOUT;
+    REAL(pthread_cond_clockwait)(cond, lock, clock, &soon);
+    return 0;
 }
 
 int fsync(int fd)

@@ -73,6 +73,8 @@ serviceMonitor:
   manualUrl: "" # the base of the rules' runbook links; default: /docs at the public hostname
 
 persistence:
+  # Lasts for about a year at 1,000 alerts a day, and the operators are warned four weeks before it is too full.
+  # Kubernetes does not let a release change this value later: enlarge the PersistentVolumeClaims instead.
   size: 10Gi
   storageClass: ""
 resources:

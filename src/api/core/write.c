@@ -395,6 +395,13 @@ static bool takes_access_away(int command_case)
     }
 }
 
+// True if the command lets the state reuse its space. Only admins may send these.
+static bool frees_space(int command_case)
+{
+    return command_case == WF__COMMAND__REQUEST_SET_RETENTION ||
+           command_case == WF__COMMAND__REQUEST_SET_EVENT_ARCHIVE;
+}
+
 // True if the command is written even while disks are short. An admin's revocation needs no share
 // of the reserve, so that a thief cannot use it up (decision 0138).
 static bool may_use_reserve(struct wf_api *api, const struct wf_rule *rule,
@@ -406,6 +413,8 @@ static bool may_use_reserve(struct wf_api *api, const struct wf_rule *rule,
         return who->role == WF__ROLE__ADMIN ||
                wf_visits_reserve(api->visits, WF_RESERVE_REVOCATIONS, g_str_hash(who->share),
                                  bytes + KEPT_BESIDE);
+    if (frees_space(rule->command_case))
+        return who->role == WF__ROLE__ADMIN;
     return wf_rule_is_of(rule, "ClusterService") ||
            (wf_rule_is_of(rule, "AlertService") &&
             wf_visits_reserve(api->visits, alert ? WF_RESERVE_ALERTS : WF_RESERVE_ANSWERS,

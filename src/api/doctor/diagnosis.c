@@ -27,7 +27,8 @@ static const struct {
     {"primaries:", wf_doctor_check_primaries}, {"traffic:", wf_doctor_check_traffic},
     {"risks:", wf_doctor_check_risks},         {"responders:", wf_doctor_check_first_responders},
     {"logins:", wf_doctor_check_logins},       {"credentials:", wf_doctor_check_credentials},
-    {"canaries:", wf_doctor_check_canaries},   {"alerts:", wf_doctor_check_alerts}};
+    {"canaries:", wf_doctor_check_canaries},   {"restored:", wf_doctor_check_restored},
+    {"alerts:", wf_doctor_check_alerts}};
 enum { LISTS = sizeof lists / sizeof *lists };
 
 // A call that waits for the node's status.

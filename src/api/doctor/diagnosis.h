@@ -126,6 +126,7 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
 int wf_doctor_check_owners(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 int wf_doctor_check_services(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 int wf_doctor_check_silences(struct wf_diagnosis *d, const char **token, struct wf_err *err);
+int wf_doctor_check_restored(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 int wf_doctor_check_mailboxes(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 int wf_doctor_check_holidays(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 int wf_doctor_check_logins(struct wf_diagnosis *d, const char **token, struct wf_err *err);

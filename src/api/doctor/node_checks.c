@@ -158,6 +158,7 @@ static void check_local_faults(struct wf_diagnosis *d, const char *node)
         [WF_FAULT_CERTIFICATE_RELOAD] = WF_PROBLEM_RELOAD_REFUSED,
         [WF_FAULT_PUBLIC_PORT] = WF_PROBLEM_PORT_UNAVAILABLE,
         [WF_FAULT_PROXY_PORT] = WF_PROBLEM_PORT_UNAVAILABLE,
+        [WF_FAULT_DISK_FILLING] = WF_PROBLEM_DISK_FILLING,
     };
     for (enum wf_local_fault fault = 0; fault < WF_LOCAL_FAULTS; fault++) {
         const char *detail = wf_local_fault(&d->arena, fault);
@@ -215,7 +216,8 @@ static void blame_disk(struct wf_diagnosis *d, const char *member)
         bool disk = strcmp(f->code, wf_problems[WF_PROBLEM_DISK_LOW].code) == 0;
         bool backup =
             f->check == WF__DOCTOR_CHECK__BACKUPS && f->alerting == WF__DOCTOR_ALERTING__LOW;
-        if (!(disk || backup) || strcmp(f->subject, subject) != 0)
+        bool filling = strcmp(f->code, wf_problems[WF_PROBLEM_DISK_FILLING].code) == 0;
+        if (!(disk || backup || filling) || strcmp(f->subject, subject) != 0)
             continue;
         f->cause = WF_DOCTOR_TEXT(d, "disk/%s", member);
         first = first ? first : at;

@@ -16,11 +16,13 @@
 #include "base/s3_url.h"
 #include "daemon/admin/begin.h"
 #include "daemon/admin/founders.h"
+#include "daemon/admin/restored_suppressions.h"
 #include "daemon/admin/undone_rotations.h"
 #include "daemon/backup/backup_file.h"
 #include "daemon/backup/backup_shelf.h"
 #include "daemon/backup/prefix_guard.h"
 #include "daemon/consensus/access_watch.h"
+#include "daemon/consensus/snapshot_file.h"
 #include "daemon/runtime/credentials.h"
 #include "daemon/runtime/node_dir.h"
 #include "daemon/runtime/secret.h"
@@ -43,9 +45,9 @@ struct restore {
     struct wf_revoked *revoked; // refuse_nodes; after the backups are read, also what they revoke
     struct wf_tls *tls;
     struct wf_state *state;
-    struct wf_backup_shelf shelf;
-    bool own_fault;       // this machine has failed, and not a backup
-    struct wf_err unread; // a backup could not be read; see note_unread()
+    struct wf_backup_shelf shelf, skipped; // skipped: logs that have failed
+    bool own_fault;                        // this machine has failed, and not a backup
+    struct wf_err unread;                  // a backup could not be read; see note_unread()
     struct wf_backup_name reading, unread_file;
     char key[256];
     char scratch[PATH_SIZE];
@@ -88,7 +90,9 @@ static int take_state(struct restore *r, struct wf_backup_file *f, struct wf_err
 {
     const struct wf_backup_label *label = wf_backup_file_label(f);
     if (label->kind != WF_BACKUP_STATE)
-        return wf_fail(err, WF_DATA_LOSS, "this is a log: name a file that ends in .state.age");
+        return wf_fail(
+            err, WF_DATA_LOSS,
+            "this is a log: name it as its server did, in the folder that has its full backup");
     r->until = label->time;
     r->incarnation = label->incarnation;
     snprintf(r->by, sizeof r->by, "%s", wf_backup_file_by(f));
@@ -333,13 +337,16 @@ static int go_on(struct restore *r, bool *more, struct wf_err *err)
     while (!*more && (file = wf_backup_shelf_newest(&r->shelf, WF_BACKUP_LOG, NULL, file))) {
         // An incarnation that began at exactly this state does not continue with an older
         // incarnation's log.
-        if (file->from > applied || file->to <= applied || file->incarnation < r->incarnation)
+        if (file->from > applied || file->to <= applied || file->incarnation < r->incarnation ||
+            wf_backup_shelf_find(&r->skipped, file))
             continue;
         int rc = apply_file(r, file, err);
         *more = wf_state_applied(r->state) > applied;
         // A file of which some was applied comes again.
         if (r->own_fault || (rc != WF_OK && !*more && !pass_over(r, rc, err)))
             return rc;
+        if (rc != WF_OK && !*more) // a differential backup would be tried again after each log
+            (void)wf_backup_shelf_add(&r->skipped, file);
     }
     return WF_OK;
 }
@@ -527,27 +534,12 @@ static int check_own_stories(struct restore *r, struct wf_err *err)
 
 // --- what there is -------------------------------------------------------------------------------
 
-// Find the folder, read its list of backups, and print how new they are.
-static int look(struct wf_backup_shelf *shelf, const struct wf_config *config,
-                const struct wf_backup_source *bucket, const char **folder, struct wf_err *err)
-{
-    if (!*folder)
-        *folder = config->backup ? config->backup->folder : NULL;
-    if (!*folder)
-        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG,
-                              "the configuration names no backup folder: add --from FOLDER, or "
-                              "--from FILE for a file from watchfire cluster backup");
-    int rc = wf_s3_is_url(*folder) ? wf_backup_shelf_of_names(shelf, bucket->names, err)
-                                   : wf_backup_shelf_read(shelf, *folder, err);
-    return rc == WF_OK ? wf_backup_shelf_tell(shelf, *folder, err) : rc;
-}
-
 int wf_restore_inspect(const struct wf_config *config, const struct wf_restore_options *o,
                        struct wf_err *err)
 {
     const char *folder = o->from;
     struct wf_backup_shelf shelf = {.n = 0};
-    int rc = look(&shelf, config, o->source, &folder, err);
+    int rc = wf_backup_source_survey(&shelf, config, o->source, &folder, err);
     wf_backup_shelf_free(&shelf);
     return rc;
 }
@@ -575,28 +567,6 @@ static bool may_ask_again(const struct wf_err *err)
 
 // --- where from ----------------------------------------------------------------------------------
 
-enum source { PLAIN, SEALED, FOLDER };
-
-static int find_source(const char *from, enum source *out, struct wf_err *err)
-{
-    static const char sealed[] = "age-encryption.org/";
-    char head[sizeof sealed - 1] = "";
-    struct stat st;
-    *out = FOLDER;
-    if (!from || wf_s3_is_url(from))
-        return WF_OK;
-    int fd = open(from, O_RDONLY | O_CLOEXEC);
-    if (fd < 0 || fstat(fd, &st) != 0)
-        return wf_fail_errno(err, errno, "cannot open %s", from);
-    if (!S_ISDIR(st.st_mode))
-        *out = wf_read_fully(fd, head, sizeof head) == sizeof head &&
-                       memcmp(head, sealed, sizeof head) == 0
-                   ? SEALED
-                   : PLAIN;
-    close(fd);
-    return WF_OK;
-}
-
 // Read the names of all files in the folder of one file.
 static int look_around(struct restore *r, const char *file, struct wf_err *err)
 {
@@ -616,20 +586,46 @@ static int download_state(struct restore *r, char path[PATH_SIZE], struct wf_err
     return rc == WF_OK ? wf_backup_shelf_of_names(&r->shelf, bucket->names, err) : rc;
 }
 
+// Restores one state, or the backups up to the end of one log.
+static int open_one(struct restore *r, const char *path, struct wf_err *err)
+{
+    g_autofree char *text = g_path_get_basename(r->o->from);
+    const struct wf_backup_name *log = NULL;
+    struct wf_backup_name name;
+    size_t all = r->shelf.n;
+    if (wf_backup_name_read(text, &name) == WF_OK && name.kind == WF_BACKUP_LOG)
+        log = wf_backup_shelf_find(&r->shelf, &name);
+    if (!log)
+        return open_state(r, path, err);
+    r->shelf.n = (size_t)(log - r->shelf.files) + 1;
+    bool has_state = wf_backup_shelf_newest(&r->shelf, WF_BACKUP_STATE, NULL, NULL);
+    int rc = has_state ? open_newest_state(r, err) : WF_OK;
+    for (bool more = has_state; rc == WF_OK && more;)
+        rc = go_on(r, &more, err);
+    r->shelf.n = all;
+    if (rc != WF_OK ||
+        (has_state && wf_state_applied(r->state) == log->to && r->incarnation == log->incarnation))
+        return rc;
+    return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_NO_BACKUP,
+                          "cannot restore up to %s: it, or an earlier file that it needs, is "
+                          "missing or damaged. Name another file, or add those of other servers",
+                          text);
+}
+
 static int take(struct restore *r, const char *from, struct wf_err *err)
 {
     char download[PATH_SIZE];
-    enum source source;
-    int rc = find_source(from, &source, err);
-    if (rc != WF_OK || source == PLAIN)
+    enum wf_backup_source_kind source;
+    int rc = wf_backup_source_kind(from, &source, err);
+    if (rc != WF_OK || source == WF_SOURCE_PLAIN)
         return rc == WF_OK ? install(r, from, err) : rc;
     r->folder = from;
     if (wf_s3_is_url(from) && r->o->source->state) {
         rc = download_state(r, download, err);
-        source = SEALED;
+        source = WF_SOURCE_SEALED;
         from = download;
-    } else if (source == FOLDER) {
-        rc = look(&r->shelf, r->config, r->o->source, &r->folder, err);
+    } else if (source == WF_SOURCE_FOLDER) {
+        rc = wf_backup_source_survey(&r->shelf, r->config, r->o->source, &r->folder, err);
     } else {
         rc = look_around(r, from, err);
     }
@@ -638,15 +634,15 @@ static int take(struct restore *r, const char *from, struct wf_err *err)
         rc = ask_key(r, err);
         if (rc != WF_OK)
             return rc;
-        rc = source == SEALED ? open_state(r, from, err) : open_newest_state(r, err);
+        rc = source == WF_SOURCE_SEALED ? open_one(r, from, err) : open_newest_state(r, err);
         again = rc != WF_OK && !r->o->key && may_ask_again(err);
         rc = again ? WF_OK : rc;
     }
-    if (rc == WF_OK && source == FOLDER)
+    if (rc == WF_OK && source == WF_SOURCE_FOLDER)
         rc = follow_log(r, err);
-    if (rc == WF_OK && source == FOLDER)
+    if (rc == WF_OK && source == WF_SOURCE_FOLDER)
         rc = check_rivals(r, err);
-    if (rc == WF_OK && source == FOLDER)
+    if (rc == WF_OK && source == WF_SOURCE_FOLDER)
         rc = check_newer(r, err);
     if (rc == WF_OK)
         rc = check_stories(r, &r->shelf, err);
@@ -662,7 +658,7 @@ static int make_image(struct restore *r, struct wf_image_info *info, struct wf_e
     int rc = wf_state_image_begin(r->state, &image, err);
     if (rc != WF_OK)
         return rc;
-    rc = wf_state_image_write(image, r->scratch, &info->size, info->hash, err);
+    rc = wf_snapshot_write(image, wf_state_schema(r->state), r->scratch, info, err);
     wf_state_image_end(image);
     if (rc == WF_OK && wf_image_path(path, r->dir.images, info, ".image") != WF_OK)
         rc = wf_fail(err, WF_INVALID_ARGUMENT, "data_dir is too long");
@@ -732,14 +728,15 @@ static void say(const struct restore *r)
     if (r->until)
         snprintf(as_of, sizeof as_of, "as of %s, ", wf_rfc3339(r->until, when));
     wf_founders_text(r->config->bootstrap, founders);
-    printf("Restored %sup to index %" PRIu64 ", event %" PRIu64 ",\n"
+    g_autofree char *warning = wf_restored_suppressions_warning(r->state);
+    printf("%sRestored %sup to index %" PRIu64 ", event %" PRIu64 ",\n"
            "digest %.8s, as incarnation %" PRIu64 " of cluster %.8s.\n"
            "Do the same, with the same files, on each of %s.\n"
            "When all print the same digest, start them.\n"
            "What was revoked or removed after the backup is valid again: revoke it again.\n"
            "Text that was redacted after the backup is back: redact it again.\n"
            "Then check that a page arrives: watchfire contact test CONTACT\n",
-           as_of, wf_state_applied(r->state), wf_state_last_seq(r->state),
+           warning, as_of, wf_state_applied(r->state), wf_state_last_seq(r->state),
            wf_hex(bytes, sizeof bytes, digest), r->begins, r->config->cluster.id, founders);
 }
 
@@ -793,6 +790,7 @@ int wf_restore(const struct wf_config *config, const struct wf_restore_options *
     wf_tls_unref(r->tls);
     wf_revoked_free(r->revoked);
     wf_backup_shelf_free(&r->shelf);
+    wf_backup_shelf_free(&r->skipped);
     wf_node_dir_close(&r->dir);
     OPENSSL_cleanse(r->key, sizeof r->key);
     free(r);

@@ -15,9 +15,9 @@ struct wf_restored {
 };
 
 struct wf_restore_options {
-    // The file of `cluster backup`, or a folder or bucket of a node's own backups, or one state from there.
+    // The file of `cluster backup`, or a folder or bucket of a node's own backups, or one file from there.
     // NULL: the folder in the configuration. From a folder, the newest good state is restored together with
-    // the log after it. A single state is restored without a log.
+    // the log after it. A single state is restored without a log, and a single log with all before it.
     const char *from;
     struct wf_backup_source *source; // from, opened; required for a bucket
     // The cluster starts with the voters that the backup lists, except those in without (see

@@ -39,20 +39,24 @@ struct wf_backup {
     char list[PATH_SIZE]; // path of the file that contains own
     pthread_mutex_t lock; // guards tls, own and newest
     struct wf_tls *tls;
-    struct wf_backup_shelf own;   // states that the node has stored in the folder and not removed
-    struct wf_backup_name newest; // the last of them in this life
+    struct wf_backup_shelf own;   // the node's full and differential backups in the folder
+    struct wf_backup_name newest; // its last state in this life
     pthread_t state_thread, log_thread;
     bool started;
     wf_unix_ms pinned;           // when the pinned state was the newest, by the local clock
     _Atomic uint64_t state_size; // of the newest state
+    uint64_t body_room;          // for the body of its backup; the state thread's
     uint64_t logged;             // the last stored index; the log thread's, as is look_at
     wf_mono_ns look_at;
     const char
         *followed_key;  // the log thread's: the backup key for which a state was last requested
     struct last_state { // the state thread's
-        uint64_t bytes, index, seq;
+        uint64_t bytes;
+        wf_unix_ms time;
         wf_mono_ns at;
     } last;
+    uint64_t scheduled_index; // the state thread's: of the last full or differential backup
+    wf_mono_ns scheduled_at;
     struct wf_backup_metrics metric;
     struct wf_backup_upload *upload;
     const char *const *settings;     // for the recovery bundle
@@ -123,10 +127,11 @@ static bool drop(struct wf_backup *b, const struct wf_backup_name *file)
 // Get the node's i-th oldest state. Returns false if it has no more.
 static bool own_state(struct wf_backup *b, size_t i, struct wf_backup_name *out)
 {
+    bool found = false;
     pthread_mutex_lock(&b->lock);
-    bool found = i < b->own.n;
-    if (found)
-        *out = b->own.files[i];
+    for (size_t k = 0; !found && k < b->own.n; k++)
+        if ((found = b->own.files[k].kind == WF_BACKUP_STATE && i-- == 0))
+            *out = b->own.files[k];
     pthread_mutex_unlock(&b->lock);
     return found;
 }
@@ -187,9 +192,15 @@ static int open_folder(struct wf_backup *b, struct wf_err *err)
     return WF_OK;
 }
 
+// A snapshot from the leader needs room for itself, its decompressed copy and the state's WAL.
+static uint64_t own_disk_reserve(const struct wf_backup *b)
+{
+    return WF_BACKUP_OWN_DISK_FREE + 2 * b->state_size + b->state_size / 2;
+}
+
 static int need_room(const struct wf_backup *b, const char *dir, uint64_t size, struct wf_err *err)
 {
-    uint64_t reserve = b->feed.ages.own_disk   ? WF_BACKUP_OWN_DISK_FREE + 3 * b->state_size
+    uint64_t reserve = b->feed.ages.own_disk   ? own_disk_reserve(b)
                        : dir == b->scratch_dir ? WF_DISK_LOW
                                                : 0;
     return wf_disk_need(dir, size, reserve, "a backup", err);
@@ -218,7 +229,7 @@ static struct wf_tls *signer(struct wf_backup *b)
 }
 
 static int publish(const struct wf_backup *b, const char *draft, const char *name, uint64_t size,
-                   struct wf_err *err)
+                   bool scheduled, struct wf_err *err)
 {
     const struct wf_config_backup *c = b->config->backup;
     char path[PATH_SIZE];
@@ -228,7 +239,7 @@ static int publish(const struct wf_backup *b, const char *draft, const char *nam
     snprintf(path, sizeof path, "%s/%s", c->folder, name);
     int rc = wf_files_posix.publish(wf_files_posix.ctx, draft, path, err);
     if (rc == WF_OK)
-        wf_backup_upload_add(b->upload, name);
+        wf_backup_upload_add(b->upload, name, scheduled);
     return rc;
 }
 
@@ -243,9 +254,9 @@ static const char *key_at(struct wf_backup *b, uint64_t index)
     return wf_backup_keys_now(b->config->backup).public_key;
 }
 
-// Encrypt a backup, read it back and hand it over.
+// Encrypt a backup, read it back and hand it over. A scheduled backup is full or differential.
 static int store(struct wf_backup *b, const char *key, const struct wf_backup_label *label,
-                 const struct wf_backup_body *body, struct wf_err *err)
+                 const struct wf_backup_body *body, bool scheduled, struct wf_err *err)
 {
     const struct wf_config_backup *c = b->config->backup;
     const char *dir = c->program ? b->scratch_dir : c->folder;
@@ -254,13 +265,13 @@ static int store(struct wf_backup *b, const char *key, const struct wf_backup_la
     // Overwrites a draft that an interrupted run has left. In the data directory, the next start
     // removes such drafts.
     snprintf(draft, sizeof draft, "%s/backup-%s.%s.new", dir, b->config->node.name,
-             label->kind == WF_BACKUP_STATE ? "state" : "log");
+             scheduled ? "state" : "log");
     struct wf_tls *tls = signer(b);
     int rc = make_room(b, dir, body->size, err);
     if (rc == WF_OK)
         rc = wf_backup_write_checked(draft, key, tls, label, body, err);
     if (rc == WF_OK) {
-        rc = publish(b, draft, name, body->size, err);
+        rc = publish(b, draft, name, body->size, scheduled, err);
         if (rc != WF_OK || c->program)
             unlink(draft);
     }
@@ -291,7 +302,7 @@ static int write_bundle(struct wf_backup *b, bool always, struct wf_err *err)
     if (rc == WF_OK)
         rc = wf_file_write(draft, file.data, file.len, 0644, true, err);
     if (rc == WF_OK)
-        rc = publish(b, draft, name, file.len, err);
+        rc = publish(b, draft, name, file.len, false, err);
     unlink(draft);
     snprintf(b->bundle, sizeof b->bundle, "%s", rc == WF_OK ? name : "");
     return rc;
@@ -327,7 +338,10 @@ static int write_image(struct wf_backup *b, const char *path, struct wf_backup_l
     b->pinned = wf_clock_unix_ms();
     *label = wf_backup_state_label(b->config->backup, pin, &at);
     b->state_size = wf_state_image_size(pin);
-    int rc = need_room(b, b->scratch_dir, b->state_size, err);
+    b->body_room = label->compressed ? wf_backup_body_room(b->state_size) : b->state_size;
+    b->feed.room_needed =
+        b->feed.ages.own_disk ? own_disk_reserve(b) + 2 * b->body_room : WF_DISK_LOW + b->body_room;
+    int rc = need_room(b, b->scratch_dir, b->body_room, err);
     if (rc == WF_OK)
         rc = wf_backup_body_of_state(pin, path, label, body, err);
     wf_backup_feed_unpin(&b->feed, pin);
@@ -349,23 +363,6 @@ static int copy_own(struct wf_backup *b, struct wf_backup_shelf *out, struct wf_
     return rc == WF_OK ? rc : wf_fail(err, rc, "out of memory for the list of backups");
 }
 
-// Warn about a state of a later incarnation in the folder, because a restore would take it. It
-// belongs to a cluster that was given up, or somebody has put it there.
-static void tell_later(const struct wf_backup_shelf *shelf, const struct wf_backup_name *stored,
-                       const char *folder)
-{
-    const struct wf_backup_name *newest =
-        wf_backup_shelf_newest(shelf, WF_BACKUP_STATE, NULL, NULL);
-    char name[WF_BACKUP_NAME_MAX];
-    if (!newest || newest->incarnation <= stored->incarnation)
-        return;
-    wf_backup_name_write(newest, name);
-    wf_log(WF_LOG_WARN,
-           "the backup folder has a backup of a later incarnation than this cluster, which a "
-           "restore would choose: move all backups of that incarnation away",
-           "folder", folder, "file", name, NULL);
-}
-
 static int trim(struct wf_backup *b, const struct wf_backup_name *stored, struct wf_err *err)
 {
     const struct wf_config_backup *c = b->config->backup;
@@ -374,7 +371,7 @@ static int trim(struct wf_backup *b, const struct wf_backup_name *stored, struct
     if (rc == WF_OK)
         rc = wf_backup_shelf_read(&shelf, c->folder, err);
     if (rc == WF_OK)
-        tell_later(&shelf, stored, c->folder);
+        wf_backup_shelf_warn_of_later(&shelf, stored, c->folder);
     if (rc == WF_OK &&
         wf_backup_shelf_trim(&shelf, &own, stored, &b->policy, drop_spare, b) != WF_OK)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for the list of backups");
@@ -450,7 +447,7 @@ static int tidy(struct wf_backup *b, const struct wf_backup_label *label, uint64
     if ((uint64_t)st.st_size <= size)
         return wf_fail(err, WF_DATA_LOSS, "%s was stored, and is now damaged", path);
     pthread_mutex_lock(&b->lock);
-    b->newest = stored;
+    b->newest = stored.kind == WF_BACKUP_STATE ? stored : b->newest;
     pthread_mutex_unlock(&b->lock);
     if (note_own(b, &stored, &why) != WF_OK || load_spared(b, stored.time, &why) != WF_OK ||
         trim(b, &stored, &why) != WF_OK || save_own(b, &why) != WF_OK)
@@ -464,19 +461,23 @@ static int look_first(struct wf_backup *b, const struct wf_backup_label *label,
     (void)label;
     (void)body;
     int rc = open_folder(b, err);
-    return rc == WF_OK ? make_room(b, b->scratch_dir, b->state_size, err) : rc;
+    return rc == WF_OK ? make_room(b, b->scratch_dir, b->body_room, err) : rc;
 }
 
-static int store_image(struct wf_backup *b, const struct wf_backup_label *label,
-                       const struct wf_backup_body *body, struct wf_err *err)
+static int store_scheduled(struct wf_backup *b, const struct wf_backup_label *label,
+                           const struct wf_backup_body *body, struct wf_err *err)
 {
     const char *key = key_at(b, label->to.index);
     store_bundle(b, true);
     deliver_migration_backup(b, label->time);
-    int rc = store(b, key, label, body, err);
+    int rc = store(b, key, label, body, true, err);
     if (rc == WF_OK && !b->config->backup->program) // the program manages its own files
         rc = tidy(b, label, body->size, err);
-    if (rc == WF_OK && g_strcmp0(key, b->feed.ages.state_key) != 0) {
+    if (rc != WF_OK)
+        return rc;
+    b->scheduled_index = label->to.index;
+    b->scheduled_at = wf_clock_mono_ns();
+    if (label->kind == WF_BACKUP_STATE && g_strcmp0(key, b->feed.ages.state_key) != 0) {
         b->feed.ages.bucket_status = WF_BUCKET_PENDING;
         b->feed.ages.state_key = key;
     }
@@ -496,27 +497,55 @@ static int store_state(struct wf_backup *b, struct wf_err *err)
         rc = write_image(b, scratch, &label, &body, err);
     b->feed.state_since = wf_clock_mono_ns();
     if (rc == WF_OK)
-        rc = apart((struct step){b, store_image, &label, &body, err, WF_OK});
+        rc = apart((struct step){b, store_scheduled, &label, &body, err, WF_OK});
     if (rc == WF_OK)
-        b->last =
-            (struct last_state){body.size, label.to.index, label.last.seq, wf_clock_mono_ns()};
+        b->last = (struct last_state){body.size, label.time, wf_clock_mono_ns()};
     unlink(scratch);
     b->feed.state_since = 0;
     return rc;
 }
 
-static bool can_skip_state(struct wf_backup *b)
+static bool needs_full(const struct wf_backup *b, const struct wf_backup_run *run)
 {
-    uint64_t index, seq;
-    bool no_gap = wf_backup_feed_position(&b->feed, &index, &seq);
+    wf_mono_ns now = wf_clock_mono_ns();
+    bool idle = run->to.index == b->scheduled_index;
     const struct wf_backup_activity since = {
-        .backup_bytes = b->last.bytes,
-        .elapsed_ms = (int64_t)((wf_clock_mono_ns() - b->last.at) / 1000000),
-        .events = seq - b->last.seq,
-        .entries = index - b->last.index,
-        .log_complete = no_gap && !b->feed.ages.log_fails,
-    };
-    return wf_backup_policy_skips(&b->policy, &since);
+        .full_bytes = b->last.bytes,
+        .log_bytes = run->records.len,
+        .full_time = b->last.time,
+        .now = run->at.time,
+        .elapsed_ms = (int64_t)((now - b->last.at) / 1000000),
+        .idle_ms = idle ? (int64_t)((now - b->scheduled_at) / 1000000) : 0};
+    return wf_backup_policy_needs_full(&b->policy, &since);
+}
+
+static int store_differential(struct wf_backup *b, const struct wf_backup_run *run,
+                              struct wf_err *err)
+{
+    struct wf_backup_label label = wf_backup_log_label(b->config->backup, run);
+    struct wf_backup_body body;
+    WF_SCOPED_BUF(buffer, 2 * WF_BACKUP_LOG_MAX);
+    b->pinned = wf_clock_unix_ms();
+    if (run->to.index == b->scheduled_index)
+        return WF_OK;
+    b->feed.state_since = wf_clock_mono_ns();
+    int rc = wf_backup_body_of_log((struct wf_bytes){run->records.data, run->records.len}, &buffer,
+                                   &label, &body, err);
+    if (rc == WF_OK)
+        rc = apart((struct step){b, store_scheduled, &label, &body, err, WF_OK});
+    b->feed.state_since = 0;
+    return rc;
+}
+
+// The feed's records continue the last pinned state, so they are of no use unless that was stored.
+static int back_up(struct wf_backup *b, bool last_was_stored, struct wf_err *err)
+{
+    struct wf_backup_run run;
+    bool full =
+        !wf_backup_feed_since_state(&b->feed, &run) || !last_was_stored || needs_full(b, &run);
+    int rc = full ? WF_OK : store_differential(b, &run, err);
+    wf_buf_free(&run.records);
+    return full ? store_state(b, err) : rc;
 }
 
 static void save_migration_backup(struct wf_backup *b)
@@ -530,7 +559,7 @@ static void save_migration_backup(struct wf_backup *b)
     wf_tls_unref(tls);
 }
 
-// Stores the states. The first one is stored when the node starts, because the log of the last run
+// Stores the full and differential backups. A state is stored when the node starts, because the log of the last run
 // may have a gap. After a failure, a gap in the log does not shorten the pause.
 static void *make_states(void *arg)
 {
@@ -547,13 +576,7 @@ static void *make_states(void *arg)
             pause = WF_BACKUP_AGAIN_MS;
             continue;
         }
-        if (rc == WF_OK && !b->feed.ages.migration_fails && can_skip_state(b)) {
-            // The stored state and its log are current, so alerts on the state's age stay quiet.
-            if (b->feed.ages.log > b->feed.ages.state)
-                b->feed.ages.state = b->feed.ages.log;
-            continue;
-        }
-        rc = store_state(b, &err);
+        rc = back_up(b, rc == WF_OK && !b->feed.ages.migration_fails, &err);
         if (rc == WF_CANCELLED)
             continue;
         if (rc == WF_OK || !b->feed.ages.state_fails)
@@ -572,17 +595,6 @@ static void *make_states(void *arg)
 
 // --- the log -------------------------------------------------------------------------------------
 
-static bool has_hole(const struct wf_backup *b, const struct wf_backup_name *state)
-{
-    struct wf_backup_shelf shelf = {.n = 0};
-    (void)wf_backup_shelf_read(&shelf, b->config->backup->folder, &(struct wf_err){0});
-    const struct wf_backup_name *end =
-        wf_backup_shelf_reach(&shelf, wf_backup_shelf_find(&shelf, state));
-    bool hole = !end || end->to < b->logged;
-    wf_backup_shelf_free(&shelf);
-    return hole;
-}
-
 // Logs are of no use without the state and the logs before them. A disk may have been replaced, or unmounted for a while.
 static void look_for_holes(struct wf_backup *b)
 {
@@ -590,7 +602,8 @@ static void look_for_holes(struct wf_backup *b)
     const struct wf_backup_name state = b->newest;
     pthread_mutex_unlock(&b->lock);
     wf_mono_ns now = wf_clock_mono_ns();
-    if (!*state.node || now < b->look_at || b->feed.state_since || !has_hole(b, &state))
+    if (!*state.node || now < b->look_at || b->feed.state_since ||
+        wf_backup_folder_continues(b->config->backup->folder, &state, b->logged))
         return;
     wf_log(WF_LOG_WARN, "the backups in the folder have a gap: taking a new full backup", "folder",
            b->config->backup->folder, NULL);
@@ -600,14 +613,7 @@ static void look_for_holes(struct wf_backup *b)
 
 static int store_log(struct wf_backup *b, const struct wf_backup_run *run, struct wf_err *err)
 {
-    struct wf_backup_label label = {.kind = WF_BACKUP_LOG,
-                                    .time = run->at.time,
-                                    .incarnation = run->at.incarnation,
-                                    .from = run->from,
-                                    .to = run->to,
-                                    .last = run->at.last,
-                                    .compressed =
-                                        wf_backup_compresses(b->config->backup, &run->at)};
+    struct wf_backup_label label = wf_backup_log_label(b->config->backup, run);
     struct wf_backup_body body;
     WF_SCOPED_BUF(buffer, 2 * WF_BACKUP_LOG_MAX);
     int rc = open_folder(b, err);
@@ -616,7 +622,7 @@ static int store_log(struct wf_backup *b, const struct wf_backup_run *run, struc
     rc = wf_backup_body_of_log((struct wf_bytes){run->records.data, run->records.len}, &buffer,
                                &label, &body, err);
     if (rc == WF_OK)
-        rc = store(b, key_at(b, label.to.index), &label, &body, err);
+        rc = store(b, key_at(b, label.to.index), &label, &body, false, err);
     b->logged = rc == WF_OK ? run->to.index : b->logged;
     return rc;
 }
@@ -699,6 +705,8 @@ int wf_backup_new(struct wf_backup **out, const struct wf_config *config, const 
     pthread_mutex_init(&b->lock, NULL);
     pthread_mutex_init(&b->bundle_lock, NULL);
     wf_backup_feed_init(&b->feed);
+    if (b->policy.differential)
+        wf_backup_feed_keep_records(&b->feed);
     const struct wf_backup_keys keys = wf_backup_keys_now(config->backup);
     b->followed_key = keys.public_key;
     b->feed.ages.bundles = keys.recovery_key != NULL;

@@ -8,16 +8,22 @@
 #include <unistd.h>
 #include <zstd.h>
 
+#include "base/disk.h"
 #include "base/seal.h"
+#include "base/work/work.h"
 #include "daemon/backup/backup_io.h"
 #include "state/storage/image_stream.h"
 
 // SQLite delivers a database's first page last. That page becomes a frame of its own, which is put
 // into a hole before the frame with all other pages.
-enum { LEVEL = 3, FIRST_FRAME_MAX = ZSTD_COMPRESSBOUND(65536) };
+enum { LEVEL = 3, FIRST_FRAME_MAX = WF_BACKUP_BODY_HOLE_MIN + ZSTD_COMPRESSBOUND(65536) };
+enum { ROOM_CHECK_BYTES = 4 * 1024 * 1024 };
+
+typedef int page_source(struct wf_state_image *, wf_page_fn *, void *ctx, struct wf_err *);
 
 struct encoder {
     ZSTD_CCtx *zstd;
+    const char *path;
     struct wf_paced_file file;
     uint64_t content_size;
     uint64_t start; // of the first frame in the file
@@ -83,10 +89,16 @@ static int prepend(struct encoder *e, const uint8_t *page, size_t n, struct wf_e
 static int add_page(void *ctx, const uint8_t *page, size_t n, uint64_t offset, struct wf_err *err)
 {
     struct encoder *e = ctx;
+    int rc = WF_OK;
+    wf_work_progress();
     e->content_size += n;
+    if (e->content_size % ROOM_CHECK_BYTES == 0)
+        rc = wf_disk_need(e->path, ROOM_CHECK_BYTES, WF_DISK_START_MIN, "a copy of the state", err);
+    if (rc != WF_OK)
+        return rc;
     if (offset > 0)
         return append(e, page, n, ZSTD_e_continue, err);
-    int rc = append(e, page, 0, ZSTD_e_end, err);
+    rc = append(e, page, 0, ZSTD_e_end, err);
     return rc == WF_OK ? prepend(e, page, n, err) : rc;
 }
 
@@ -120,6 +132,7 @@ static int describe(struct encoder *e, struct wf_backup_label *label, struct wf_
     wf_hash_init(&hash);
     while ((n = pread(e->file.fd, e->buffer, sizeof e->buffer, (off_t)(e->start + out->size))) >
            0) {
+        wf_work_progress();
         wf_hash_update(&hash, e->buffer, (size_t)n);
         out->size += (uint64_t)n;
     }
@@ -128,16 +141,15 @@ static int describe(struct encoder *e, struct wf_backup_label *label, struct wf_
     return rc;
 }
 
-static int compress_state(struct encoder *e, struct wf_state_image *pin,
-                          struct wf_backup_label *label, struct wf_backup_body *out,
-                          struct wf_err *err)
+static int encode(struct encoder *e, page_source *source, struct wf_state_image *pin,
+                  struct wf_backup_label *label, struct wf_backup_body *out, struct wf_err *err)
 {
     e->file.fd = open(out->path, O_RDWR | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600);
     if (e->file.fd < 0)
         return wf_fail_errno(err, errno, "cannot create %s", out->path);
     int rc = seek(e, FIRST_FRAME_MAX, err);
     if (rc == WF_OK)
-        rc = wf_state_image_stream(pin, add_page, e, err);
+        rc = source(pin, add_page, e, err);
     if (rc == WF_OK)
         rc = pad(e, err);
     if (rc == WF_OK)
@@ -146,24 +158,39 @@ static int compress_state(struct encoder *e, struct wf_state_image *pin,
     return rc == WF_OK ? WF_OK : wf_wrap(err, rc, "compress the state to %s", out->path);
 }
 
+static int compress_state(page_source *source, struct wf_state_image *pin, const char *path,
+                          struct wf_backup_label *label, struct wf_backup_body *out,
+                          struct wf_err *err)
+{
+    *out = (struct wf_backup_body){.path = path};
+    struct encoder *e = calloc(1, sizeof *e);
+    if (!e)
+        return no_memory(err);
+    e->path = path;
+    e->zstd = new_context();
+    int rc = e->zstd ? encode(e, source, pin, label, out, err) : no_memory(err);
+    ZSTD_freeCCtx(e->zstd);
+    free(e);
+    return rc;
+}
+
 int wf_backup_body_of_state(struct wf_state_image *pin, const char *path,
                             struct wf_backup_label *label, struct wf_backup_body *out,
                             struct wf_err *err)
 {
+    if (label->compressed)
+        return compress_state(wf_state_image_stream, pin, path, label, out, err);
     *out = (struct wf_backup_body){.path = path};
-    if (!label->compressed) {
-        int rc = wf_state_image_write(pin, path, &out->size, label->hash, err);
-        label->size = out->size;
-        return rc == WF_OK ? wf_state_image_check(path, err) : rc;
-    }
-    struct encoder *e = calloc(1, sizeof *e);
-    if (!e)
-        return no_memory(err);
-    e->zstd = new_context();
-    int rc = e->zstd ? compress_state(e, pin, label, out, err) : no_memory(err);
-    ZSTD_freeCCtx(e->zstd);
-    free(e);
-    return rc;
+    int rc = wf_state_image_write(pin, path, &out->size, label->hash, err);
+    label->size = out->size;
+    return rc == WF_OK ? wf_state_image_check(path, err) : rc;
+}
+
+int wf_backup_body_of_pages(struct wf_state_image *pin, const char *path,
+                            struct wf_backup_label *label, struct wf_backup_body *out,
+                            struct wf_err *err)
+{
+    return compress_state(wf_state_image_pages, pin, path, label, out, err);
 }
 
 int wf_backup_body_of_log(struct wf_bytes records, struct wf_buf *buffer,

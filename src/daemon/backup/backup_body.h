@@ -22,6 +22,20 @@ int wf_backup_body_of_state(struct wf_state_image *pin, const char *path,
                             struct wf_backup_label *label, struct wf_backup_body *out,
                             struct wf_err *err);
 
+// The same, always compressed, but without the slow check of the state's structure. The file begins
+// with a hole of at least WF_BACKUP_BODY_HOLE_MIN bytes.
+enum { WF_BACKUP_BODY_HOLE_MIN = 16 };
+int wf_backup_body_of_pages(struct wf_state_image *pin, const char *path,
+                            struct wf_backup_label *label, struct wf_backup_body *out,
+                            struct wf_err *err);
+
+// Returns the free space with which it is worth trying to compress a state. Most shrink to a third.
+// Compression fails with NO_ROOM before it fills the disk.
+static inline uint64_t wf_backup_body_room(uint64_t state_size)
+{
+    return state_size / 2;
+}
+
 // *out points into records or into buffer, which must be empty.
 int wf_backup_body_of_log(struct wf_bytes records, struct wf_buf *buffer,
                           struct wf_backup_label *label, struct wf_backup_body *out,

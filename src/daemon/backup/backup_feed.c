@@ -12,10 +12,12 @@
 #include "daemon/backup/migration_backup.h"
 #include "daemon/runtime/thread.h"
 #include "proto/wire.h"
+#include "query/storage/compaction.h"
 
 enum {
     MIGRATION_PIN_MS = 10 * 60 * 1000,  // the WAL grows while a hung backup thread leaves a pin
     MIGRATION_LOST_MS = 60 * 60 * 1000, // a loss cannot be repaired, so its alert ends by itself
+    SINCE_STATE_MAX = 16 * 1024 * 1024, // more than a week of 1,000 alerts a day
 };
 
 void wf_backup_feed_init(struct wf_backup_feed *f)
@@ -27,6 +29,11 @@ void wf_backup_feed_init(struct wf_backup_feed *f)
     pthread_cond_init(&f->change, NULL);
 }
 
+void wf_backup_feed_keep_records(struct wf_backup_feed *f)
+{
+    wf_buf_init(&f->since_state.records, SINCE_STATE_MAX);
+}
+
 void wf_backup_feed_destroy(struct wf_backup_feed *f)
 {
     g_clear_pointer(&f->members, g_hash_table_unref);
@@ -34,6 +41,7 @@ void wf_backup_feed_destroy(struct wf_backup_feed *f)
     wf_state_image_end(f->spent);
     wf_state_image_end(f->migration.pin);
     wf_buf_free(&f->run.records);
+    wf_buf_free(&f->since_state.records);
     pthread_cond_destroy(&f->change);
     pthread_mutex_destroy(&f->lock);
     pthread_mutex_destroy(&f->ages.lock);
@@ -41,11 +49,19 @@ void wf_backup_feed_destroy(struct wf_backup_feed *f)
 
 // --- consensus thread ----------------------------------------------------------------------------
 
+// The next scheduled backup is then a full one.
+static void forget_since_state(struct wf_backup_feed *f)
+{
+    wf_buf_free(&f->since_state.records);
+    f->since_state.to.index = UINT64_MAX;
+}
+
 // Drop the collected records, because a log with a gap is useless, and continue at place.
 static void skip_to(struct wf_backup_feed *f, const struct wf_backup_place *place)
 {
     wf_buf_free(&f->run.records);
     f->run.from = f->run.to = *place;
+    forget_since_state(f);
     f->gap = true;
     pthread_cond_broadcast(&f->change);
 }
@@ -111,6 +127,18 @@ void wf_backup_feed_prepare(struct wf_backup_feed *f, const struct wf_batch *bat
     pthread_mutex_unlock(&f->lock);
 }
 
+static void add_since_state(struct wf_backup_feed *f, const struct wf_batch *batch,
+                            const struct wf_backup_place *place)
+{
+    struct wf_backup_run *run = &f->since_state;
+    if (run->records.max == 0 || run->to.index != f->run.to.index)
+        return;
+    if (wf_backup_record_write(&run->records, batch, place->digest) == WF_OK)
+        run->to = *place;
+    else
+        forget_since_state(f);
+}
+
 void wf_backup_feed_add(struct wf_backup_feed *f, const struct wf_batch *batch,
                         const struct wf_state *state)
 {
@@ -119,6 +147,7 @@ void wf_backup_feed_add(struct wf_backup_feed *f, const struct wf_batch *batch,
     pthread_mutex_lock(&f->lock);
     WF_ASSERT(batch->index == f->run.to.index + 1);
     note_last_event(f, state);
+    add_since_state(f, batch, &place);
     if (wf_backup_record_write(&f->run.records, batch, place.digest) != WF_OK) {
         skip_to(f, &place); // the backup thread takes no records, or memory is short
     } else {
@@ -167,6 +196,11 @@ static void look_at_members(struct wf_backup_feed *f, struct wf_state *state)
         f->configuration = configuration;
 }
 
+static struct wf_backup_moment moment(const struct wf_backup_feed *f)
+{
+    return (struct wf_backup_moment){f->now.time, f->now.incarnation, f->last, f->schema};
+}
+
 void wf_backup_feed_look(struct wf_backup_feed *f, struct wf_state *state,
                          const struct wf_backup_moment *now, bool current)
 {
@@ -179,13 +213,17 @@ void wf_backup_feed_look(struct wf_backup_feed *f, struct wf_state *state,
     if (current)
         look_at_members(f, state);
     f->current = current;
+    // No new backup may have redacted text.
+    if (f->since_state.records.len > 0 &&
+        wf_state_compaction_requested(state) > f->since_state.from.index)
+        forget_since_state(f);
     look_at_migration(f);
     if (f->wanted && current && !f->migration.happened &&
         wf_state_image_begin(state, &f->pin, &err) == WF_OK) {
         f->wanted = f->gap = false;
-        f->pinned_at = *now;
-        f->pinned_at.last = f->last;
-        f->pinned_at.schema = f->schema;
+        f->pinned_at = moment(f);
+        wf_buf_free(&f->since_state.records);
+        f->since_state.from = f->since_state.to = f->run.to;
         pthread_cond_broadcast(&f->change);
     }
     pthread_mutex_unlock(&f->lock);
@@ -271,12 +309,15 @@ void wf_backup_feed_want_state(struct wf_backup_feed *f)
     pthread_mutex_unlock(&f->lock);
 }
 
-bool wf_backup_feed_position(struct wf_backup_feed *f, uint64_t *index, uint64_t *seq)
+bool wf_backup_feed_since_state(struct wf_backup_feed *f, struct wf_backup_run *out)
 {
+    const struct wf_backup_run *run = &f->since_state;
     pthread_mutex_lock(&f->lock);
-    bool complete = !f->gap;
-    *index = f->run.to.index;
-    *seq = f->last.seq;
+    *out = (struct wf_backup_run){.from = run->from, .to = run->to, .at = moment(f)};
+    wf_buf_init(&out->records, SINCE_STATE_MAX);
+    bool complete = !f->gap && run->to.index == f->run.to.index &&
+                    f->now.incarnation == f->pinned_at.incarnation &&
+                    wf_buf_append(&out->records, run->records.data, run->records.len) == WF_OK;
     pthread_mutex_unlock(&f->lock);
     return complete;
 }
@@ -293,9 +334,7 @@ void wf_backup_feed_take(struct wf_backup_feed *f, struct wf_backup_run *out)
 {
     pthread_mutex_lock(&f->lock);
     *out = f->run;
-    out->at = f->now;
-    out->at.last = f->last;
-    out->at.schema = f->schema;
+    out->at = moment(f);
     wf_buf_init(&f->run.records, WF_BACKUP_LOG_MAX);
     f->run.from = f->run.to;
     pthread_mutex_unlock(&f->lock);

@@ -42,6 +42,9 @@ struct wf_backup_feed {
     pthread_mutex_t lock; // guards the members below
     pthread_cond_t change;
     struct wf_backup_run run;
+    // All records since the last pinned state, for differential backups. It stops following run
+    // at the buffer's limit, and at a redaction.
+    struct wf_backup_run since_state;
     struct wf_backup_event last; // at run.to
     int schema;                  // likewise
     bool gap;                    // entries were left out; only a new state closes the gap
@@ -54,12 +57,16 @@ struct wf_backup_feed {
     uint64_t configuration;     // the membership that they are from
     _Atomic bool current;       // as of the last look; needs no lock
     struct wf_backup_ages ages; // needs no lock
+    // The free space that a full backup needs on the data directory's disk; needs no lock.
+    _Atomic uint64_t room_needed;
     // When the storing of the current state and the current log started, by wf_clock_mono_ns(). 0:
     // nothing is being stored, or a warning was given.
     _Atomic wf_mono_ns state_since, log_since;
 };
 
 void wf_backup_feed_init(struct wf_backup_feed *f);
+// Has the feed keep the records for differential backups. Call before any thread uses it.
+void wf_backup_feed_keep_records(struct wf_backup_feed *f);
 // Call when no thread uses the feed any more.
 void wf_backup_feed_destroy(struct wf_backup_feed *f);
 
@@ -99,8 +106,9 @@ bool wf_backup_feed_wait_for_state(struct wf_backup_feed *f, int64_t ms, bool ga
 int wf_backup_feed_take_migration(struct wf_backup_feed *f, struct wf_backup_migration *out);
 // Have a new state stored, because the stored files have a hole.
 void wf_backup_feed_want_state(struct wf_backup_feed *f);
-// Get the newest index and event. Returns false if the log has a gap.
-bool wf_backup_feed_position(struct wf_backup_feed *f, uint64_t *index, uint64_t *seq);
+// Copy all records since the last pinned state. Returns false if some are missing, or a new state is
+// wanted. The caller frees out->records in either case.
+bool wf_backup_feed_since_state(struct wf_backup_feed *f, struct wf_backup_run *out);
 // True if the cluster has or had a member of that name.
 bool wf_backup_feed_knows(struct wf_backup_feed *f, const char *node);
 // Take the collected records, possibly none. The caller frees out->records.

@@ -5,8 +5,8 @@ enum {
     DAY_MS = 24 * 3600 * 1000,
     RECENT_PERIOD_MS = DAY_MS / 4,
     RECENT_PERIODS = 2,
-    SKIP_BYTES_MIN = 1024 * 1024, // a smaller backup is cheap enough to take every hour
-    SKIP_ENTRIES_MAX = 2000,      // each may be a log file, which a restore has to read
+    FULL_EVERY_DAYS = 2,
+    SMALL_BYTES = 1024 * 1024, // a smaller full backup is cheap enough to take every hour
 };
 
 struct wf_backup_policy wf_backup_policy_of(const struct wf_config_backup *config)
@@ -17,7 +17,7 @@ struct wf_backup_policy wf_backup_policy_of(const struct wf_config_backup *confi
         .count = config->keep,
         .every_ms = (int64_t)config->every_minutes * 60000,
         // The storage behind a program may expire log files after a few hours.
-        .skips_idle = !scheduled && !config->program,
+        .differential = !scheduled && !config->program,
     };
 }
 
@@ -64,8 +64,11 @@ void wf_backup_policy_select(const struct wf_backup_policy *p, struct wf_backup_
     keep_first_of_periods(backups, n, DAY_MS, p->days + 1);
 }
 
-bool wf_backup_policy_skips(const struct wf_backup_policy *p, const struct wf_backup_activity *a)
+bool wf_backup_policy_needs_full(const struct wf_backup_policy *p,
+                                 const struct wf_backup_activity *a)
 {
-    return p->skips_idle && a->log_complete && a->events == 0 && a->entries <= SKIP_ENTRIES_MAX &&
-           a->backup_bytes >= SKIP_BYTES_MIN && a->elapsed_ms + p->every_ms < DAY_MS;
+    int64_t days = a->now / DAY_MS - a->full_time / DAY_MS;
+    return !p->differential || a->full_bytes < SMALL_BYTES || a->log_bytes > a->full_bytes ||
+           days < 0 || days >= FULL_EVERY_DAYS || a->elapsed_ms / DAY_MS >= FULL_EVERY_DAYS ||
+           a->idle_ms + p->every_ms >= DAY_MS; // thinning counts only days with a backup
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which full backups a node keeps, and when it skips a scheduled backup. Pure functions.
+// Which scheduled backups a node keeps, and which of them are full backups. The others are differential:
+// one log file with all entries since the last full backup. Pure functions.
 #ifndef WF_DAEMON_BACKUP_POLICY_H
 #define WF_DAEMON_BACKUP_POLICY_H
 
@@ -16,7 +17,7 @@ struct wf_backup_policy {
     unsigned days;  // thin by age, reaching back this far; 0: keep a fixed count
     unsigned count; // if days is 0
     int64_t every_ms;
-    bool skips_idle;
+    bool differential;                    // a scheduled backup need not be a full one
     const struct wf_backup_shelf *spared; // states that thinning keeps in addition; may be NULL
 };
 
@@ -40,13 +41,15 @@ void wf_backup_policy_select(const struct wf_backup_policy *p, struct wf_backup_
 
 // The last full backup, and what has happened since.
 struct wf_backup_activity {
-    uint64_t backup_bytes;
-    int64_t elapsed_ms; // by the monotonic clock
-    uint64_t events, entries;
-    bool log_complete; // the log backups continue the full backup without a gap
+    uint64_t full_bytes, log_bytes;
+    wf_unix_ms full_time, now; // by the cluster's clock
+    int64_t elapsed_ms;        // by the monotonic clock
+    int64_t idle_ms;           // since the last scheduled backup, if no entry has followed it; or 0
 };
 
-// True if the last full backup and the log can stand in for the full backup that is due.
-bool wf_backup_policy_skips(const struct wf_backup_policy *p, const struct wf_backup_activity *a);
+// True if the backup that is due must be a full one. For a large state, that is the first backup of
+// every second UTC day, so that the backups kept by default depend on only two full backups.
+bool wf_backup_policy_needs_full(const struct wf_backup_policy *p,
+                                 const struct wf_backup_activity *a);
 
 #endif

@@ -3,6 +3,7 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <glib.h>
 #include <inttypes.h>
 #include <signal.h>
 #include <stdio.h>
@@ -11,6 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/telemetry/log.h"
 #include "cluster/replication/io/env.h"
 
 void wf_backup_shelf_free(struct wf_backup_shelf *s)
@@ -105,6 +107,21 @@ int wf_backup_shelf_tell(const struct wf_backup_shelf *shelf, const char *folder
     return WF_OK;
 }
 
+void wf_backup_shelf_warn_of_later(const struct wf_backup_shelf *shelf,
+                                   const struct wf_backup_name *stored, const char *folder)
+{
+    const struct wf_backup_name *newest =
+        wf_backup_shelf_newest(shelf, WF_BACKUP_STATE, NULL, NULL);
+    char name[WF_BACKUP_NAME_MAX];
+    if (!newest || newest->incarnation <= stored->incarnation)
+        return;
+    wf_backup_name_write(newest, name);
+    wf_log(WF_LOG_WARN,
+           "the backup folder has a backup of a later incarnation than this cluster, which a "
+           "restore would choose: move all backups of that incarnation away",
+           "folder", folder, "file", name, NULL);
+}
+
 void wf_backup_shelf_glance(struct wf_backup_shelf *s, const char *folder)
 {
     enum { PATIENCE_MS = 5000, PAUSE_MS = 10 };
@@ -148,6 +165,18 @@ const struct wf_backup_name *wf_backup_shelf_reach(const struct wf_backup_shelf 
     return at;
 }
 
+bool wf_backup_folder_continues(const char *folder, const struct wf_backup_name *state,
+                                uint64_t index)
+{
+    struct wf_backup_shelf shelf = {.n = 0};
+    (void)wf_backup_shelf_read(&shelf, folder, &(struct wf_err){0});
+    const struct wf_backup_name *end =
+        wf_backup_shelf_reach(&shelf, wf_backup_shelf_find(&shelf, state));
+    bool continues = end && end->to >= index;
+    wf_backup_shelf_free(&shelf);
+    return continues;
+}
+
 const struct wf_backup_name *wf_backup_shelf_rival(const struct wf_backup_shelf *s,
                                                    uint64_t incarnation, wf_unix_ms now,
                                                    const struct wf_backup_name *before)
@@ -172,11 +201,17 @@ const struct wf_backup_name *wf_backup_shelf_rival(const struct wf_backup_shelf 
     return NULL;
 }
 
+static bool is_same(const struct wf_backup_name *a, const struct wf_backup_name *b)
+{
+    return compare(a, b) == 0 && a->kind == b->kind &&
+           (a->kind == WF_BACKUP_STATE || a->from == b->from);
+}
+
 void wf_backup_shelf_remove(struct wf_backup_shelf *s, const struct wf_backup_name *name)
 {
     size_t n = 0;
     for (size_t i = 0; i < s->n; i++)
-        if (compare(&s->files[i], name) != 0 || s->files[i].kind != name->kind)
+        if (!is_same(&s->files[i], name))
             s->files[n++] = s->files[i];
     s->n = n;
 }
@@ -185,7 +220,7 @@ const struct wf_backup_name *wf_backup_shelf_find(const struct wf_backup_shelf *
                                                   const struct wf_backup_name *name)
 {
     for (size_t i = 0; i < s->n; i++)
-        if (compare(&s->files[i], name) == 0 && s->files[i].kind == name->kind)
+        if (is_same(&s->files[i], name))
             return &s->files[i];
     return NULL;
 }
@@ -245,11 +280,58 @@ void wf_backup_shelf_limit(struct wf_backup_shelf *s, const struct wf_backup_pol
 
 // --- what can go ---------------------------------------------------------------------------------
 
-static bool is_own_state(const struct wf_backup_shelf *own, const struct wf_backup_name *file,
-                         const char *node)
+// A node's full and differential backups, in log order.
+struct scheduled {
+    const struct wf_backup_name **files;
+    struct wf_backup_candidate *choices;
+    size_t n;
+};
+
+// Returns the position of the full backup that a differential backup continues, or all->n.
+static size_t base_of(const struct scheduled *all, const struct wf_backup_name *log)
 {
-    return file->kind == WF_BACKUP_STATE && strcmp(file->node, node) == 0 &&
-           wf_backup_shelf_find(own, file);
+    for (size_t i = all->n; i-- > 0;) {
+        const struct wf_backup_name *f = all->files[i];
+        if (f->kind == WF_BACKUP_STATE && f->incarnation == log->incarnation && f->to == log->from)
+            return i;
+    }
+    return all->n;
+}
+
+// Returns the second newest full backup, or NULL. It and the logs after it replace the newest, if that is damaged.
+static const struct wf_backup_name *keep_fallback(struct scheduled *all)
+{
+    bool newest = true;
+    for (size_t i = all->n; i-- > 0;) {
+        if (all->files[i]->kind != WF_BACKUP_STATE)
+            continue;
+        all->choices[i].keep = true;
+        if (!newest)
+            return all->files[i];
+        if (i > 0) // a differential backup has replaced the logs before it
+            all->choices[i - 1].keep = true;
+        newest = false;
+    }
+    return NULL;
+}
+
+static void keep_bases(struct scheduled *all)
+{
+    for (size_t i = 0; i < all->n; i++)
+        if (all->choices[i].keep && all->files[i]->kind == WF_BACKUP_LOG)
+            all->choices[base_of(all, all->files[i])].keep = true;
+}
+
+// The newest backup replaces no logs, because it may be damaged.
+static bool is_replaced(const struct scheduled *all, const struct wf_backup_name *log)
+{
+    for (size_t i = 0; i + 1 < all->n; i++) {
+        const struct wf_backup_name *f = all->files[i];
+        if (all->choices[i].keep && f->kind == WF_BACKUP_LOG &&
+            f->incarnation == log->incarnation && f->from <= log->from && log->to <= f->to)
+            return true;
+    }
+    return false;
 }
 
 int wf_backup_shelf_trim(const struct wf_backup_shelf *s, const struct wf_backup_shelf *own,
@@ -257,22 +339,30 @@ int wf_backup_shelf_trim(const struct wf_backup_shelf *s, const struct wf_backup
                          void (*drop)(void *ctx, const struct wf_backup_name *file), void *ctx)
 {
     const struct wf_backup_name *newest = wf_backup_shelf_find(s, stored);
-    size_t n = 0, passed = 0;
     if (!newest)
         return WF_OK;
-    struct wf_backup_candidate *states = calloc(s->n, sizeof *states);
-    if (!states)
+    g_autofree const struct wf_backup_name **files = g_try_new(typeof(*files), s->n);
+    g_autofree struct wf_backup_candidate *choices = g_try_new0(typeof(*choices), s->n);
+    struct scheduled all = {files, choices, 0};
+    if (!files || !choices)
         return WF_RESOURCE_EXHAUSTED;
     for (const struct wf_backup_name *f = s->files; f <= newest; f++)
-        if (is_own_state(own, f, stored->node))
-            states[n++].time = f->time;
-    wf_backup_policy_select(policy, states, n);
-    for (const struct wf_backup_name *f = s->files; passed + WF_BACKUPS_ALWAYS_KEPT <= n; f++) {
-        bool own_log = f->kind == WF_BACKUP_LOG && strcmp(f->node, stored->node) == 0;
-        if (own_log ||
-            (is_own_state(own, f, stored->node) && !states[passed++].keep && !is_spared(policy, f)))
+        if (strcmp(f->node, stored->node) == 0 && wf_backup_shelf_find(own, f) &&
+            (f->kind == WF_BACKUP_STATE || base_of(&all, f) < all.n)) {
+            choices[all.n].time = f->time;
+            files[all.n++] = f;
+        }
+    wf_backup_policy_select(policy, choices, all.n);
+    const struct wf_backup_name *fallback = keep_fallback(&all);
+    keep_bases(&all);
+    size_t next = 0;
+    for (const struct wf_backup_name *f = s->files; f < newest; f++) {
+        bool unneeded = next < all.n && f == files[next]
+                            ? !choices[next++].keep && !is_spared(policy, f)
+                            : f->kind == WF_BACKUP_LOG && strcmp(f->node, stored->node) == 0 &&
+                                  ((fallback && f < fallback) || is_replaced(&all, f));
+        if (unneeded)
             drop(ctx, f);
     }
-    free(states);
     return WF_OK;
 }

@@ -23,6 +23,11 @@ int wf_backup_shelf_read(struct wf_backup_shelf *s, const char *folder, struct w
 // Print on stdout how far a restore from the folder's shelf would reach. NO_BACKUP if it has no state.
 int wf_backup_shelf_tell(const struct wf_backup_shelf *s, const char *folder, struct wf_err *err);
 
+// Warn about a state of a later incarnation in the folder, because a restore would take it. It
+// belongs to a cluster that was given up, or somebody has put it there.
+void wf_backup_shelf_warn_of_later(const struct wf_backup_shelf *shelf,
+                                   const struct wf_backup_name *stored, const char *folder);
+
 // Read a folder that a command can do without. It may be on a machine that is lost, so a child
 // process tries it first. If that hangs, this says so on stdout. The shelf stays empty after any failure.
 void wf_backup_shelf_glance(struct wf_backup_shelf *s, const char *folder);
@@ -42,6 +47,10 @@ const struct wf_backup_name *wf_backup_shelf_newest(const struct wf_backup_shelf
 const struct wf_backup_name *wf_backup_shelf_reach(const struct wf_backup_shelf *s,
                                                    const struct wf_backup_name *state);
 
+// True if the folder has that state, and logs that continue it up to the index.
+bool wf_backup_folder_continues(const char *folder, const struct wf_backup_name *state,
+                                uint64_t index);
+
 // Returns a file of a lower incarnation whose time is later than that of the first file of this
 // incarnation: the two may have lived side by side. It is the newest that comes before the given file
 // (NULL: the newest of all). Returns NULL if there is none. A time after now is of a wrong clock and
@@ -55,7 +64,7 @@ const struct wf_backup_name *wf_backup_shelf_find(const struct wf_backup_shelf *
                                                   const struct wf_backup_name *name);
 void wf_backup_shelf_remove(struct wf_backup_shelf *s, const struct wf_backup_name *name);
 
-// A node keeps a list of the states that it has stored. The list is outside the folder, because
+// A node keeps a list of its full and differential backups. The list is outside the folder, because
 // others may write to the folder. wf_backup_shelf_load() requires an empty shelf; a missing file is
 // an empty list.
 int wf_backup_shelf_load(struct wf_backup_shelf *s, const char *path, struct wf_err *err);
@@ -63,10 +72,11 @@ int wf_backup_shelf_save(const struct wf_backup_shelf *s, const char *path, stru
 // Drop the oldest names of a long list, because others may have removed their files.
 void wf_backup_shelf_limit(struct wf_backup_shelf *s, const struct wf_backup_policy *policy);
 
-// Call drop for each file that the node no longer needs after it has stored a state: the states that
-// the policy does not keep, and the logs before the second newest state. Only states that are both
-// in own and in the folder count or are dropped. Files newer than the stored state are ignored.
-// Nothing is dropped if the stored state is not in the folder, or if memory runs out
+// Call drop, oldest first, for each file that the node no longer needs after it has stored a full or
+// differential backup: the backups that the policy does not keep and no kept one continues, the logs
+// before the second newest state, and those that an earlier differential backup contains. Only backups
+// that are both in own and in the folder count. Other states, and files newer than the stored one, are
+// ignored. Nothing is dropped if the stored file is not in the folder, or if memory runs out
 // (RESOURCE_EXHAUSTED).
 int wf_backup_shelf_trim(const struct wf_backup_shelf *s, const struct wf_backup_shelf *own,
                          const struct wf_backup_name *stored, const struct wf_backup_policy *policy,

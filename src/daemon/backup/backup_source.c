@@ -3,9 +3,12 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/file.h"
 #include "base/s3_url.h"
 #include "daemon/backup/recovery_bundle.h"
 
@@ -46,15 +49,19 @@ static int list_bucket(struct wf_backup_source *s, struct wf_settings settings, 
     return rc == WF_OK ? rc : wf_fail_reason(err, why.code, WF_WHY_NO_BACKUP, "%s", why.msg);
 }
 
+bool wf_backup_source_names_file(const char *from)
+{
+    return g_str_has_suffix(from, ".state.age") || g_str_has_suffix(from, ".log.age");
+}
+
 int wf_backup_source_open(struct wf_backup_source *s, const char *from,
                           const struct wf_settings *settings, struct wf_err *err)
 {
-    bool one_state = g_str_has_suffix(from, ".state.age");
-    *s =
-        (struct wf_backup_source){.location = one_state ? g_path_get_dirname(from) : g_strdup(from),
-                                  .state = one_state ? g_path_get_basename(from) : NULL,
-                                  .names = g_ptr_array_new_with_free_func(g_free),
-                                  .downloads = g_ptr_array_new_with_free_func(g_free)};
+    bool one_file = wf_backup_source_names_file(from);
+    *s = (struct wf_backup_source){.location = one_file ? g_path_get_dirname(from) : g_strdup(from),
+                                   .state = one_file ? g_path_get_basename(from) : NULL,
+                                   .names = g_ptr_array_new_with_free_func(g_free),
+                                   .downloads = g_ptr_array_new_with_free_func(g_free)};
     if (!wf_s3_is_url(from))
         return list_folder(s, err);
     int rc = list_bucket(s, *settings, err);
@@ -113,5 +120,40 @@ int wf_backup_shelf_of_names(struct wf_backup_shelf *shelf, const GPtrArray *nam
             wf_backup_shelf_add(shelf, &file) != WF_OK)
             return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for the list of backups");
     wf_backup_shelf_sort(shelf);
+    return WF_OK;
+}
+
+int wf_backup_source_survey(struct wf_backup_shelf *shelf, const struct wf_config *config,
+                            const struct wf_backup_source *bucket, const char **folder,
+                            struct wf_err *err)
+{
+    if (!*folder)
+        *folder = config->backup ? config->backup->folder : NULL;
+    if (!*folder)
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG,
+                              "the configuration names no backup folder: add --from FOLDER, or "
+                              "--from FILE for a file from watchfire cluster backup");
+    int rc = wf_s3_is_url(*folder) ? wf_backup_shelf_of_names(shelf, bucket->names, err)
+                                   : wf_backup_shelf_read(shelf, *folder, err);
+    return rc == WF_OK ? wf_backup_shelf_tell(shelf, *folder, err) : rc;
+}
+
+int wf_backup_source_kind(const char *from, enum wf_backup_source_kind *out, struct wf_err *err)
+{
+    static const char sealed[] = "age-encryption.org/";
+    char head[sizeof sealed - 1] = "";
+    struct stat st;
+    *out = WF_SOURCE_FOLDER;
+    if (!from || wf_s3_is_url(from))
+        return WF_OK;
+    int fd = open(from, O_RDONLY | O_CLOEXEC);
+    if (fd < 0 || fstat(fd, &st) != 0)
+        return wf_fail_errno(err, errno, "cannot open %s", from);
+    if (!S_ISDIR(st.st_mode))
+        *out = wf_read_fully(fd, head, sizeof head) == sizeof head &&
+                       memcmp(head, sealed, sizeof head) == 0
+                   ? WF_SOURCE_SEALED
+                   : WF_SOURCE_PLAIN;
+    close(fd);
     return WF_OK;
 }

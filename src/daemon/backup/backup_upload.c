@@ -34,7 +34,8 @@ static const struct wf_work upload_job = {.kind = WF_WORK_JOB, .name = "backup-u
 
 // What the node has stored in this run, or what the bucket has of that.
 struct progress {
-    struct wf_backup_name state; // the newest; its node is "" if there is none
+    struct wf_backup_name state;        // the newest; its node is "" if there is none
+    struct wf_backup_name differential; // the newest; its index `to` is 0 if there is none
     char bundle[WF_BACKUP_NAME_MAX];
     unsigned bundles;        // how often a bundle was stored
     wf_unix_ms spared_until; // the time of the newest pre-migration backup that was uploaded
@@ -53,14 +54,15 @@ struct wf_backup_upload {
     pthread_cond_t wake;
     bool woken;
     struct progress stored;
-    struct wf_backup_shelf logs; // since the second newest state
+    struct wf_backup_shelf logs; // since the second newest full or differential backup
 
     // The thread's own.
     const struct wf_settings *settings;
     struct wf_s3 *s3;
     char *address; // of the target that sent and reach describe
     struct progress sent;
-    uint64_t reach; // the index that a restore from this run's uploads reaches
+    uint64_t reach;                 // the index that a restore from this run's uploads reaches
+    struct wf_backup_name last_log; // that was sent
     int64_t retry_at, retry_ms, trim_at;
     int64_t check_at, repair_at;
     bool check_all; // the next check lists the files from before the newest state too
@@ -151,8 +153,10 @@ static int send_logs(struct wf_backup_upload *u, struct wf_err *err)
         rc = put(u, name, &missing, err);
         if (missing)
             return WF_OK;
-        if (rc == WF_OK)
+        if (rc == WF_OK) {
             u->reach = log.to;
+            u->last_log = log;
+        }
         if (rc == WF_OK && u->marker_at != 0 && !u->marker_fails)
             u->marker_at = now_ms() + u->announced_ms;
     }
@@ -219,9 +223,10 @@ static int send_spared(struct wf_backup_upload *u, struct wf_err *err)
 
 struct trimming {
     struct wf_backup_upload *u;
-    struct wf_backup_shelf own;    // the states that this node has uploaded, from bucket.list
+    const struct wf_backup_name *newest; // the backup that was just uploaded
+    struct wf_backup_shelf own;    // the node's full and differential backups, from bucket.list
     struct wf_backup_shelf listed; // this node's files in the bucket
-    size_t n_logs, n_states;
+    size_t n_logs, n_own;
     GPtrArray *expired;
 };
 
@@ -235,9 +240,9 @@ static void note_listed(void *ctx, const char *name)
         g_ptr_array_add(t->expired, g_strdup(name));
     if (wf_backup_name_read(name, &file) != WF_OK || strcmp(file.node, t->u->sent.state.node) != 0)
         return;
-    if (file.kind == WF_BACKUP_LOG
-            ? t->n_logs++ < LISTED_MAX
-            : wf_backup_shelf_find(&t->own, &file) && t->n_states++ < LISTED_MAX)
+    if (wf_backup_shelf_find(&t->own, &file)
+            ? t->n_own++ < LISTED_MAX
+            : file.kind == WF_BACKUP_LOG && t->n_logs++ < LISTED_MAX)
         (void)wf_backup_shelf_add(&t->listed, &file);
 }
 
@@ -258,7 +263,7 @@ static int delete_expired(struct trimming *t, const struct wf_backup_policy *pol
     int rc = wf_s3_list(u->s3, "", note_listed, t, err);
     wf_backup_shelf_sort(&t->listed);
     if (rc == WF_OK &&
-        wf_backup_shelf_trim(&t->listed, &t->own, &u->sent.state, policy, note_expired, t) != WF_OK)
+        wf_backup_shelf_trim(&t->listed, &t->own, t->newest, policy, note_expired, t) != WF_OK)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for the list of backups");
     wf_backup_shelf_free(&t->listed);
     for (unsigned i = 0; rc == WF_OK && i < t->expired->len; i++) {
@@ -273,19 +278,19 @@ static int delete_expired(struct trimming *t, const struct wf_backup_policy *pol
 
 // Applies the folder's retention. As there, only states on the node's own list count, because others
 // may write to the bucket.
-static int trim(struct wf_backup_upload *u, struct wf_err *err)
+static int trim(struct wf_backup_upload *u, const struct wf_backup_name *newest, struct wf_err *err)
 {
     struct wf_backup_shelf spared = {.n = 0};
     struct wf_backup_policy policy = wf_backup_policy_of(u->config->backup);
     g_autofree char *list = g_build_filename(u->config->data_dir, "bucket.list", NULL);
     g_autoptr(GPtrArray) expired = g_ptr_array_new_with_free_func(g_free);
-    struct trimming t = {.u = u, .expired = expired};
+    struct trimming t = {.u = u, .newest = newest, .expired = expired};
     int rc = wf_backup_shelf_load(&t.own, list, err);
     if (rc == WF_OK)
-        rc = wf_migration_backup_list(u->config->data_dir, u->sent.state.time, &spared, err);
+        rc = wf_migration_backup_list(u->config->data_dir, newest->time, &spared, err);
     policy.spared = &spared;
     for (size_t i = 0; rc == WF_OK && i <= spared.n; i++) {
-        const struct wf_backup_name *state = i < spared.n ? &spared.files[i] : &u->sent.state;
+        const struct wf_backup_name *state = i < spared.n ? &spared.files[i] : newest;
         if (!wf_backup_shelf_find(&t.own, state) && wf_backup_shelf_add(&t.own, state) != WF_OK)
             rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for the list of backups");
     }
@@ -303,10 +308,10 @@ static int trim(struct wf_backup_upload *u, struct wf_err *err)
     return rc;
 }
 
-static void apply_retention(struct wf_backup_upload *u)
+static void apply_retention(struct wf_backup_upload *u, const struct wf_backup_name *newest)
 {
     struct wf_err err;
-    int rc = trim(u, &err);
+    int rc = trim(u, newest, &err);
     if (rc == WF_PERMISSION_DENIED) {
         u->trim_at = now_ms() + DENIED_PAUSE_MS;
         wf_log(WF_LOG_INFO, "old backups stay in the bucket: let a lifecycle rule expire them",
@@ -455,6 +460,7 @@ static int catch_up(struct wf_backup_upload *u, struct wf_err *err)
     if (rc != WF_OK)
         return rc;
     u->sent.state = state;
+    u->sent.differential.to = u->last_log.to = 0;
     u->owns_prefix = true;
     wf_prefix_guard_reset(&u->guard);
     u->marker_at = 0; // a lifecycle rule would expire an old marker
@@ -465,8 +471,30 @@ static int catch_up(struct wf_backup_upload *u, struct wf_err *err)
     u->reach = MAX(u->reach, state.to);
     wf_log(WF_LOG_INFO, "the state is uploaded", "bucket", u->settings->s3_url, NULL);
     rc = send_logs(u, err);
-    apply_retention(u);
+    apply_retention(u, &state);
     return rc;
+}
+
+// The logs in the bucket may reach further already, but retention replaces them with this file.
+static int send_differential(struct wf_backup_upload *u, struct wf_err *err)
+{
+    const struct wf_backup_name log = stored(u).differential;
+    char name[WF_BACKUP_NAME_MAX];
+    bool missing = false;
+    if (!*u->sent.state.node || log.from != u->sent.state.to || log.to <= u->sent.differential.to)
+        return WF_OK;
+    wf_backup_name_write(&log, name);
+    bool sent = u->last_log.from == log.from && u->last_log.to == log.to;
+    int rc = sent ? WF_OK : put(u, name, &missing, err);
+    if (rc != WF_OK)
+        return missing ? WF_OK : rc;
+    u->sent.differential = log;
+    u->reach = MAX(u->reach, log.to);
+    u->marker_at = 0; // a lifecycle rule would expire an old marker
+    u->check_at = 0;
+    u->check_all = true;
+    apply_retention(u, &log);
+    return WF_OK;
 }
 
 static int ask_guard(struct wf_backup_upload *u, bool *is_free, struct wf_err *err)
@@ -492,6 +520,8 @@ static int upload_and_check(struct wf_backup_upload *u, struct wf_err *err)
     if (!is_free)
         return rc;
     rc = catch_up(u, err);
+    if (rc == WF_OK)
+        rc = send_differential(u, err);
     if (rc == WF_OK)
         rc = send_spared(u, err);
     if (rc != WF_OK)
@@ -627,7 +657,7 @@ static void forget_logs_until(struct wf_backup_shelf *logs, uint64_t index)
     logs->n = n;
 }
 
-void wf_backup_upload_add(struct wf_backup_upload *u, const char *name)
+void wf_backup_upload_add(struct wf_backup_upload *u, const char *name, bool scheduled)
 {
     struct wf_backup_name file;
     pthread_mutex_lock(&u->lock);
@@ -637,7 +667,12 @@ void wf_backup_upload_add(struct wf_backup_upload *u, const char *name)
     } else if (file.kind == WF_BACKUP_STATE) {
         forget_logs_until(&u->logs, u->stored.state.to);
         u->stored.state = file;
+        u->stored.differential.to = 0;
     } else {
+        if (scheduled) {
+            forget_logs_until(&u->logs, u->stored.differential.to);
+            u->stored.differential = file;
+        }
         (void)wf_backup_shelf_add(&u->logs, &file); // out of memory: a gap until the next state
     }
     unlock_and_wake(u);

@@ -20,7 +20,8 @@ int wf_backup_upload_start(struct wf_backup_upload *u, struct wf_err *err);
 bool wf_backup_upload_stop(struct wf_backup_upload *u);
 void wf_backup_upload_free(struct wf_backup_upload *u); // u may be NULL
 
-// Any thread. Announces a state, log or recovery bundle that is now in the folder.
-void wf_backup_upload_add(struct wf_backup_upload *u, const char *name);
+// Any thread. Announces a state, log or recovery bundle that is now in the folder. A scheduled log is a
+// differential backup.
+void wf_backup_upload_add(struct wf_backup_upload *u, const char *name, bool scheduled);
 
 #endif

@@ -28,6 +28,18 @@ struct wf_backup_label wf_backup_state_label(const struct wf_config_backup *conf
     return label;
 }
 
+struct wf_backup_label wf_backup_log_label(const struct wf_config_backup *config,
+                                           const struct wf_backup_run *run)
+{
+    return (struct wf_backup_label){.kind = WF_BACKUP_LOG,
+                                    .time = run->at.time,
+                                    .incarnation = run->at.incarnation,
+                                    .from = run->from,
+                                    .to = run->to,
+                                    .last = run->at.last,
+                                    .compressed = wf_backup_compresses(config, &run->at)};
+}
+
 int wf_backup_write_checked(const char *path, const char *public_key, struct wf_tls *tls,
                             const struct wf_backup_label *label, const struct wf_backup_body *body,
                             struct wf_err *err)

@@ -13,6 +13,8 @@ bool wf_backup_compresses(const struct wf_config_backup *config, const struct wf
 struct wf_backup_label wf_backup_state_label(const struct wf_config_backup *config,
                                              const struct wf_state_image *pin,
                                              const struct wf_backup_moment *at);
+struct wf_backup_label wf_backup_log_label(const struct wf_config_backup *config,
+                                           const struct wf_backup_run *run);
 
 // Like wf_backup_file_write(), and then reads back, decrypts and decompresses the file.
 int wf_backup_write_checked(const char *path, const char *public_key, struct wf_tls *tls,

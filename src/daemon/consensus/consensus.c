@@ -484,6 +484,8 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
         wf_backup_feed_begin(opts->backups, opts->state);
     wf_checkpoint_init(&c->checkpoint, &c->thread.loop, opts->state_dir, opts->metrics);
     wf_disk_space_watch_init(&c->disk_space, &c->thread.loop, opts->log_dir, opts->metrics);
+    wf_disk_space_watch_forecast(&c->disk_space,
+                                 opts->backups ? &opts->backups->room_needed : NULL);
     hire(c);
     rc = wf_env_uv_init(&c->env, &c->thread.loop, err);
     WF_ASSERT(rc == WF_OK);

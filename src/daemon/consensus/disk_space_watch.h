@@ -11,6 +11,7 @@
 
 #include "base/result.h"
 #include "base/telemetry/metrics.h"
+#include "daemon/runtime/disk_forecast.h"
 
 // The owner embeds it and keeps it until the loop has nothing left to do.
 struct wf_disk_space_watch {
@@ -24,10 +25,19 @@ struct wf_disk_space_watch {
     int rc;
     struct wf_err err;
     struct wf_disk_metrics metric;
+    // The pool's, during a look.
+    bool forecasts;
+    const _Atomic uint64_t *backups_need;
+    struct wf_disk_forecast forecast;
 };
 
 void wf_disk_space_watch_init(struct wf_disk_space_watch *w, uv_loop_t *loop, const char *dir,
                               struct wf_metrics *metrics);
+
+// Call before the first look. Has the watch keep a history in the directory, and tell the doctor when the disk is
+// filling up. backups_need is the free space that backups need, 0 until that is known; NULL: the node makes none.
+void wf_disk_space_watch_forecast(struct wf_disk_space_watch *w,
+                                  const _Atomic uint64_t *backups_need);
 
 // Call often. Starts a look when it is time. Returns true if the last look found too little space.
 bool wf_disk_space_watch_look(struct wf_disk_space_watch *w);

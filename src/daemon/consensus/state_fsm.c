@@ -8,6 +8,7 @@
 #include "base/clock.h"
 #include "base/work/set_aside.h"
 #include "daemon/consensus/skipping.h"
+#include "daemon/consensus/snapshot_file.h"
 #include "daemon/runtime/crashes.h"
 
 static const struct wf_work snapshot = {.kind = WF_WORK_SNAPSHOT, .name = "snapshot"};
@@ -15,6 +16,7 @@ static const struct wf_work snapshot = {.kind = WF_WORK_SNAPSHOT, .name = "snaps
 struct pinned {
     struct wf_state_fsm *f;
     struct wf_state_image *image;
+    int schema;
 };
 
 static void note_applying(struct wf_state_fsm *f, uint64_t index)
@@ -126,6 +128,7 @@ static int image_begin(void *ctx, void **image, struct wf_err *err)
     if (!p)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for a snapshot");
     p->f = f;
+    p->schema = wf_state_schema(f->state);
     int rc = wf_state_image_begin(f->state, &p->image, err);
     if (rc != WF_OK) {
         free(p);
@@ -141,11 +144,9 @@ static int image_write(void *image, const char *path, struct wf_image_info *info
     struct pinned *p = image;
     wf_mono_ns start = wf_clock_mono_ns();
     WF_WORKING_WITHIN(&snapshot, WF_HANG_SLOW);
-    int rc = wf_state_image_write(p->image, path, &info->size, info->hash, err);
+    int rc = wf_snapshot_write(p->image, p->schema, path, info, err);
     if (rc != WF_OK)
         return rc;
-    info->index = wf_state_image_index(p->image);
-    wf_state_image_digest(p->image, info->digest);
     wf_metric_observe(p->f->metric.image_seconds, (double)(wf_clock_mono_ns() - start) / 1e9);
     wf_metric_set(p->f->metric.image_bytes, (double)info->size);
     return WF_OK;
@@ -162,9 +163,8 @@ static int image_take(void *ctx, const char *path, const struct wf_image_info *i
                       struct wf_err *err)
 {
     struct wf_state_fsm *f = ctx;
-    (void)info; // the caller has checked the hash
     f->replacing = true;
-    return wf_state_take(f->state, path, err);
+    return wf_snapshot_take(f->state, path, info, err);
 }
 
 static int image_adopt(void *ctx, const char *path, const struct wf_image_info *info,
@@ -227,6 +227,7 @@ void wf_state_fsm_init(struct wf_state_fsm *f, struct wf_state *state, struct wf
                              .image_end = image_end,
                              .image_take = image_take,
                              .image_adopt = image_adopt,
-                             .image_room = image_room};
+                             .image_room = image_room,
+                             .image_unpacked_size = wf_snapshot_unpacked_size};
     wf_state_metrics_init(&f->metric, metrics, NULL);
 }

@@ -145,7 +145,7 @@
     X(backup, text, s3_secret_access_key, OPTIONAL, \
       "The secret of that access key. Default: `AWS_SECRET_ACCESS_KEY`.", .value = "SECRET_ACCESS_KEY") \
     X(backup, number, every_minutes, OPTIONAL, \
-      "Interval between full backups; the log is backed up every ten seconds.", \
+      "Interval between backups. If it is set, each is a full backup. The log is backed up every ten seconds.", \
       .low = 1, .high = WF_BACKUP_MINUTES_MAX, .standard = 60) \
     X(backup, number, keep, OPTIONAL, \
       "A fixed number of full backups to keep. Applies only if `keep` or `every_minutes` is set and `keep_days` is not.", \

@@ -15,6 +15,7 @@
 #include "base/file_write.h"
 #include "daemon/admin/ca_files.h"
 #include "daemon/admin/restore.h"
+#include "daemon/admin/restored_suppressions.h"
 #include "daemon/backup/recovery_bundle.h"
 #include "daemon/runtime/privileges.h"
 #include "daemon/runtime/secret.h"
@@ -43,6 +44,7 @@ struct restore {
     char admin[WF_USER_NAME_MAX + 1];
     GString *summary, *old_members;
     GPtrArray *lost_secrets; // names of providers
+    char *suppressions;      // the warning about silences and maintenance
     bool has_gap;
 };
 
@@ -54,7 +56,7 @@ int wf_serve_restore_parse(struct wf_serve_restore_options *o, char **argv, stru
     *o = (struct wf_serve_restore_options){0};
     // clang-format off
     const GOptionEntry flags[] = {
-        {"from", 0, 0, text, &o->from, "s3://BUCKET/PREFIX, a backup folder, or one state in either", "BACKUP"},
+        {"from", 0, 0, text, &o->from, "s3://BUCKET/PREFIX, a backup folder, or one file in either", "BACKUP"},
         {"check", 0, 0, G_OPTION_ARG_NONE, &o->check, "Only test the restore, in a temporary directory", NULL},
         {"key-file", 0, 0, text, &o->key_file, "File with the backup key (WATCHFIRED_BACKUP_KEY, or stdin)", "FILE"},
         {"s3-endpoint", 0, 0, text, &o->s3_endpoint, "S3 server (AWS_ENDPOINT_URL, or AWS)", "URL"},
@@ -150,9 +152,9 @@ static int open_source(struct restore *r, struct wf_err *err)
         .s3_region = o->s3_region ? o->s3_region : override_of(&o->serve, "backup.s3_region="),
         .s3_access_key_id = override_of(&o->serve, "backup.s3_access_key_id="),
         .s3_secret_access_key = override_of(&o->serve, "backup.s3_secret_access_key=")};
-    if (g_file_test(o->from, G_FILE_TEST_IS_REGULAR) && !g_str_has_suffix(o->from, ".state.age"))
+    if (g_file_test(o->from, G_FILE_TEST_IS_REGULAR) && !wf_backup_source_names_file(o->from))
         return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_NO_BACKUP,
-                              "%s is neither a backup folder nor a .state.age file. A manual "
+                              "%s is neither a backup folder nor a file from one. A manual "
                               "backup needs --config, because it has no keys "
                               "(docs/runbooks/restore-without-bundle.md)",
                               o->from);
@@ -346,6 +348,7 @@ static int on_replayed(void *ctx, const struct wf_restored *restored, struct wf_
     struct wf_state_reader *reader;
     char when[WF_RFC3339_SIZE];
     r->has_gap = restored->has_gap;
+    r->suppressions = wf_restored_suppressions_warning(restored->state);
     g_string_append_printf(r->summary, "\n  %-13s %s\n  %-13s %s\n  %-13s %" PRIu64 "\n", "Cluster",
                            r->node.cluster.name, "Restored to", wf_rfc3339(restored->until, when),
                            "Events", wf_state_last_seq(restored->state));
@@ -480,6 +483,7 @@ static void report_restore(const struct restore *r)
     g_autofree char *dir = g_shell_quote(r->dir);
     printf("%s\nRestored into %s as node %s at %s. admin/ is for user %s.\n\n", r->summary->str,
            r->dir, r->node.self.name, r->node.self.address, r->admin);
+    (void)fputs(r->suppressions, stdout);
     if (*lost)
         printf("Warning: these providers cannot page until you run `watchfire provider secret "
                "NAME`: %s\n\n",
@@ -537,6 +541,7 @@ int wf_serve_restore(struct wf_serve_restore_options *o, struct wf_err *err)
         wf_recovery_bundle_free(&g_array_index(bundles, struct wf_recovery_bundle, i));
     wf_backup_source_close(&r->source);
     wf_config_free(r->config);
+    g_free(r->suppressions);
     OPENSSL_cleanse(r->key, sizeof r->key);
     return rc;
 }

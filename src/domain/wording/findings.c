@@ -149,6 +149,7 @@ static const struct {
     {WF_PROBLEM_BACKUPS_UNSAFE, "{its} backups are failing<: {detail}>"},
     {WF_PROBLEM_DISK_LOW, "{?other_id=inodes}{its} disk has no free inodes"},
     {WF_PROBLEM_DISK_LOW, "{it} is low on disk space"},
+    {WF_PROBLEM_DISK_FILLING, "{it} {detail}"},
     {WF_PROBLEM_UDP_BLOCKED,
      "{it} is reachable by TCP but not by UDP, so failures are detected later"},
     {WF_PROBLEM_NETWORK_ASYMMETRIC, "{it} is cut off from some servers, or in one direction"},

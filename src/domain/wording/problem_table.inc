@@ -233,6 +233,12 @@ PROBLEM(MONITORS_SILENCED, SERVICES, WARNING, ADVICE, "guides/alert-rules",
     "A silence that has not ended would suppress the alerts of heartbeats, probes, health metrics or provider "
     "tests",
     "if that is not intended, narrow the silence")
+PROBLEM(SUPPRESSIONS_RESTORED, SERVICES, WARNING, LOW, "runbooks/restore",
+    "A restore or quorum recovery in the last 7 days has brought back silences or maintenance, which somebody may "
+    "have ended in the lost time. Urgent if one of them has suppressed alerts ever since",
+    "end those that no longer apply, with `watchfire maintenance end NAME` or `watchfire silence delete NAME`. To "
+    "keep the others, accept this problem for 7 days",
+    ADDED_IN(10, UNCHANGED))
 PROBLEM(SERVICE_FULL, SERVICES, CRITICAL, OWN_ALERT, "runbooks/alert-flood",
     "A service has so many open alerts that it rejects new ones",
     "resolve alerts of the service",
@@ -554,6 +560,10 @@ PROBLEM(DISK_LOW, QUORUM, WARNING, OWN_ALERT, "runbooks/disk-full",
     "free space in its data directory",
     ALERT("disk/", SELF_MONITORING,
           "Node * is low on disk space: free some in its data directory", TITLES({NULL, "{text}"})))
+PROBLEM(DISK_FILLING, QUORUM, WARNING, LOW, "runbooks/disk-full",
+    "A server's disk is nearly full, or will be too full for backups within four weeks at its present growth",
+    "enlarge the disk, or delete other files on it. `watchfire retention` slows the growth",
+    ADDED_IN(10, UNCHANGED))
 PROBLEM(DISKS_FULL, QUORUM, CRITICAL, OWN_ALERT, "runbooks/disk-full",
     "So many members are low on disk space that writes are refused",
     "free space in their data directories",

@@ -10,6 +10,8 @@
 
 // Begins the key of a problem's alert, unless its row has another prefix. The cause follows.
 #define WF_PROBLEM_KEY "problem/"
+// Begins the cause of SUPPRESSIONS_RESTORED. From schema 10, nothing suppresses its alert.
+#define WF_RESTORED_SUPPRESSIONS_CAUSE "restored-suppressions/"
 
 enum wf_problem_code {
 #define HEADING(text)

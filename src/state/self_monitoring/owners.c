@@ -134,8 +134,13 @@ bool wf_is_self_alert(const Wf__Alert *m)
 
 bool wf_owners_must_hear(struct wf_db *db, const Wf__Service *service, const Wf__Signal *s)
 {
-    return strcmp(service->name, WF_OWNERS_SERVICE) == 0 && !s->ticket &&
-           strncmp(s->key, WF_OWNERS_DESERTED, strlen(WF_OWNERS_DESERTED)) == 0 &&
+    static const char restored[] = WF_PROBLEM_KEY WF_RESTORED_SUPPRESSIONS_CAUSE;
+
+    if (strcmp(service->name, WF_OWNERS_SERVICE) != 0)
+        return false;
+    if (strncmp(s->key, restored, strlen(restored)) == 0)
+        return wf_schema_version(db) >= WF_SCHEMA_10;
+    return !s->ticket && strncmp(s->key, WF_OWNERS_DESERTED, strlen(WF_OWNERS_DESERTED)) == 0 &&
            wf_schema_version(db) >= WF_SCHEMA_8;
 }
 

@@ -46,7 +46,7 @@ Wf__Signal wf_owners_new_signal(const char *key, bool urgent, const char *summar
 int64_t wf_owners_find(struct wf_db *db, const char *key);
 // True if Watchfire has opened the alert about itself, and no integration has changed it.
 bool wf_is_self_alert(const Wf__Alert *m);
-// True for the urgent alert that says that nobody was woken. From schema 8, no silence or maintenance suppresses it.
+// True for the alerts that no silence or maintenance suppresses: that nobody was woken, and the question after a restore.
 bool wf_owners_must_hear(struct wf_db *db, const Wf__Service *service, const Wf__Signal *s);
 // True if the doctor's alert for a problem with that cause is open or accepted.
 bool wf_owners_have_problem(struct wf_op *op, const char *cause);

@@ -444,13 +444,21 @@ int wf_state_image_check(const char *path, struct wf_err *err)
     return rc == WF_OK ? WF_OK : wf_wrap(err, rc, "state image %s", path);
 }
 
-int wf_state_image_stream(struct wf_state_image *image, wf_page_fn *each, void *ctx,
-                          struct wf_err *err)
+int wf_state_image_pages(struct wf_state_image *image, wf_page_fn *each, void *ctx,
+                         struct wf_err *err)
 {
     int rc = wf_page_stream(image->db.conn, each, ctx, err);
 
     if (rc == WF_DATA_LOSS && wf_reason_is(err->reason, WF_WHY_STATE_DAMAGED))
         atomic_store(&image->state->damaged, true);
+    return rc;
+}
+
+int wf_state_image_stream(struct wf_state_image *image, wf_page_fn *each, void *ctx,
+                          struct wf_err *err)
+{
+    int rc = wf_state_image_pages(image, each, ctx, err);
+
     return rc == WF_OK ? check(&image->db, err) : rc;
 }
 

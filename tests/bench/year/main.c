@@ -45,9 +45,9 @@ static void report(struct node *n, struct load_totals t)
     mb += print_files("full backups", "backups/*.state.age");
     mb += print_files("log backups", "backups/*.log.age");
     printf("alerts=%u pages=%u acknowledged=%u resolved=%u restored_events=%" PRIu64
-           " backup_cpu_s=%.1f total_gb=%.3f\n",
-           t.alerts, t.pages, t.acknowledged, t.resolved, node_check_restore(n), n->backup_cpu_s,
-           mb / 1000);
+           " backup_cpu_s=%.1f backup_writes_gb=%.3f total_gb=%.3f\n",
+           t.alerts, t.pages, t.acknowledged, t.resolved, backups_check_restore(&n->backups),
+           n->backups.full_cpu_s, (double)n->backups.written / 1e9, mb / 1000);
 }
 
 int main(int argc, char **argv)

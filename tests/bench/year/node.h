@@ -4,10 +4,9 @@
 #ifndef WF_BENCH_YEAR_NODE_H
 #define WF_BENCH_YEAR_NODE_H
 
-#include "daemon/backup/backup_shelf.h"
+#include "backups.h"
 #include "cluster/replication/log/log_db.h"
 #include "state/state.h"
-#include "testcert.h"
 
 enum { HOUR_MS = 3600 * 1000 };
 
@@ -21,16 +20,14 @@ struct node {
     uint64_t entries, bytes; // appended since the last snapshot
     uint64_t snapshot_size, snapshots;
 
-    struct wf_backup_shelf kept; // the full backups that are left at the end
-    struct testcert_dir certificates;
-    struct wf_tls *tls;
-    char public_key[128], secret_key[128], newest_backup[256];
-    double backup_cpu_s; // of the newest full backup
+    unsigned hours; // of the whole run
+    struct backups backups;
 };
 
 extern struct wf_err bench_err;
 // Exits with the message in bench_err unless rc is WF_OK.
 void must(int rc);
+void make_directory(const char *path);
 
 // Creates the node in the current directory. It will run for that many hours.
 void node_open(struct node *n, wf_unix_ms now, unsigned hours);
@@ -40,8 +37,6 @@ void node_apply(struct node *n, const struct wf_bytes *commands, unsigned count,
 void node_end_hour(struct node *n, unsigned hour);
 // Writes the snapshots and the search index.
 void node_finish(struct node *n);
-// Restores the newest backup, and checks its digest and its event chain. Returns the event count.
-uint64_t node_check_restore(struct node *n);
 void node_close(struct node *n);
 
 #endif

@@ -95,37 +95,42 @@ static void explicit_keys_keep_their_meaning(void **state)
 {
     struct wf_config_backup c = {.every_minutes = 60, .keep = 48, .keep_days = 2};
     (void)state;
-    assert_true(wf_backup_policy_of(&c).days == 2 && wf_backup_policy_of(&c).skips_idle);
+    assert_true(wf_backup_policy_of(&c).days == 2 && wf_backup_policy_of(&c).differential);
     for (int i = 0; i < 2; i++) {
         struct wf_config_backup set = c;
         snprintf(i ? set.keep_text : set.every_minutes_text, sizeof set.keep_text, i ? "48" : "60");
         struct folder f = {.policy = wf_backup_policy_of(&set)};
         for (int hour = 0; hour < 100; hour++)
             back_up(&f, START + hour * HOUR);
-        assert_true(f.n == 48 && f.backups[0].time == START + 52 * HOUR && !f.policy.skips_idle);
+        assert_true(f.n == 48 && f.backups[0].time == START + 52 * HOUR && !f.policy.differential);
     }
     c.program = (char *)"cat";
-    assert_false(wf_backup_policy_of(&c).skips_idle);
+    assert_false(wf_backup_policy_of(&c).differential);
     c.every_minutes_text[0] = c.keep_days_text[0] = '2';
     assert_int_equal(wf_backup_policy_of(&c).days, 2);
 }
 
-static void only_a_large_idle_state_is_skipped(void **state)
+static void a_large_state_gets_a_full_backup_every_second_day(void **state)
 {
-    const struct wf_backup_policy p = {.every_ms = HOUR, .skips_idle = true};
-    const struct wf_backup_activity idle = {
-        .backup_bytes = 1 << 24, .elapsed_ms = 22 * HOUR, .entries = 100, .log_complete = true};
-    struct wf_backup_activity due[] = {idle, idle, idle, idle, idle};
+    const struct wf_backup_policy p = {.every_ms = HOUR, .differential = true};
+    const struct wf_backup_activity usual = {.full_bytes = 1 << 24,
+                                             .log_bytes = 1 << 22,
+                                             .full_time = START + HOUR,
+                                             .now = START + 47 * HOUR,
+                                             .elapsed_ms = 46 * HOUR,
+                                             .idle_ms = 22 * HOUR};
+    struct wf_backup_activity due[] = {usual, usual, usual, usual, usual, usual};
     (void)state;
-    assert_true(wf_backup_policy_skips(&p, &idle));
-    assert_false(wf_backup_policy_skips(&(struct wf_backup_policy){.every_ms = HOUR}, &idle));
-    due[0].backup_bytes = 0;
-    due[1].elapsed_ms = 23 * HOUR;
-    due[2].events = 1;
-    due[3].entries = 10000;
-    due[4].log_complete = false;
+    assert_false(wf_backup_policy_needs_full(&p, &usual));
+    assert_true(wf_backup_policy_needs_full(&(struct wf_backup_policy){.every_ms = HOUR}, &usual));
+    due[0].full_bytes = due[0].log_bytes = 1000;
+    due[1].log_bytes = 1 << 25;
+    due[2].now += HOUR;
+    due[3].now = START - 1;
+    due[4].elapsed_ms = 2 * DAY;
+    due[5].idle_ms += HOUR;
     for (size_t i = 0; i < sizeof due / sizeof *due; i++)
-        assert_false(wf_backup_policy_skips(&p, &due[i]));
+        assert_true(wf_backup_policy_needs_full(&p, &due[i]));
 }
 
 int main(void)
@@ -136,7 +141,7 @@ int main(void)
         cmocka_unit_test(a_jump_of_years_costs_a_day_and_later_expires),
         cmocka_unit_test(a_restart_loop_keeps_the_history),
         cmocka_unit_test(explicit_keys_keep_their_meaning),
-        cmocka_unit_test(only_a_large_idle_state_is_skipped),
+        cmocka_unit_test(a_large_state_gets_a_full_backup_every_second_day),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

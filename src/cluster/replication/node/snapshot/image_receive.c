@@ -110,21 +110,36 @@ static void verify(struct wf_node *n)
 
 // --- receiving ---------------------------------------------------------------------------------
 
+static uint64_t unpacked_size(const struct wf_node *n, const char *path)
+{
+    return n->fsm.image_unpacked_size ? n->fsm.image_unpacked_size(path) : 0;
+}
+
 // Returns true if the disk has room for the image. An image that filled the disk would end the
 // node, and the node could not start again. Without the image the node stays behind, but still
-// votes.
-static bool fits(struct wf_node *n, uint64_t size, uint64_t has)
+// votes. Only the first chunk shows how much room a compressed image needs.
+static bool fits(struct wf_node *n)
 {
+    const struct image_in *in = &n->images->in;
     const struct wf_files *files = n->env->files;
-    uint64_t besides = n->fsm.image_room ? n->fsm.image_room(n->fsm.ctx, size) : 0;
+    uint64_t unpacked = in->offset > 0 ? unpacked_size(n, in->part) : 0;
+    uint64_t loading =
+        n->fsm.image_room ? n->fsm.image_room(n->fsm.ctx, unpacked ? unpacked : in->info.size) : 0;
     struct wf_err err;
-    int rc = files->need(files->ctx, n->image_dir, size - has + besides, &err);
+    int rc = files->need(files->ctx, n->image_dir, in->info.size - in->offset + unpacked + loading,
+                         &err);
 
-    if (rc != WF_OK && !n->images->no_room)
+    if (rc == WF_OK) {
+        n->images->no_room &= in->offset == 0;
+        return true;
+    }
+    if (!n->images->no_room)
         wf_log(WF_LOG_ERROR, "cannot receive a snapshot: this node lags until disk space is freed",
                "reason", err.reason, "why", err.msg, NULL);
-    n->images->no_room = rc != WF_OK;
-    return !n->images->no_room;
+    n->images->no_room = true;
+    receive_collect_soon(n); // old images and parts can make room
+    node_wake(n);
+    return false;
 }
 
 static void begin(struct wf_node *n, uint64_t from, const struct wf_image_info *info)
@@ -142,12 +157,7 @@ static void begin(struct wf_node *n, uint64_t from, const struct wf_image_info *
         in->offset = size == info->size ? size : size / WF_IMAGE_CHUNK * WF_IMAGE_CHUNK;
     else
         (void)files->remove(files->ctx, in->part, NULL);
-    if (!fits(n, info->size, in->offset)) {
-        receive_collect_soon(n); // old images and parts can make room
-        node_wake(n);
-        return;
-    }
-    in->active = true;
+    in->active = fits(n);
     in->moved_ms = node_now_ms(n);
 }
 
@@ -196,6 +206,10 @@ void receive_chunk(struct wf_node *n, uint64_t from, const struct wf_msg_image *
         }
         in->offset += m->data.len;
         in->moved_ms = node_now_ms(n);
+        if (m->offset == 0 && unpacked_size(n, in->part) == 0)
+            n->images->no_room = false;
+        else if (m->offset == 0 && !(in->active = fits(n)))
+            return;
     }
     if (in->offset == in->info.size)
         verify(n);
@@ -273,7 +287,8 @@ static bool is_worth_keeping(const struct collect_job *c, const char *path)
     uint64_t size;
 
     return !c->no_spare && strcmp(strrchr(path, '.'), ".image") == 0 &&
-           files->size(files->ctx, path, &size, NULL) == WF_OK && size <= WF_IMAGE_SPARE_MAX;
+           files->size(files->ctx, path, &size, NULL) == WF_OK && size <= WF_IMAGE_SPARE_MAX &&
+           unpacked_size(c->node, path) == 0;
 }
 
 static void collect_one(void *arg, const char *name)
