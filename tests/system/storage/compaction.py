@@ -100,7 +100,7 @@ def three_nodes(c):
         for text in SECRETS:
             found = " ".join(files_with(node, text))
             check(all(name in found for name in ("log.db", "state.db", ".image")), text + " is only in " + found)
-        check("search.db" in " ".join(files_with(node, NOTE)), "the note is not in search.db")
+        check("search.db" in " ".join(files_with(node, ANY)), "the secrets are not in search.db")
 
     step("nodes compact while writes go on, and the node that is down is reported")
     leader = c.leader()
