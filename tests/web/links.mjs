@@ -4,9 +4,9 @@
 export const LINK_PAGE_BYTES = 15_000;
 
 // Gives a user a verified contact method at `hook`, which comes from receiver(). It needs a webhook provider.
-export async function addHook(server, hook, user) {
+export async function addHook(server, hook, user, fields = {}) {
   const { contact } = await server.call(user, 'ContactService/CreateContact', {
-    contact: { channel: 'CHANNEL_WEBHOOK', address: `${user}-hook`, noUpdates: true },
+    contact: { channel: 'CHANNEL_WEBHOOK', address: `${user}-hook`, noUpdates: true, ...fields },
   });
   const code = /code is (\d{6})/.exec(JSON.stringify(await hook.take('code')))[1];
   await server.call(user, 'ContactService/VerifyContact', { contactId: contact.id, code });

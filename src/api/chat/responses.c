@@ -21,6 +21,7 @@
 #include "proto/names.h"
 #include "inbound/replies/slack_form.h"
 #include "inbound/replies/slash.h"
+#include "query/chat/outage_cards.h"
 #include "state/chat/commands/chat_brief.h"
 #include "query/chat/chat_responders.h"
 #include "state/chat/commands/chat_verbs.h"
@@ -207,6 +208,8 @@ static const Wf__ChatCard *brief_card(const struct answer *a, uint64_t incident)
     }
     const Wf__ChatCard *card =
         brief ? wf_state_chat_brief(v->api->reader, v->arena, brief, a->chat) : NULL;
+    if (card)
+        card = wf_state_chat_outage_choices(v->api->reader, v->arena, card, brief->incident);
     wf_spool_unview(v->api, real);
     if (!card)
         return NULL;

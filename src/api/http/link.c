@@ -2,19 +2,20 @@
 #include "api/http/link.h"
 
 #include <glib.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "api/core/vitals.h"
 #include "api/core/zones.h"
 #include "api/http/link_audience.h"
 #include "api/http/link_maintenance.h"
+#include "api/http/link_outage.h"
 #include "api/http/other_servers.h"
 #include "api/http/pages.h"
 #include "api/http/standalone.h"
 #include "base/limits.h"
 #include "net/http/url.h"
 #include "cluster/port/address.h"
+#include "domain/pager/delivery/outage_notice.h"
 #include "proto/arena.h"
 #include "proto/names.h"
 #include "inbound/replies/link_briefing.h"
@@ -107,75 +108,6 @@ static bool acts(const struct wf_visit *v)
     return strcmp(wf_request_route(v->http)->method, "POST") == 0;
 }
 
-// The cause is in the list, because an empty list would stand for all alerts.
-static int hold(struct wf_visit *v, Wf__AnswerCommand *c, struct wf_err *err)
-{
-    enum { ROWS_MAX = 100 };
-    const char *form = wf_buf_cstr(&v->http->body), *ids[1 + ROWS_MAX];
-    Wf__HoldAlertsRequest r = WF__HOLD_ALERTS_REQUEST__INIT;
-
-    r.alert_ids = ids;
-    r.behind = ids[r.n_alert_ids++] = param(v, form, WF_LINK_BEHIND);
-    for (int i = 0; i < ROWS_MAX; i++) {
-        char name[16];
-        snprintf(name, sizeof name, WF_LINK_SYMPTOM "%d", i);
-        ids[r.n_alert_ids] = param(v, form, name);
-        r.n_alert_ids += *ids[r.n_alert_ids] != '\0';
-    }
-    for (size_t i = 0; i < r.n_alert_ids; i++)
-        if (!g_str_is_ascii(ids[i]))
-            return wf_fail(err, WF_INVALID_ARGUMENT, "the form has a wrong alert ID");
-    c->hold = &r;
-    return wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, c, 1, err);
-}
-
-static int release(struct wf_visit *v, Wf__AnswerCommand *c, struct wf_err *err)
-{
-    const char *form = wf_buf_cstr(&v->http->body), *service = param(v, form, WF_LINK_SERVICE);
-    Wf__ReleaseAlertsRequest r = WF__RELEASE_ALERTS_REQUEST__INIT;
-
-    r.behind = param(v, form, WF_LINK_BEHIND);
-    r.team = param(v, form, WF_LINK_TEAM);
-    r.services = &service;
-    r.n_services = *service != '\0';
-    if (!g_str_is_ascii(r.behind) || !g_str_is_ascii(r.team) || !g_str_is_ascii(service))
-        return wf_fail(err, WF_INVALID_ARGUMENT, "the form has a wrong name");
-    c->release = &r;
-    return wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, c, 1, err);
-}
-
-// A link reaches only the outage that its own page shows.
-static int act_on_outage(struct wf_visit *v, struct wf_page_link link, const Wf__Delivery *d,
-                         struct wf_err *err)
-{
-    Wf__AnswerCommand c = WF__ANSWER_COMMAND__INIT;
-    const char *behind = param(v, wf_buf_cstr(&v->http->body), WF_LINK_BEHIND);
-    bool holds = strcmp(word_of(v), WF_LINK_HOLD) == 0, shown = false;
-    Wf__Page *bundle = wf_state_current_bundle(v->api->reader, d);
-    struct wf_briefing b = {0};
-
-    if (!link.personal)
-        return wf_fail(err, WF_PERMISSION_DENIED,
-                       "this link was posted in a shared channel: log in to the console for that");
-    d = bundle ? wf_state_delivery_of(v->api->reader, bundle) : d;
-    int rc = d->alert ? wf_state_briefing(v->api->reader, link, d, &b, err) : WF_OK;
-    if (rc != WF_OK)
-        return rc;
-    for (size_t i = 0; holds && i < b.outage.n_choices; i++)
-        shown |= strcmp(b.outage.choices[i].alert_id, behind) == 0;
-    if (holds ? !shown : b.outage.n_waiting == 0 || strcmp(b.outage.cause_id, behind) != 0) {
-        v->note = "Nothing was done: the alerts have changed since this page was loaded.";
-        return WF_OK;
-    }
-    c.page = link.page;
-    return (holds ? hold : release)(v, &c, err);
-}
-
-static bool is_about_outage(const char *word)
-{
-    return strcmp(word, WF_LINK_HOLD) == 0 || strcmp(word, WF_LINK_RELEASE) == 0;
-}
-
 // Browsers send line ends as CRLF.
 static const char *note_of(struct wf_visit *v)
 {
@@ -246,8 +178,8 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     const char *word = word_of(v);
     if (wf_link_is_about_maintenance(d))
         return wf_link_maintenance_extend(v, d, link.personal, word, err);
-    if (is_about_outage(word))
-        return act_on_outage(v, link, d, err);
+    if (wf_link_is_outage_word(word))
+        return wf_link_act_on_outage(v, link, d, word, err);
     if (strcmp(word, WF_LINK_NOTE) == 0)
         return add_note(v, link, d, err);
     c.call_commander = strcmp(word, WF_LINK_COMMANDER) == 0;
@@ -378,7 +310,7 @@ static void set_notice(struct wf_visit *v, const struct wf_err *err, struct wf_l
     } else if (!v->current && !*said) {
         view->notice =
             "This server cannot reach the rest of its cluster. What it shows may be old.";
-    } else if (!wf_link_page_answer(word) ||
+    } else if (!wf_link_page_answer(word) || !view->delivery->alert ||
                !wf_link_page_confirms(view->delivery, wf_link_page_answer(word))) {
         view->notice = said;
         view->warning = strstr(said, "NOBODY") || strstr(said, "NOT") || strstr(said, "Nothing");
@@ -392,7 +324,7 @@ static void set_notice(struct wf_visit *v, const struct wf_err *err, struct wf_l
 // next request could not repeat.
 static bool redirect(struct wf_visit *v)
 {
-    if (!acts(v) || wf_request_route(v->http)->with || is_about_outage(word_of(v)) ||
+    if (!acts(v) || wf_request_route(v->http)->with || wf_link_is_outage_word(word_of(v)) ||
         !*param(v, wf_buf_cstr(&v->http->body), WF_LINK_FROM_PAGE))
         return false;
     // begin() has accepted only the words of buttons.
@@ -404,6 +336,44 @@ static bool redirect(struct wf_visit *v)
 static bool asks_for(const struct wf_visit *v, const char *query)
 {
     return !acts(v) && v->head.query && strcmp(v->head.query, query) == 0;
+}
+
+// Sets what the link may do on this server, and what its last tap has done.
+static void complete_view(struct wf_visit *v, struct wf_page_link link, const struct wf_err *err,
+                          struct wf_link_view *view)
+{
+    const char *word = acts(v) ? word_of(v) : "";
+    bool upgraded = v->api->o.port->board->schema >= WF_SCHEMA_10;
+    struct wf_err why;
+
+    view->console = console_url(v);
+    view->no_quorum = v->spooled || !v->current;
+    view->may_write = need_writable(v, link, &why) == WF_OK;
+    view->may_hold = view->may_write && !view->no_quorum;
+    view->may_release = view->may_write && (upgraded || (view->may_hold && view->delivery->alert));
+    if (err && strcmp(word, WF_LINK_NOTE) == 0)
+        view->draft = note_of(v);
+    set_notice(v, err, view);
+    if (!err && wf_link_is_outage_word(word))
+        wf_link_show_outage_result(v, word, view);
+}
+
+static void put_alert_page(struct wf_visit *v, const struct wf_link_view *view, bool proposes)
+{
+    struct wf_buf *out = &v->api->scratch;
+
+    if (asks_for(v, WF_LINK_RUNBOOK) && wf_link_shows_runbook(view))
+        wf_link_runbook_page(out, view);
+    else if (asks_for(v, WF_LINK_SITREP) && view->briefing.sitrep)
+        wf_link_sitrep_page(out, view);
+    else if (asks_for(v, WF_LINK_NOTES) && view->briefing.n_own_notes > 0)
+        wf_link_notes_page(out, view);
+    else if (asks_for(v, WF_LINK_OUTAGE))
+        wf_link_outage_page(out, view);
+    else if (asks_for(v, WF_LINK_CAUSE) || proposes || view->ticks)
+        wf_link_cause_page(out, view);
+    else
+        wf_link_page(out, view);
 }
 
 static int put_page(struct wf_visit *v, const struct wf_err *err)
@@ -421,9 +391,12 @@ static int put_page(struct wf_visit *v, const struct wf_err *err)
     Wf__Page *bundle = found ? wf_state_current_bundle(v->api->reader, d) : NULL;
     if (bundle)
         d = wf_state_delivery_of(v->api->reader, bundle);
+    bool notice = found && !d->alert && wf_notice_has_outage_link(d->page);
+    link.cause_id = wf_link_proposed_cause(v, acts(v));
     if (!found ||
-        (d->alert && (wf_state_beside(v->api->reader, d, view.clock.now, &beside, &why) != WF_OK ||
-                      wf_state_briefing(v->api->reader, link, d, &view.briefing, &why) != WF_OK)) ||
+        ((d->alert || notice) &&
+         (wf_state_beside(v->api->reader, d, view.clock.now, &beside, &why) != WF_OK ||
+          wf_state_briefing(v->api->reader, link, d, &view.briefing, &why) != WF_OK)) ||
         wf_vitals_read(v->api, v->arena, beside.health, &beside.n_health, &why) != WF_OK) {
         if (why.code == WF_NOT_FOUND) // if begin() found the page, its spool is being merged
             why.code = WF_UNAVAILABLE;
@@ -432,7 +405,7 @@ static int put_page(struct wf_visit *v, const struct wf_err *err)
     int status = err ? wf_http_status((int)err->code) : 200;
     if (wf_link_is_about_maintenance(d))
         return wf_link_maintenance_page(v, d, link.personal, console_url(v), err);
-    if (!d->alert)
+    if (!d->alert && !notice)
         return put_message(v, status, "The link works",
                            "This message has no alert to acknowledge.");
     g_autoptr(GTimeZone) held = beside.time_zone ? wf_zone_hold(beside.time_zone) : NULL;
@@ -441,25 +414,13 @@ static int put_page(struct wf_visit *v, const struct wf_err *err)
     if (link.personal)
         wf_state_word_situation(v->api->reader, view.clock.now, worded);
     view.delivery = worded;
-    view.changed_outage = acts(v) && !err && !v->note && is_about_outage(word_of(v));
-    view.console = console_url(v);
-    view.no_quorum = v->spooled || !v->current;
-    view.may_write = need_writable(v, link, &why) == WF_OK;
-    if (err && acts(v) && strcmp(word_of(v), WF_LINK_NOTE) == 0)
-        view.draft = note_of(v);
-    set_notice(v, err, &view);
+    complete_view(v, link, err, &view);
     if (!view.warning && redirect(v))
         return 303;
-    if (asks_for(v, WF_LINK_RUNBOOK) && wf_link_shows_runbook(&view))
-        wf_link_runbook_page(&v->api->scratch, &view);
-    else if (asks_for(v, WF_LINK_SITREP) && view.briefing.sitrep)
-        wf_link_sitrep_page(&v->api->scratch, &view);
-    else if (asks_for(v, WF_LINK_NOTES) && view.briefing.n_own_notes > 0)
-        wf_link_notes_page(&v->api->scratch, &view);
-    else if (asks_for(v, WF_LINK_OUTAGE))
-        wf_link_outage_page(&v->api->scratch, &view);
+    if (notice)
+        wf_link_notice_page(&v->api->scratch, &view);
     else
-        wf_link_page(&v->api->scratch, &view);
+        put_alert_page(v, &view, !acts(v) && *link.cause_id);
     return status;
 }
 

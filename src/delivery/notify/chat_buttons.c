@@ -32,7 +32,9 @@ static json_t *response_buttons(const struct wf_letter *l, bool heard)
         a->state == WF__ALERT_STATE__RESOLVED || !(card || direct))
         return actions;
     const char *all = wf_facts_scope(l->arena, &l->words.facts);
-    const char *verb = wf_alert_is_request(a) ? "Accept" : "Acknowledge";
+    const char *verb = wf_alert_is_request(a) ? "Accept"
+                       : wf_alert_question(a) ? wf_alert_question(a)->yes
+                                              : "Acknowledge";
     if (card ? call || a->state != WF__ALERT_STATE__ACKNOWLEDGED : !d->edit || !d->edit->answered)
         json_array_append_new(
             actions, button(l, "ack",
@@ -44,7 +46,7 @@ static json_t *response_buttons(const struct wf_letter *l, bool heard)
 }
 
 // Returns the delivery's card with Decline as its first button. Escalating a request declines it.
-static const Wf__ChatCard *with_decline(const struct wf_letter *l)
+static const Wf__ChatCard *with_decline(const struct wf_letter *l, const char *label)
 {
     const Wf__Delivery *d = l->delivery;
     Wf__ChatCard *card = wf_arena_message(l->arena, &wf__chat_card__descriptor);
@@ -52,7 +54,7 @@ static const Wf__ChatCard *with_decline(const struct wf_letter *l)
 
     if (d->card)
         *card = *d->card;
-    decline->label = "Decline";
+    decline->label = label;
     decline->command = wf_arena_printf(l->arena, "escalate %s", d->alert->id);
     card->buttons = wf_arena_grow(l->arena, NULL, 0, decline);
     for (card->n_buttons = 1; d->card && card->n_buttons <= d->card->n_buttons; card->n_buttons++)
@@ -65,9 +67,12 @@ json_t *wf_alert_buttons(const struct wf_letter *l, bool heard)
 {
     const Wf__Delivery *d = l->delivery;
     json_t *actions = response_buttons(l, heard);
-    bool can_accept =
-        wf_alert_is_request(d->alert) && json_array_size(actions) > 0 && d->page->alerts <= 1;
-    json_t *commands = wf_card_actions(l, can_accept ? with_decline(l) : d->card);
+    const struct wf_alert_question *question = wf_alert_question(d->alert);
+    const char *decline = question                        ? question->no
+                          : wf_alert_is_request(d->alert) ? "Decline"
+                                                          : NULL;
+    bool can_accept = decline && json_array_size(actions) > 0 && d->page->alerts <= 1;
+    json_t *commands = wf_card_actions(l, can_accept ? with_decline(l, decline) : d->card);
     json_array_extend(actions, commands);
     json_decref(commands);
     return actions;

@@ -83,10 +83,12 @@ static json_t *slack_action(const struct wf_letter *l, const Wf__ChatCard *card,
     json_t *button = wf_slack_button(id, b->label, b->command);
     if (b->primary)
         json_object_set_new(button, "style", json_string("primary"));
+    enum { CONFIRM_MAX = 30 }; // Slack refuses the whole message for a longer label
+    const char *yes = strlen(b->label) <= CONFIRM_MAX ? b->label : "Continue";
     if (*b->confirmation)
         json_object_set_new(button, "confirm",
                             json_pack("{so so so so}", "title", plain(b->label), "text",
-                                      plain(b->confirmation), "confirm", plain(b->label), "deny",
+                                      plain(b->confirmation), "confirm", plain(yes), "deny",
                                       plain("Cancel")));
     return button;
 }

@@ -6,6 +6,7 @@
 #include "base/text/words.h"
 #include "domain/pager/alert_kind.h"
 #include "domain/pager/delivery/channel.h"
+#include "domain/pager/delivery/outage_notice.h"
 #include "domain/pager/outage_text.h"
 #include "domain/wording/describe.h"
 
@@ -267,9 +268,9 @@ static const char *release_command(struct wf_arena *a, const Wf__Delivery *d)
     const Wf__Page *p = d->page;
     const char *services = "";
 
-    if (p->post && p->post->cause != 0 && d->card && d->card->n_buttons > 0)
-        return wf_arena_printf(a, "watchfire alert release --behind ALT-%llu --team %s",
-                               (unsigned long long)p->post->cause, p->post->team);
+    if (p->post && p->post->cause != 0 && p->facts && d->card && d->card->n_buttons > 0)
+        return wf_arena_printf(a, "watchfire alert release --behind %s --team %s", p->facts->id,
+                               p->post->team);
     for (size_t i = 0; i < p->n_held_services; i++)
         services = wf_arena_printf(a, "%s%s%s", services, i > 0 ? "," : "", p->held_services[i]);
     return *services && p->facts
@@ -291,6 +292,10 @@ static void word_notice(struct wf_arena *a, struct wf_wording *w, const Wf__Deli
     if (d->page->notice_kind == WF__NOTICE_KIND__MAINTENANCE_ENDING && *link) {
         w->link = link;
         add_link(a, w, "Extend it", link);
+    }
+    if (wf_notice_has_outage_link(d->page) && *link) {
+        w->link = link;
+        add_link(a, w, d->notice ? wf_text_or(d->notice->button, "Open") : "Open", link);
     }
     if (d->page->reminder) {
         w->link = link;
@@ -314,6 +319,11 @@ static void word_page(struct wf_arena *a, struct wf_wording *w, const Wf__Delive
 
     w->link = link;
     w->urgent = d->alert->urgency != WF__URGENCY__LOW;
+    const struct wf_alert_question *question = w->facts.asks ? wf_alert_question(d->alert) : NULL;
+    if (question) {
+        w->button = question->yes;
+        return;
+    }
     if (w->facts.asks && !request && wf_medium_of(d->page) == WF_MEDIUM_PERSON)
         w->duty = wf_alert_duty_label(d->alert);
     const char *verb = request ? "Accept" : w->duty ? "Stop paging" : "Acknowledge";
@@ -344,17 +354,29 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
     return w;
 }
 
+// A place hold has no screen of its own, and a post does not name a private or quiet incident.
+static struct wf_chat_link link_to_cause(struct wf_arena *a, const Wf__MessageFacts *cause,
+                                         const char *console_url)
+{
+    bool alert = strncmp(cause->id, "ALT-", strlen("ALT-")) == 0;
+    const char *id = alert ? cause->id : cause->other_id;
+
+    if (!*id)
+        return (struct wf_chat_link){"Open the alerts",
+                                     wf_arena_printf(a, "%s/alerts", console_url)};
+    return (struct wf_chat_link){
+        wf_arena_printf(a, "Open %s", id),
+        wf_arena_printf(a, "%s/%s/%s", console_url, alert ? "alerts" : "i", id)};
+}
+
 struct wf_chat_link wf_message_chat_link(struct wf_arena *a, const Wf__Delivery *d,
                                          const char *console_url)
 {
     const Wf__ChatPost *post = d->page->post;
     const Wf__Alert *m = d->alert;
 
-    if (post && console_url && post->cause != 0) {
-        const char *cause = wf_arena_printf(a, "ALT-%llu", (unsigned long long)post->cause);
-        return (struct wf_chat_link){wf_arena_printf(a, "Open %s", cause),
-                                     wf_arena_printf(a, "%s/alerts/%s", console_url, cause)};
-    }
+    if (post && console_url && post->cause != 0 && d->page->facts)
+        return link_to_cause(a, d->page->facts, console_url);
     if (!post || !console_url || (!m && post->incident == 0))
         return (struct wf_chat_link){0};
     bool to_incident =
@@ -376,7 +398,7 @@ void wf_message_add_console_link(struct wf_arena *a, struct wf_wording *w, const
                                               (kind == WF__PAGE_KIND__REMINDER && !*w->link);
     if (needed && console_url && d->notice && *d->notice->path)
         add_link(a, w, d->notice->button, wf_arena_printf(a, "%s%s", console_url, d->notice->path));
-    else if (!d->page->post)
+    else if (!d->page->post && !*w->link)
         add(a, &w->text, PAGE_THE_TEAM, release_command(a, d));
     struct wf_chat_link link = wf_message_chat_link(a, d, console_url);
     if (link.url &&

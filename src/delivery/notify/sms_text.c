@@ -11,6 +11,7 @@
 #include "delivery/notify/message.h"
 #include "delivery/notify/twilio.h"
 #include "domain/pager/alert_kind.h"
+#include "domain/pager/delivery/outage_notice.h"
 
 // Carriers get no details, where a redaction could not follow them.
 static const struct wf_page_medium medium = {
@@ -164,6 +165,11 @@ static const char *reply_line(const struct sms *m, bool all_codes)
 
     if (n == 0) // a page without a quorum has no code
         return wf_arena_printf(m->a, "Reply ack%s%s", *scope ? " for" : "", scope);
+    const struct wf_alert_question *q = m->facts.asks ? wf_alert_question(alert) : NULL;
+    if (q)
+        return q->no
+                   ? wf_arena_printf(m->a, "Reply %ua %s, %ue %s", n, q->yes_reply, n, q->no_reply)
+                   : wf_arena_printf(m->a, "Reply %ua to %s", n, q->yes_reply);
     if (!all_codes || wf_alert_is_incident_duty(alert))
         return wf_arena_printf(m->a, "Reply %ua to %s%s", n,
                                wf_alert_is_request(alert) ? "accept" : "ack", scope);
@@ -236,6 +242,8 @@ static void compose_notice(struct sms *m, const char *link, bool links)
 
     if (page->reminder && !(links && *link && reserve(m, LINK, link, HEADING_MIN)))
         fit(m, LINK, "Use the Watchfire console.");
+    if (links && *link && wf_notice_has_outage_link(page))
+        reserve(m, LINK, link, HEADING_MIN);
     fit_heading(m);
     if (links && page->kind == WF__PAGE_KIND__CLUSTER)
         fit(m, RUNBOOK, wf_page_runbook(m->a, m->d, link));

@@ -222,6 +222,8 @@ static const char *key_help(struct wf_arena *a, const Wf__Delivery *d, const str
 
     if (wf_alert_is_request(d->alert))
         return wf_arena_printf(a, "Press 4 to accept%s, 5 to decline%s.", all, all);
+    if (facts->asks && wf_alert_question(d->alert))
+        return wf_alert_question(d->alert)->keys;
     if (facts->asks)
         return "Press 4 to acknowledge, then open the incident in Watchfire.";
     return wf_arena_printf(a, "Press 4 to acknowledge%s, 5 to escalate%s, 6 to resolve%s.", all,

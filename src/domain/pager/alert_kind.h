@@ -53,6 +53,32 @@ static inline const char *wf_alert_duty_label(const Wf__Alert *m)
                                                        : "Open the incident";
 }
 
+// A page that Watchfire sends to ask one thing. Acknowledging says yes, and escalating says no.
+struct wf_alert_question {
+    const char *yes, *no;             // the labels of the buttons; no may be NULL
+    const char *keys;                 // for a call
+    const char *yes_reply, *no_reply; // what the reply codes of an SMS do
+};
+
+// Returns NULL for an alert of another kind.
+static inline const struct wf_alert_question *wf_alert_question(const Wf__Alert *m)
+{
+    static const struct wf_alert_question hold = {
+        "Keep holding", NULL, "Press 4 to keep holding the alerts.", "keep holding", NULL};
+    static const struct wf_alert_question last_day = {
+        "Acknowledge", NULL, "Press 4 to acknowledge, then open the incident in Watchfire.", "ack",
+        NULL};
+    static const struct wf_alert_question maintenance = {
+        "It is my work", "Not my work: page them",
+        "Press 4 if it is your work. Press 5 if it is not, to page their teams.", "my work",
+        "page them"};
+
+    // A hold that has reached its limit of a day cannot be kept.
+    if (m->kind == WF__ALERT_KIND__HOLD_ENDING)
+        return m->worded_from && m->worded_from->number != 0 ? &last_day : &hold;
+    return m->kind == WF__ALERT_KIND__MAINTENANCE_CAUSE ? &maintenance : NULL;
+}
+
 // True if the recipient accepts or declines.
 static inline bool wf_alert_is_request(const Wf__Alert *m)
 {

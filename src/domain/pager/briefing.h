@@ -6,6 +6,7 @@
 
 #include <stdbool.h>
 
+#include "domain/pager/link_outage.h"
 #include "watchfire/v1/alert.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
 
@@ -20,33 +21,6 @@ struct wf_earlier_note {
 struct wf_handover_actor {
     const char *user; // or an integration key's ID; NULL: nobody has
     const char *name;
-};
-
-// The alerts of a team that wait for a cause, or those of one service without a team.
-struct wf_waiting_team {
-    const char *team, *service; // their IDs; team may be ""
-    const char *name;
-    const char *services; // "checkout (2 alerts), catalog"
-    int64_t pages_at;
-};
-
-// A service that began alerting together with others.
-struct wf_cause_choice {
-    const char *alert_id, *service, *summary;
-    unsigned alerts;
-};
-
-struct wf_link_outage {
-    const char *cause_id, *cause_service;
-    const char *worker; // the display name of whoever works on the cause, or ""
-    bool is_cause;      // the link's own alert
-    struct wf_waiting_team *waiting;
-    size_t n_waiting;
-    unsigned waiting_alerts;
-
-    struct wf_cause_choice *choices;
-    size_t n_choices;
-    int64_t began_within_ms;
 };
 
 struct wf_briefing {

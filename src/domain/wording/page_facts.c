@@ -134,7 +134,7 @@ const char *wf_page_alert_context(struct wf_arena *a, const Wf__Delivery *d)
 
     if (wf_alert_is_request(m))
         return wf_arena_printf(a, "%s (%s)", wf_page_invitation(a, m), m->id);
-    if (m->kind == WF__ALERT_KIND__HANDOFF)
+    if (m->kind == WF__ALERT_KIND__HANDOFF || wf_alert_question(m))
         return wf_arena_printf(a, "%s (%s)", m->kind_label, m->id);
     if (wf_alert_is_incident_duty(m) || m->kind == WF__ALERT_KIND__REGION_LOST)
         return wf_arena_printf(a, "%s %s", m->id, m->kind_label);
@@ -423,7 +423,7 @@ static void add_status(struct page *p)
     const char *people = "";
     bool low = m->urgency == WF__URGENCY__LOW;
 
-    if (wf_alert_is_incident_duty(m))
+    if (wf_alert_is_incident_duty(m) || wf_alert_question(m))
         add(p, WF_FACT_STATUS, "Status",
             m->state == WF__ALERT_STATE__RESOLVED ? "closed" : "pending");
     else if (wf_alert_end_is_in_doubt(m))
@@ -528,7 +528,8 @@ static void add_guidance(struct page *p, const char *link)
     const Wf__Delivery d = guided_delivery(p);
     const Wf__Alert *m = d.alert;
     const Wf__Notice *notice = p->d->notice;
-    bool request = wf_alert_is_request(m), duty = wf_alert_is_incident_duty(m);
+    bool request = wf_alert_is_request(m),
+         duty = wf_alert_is_incident_duty(m) || wf_alert_question(m);
 
     for (size_t i = 0; notice && i < notice->n_facts; i++)
         add(p, WF_FACT_RECORD, notice->facts[i]->name, notice->facts[i]->value);
@@ -598,7 +599,8 @@ struct wf_facts wf_page_facts(struct wf_arena *a, const Wf__Delivery *d, const c
         bool bundle = page->kind == WF__PAGE_KIND__ALERT && page->alerts > 1;
         p.facts.alerts = (bundle ? page->alerts : 1) + p.extent->grouped;
         p.facts.asks =
-            !bundle && (wf_alert_is_request(d->alert) || wf_alert_is_incident_duty(d->alert));
+            !bundle && (wf_alert_is_request(d->alert) || wf_alert_is_incident_duty(d->alert) ||
+                        wf_alert_question(d->alert));
         add_page(&p, link);
     } else if (page->kind == WF__PAGE_KIND__UPDATE && d->notice && *d->notice->heading) {
         p.facts.alerts = 1;

@@ -2,6 +2,7 @@
 // The top of the page behind a link, which says what has happened. Only the first piece of news is a banner.
 #include <string.h>
 
+#include "domain/pager/alert_kind.h"
 #include "domain/pager/outage_text.h"
 #include "inbound/replies/link_parts.h"
 #include "proto/time.h"
@@ -31,6 +32,8 @@ static void put_reminder(struct link_page *p)
     } else if (a->ack_hold && a->ack_hold->kind == WF__HOLD_KIND__SUPPORT_HOURS) {
         put_time(p, " If the alert is still open at ", a->ack_hold->ends_at);
         wf_buf_puts(p->out, ", when the support hours begin, it pages again.");
+    } else if (a->ack_hold && *a->ack_hold->place_hold_id) {
+        wf_buf_puts(p->out, " It does not page again while its place is held.");
     } else if (a->ack_hold && a->ack_hold->kind == WF__HOLD_KIND__DEPENDENCY) {
         put(p, " It does not page again while somebody works on ", a->ack_hold->alert_id, NAME,
             ".");
@@ -163,16 +166,45 @@ static void put_commander_status(struct link_page *p)
     }
 }
 
-void wf_link_put_status(struct link_page *p)
+void wf_link_put_notice(struct link_page *p, const char *notice)
 {
-    const char *notice = p->v->notice && *p->v->notice ? p->v->notice : result_of_tap(p);
-
-    if (notice) {
+    if (notice && *notice) {
         const char *end = wf_link_open_status(p, p->v->warning ? "warn" : "you", WF_ICON_INFO);
         wf_standalone_put(p->out, "", notice, LINE, end);
     }
+}
+
+// A question is closed as soon as it is answered.
+static void put_answer_to_question(struct link_page *p)
+{
+    const struct wf_alert_question *q = wf_alert_question(p->alert);
+    Wf__Answer answer = p->you ? p->you->answer : WF__ANSWER__UNSPECIFIED;
+    const char *label = answer == WF__ANSWER__ACKNOWLEDGE ? q->yes
+                        : answer == WF__ANSWER__ESCALATE  ? q->no
+                                                          : NULL;
+
+    if (!label && !p->resolved)
+        return;
+    const char *end = wf_link_open_status(p, "ok", WF_ICON_CHECK);
+    if (label) {
+        wf_buf_printf(p->out, "<b>You chose \"%s\"", label);
+        put_time(p, " at ", p->you->answered_at);
+        wf_buf_puts(p->out, ".</b>");
+    } else {
+        wf_buf_puts(p->out, "<b>This is settled.</b> You need not respond.");
+    }
+    wf_buf_puts(p->out, end);
+}
+
+void wf_link_put_status(struct link_page *p)
+{
+    wf_link_put_notice(p, p->v->notice && *p->v->notice ? p->v->notice : result_of_tap(p));
+    if (p->v->changed_outage)
+        wf_link_put_outage_change(p);
     put_commander_status(p);
-    if (p->task != ALERTS)
+    if (p->task == QUESTION)
+        put_answer_to_question(p);
+    else if (p->task != ALERTS)
         put_own_response(p);
     else if (p->resolved || p->alert->state == WF__ALERT_STATE__ACKNOWLEDGED)
         put_response(p);

@@ -4,6 +4,7 @@
 
 #include "base/limits.h"
 #include "base/text/markup.h"
+#include "domain/pager/alert_kind.h"
 #include "domain/pager/match/signal.h"
 #include "inbound/replies/link_parts.h"
 #include "proto/names.h"
@@ -131,6 +132,17 @@ static void put_duty_buttons(struct link_page *p)
         wf_link_put_button(p, "ack", "plain", "Acknowledge, to stop the paging");
 }
 
+static void put_question_buttons(struct link_page *p)
+{
+    const struct wf_alert_question *q = wf_alert_question(p->alert);
+
+    if (!p->waiting)
+        return;
+    wf_link_put_button(p, "ack", "go huge", q->yes);
+    if (q->no)
+        wf_link_put_button(p, "escalate", "", q->no);
+}
+
 static void put_escalation(struct link_page *p)
 {
     const struct wf_beside *b = p->b;
@@ -215,7 +227,7 @@ static void put_buttons(struct link_page *p)
     if (p->task == ALERTS)
         put_escalation(p);
     if (asks) {
-        open_button(p, "ack", "go huge");
+        open_button(p, "ack", wf_link_alert_waits(p) && !p->many ? "" : "go huge");
         wf_standalone_icon(p->out, WF_ICON_CHECK);
         wf_buf_printf(p->out, "%s%s</button>\n", p->task == REQUEST ? "Accept" : "Acknowledge",
                       p->all);
@@ -257,6 +269,8 @@ void wf_link_put_dock(struct link_page *p)
         put_command_button(p);
     } else if (can_respond(p) && p->task == DUTY) {
         put_duty_buttons(p);
+    } else if (can_respond(p) && p->task == QUESTION) {
+        put_question_buttons(p);
     } else if (can_respond(p)) {
         put_buttons(p);
     } else if (may_page_commander(p)) {

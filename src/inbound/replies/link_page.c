@@ -48,6 +48,8 @@ bool wf_link_page_was_given_away(const Wf__Delivery *d)
 static enum task task_of(const Wf__Delivery *d)
 {
     const Wf__Alert *a = d->alert;
+    if (d->page->alerts <= 1 && wf_alert_question(a))
+        return QUESTION;
     if (*a->service || d->page->alerts > 1)
         return ALERTS;
     if (wf_alert_is_incident_duty(a))
@@ -86,7 +88,7 @@ static const char *tone_of(const Wf__Alert *a)
 {
     if (wf_alert_is_deadline(a))
         return "warn";
-    if (wf_alert_is_request(a) || wf_alert_is_incident_duty(a))
+    if (wf_alert_is_request(a) || wf_alert_is_incident_duty(a) || wf_alert_question(a))
         return "you";
     if (a->kind == WF__ALERT_KIND__REGION_LOST)
         return "fire";
@@ -154,7 +156,7 @@ static void put_heading(struct link_page *p)
         put_badge(p, "solid", WF_ICON_BELL, "Triggered");
     if (*severity_of(a))
         put_badge(p, tone_of(a),
-                  p->task == REQUEST || p->task == DUTY ? WF_ICON_BELL : WF_ICON_DIAMOND,
+                  p->task == ALERTS || p->task == WARNING ? WF_ICON_DIAMOND : WF_ICON_BELL,
                   severity_of(a));
     if ((p->task == ALERTS || p->task == WARNING) && !wf_fact_find(&p->facts, WF_FACT_LISTED))
         put(p, "<small class=\"end\">", a->id, NAME, "</small>");
@@ -258,7 +260,7 @@ static void put_facts(struct link_page *p)
         put(p, p->task == REQUEST ? "<dt>From<dd>" : "<dt>Source<dd>", source, NAME, "");
     wf_link_put_incident(p->out, p->v, room(p, LINE));
     wf_reader_time_and_distance(
-        p->out, p->task == REQUEST || p->task == DUTY ? "<dt>Sent<dd>" : "<dt>Triggered<dd>",
+        p->out, p->task == ALERTS || p->task == WARNING ? "<dt>Triggered<dd>" : "<dt>Sent<dd>",
         &p->v->clock, wf_timestamp_ms(a->triggered_at));
     if (p->task == ALERTS)
         put_role(p);
@@ -407,7 +409,9 @@ static void put_page(struct link_page *p)
     if (p->v->draft) // it was refused, so it must be in view
         wf_link_put_note_form(p);
     wf_link_put_own_notes(p->out, p->v, p->briefing);
-    wf_link_put_outage(p, false);
+    wf_link_put_outage_head(p);
+    if (p->task != ALERTS || !p->waiting)
+        wf_link_put_command(p);
     wf_link_put_tasks(p->out, p->v, room(p, LINE));
     if (p->task != ALERTS)
         wf_link_put_sitrep(p->out, p->v, p->briefing);
@@ -421,6 +425,9 @@ static void put_page(struct link_page *p)
         wf_link_put_sitrep(p->out, p->v, p->briefing);
     if (is_working(p))
         put_facts(p);
+    if (p->task == ALERTS && p->waiting)
+        wf_link_put_command(p);
+    wf_link_put_outage_foot(p);
     put_health(p);
     put_uncovered(p);
     put_details(p);
@@ -465,17 +472,38 @@ static void put_page_that_fits(struct link_page *p)
         p->share--;
 }
 
-static void put_outage_page(struct link_page *p)
+// The pages of a link. All but the first have one list.
+enum page_kind { WHOLE_ALERT, ONLY_OUTAGE, ONLY_CAUSE };
+
+static void put_list_page(struct link_page *p, enum page_kind kind)
 {
-    wf_standalone_begin_link(p->out, p->heading, "solo", p->b->reader, false);
+    wf_standalone_begin_link(p->out, p->heading, p->v->tapped ? "solo tapped" : "solo",
+                             p->b->reader, false);
     put(p,
         "<div class=\"row\"><a class=\"button compact\" href=\"?\">Back</a><small class=\"end\">",
         p->alert->id, NAME, "</small></div>\n");
-    wf_link_put_outage(p, true);
+    if (kind == ONLY_CAUSE) {
+        wf_link_put_cause_form(p);
+    } else {
+        wf_buf_puts(p->out, "<h1>The outage</h1>\n");
+        wf_link_put_whole_outage(p);
+        wf_buf_puts(p->out, "<div class=\"dock idle\"></div>"); // the bottom margin
+    }
     wf_standalone_end(p->out);
 }
 
-static void write_page(struct wf_buf *out, const struct wf_link_view *v, bool only_outage)
+// No row is left out, so a very long list only gets shorter texts.
+static void put_list_page_that_fits(struct link_page *p, enum page_kind kind)
+{
+    for (;; p->share /= 2) {
+        wf_buf_reset(p->out);
+        put_list_page(p, kind);
+        if (p->out->len <= WF_LINK_RUNBOOK_PAGE_MAX || p->share <= SHARES / 2)
+            return;
+    }
+}
+
+static void write_page(struct wf_buf *out, const struct wf_link_view *v, enum page_kind kind)
 {
     static const struct wf_page_medium medium = {WF_FACTS_HEADING | WF_FACT_LEAD | WF_FACT_VALUES |
                                                      WF_FACT_RUNBOOK | WF_FACT_LINK,
@@ -484,6 +512,7 @@ static void write_page(struct wf_buf *out, const struct wf_link_view *v, bool on
     WF_SCOPED_BUF(html, 8 * (size_t)WF_LINK_PAGE_MAX);
     const Wf__Delivery *d = v->delivery;
     struct link_page p = {.out = &html,
+                          .arena = &arena,
                           .v = v,
                           .b = v->beside,
                           .page = d->page,
@@ -507,8 +536,9 @@ static void write_page(struct wf_buf *out, const struct wf_link_view *v, bool on
                 (p.task == ALERTS
                      ? d->alert->state != WF__ALERT_STATE__ACKNOWLEDGED || (p.you && p.you->needed)
                      : !p.you || !p.you->answer);
-    if (only_outage && wf_link_has_outage(&p))
-        put_outage_page(&p);
+    if (kind == ONLY_CAUSE ? wf_link_asks_for_cause(&p)
+                           : kind == ONLY_OUTAGE && wf_link_has_outage(&p))
+        put_list_page_that_fits(&p, kind);
     else
         put_page_that_fits(&p);
     wf_arena_free(&arena);
@@ -518,10 +548,15 @@ static void write_page(struct wf_buf *out, const struct wf_link_view *v, bool on
 
 void wf_link_page(struct wf_buf *out, const struct wf_link_view *v)
 {
-    write_page(out, v, false);
+    write_page(out, v, WHOLE_ALERT);
 }
 
 void wf_link_outage_page(struct wf_buf *out, const struct wf_link_view *v)
 {
-    write_page(out, v, true);
+    write_page(out, v, ONLY_OUTAGE);
+}
+
+void wf_link_cause_page(struct wf_buf *out, const struct wf_link_view *v)
+{
+    write_page(out, v, ONLY_CAUSE);
 }

@@ -11,7 +11,7 @@
 #include "watchfire/internal/v1/pager.pb-c.h"
 
 struct wf_link_view {
-    const Wf__Delivery *delivery; // must have an alert
+    const Wf__Delivery *delivery; // must have an alert, except for wf_link_notice_page()
     const struct wf_beside *beside;
     struct wf_briefing briefing;
     struct wf_reader_clock clock;
@@ -24,6 +24,12 @@ struct wf_link_view {
     bool no_quorum;      // this server cannot reach a majority
     bool
         may_write; // the link is personal, and the cluster takes its notes and the length of its snooze
+    bool may_hold, may_release; // the link is personal, and this server can carry that out now
+    const char *undo_cause;     // the tap has named this cause, or NULL
+    const char *undo_hold;      // the tap has begun this place hold, or NULL
+    const char *
+        *ticks; // the alerts that the reader has ticked as symptoms; NULL: the server chooses
+    size_t n_ticks;
     const char *draft; // a note that was not added, for the reader to send again; or NULL
 };
 
@@ -35,6 +41,15 @@ void wf_link_page(struct wf_buf *out, const struct wf_link_view *v);
 void wf_link_outage_page(struct wf_buf *out, const struct wf_link_view *v);
 #define WF_LINK_OUTAGE "outage" // its query string
 
+// Appends the page on which the reader names the cause, or the ordinary page if nobody is asked to.
+void wf_link_cause_page(struct wf_buf *out, const struct wf_link_view *v);
+#define WF_LINK_CAUSE "cause" // its query string; "cause=ALT-9" proposes another alert
+// Returns the value of WF_LINK_COUNTED for a button that has counted the rows of these alerts.
+const char *wf_link_selection_mark(struct wf_arena *a, const char *const *ids, size_t n);
+
+// Appends the page of a notice for which wf_notice_has_outage_link() is true. Of v->beside, it needs only the reader.
+void wf_link_notice_page(struct wf_buf *out, const struct wf_link_view *v);
+
 // True if the page says by itself that the reader has given this answer, so that no notice is needed.
 bool wf_link_page_confirms(const Wf__Delivery *d, Wf__Answer answer);
 
@@ -42,13 +57,20 @@ bool wf_link_page_confirms(const Wf__Delivery *d, Wf__Answer answer);
 #define WF_LINK_COMMANDER "commander"
 // The word of the button with which that commander declares the incident, or accepts its command.
 #define WF_LINK_TAKE_COMMAND "take"
-// The words of the forms that name a cause and that page for its symptoms, and the names of their fields.
-#define WF_LINK_HOLD    "hold"
-#define WF_LINK_RELEASE "release"
-#define WF_LINK_BEHIND  "behind"
-#define WF_LINK_SYMPTOM "s" // and the row's number, from 0
-#define WF_LINK_TEAM    "team"
-#define WF_LINK_SERVICE "service"
+// The words of the forms that hold and release alerts, and the names of their fields.
+#define WF_LINK_HOLD         "hold"
+#define WF_LINK_UNDO         "undo"
+#define WF_LINK_RELEASE      "release"
+#define WF_LINK_PAGE_US      "page-us"
+#define WF_LINK_KEEP_WAITING "wait"
+#define WF_LINK_HOLD_PLACE   "hold-place"
+#define WF_LINK_END_HOLD     "end-hold"
+#define WF_LINK_BEHIND       "behind"
+#define WF_LINK_PLACE        "place"
+#define WF_LINK_COUNTED      "counted"
+#define WF_LINK_SYMPTOM      "s" // and the row's number, from 0
+#define WF_LINK_TEAM         "team"
+#define WF_LINK_SERVICE      "service"
 // The word of the form that adds a note, and the names of its fields.
 #define WF_LINK_NOTE  "note"
 #define WF_LINK_ALERT "alert"

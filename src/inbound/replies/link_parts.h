@@ -21,18 +21,20 @@ enum {
 
 // What the reader is asked to do. A page with several alerts is always for ALERTS.
 enum task {
-    ALERTS,  // acknowledge, escalate, resolve
-    REQUEST, // accept or decline
-    DUTY,    // act on the incident's screen
-    WARNING, // acknowledge a problem of Watchfire itself, which has no service
+    ALERTS,   // acknowledge, escalate, resolve
+    REQUEST,  // accept or decline
+    DUTY,     // act on the incident's screen
+    WARNING,  // acknowledge a problem of Watchfire itself, which has no service
+    QUESTION, // answer what wf_alert_question() asks
 };
 
 struct link_page {
     struct wf_buf *out;
+    struct wf_arena *arena;
     const struct wf_link_view *v;
     const struct wf_beside *b;
     const Wf__Page *page;
-    const Wf__Alert *alert;
+    const Wf__Alert *alert;     // NULL on the page of a notice
     const Wf__PagedPerson *you; // NULL if the alert does not list the reader
     struct wf_facts facts;
     const char *heading;
@@ -73,6 +75,8 @@ static inline bool can_respond(const struct link_page *p)
 
 // Appends what has happened: the result of the reader's tap, the commander's answer, who has the alert.
 void wf_link_put_status(struct link_page *p);
+// Appends only a notice, which may be NULL or "".
+void wf_link_put_notice(struct link_page *p, const char *notice);
 // Opens the page's banner, or a plain paragraph if it has one already. Returns the markup that closes it.
 const char *wf_link_open_status(struct link_page *p, const char *tone, enum wf_icon icon);
 // True if a request for a commander has put the reader in command. The request ends a moment later.
@@ -92,10 +96,37 @@ void wf_link_put_snooze_form(struct link_page *p);
 
 // --- link_outage.c ---
 
-// True if alerts wait for a cause, or the reader is asked to name one.
+// The parts of an alert's page, from top to bottom. The head is one short card, so that the facts stay in sight.
+void wf_link_put_outage_change(
+    struct link_page *p); // only after a tap that has held or released alerts
+void wf_link_put_outage_head(struct link_page *p);
+void wf_link_put_command(
+    struct link_page *p); // what the incident's commander decides and needs to know
+void wf_link_put_outage_foot(struct link_page *p);
+
+// True if there is anything for the outage's own page, which the second function appends.
 bool wf_link_has_outage(const struct link_page *p);
-// Appends both. Unless `whole` is set, a list that is too long becomes a link to its own page.
-void wf_link_put_outage(struct link_page *p, bool whole);
+void wf_link_put_whole_outage(struct link_page *p);
+
+// True if the reader's alerts wait, for the first of the briefing's waits. The next two require that.
+bool wf_link_alert_waits(const struct link_page *p);
+void wf_link_put_own_wait(struct link_page *p, const struct wf_link_wait *w);
+void wf_link_put_page_us(struct link_page *p, const struct wf_link_wait *w, const char *classes);
+
+// Opens a form that posts "do=WORD".
+void wf_link_open_form(struct link_page *p, const char *classes, const char *word);
+void wf_link_put_field(struct link_page *p, const char *name, const char *value);
+// Appends a card that leads to the link's page with that query string.
+void wf_link_put_way_to(struct link_page *p, const char *query, const char *text);
+
+// --- link_cause.c ---
+
+// True if the reader may name a cause. The last function requires that, and the others check it.
+bool wf_link_asks_for_cause(const struct link_page *p);
+void wf_link_put_way_to_cause(struct link_page *p);
+// Offers to hold the alerts of dependents that page only because of their environment or place.
+void wf_link_put_kept_apart(struct link_page *p);
+void wf_link_put_cause_form(struct link_page *p);
 
 // --- link_dock.c ---
 

@@ -228,6 +228,10 @@ static void add_request(struct home *h, const Wf__Alert *m)
     } else if (wf_alert_is_request(m)) {
         wf_chat_button(h->a, card, "Accept", "ack %s", m->id)->primary = true;
         wf_chat_button(h->a, card, "Decline", "escalate %s", m->id);
+    } else if (wf_alert_question(m)) {
+        wf_chat_button(h->a, card, wf_alert_question(m)->yes, "ack %s", m->id)->primary = true;
+        if (wf_alert_question(m)->no)
+            wf_chat_button(h->a, card, wf_alert_question(m)->no, "escalate %s", m->id);
     } else {
         wf_chat_button(h->a, card, "Stop paging", "ack %s", m->id);
     }

@@ -9,6 +9,7 @@
 #include "domain/pager/silenced_text.h"
 #include "domain/wording/times.h"
 #include "proto/time.h"
+#include "query/chat/outage_cards.h"
 #include "state/core/queries/audience.h"
 #include "state/core/queries/reader.h"
 #include "query/wording/handoff_wording.h"
@@ -75,6 +76,7 @@ void wf_state_complete_chat_reply(struct wf_state_reader *r, struct wf_arena *a,
     const Wf__ChatWarnings *w = reply->warnings;
 
     to->zone = zone;
+    wf_outage_cards_complete_reply(r->db, a, reply);
     g_autoptr(GString) text = g_string_new(wf_chat_times_replace(a, reply->text, word_time, to));
     if (w) {
         warn_of_shifts(to, text, w);

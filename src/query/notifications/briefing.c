@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/text/words.h"
+#include "domain/pager/alert_kind.h"
 #include "domain/pager/suggested_severity.h"
 #include "proto/names.h"
 #include "state/auth/grants.h"
@@ -131,9 +132,36 @@ static void add_handover(struct wf_state_reader *r, const Wf__Alert *m, struct w
     }
 }
 
+static void add_outage(struct wf_state_reader *r, struct wf_page_link link, const Wf__Delivery *d,
+                       const Wf__Alert *subject, struct wf_briefing *out)
+{
+    const Wf__Alert *m = d->alert;
+
+    out->outage = wf_link_outage_of_page(
+        r, &(struct wf_link_subject){
+               .user = d->page->user,
+               .alert = *m->service && !wf_alert_question(m) ? subject : nullptr,
+               .incident = out->incident,
+               .offers_command = m->for_commander || m->kind == WF__ALERT_KIND__HANDOFF,
+               .cause_id = link.cause_id ? link.cause_id : "",
+               .asked_about = wf_alert_question(m) && m->worded_from ? m->worded_from->id : ""});
+}
+
+static int brief_notice(struct wf_state_reader *r, struct wf_page_link link, const Wf__Page *notice,
+                        struct wf_briefing *out, struct wf_err *err)
+{
+    *out = (struct wf_briefing){.personal = link.personal,
+                                .needs_login = !link.personal || is_suspended(r, link.page)};
+    if (!out->needs_login)
+        out->outage = wf_link_outage_of_notice(r, notice);
+    return wf_reader_finish(r, WF_OK, err);
+}
+
 int wf_state_briefing(struct wf_state_reader *r, struct wf_page_link link, const Wf__Delivery *d,
                       struct wf_briefing *out, struct wf_err *err)
 {
+    if (!d->alert)
+        return brief_notice(r, link, d->page, out, err);
     struct wf_arena *a = &r->arena;
     // The delivery's alert has the source's latest text, but occurrences are compared by their first.
     const Wf__Alert *subject = d->alert->for_commander
@@ -155,7 +183,7 @@ int wf_state_briefing(struct wf_state_reader *r, struct wf_page_link link, const
     if (subject && d->service)
         add_notes(r, subject, trusted && !d->service->runbooks_need_login, out);
     add_handover(r, d->alert, out);
-    if (subject && trusted && *d->alert->service)
-        out->outage = wf_link_outage_of(r->db, a, subject);
+    if (trusted)
+        add_outage(r, link, d, subject, out);
     return wf_reader_finish(r, WF_OK, err);
 }

@@ -15,11 +15,12 @@
 struct wf_state_reader;
 
 struct wf_page_link {
-    uint64_t page; // the number of the page that carried the link
-    bool personal; // see wf_link_is_personal()
+    uint64_t page;        // the number of the page that carried the link
+    bool personal;        // see wf_link_is_personal()
+    const char *cause_id; // an alert that the reader proposes as the cause; may be NULL
 };
 
-// d is what the link shows, and must have an alert. The reader's earlier messages stay valid.
+// d is what the link shows, and must have an alert or be a notice about an outage. The reader's earlier messages stay valid.
 int wf_state_briefing(struct wf_state_reader *r, struct wf_page_link link, const Wf__Delivery *d,
                       struct wf_briefing *out, struct wf_err *err);
 

@@ -14,6 +14,7 @@
 #include "domain/pager/delivery/way.h"
 #include "domain/pager/match/signal.h"
 #include "proto/time.h"
+#include "query/chat/outage_cards.h"
 #include "state/auth/access.h"
 #include "state/auth/users.h"
 #include "state/chat/commands/chat_brief.h"
@@ -202,6 +203,7 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
     if (d->card && p->post && p->post->action == WF__CHAT_ACTION__BRIEF)
         wf_chat_add_summary(db, a, d->card, wf_outage_summary_lasting(db, a, p->post->incident),
                             true);
+    wf_outage_cards_complete(db, a, d);
     d->stored_text = p->text;
     const Wf__PagedPerson *who =
         d->alert && p->kind == WF__PAGE_KIND__ALERT ? wf_alert_person(d->alert, p->user) : NULL;
@@ -292,7 +294,6 @@ static void find_people(struct wf_state_reader *r, const Wf__Delivery *d, wf_uni
     out->unreachable = name_chosen(r, d, &next.skipped);
     out->cannot_escalate = !wf_page_may_escalate(m, d->page->user);
     out->escalates_to = out->cannot_escalate ? NULL : name_chosen(r, d, &escalated.paged);
-    out->reader = user_name(r, d->page->user);
     out->responder = strcmp(m->resolved_by, "watchfire") == 0
                          ? "Watchfire"
                          : user_name(r, *m->resolved_by ? m->resolved_by : m->acknowledged_by);
@@ -364,10 +365,13 @@ static void find_uncovered(struct wf_state_reader *r, const Wf__Page *page, stru
 int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, wf_unix_ms now,
                     struct wf_beside *out, struct wf_err *err)
 {
-    const Wf__Policy *p = policy_of(r->db, &r->arena, d);
     unsigned left = WF_STEPS_MAX; // schedules to read: whoever has the link can ask again and again
 
-    *out = (struct wf_beside){.time_zone = wf_user_zone(r->db, &r->arena, d->page->user)};
+    *out = (struct wf_beside){.time_zone = wf_user_zone(r->db, &r->arena, d->page->user),
+                              .reader = user_name(r, d->page->user)};
+    if (!d->alert)
+        return wf_reader_finish(r, WF_OK, err);
+    const Wf__Policy *p = policy_of(r->db, &r->arena, d);
     find_people(r, d, now, out);
     const Wf__Alert *subject = subject_of(r->db, &r->arena, d->alert);
     out->runbook = wf_runbook_of_alert(r->db, &r->arena, subject);

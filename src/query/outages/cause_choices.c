@@ -226,8 +226,8 @@ static bool is_worth_asking(struct wf_db *db, const GList *rows)
     return g_hash_table_size(services) >= SERVICES_MIN && (paging >= 2 || named);
 }
 
-void wf_cause_choices_add(struct wf_db *db, struct wf_arena *a, const Wf__Alert *cause,
-                          int64_t near, wf_unix_ms at, Wf__GetOutageResponse *out)
+static void add_rows(struct wf_db *db, struct wf_arena *a, const Wf__Alert *cause, int64_t near,
+                     wf_unix_ms at, bool always, Wf__GetOutageResponse *out)
 {
     g_autoptr(GHashTable) rows = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) by_labels = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
@@ -248,7 +248,7 @@ void wf_cause_choices_add(struct wf_db *db, struct wf_arena *a, const Wf__Alert 
                          &c);
     }
     g_autoptr(GList) all = g_list_sort(g_hash_table_get_values(rows), by_first);
-    if (!is_worth_asking(db, all))
+    if (!always && !is_worth_asking(db, all))
         return;
     out->proposed_cause = c.cause ? wf_outage_alert(db, a, proposed.alert) : NULL;
     out->alerting = wf_arena_calloc(a, ROWS_MAX, sizeof(void *));
@@ -259,4 +259,17 @@ void wf_cause_choices_add(struct wf_db *db, struct wf_arena *a, const Wf__Alert 
         if ((row->m->alert = wf_outage_alert(db, a, row->shown.number)))
             out->alerting[out->n_alerting++] = row->m;
     }
+}
+
+void wf_cause_choices_add(struct wf_db *db, struct wf_arena *a, const Wf__Alert *cause,
+                          int64_t near, wf_unix_ms at, Wf__GetOutageResponse *out)
+{
+    add_rows(db, a, cause, near, at, false, out);
+}
+
+void wf_cause_choices_list(struct wf_db *db, struct wf_arena *a, const Wf__Alert *cause,
+                           Wf__GetOutageResponse *out)
+{
+    add_rows(db, a, cause, wf_alert_number(cause->id), wf_timestamp_ms(cause->triggered_at), true,
+             out);
 }

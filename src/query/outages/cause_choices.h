@@ -18,5 +18,8 @@ const Wf__Alert *wf_cause_of_incident(struct wf_db *db, struct wf_arena *a,
 // selectable.
 void wf_cause_choices_add(struct wf_db *db, struct wf_arena *a, const Wf__Alert *cause,
                           int64_t near, wf_unix_ms at, Wf__GetOutageResponse *out);
+// Likewise for somebody who has asked, however few services alert.
+void wf_cause_choices_list(struct wf_db *db, struct wf_arena *a, const Wf__Alert *cause,
+                           Wf__GetOutageResponse *out);
 
 #endif

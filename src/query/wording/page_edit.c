@@ -44,7 +44,8 @@ static void word_alert(struct wf_state_reader *r, const Wf__Alert *m, const char
     e->answered = forms[s.state].answered;
     if (wf_alert_is_request(m) && s.state == WF_PAGE_ACKNOWLEDGED)
         text = "Accepted";
-    if ((wf_alert_is_request(m) || wf_alert_is_incident_duty(m)) && s.state == WF_PAGE_RESOLVED)
+    if ((wf_alert_is_request(m) || wf_alert_is_incident_duty(m) || wf_alert_question(m)) &&
+        s.state == WF_PAGE_RESOLVED)
         e->status = "Closed: it needs no answer any more";
     else if (wf_alert_end_is_in_doubt(m))
         e->status = m->expired ? "Expired: its source stopped repeating it"

@@ -353,7 +353,8 @@ void wf_word_situation(struct wf_db *db, struct wf_arena *a, wf_unix_ms now, Wf_
     if (card)
         word_hold(&p, m->hold ? m->hold : m->ack_hold);
     if (m->urgency != WF__URGENCY__HIGH || m->drill || m->signal->test || wf_alert_is_request(m) ||
-        wf_alert_is_incident_duty(m) || (card && m->state != WF__ALERT_STATE__TRIGGERED))
+        wf_alert_is_incident_duty(m) || wf_alert_question(m) ||
+        (card && m->state != WF__ALERT_STATE__TRIGGERED))
         return;
     if (!card)
         tell_waiting(&p);

@@ -393,35 +393,120 @@ static bool is_silenced(struct world *w, int number)
                   "ALERT_STATE_SILENCED") != NULL;
 }
 
-static void one_tap_names_the_cause_and_another_pages_a_team(void **state)
+static const struct recipient *const personal =
+    &recipients[sizeof recipients / sizeof *recipients - 1];
+
+static void a_link_names_a_cause_and_pages_a_team(void **state)
 {
     struct world *w = *state;
-    three_services_alert(w, &recipients[sizeof recipients / sizeof *recipients - 1]);
-    assert_true(shows("3 alerts in 3 services began within 2 minutes") && shows("&lt;down&gt;"));
-    assert_true(shows("value=\"ALT-2\">This is<br>the cause"));
+    three_services_alert(w, personal);
+    assert_true(shows("Is this the cause of 2 other alerts?") && !shows("type=\"checkbox"));
+    visit(w, "?cause=ALT-2", NULL);
+    assert_true(shows("&lt;down&gt;</h1>") && shows("Stop paging for 2 alerts of 1 team<"));
     visit(w, "", "do=hold&behind=ALT-9&s0=ALT-1");
     assert_true(shows("Nothing was done"));
+    visit(w, "", "do=hold&behind=ALT-2"); // an empty list would stand for all alerts
+    assert_true(shows("Count the ticked alerts") && !shows("Stop paging"));
+    visit(w, "", "do=hold&behind=ALT-2&s0=ALT-1&counted=0");
+    assert_true(shows("Stop paging for 1 alert<") && !is_silenced(w, 1));
     assert_int_equal(visit(w, "", "do=hold&behind=ALT-2&s2=ALT-3"), 403); // without his own alert
     assert_true(shows("Triggered</span>"));
-    assert_int_equal(visit(w, "", "page=1&do=hold&behind=ALT-2&s0=ALT-1&s1=ALT-2&s2=ALT-3"), 200);
+    assert_int_equal(visit(w, "", "do=hold&behind=ALT-2&s0=ALT-1&s1=ALT-3"), 200);
     assert_true(shows("You acknowledged") && shows("The alerts of runtime and shop"));
     outside_call(w, "AlertService/AcknowledgeAlert", "{'alertId':'ALT-2'}");
     assert_true(is_silenced(w, 3));
     visit(w, "?outage", NULL);
-    assert_true(shows("2 alerts wait for db (ALT-2)") && shows("<b>Sales</b> shop"));
-    visit(w, "", NULL);
-    assert_true(shows("Change the cause") && !shows("This is<br>the cause"));
+    assert_true(shows("2 alerts of 1 team wait for db") && shows("<b>Sales</b> shop"));
+    assert_true(strstr(html, "Page us") < strstr(html, "Page them"));
+    visit(w, "?cause", NULL); // his alert is a symptom now
+    assert_true(shows("Waiting for db") && !shows("type=\"checkbox") && !shows("Page them"));
+    visit(w, "", "do=release&behind=ALT-2");
+    assert_true(shows("Nothing was done") && is_silenced(w, 3));
     assert_int_equal(visit(w, "", "do=release&behind=ALT-2&team=sales"), 200);
     assert_false(is_silenced(w, 3));
+}
+
+static void the_link_of_a_moved_alert_names_no_cause(void **state)
+{
+    struct world *w = *state;
+    three_services_alert(w, personal);
+    outside_call(w, "AccessService/GrantRole", "{'name':'hal','role':'ROLE_RESPONDER'}");
+    outside_call(w, "PolicyService/CreatePolicy",
+                 "{'policy':{'name':'h','steps':[{'users':['hal']}]}}");
+    outside_call(w, "ServiceService/CreateService", "{'service':{'name':'mail','policy':'h'}}");
+    outside_call(w, "AlertService/MoveAlert", "{'alertId':'ALT-1','service':'mail'}");
+    visit(w, "?cause", NULL);
+    assert_false(shows("type=\"checkbox") || shows("Is this the cause"));
+    assert_int_equal(visit(w, "", "do=hold&behind=ALT-1&s0=ALT-2&s1=ALT-3"), 409);
+    assert_true(alert_has(w, "TRIGGERED") && !is_silenced(w, 3));
+}
+
+// Points the link at the newest message of that kind.
+static void open_notice(struct world *w, Wf__NoticeKind kind)
+{
+    char token[WF_PAGE_TOKEN_SIZE];
+    const Wf__Delivery *d;
+    struct wf_err err;
+
+    *path = '\0';
+    for (int i = 0; i < 3; i++)
+        world_pass(w, 6000);
+    for (uint64_t n = 1; wf_state_delivery(w->api->reader, n, &d, &err) == WF_OK; n++)
+        if (d->page->notice_kind == kind)
+            snprintf(path, sizeof path, "/a/%s",
+                     wf_page_token(w->api->o.pager_key, n, d->page->key, token));
+    assert_string_not_equal(path, "");
+    assert_int_equal(visit(w, "", NULL), 200);
+}
+
+// ricardo commands INC-1, which holds the region of ALT-1.
+static void hold_a_place(struct world *w, const struct recipient *to)
+{
+    add_contact(w, to);
+    outside_call(w, "IncidentService/DeclareIncident", "{'title':'Down'}");
+    outside_call(w, "IncidentService/HoldPlace", "{" ONE ",'matchers':['region=eu<1>']}");
+    outside_call(w, "AlertService/TriggerAlert",
+                 "{'service':'runtime','signal':{'summary':'errors','labels':[{'name':'region',"
+                 "'value':'eu<1>'}]}}");
+    assert_true(is_silenced(w, 1));
+    open_notice(w, WF__NOTICE_KIND__PLACE_NEWS);
+}
+
+static void a_commander_keeps_holding_from_the_page_that_asks(void **state)
+{
+    struct world *w = *state;
+    hold_a_place(w, personal);
+    assert_true(shows("INC-1 holds eu&lt;1&gt;.") && shows("End the hold: page them"));
+    visit(w, "", "do=hold-place&place=region%3Dus"); // it was not offered
+    assert_true(shows("Nothing was done"));
+    world_pass(w, 30 * 60000);
+    open_newest_page(w);
+    assert_true(shows("Keep holding</button>") && shows("End the hold") && !shows("Escalate"));
+    assert_int_equal(visit(w, "", "do=ack"), 200);
+    assert_true(shows("You chose \"Keep holding\""));
+    world_pass(w, 15 * 60000);
+    assert_true(is_silenced(w, 1));
+    visit(w, "", "do=end-hold&behind=HOLD-1");
+    assert_true(shows("INC-1 no longer holds") && !is_silenced(w, 1));
+}
+
+static void a_notice_in_a_shared_channel_shows_and_does_nothing(void **state)
+{
+    struct world *w = *state;
+    hold_a_place(w, &recipients[0]);
+    assert_true(shows("Log in to see") && !shows("eu&lt;1&gt;") && !shows("<button"));
+    assert_int_equal(visit(w, "", "do=end-hold&behind=HOLD-1"), 403);
+    assert_int_equal(visit(w, "", "do=release&behind=HOLD-1&service=runtime"), 403);
+    assert_true(is_silenced(w, 1));
 }
 
 static void a_link_in_a_shared_channel_names_no_cause(void **state)
 {
     struct world *w = *state;
     three_services_alert(w, &recipients[0]);
-    assert_false(shows("This is<br>the cause") || shows("Which is"));
-    visit(w, "?outage", NULL);
-    assert_false(shows("This is<br>the cause"));
+    assert_false(shows("Is this the cause"));
+    visit(w, "?cause", NULL);
+    assert_false(shows("type=\"checkbox"));
     assert_int_equal(visit(w, "", "do=hold&behind=ALT-1&s1=ALT-2&s2=ALT-3"), 403);
     assert_false(is_silenced(w, 3));
     outside_call(w, "AlertService/AcknowledgeAlert", "{'alertId':'ALT-1'}");
@@ -488,7 +573,10 @@ int main(void)
         TEST(a_link_snoozes_for_the_chosen_time),
         TEST(an_old_link_takes_a_moved_alert_back_only_on_purpose),
         TEST(a_link_in_a_shared_channel_shows_no_sitrep_notes_or_runbook),
-        TEST(one_tap_names_the_cause_and_another_pages_a_team),
+        TEST(a_link_names_a_cause_and_pages_a_team),
+        TEST(the_link_of_a_moved_alert_names_no_cause),
+        TEST(a_commander_keeps_holding_from_the_page_that_asks),
+        TEST(a_notice_in_a_shared_channel_shows_and_does_nothing),
         TEST(a_link_in_a_shared_channel_names_no_cause),
         TEST(a_bundles_link_shows_an_alert_that_still_needs_an_answer),
         TEST(a_browser_is_redirected_after_a_button_and_a_query_does_nothing),

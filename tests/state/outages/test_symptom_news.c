@@ -306,8 +306,7 @@ CASE(chat_commands_hold_and_release_with_the_typist_s_rights)
     refused(&rig.w, "NOT_INVOLVED", "");
     assert_int_equal(type("sam", "hold 2 alt-3 behind ALT-1"), WF_OK);
     assert_string_equal(answered(),
-                        "The alerts of web and shop wait while somebody works on ALT-1.\n"
-                        "To page them after all: release behind ALT-1");
+                        "The alerts of web and shop wait while somebody works on ALT-1.");
     until(60);
     is(2, SILENCED);
     assert_int_equal(type("ricardo", "release team t behind ALT-1"), WF_OK);
@@ -318,6 +317,27 @@ CASE(chat_commands_hold_and_release_with_the_typist_s_rights)
     is(3, SILENCED);
     assert_int_equal(type("ricardo", "release web behind ALT-1"), WF_OK);
     assert_non_null(strstr(answered(), "Nothing was done"));
+}
+
+static int open_at_schema_9(void **state)
+{
+    world_schema = WF_SCHEMA_9;
+    int rc = rig_open(state);
+    world_schema = WF_SCHEMA_VERSION;
+    return rc;
+}
+
+// Old logs replay to the same replies.
+CASE(the_help_of_schema_9_has_no_later_command)
+{
+    ok("ada", "create_provider", "'provider':{'name':'slack','channel':'CHANNEL_SLACK'}");
+    contact("sam", "SLACK", AFTER(3000));
+    type("sam", "help");
+    assert_null(strstr(answered(), "undo"));
+    type("sam", "help hold");
+    assert_null(strstr(answered(), "region="));
+    type("sam", "undo 1");
+    assert_true(strstr(answered(), "there is no") && !strstr(answered(), "mean undo"));
 }
 
 int main(void)
@@ -337,6 +357,8 @@ int main(void)
         PAGING_TEST(a_storm_of_many_services_is_told_over_several_ticks),
         PAGING_TEST(the_work_of_a_report_does_not_grow_with_the_symptoms),
         PAGING_TEST(chat_commands_hold_and_release_with_the_typist_s_rights),
+        cmocka_unit_test_setup_teardown(the_help_of_schema_9_has_no_later_command, open_at_schema_9,
+                                        rig_close),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -40,7 +40,7 @@ def name_the_cause():
     step("the acknowledged card names the cause, with the rights of whoever presses")
     card = slack.message("#postgres", button="Acknowledge")
     slack.command(di, "ack " + cause).text
-    label = "This is the cause: hold the others"
+    label = "This is the cause: hold 2 alerts of 2 teams"
     wait_for("the button", lambda: label in card.buttons, 60)
     shows(slack.press(cy, card, label).text, "acknowledge it or one of the other alerts first")
     shows(slack.press(di, card, label).text, "wait while somebody works on " + cause)
@@ -90,7 +90,7 @@ def silent_notice(cause):
     trigger("shop", "Orders fail")
     notice = c.take("flo")
     shows(notice.text, "1 alert in shop is not paging you: postgres is down (%s), and Di is working on it in INC-2."
-          % cause, "Page your team: https://page.example.org/alerts/" + cause)
+          % cause, "Page your team: https://page.example.org/a/")
     check(notice.fields["priority"] == 2 and not c.unread("+15551230109"), "the notice could wake its recipient")
 
 

@@ -54,7 +54,11 @@ static json_t *keyboard(const struct wf_letter *l)
                    personal ? l->words.button : wf_arena_printf(l->arena, "Acknowledge%s", all));
     if (!invitation)
         add_button(l, row, WF__ANSWER__RESOLVE, wf_arena_printf(l->arena, "Resolve%s", all));
-    if (personal && !wf_alert_is_incident_duty(d->alert))
+    const struct wf_alert_question *question =
+        l->words.facts.asks ? wf_alert_question(d->alert) : NULL;
+    if (personal && question && question->no)
+        add_button(l, row, WF__ANSWER__ESCALATE, question->no);
+    else if (personal && !question && !wf_alert_is_incident_duty(d->alert))
         add_button(l, row, WF__ANSWER__ESCALATE,
                    wf_arena_printf(l->arena, "%s%s",
                                    wf_alert_is_request(d->alert) ? "Decline" : "Escalate", all));

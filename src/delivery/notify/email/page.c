@@ -6,6 +6,7 @@
 
 #include "base/text/words.h"
 #include "domain/pager/alert_kind.h"
+#include "domain/pager/delivery/outage_notice.h"
 #include "domain/pager/match/signal.h"
 #include "domain/pager/outage_text.h"
 
@@ -54,7 +55,7 @@ static enum wf_email_tone tone(const Wf__Alert *m)
         return wf_alert_end_is_in_doubt(m) ? WF_TONE_WARNING : WF_TONE_GOOD;
     if (wf_alert_is_deadline(m))
         return WF_TONE_WARNING;
-    if (wf_alert_is_incident_duty(m) || wf_alert_is_request(m))
+    if (wf_alert_is_incident_duty(m) || wf_alert_is_request(m) || wf_alert_question(m))
         return WF_TONE_INFO;
     return m->state == WF__ALERT_STATE__ACKNOWLEDGED || m->urgency == WF__URGENCY__LOW
                ? WF_TONE_WARNING
@@ -113,6 +114,10 @@ static void choose_buttons(const struct wf_letter *l, struct wf_email *e)
         e->note = "No login needed.";
     } else if (wf_alert_is_incident_duty(m) && !several && wf_email_has(e->button.url)) {
         e->other = (struct wf_email_link){"Only stop the paging", link};
+    } else if (wf_alert_question(m) && !several) {
+        e->button =
+            (struct wf_email_link){wf_alert_question(m)->no ? "Answer" : l->words.button, link};
+        e->note = "You confirm on the next page. No login needed.";
     } else {
         e->button = (struct wf_email_link){
             l->delivery->page->reminder
@@ -156,7 +161,7 @@ static void add_page(const struct wf_letter *l, const struct wf_facts *facts, st
     if (facts->alerts > 1 && !listed)
         e->lead = wf_arena_printf(l->arena, "This is about %s. %s",
                                   wf_fact_text(facts, WF_FACT_EXTENT), e->lead);
-    if (wf_alert_is_request(m) || wf_alert_is_incident_duty(m)) {
+    if (wf_alert_is_request(m) || wf_alert_is_incident_duty(m) || wf_alert_question(m)) {
         e->badges[0] = m->kind_label;
         e->badges[1] = NULL;
         e->sender = wf_alert_is_from_watchfire(m) ? NULL : m->signal->source;
@@ -201,7 +206,8 @@ static void add_notice(const struct wf_letter *l, struct wf_email *e)
     const Wf__Page *p = l->delivery->page;
 
     if (p->kind == WF__PAGE_KIND__LOGIN ||
-        (p->notice_kind == WF__NOTICE_KIND__MAINTENANCE_ENDING && *l->words.link)) {
+        ((p->notice_kind == WF__NOTICE_KIND__MAINTENANCE_ENDING || wf_notice_has_outage_link(p)) &&
+         *l->words.link)) {
         e->button.url = l->words.link;
     } else if (p->kind == WF__PAGE_KIND__CLUSTER) {
         const char *url = wf_page_runbook(l->arena, l->delivery, link_base(l));

@@ -31,6 +31,7 @@
 #include "state/escalation/escalation.h"
 #include "state/escalation/person_state.h"
 #include "state/integrations/late.h"
+#include "state/outages/cause_ids.h"
 #include "state/outages/causes.h"
 
 enum { SUMMARY_SHOWN = 200, PEOPLE_SHOWN = 10, SAME_END_MS = 5 * 60000 };
@@ -203,6 +204,11 @@ void wf_verb_escalate(struct wf_typed *t)
         wf_typed_ask(t, WF__COMMAND__REQUEST_ESCALATE_ALERT, &r);
     if (!done)
         return;
+    if (m->kind == WF__ALERT_KIND__MAINTENANCE_CAUSE) {
+        wf_typed_say(t,
+                     "The alerts no longer wait for the maintenance, and their teams are paged.");
+        return;
+    }
     wf_typed_say(t, *m->service ? "%s is escalated." : "You have declined %s.", m->id);
     say_paged(t, done->alert, wf_when(t->op));
 }
@@ -435,7 +441,8 @@ bool wf_alert_can_be_cause(struct wf_db *db, struct wf_arena *a, const Wf__Alert
 {
     (void)a;
     return !*m->merged_into && m->urgency == WF__URGENCY__HIGH && !m->shadow &&
-           wf_is_ordinary_alert(db, m->signal, m);
+           wf_is_ordinary_alert(db, m->signal, m) &&
+           wf_cause_of_hold(m->hold ? m->hold : m->ack_hold) == 0;
 }
 
 // Typed without a severity, the command declares at once. The menu's entry asks first.
@@ -495,8 +502,14 @@ void wf_verb_attach(struct wf_typed *t)
         wf_typed_say(t, "%s is attached to %s.", r.alert_id, r.incident_id);
 }
 
+// A menu's entry cannot say what it would hold, so its reply lists that first.
 void wf_verb_cause(struct wf_typed *t)
 {
+    if (t->command->pressed && wf_has_schema(t->op, WF_SCHEMA_10)) {
+        const Wf__Alert *m = take_alert(t, false);
+        t->reply->offered_cause = m ? (uint64_t)wf_alert_number(m->id) : 0;
+        return;
+    }
     t->rest = wf_arena_printf(t->op->arena, "behind %s", t->rest);
     wf_verb_hold(t);
 }

@@ -210,7 +210,6 @@ static void add_brief_buttons(struct draft *d)
     wf_chat_button(d->a, d->card, "Update status page", "update %s", id);
     if (d->inc->resolved_at)
         return;
-    wf_chat_offer_cause(d->db, d->a, d->card, d->inc);
     wf_chat_button(d->a, d->card, "Offer a role", "offer %s", id);
     if (wf_chat_can_merge(d->db, d->inc))
         wf_chat_button(d->a, d->card, "Merge into…", "merge %s", id);
@@ -382,7 +381,6 @@ void wf_chat_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *delive
 
     if (wf_chat_complete_post(db, a, delivery))
         return;
-    wf_chat_complete_outage(db, a, delivery);
     wf_chat_offer_sitrep(db, a, delivery);
     wf_chat_complete_menus(db, a, delivery);
     if (post && !acts)

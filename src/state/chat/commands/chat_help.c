@@ -72,7 +72,7 @@ static size_t typos_between(const char *a, const char *b)
 }
 
 // Returns the name of the command that the word resembles most, or NULL.
-static const char *nearest(const char *word)
+static const char *nearest(const char *word, int schema)
 {
     enum { PREFIX_MIN = 3, SHORT_WORD = 4 };
     g_autofree char *lower = g_ascii_strdown(word, -1);
@@ -81,6 +81,8 @@ static const char *nearest(const char *word)
     const struct wf_verb *v;
 
     for (size_t i = 0; (v = wf_verb_at(i)); i++) {
+        if (v->since > schema)
+            continue;
         if (v->synonyms && wf_word_among(lower, v->synonyms))
             return v->name;
         size_t typos = len >= PREFIX_MIN && g_str_has_prefix(v->name, lower)
@@ -101,7 +103,7 @@ static bool explain(struct wf_typed *t, const char *word)
     bool any = false;
 
     for (size_t i = 0; (v = wf_verb_at(i)); i++)
-        if (v->topic &&
+        if (v->topic && v->since <= t->op->s->schema &&
             (strcasecmp(word, v->name) == 0 || strcasecmp(word, topics[v->topic]) == 0)) {
             wf_typed_say(t, "%s%s%s: %s", v->name, *v->usage ? " " : "", v->usage, v->summary);
             if (strcmp(v->name, "status") == 0 && wf_has_schema(t->op, WF_SCHEMA_10))
@@ -118,7 +120,7 @@ static void list_names(struct wf_typed *t)
     for (size_t topic = WF_VERB_ALERTS; topic < G_N_ELEMENTS(topics); topic++) {
         const char *names = "";
         for (size_t i = 0; (v = wf_verb_at(i)); i++)
-            if (v->topic == topic)
+            if (v->topic == topic && v->since <= t->op->s->schema)
                 names = wf_arena_printf(t->op->arena, "%s%s%s", names, *names ? ", " : "", v->name);
         wf_typed_say(t, "For %s: %s", topics[topic], names);
     }
@@ -127,7 +129,8 @@ static void list_names(struct wf_typed *t)
 
 static void suggest(struct wf_typed *t, const char *word)
 {
-    const char *shown = wf_arena_cut(t->op->arena, word, WORD_SHOWN), *name = nearest(shown);
+    const char *shown = wf_arena_cut(t->op->arena, word, WORD_SHOWN),
+               *name = nearest(shown, t->op->s->schema);
 
     if (!name) {
         wf_typed_say(t, "Nothing was done: there is no \"%s\". Type help to list the commands.",

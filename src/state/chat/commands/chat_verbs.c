@@ -60,6 +60,7 @@ static const struct wf_verb verbs[] = {
      .applies = wf_alert_can_be_cause},
     {"release", wf_verb_release, ALERTS("[team TEAM, or SERVICE ...] behind ALT-42", "page for alerts that wait"),
      .since = WF_SCHEMA_9},
+    {"undo", wf_verb_undo, ALERTS("ALT-42", "take back the naming of that cause"), .since = WF_SCHEMA_10},
 
     {"who", wf_verb_who, SHIFTS("[TEAM, SERVICE, SCHEDULE or INC-42]", "show who is on call, and who has which role"),
      .access = WF_VERB_READS, .synonyms = "oncall on-call schedule"},
@@ -109,6 +110,11 @@ static const struct wf_verb verbs[] = {
     {"answer", wf_verb_answer, INCIDENTS("[INC-42] TEXT", "answer that question")},
     {"later", wf_verb_later, INCIDENTS("[INC-42]", "postpone that question")},
     {"prompt", wf_verb_prompt, .since = WF_SCHEMA_9},
+    // These two rows only add lines to the help.
+    {"hold", wf_verb_hold, INCIDENTS("[INC-42] region=eu-west-1", "let a place's alerts wait while you command"),
+     .since = WF_SCHEMA_10},
+    {"release", wf_verb_release, INCIDENTS("[INC-42] [region=eu-west-1]", "end the hold of a place, so that it pages"),
+     .since = WF_SCHEMA_10},
     {"merge", wf_verb_merge, INCIDENTS("INC-43 into INC-42 [REASON]", "end INC-43 as a duplicate"), .since = WF_SCHEMA_9,
      .synonyms = "duplicate", .needs_quorum = true},
     {"resolve", wf_verb_resolve, INCIDENTS("[INC-42 or ALT-42] [REASON]", "resolve the incident, or an alert"),

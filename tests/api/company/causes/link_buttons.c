@@ -16,9 +16,9 @@ static const char *field_of(const char *page, const char *name)
 }
 
 // Returns the form that has the button.
-static const char *form_of(const char *link, const char *word)
+static const char *form_of(const char *link, const char *query, const char *word)
 {
-    const char *page = request_page("GET", link, "");
+    const char *page = request_page("GET", SCRATCH("%s?%s", link, query), "");
     const char *form = page ? strstr(page, SCRATCH("name=\"do\" value=\"%s\"", word)) : NULL;
 
     return form ? SCRATCH("%.*s", (int)(strstr(form, "</form>") - form), form) : NULL;
@@ -35,13 +35,14 @@ static GStrv services_in(const char *result)
 
 bool tap_to_name_cause(const char *user, const char *link)
 {
-    const char *form = form_of(link, "hold"), *cause = field_of(form, "behind"), *id;
+    const char *form = form_of(link, "cause", "hold"), *cause = field_of(form, "behind"), *id;
 
     if (!cause)
         return false;
     const char *body = SCRATCH("do=hold&behind=%s", cause);
     for (int i = 0; (id = field_of(form, SCRATCH("s%d", i))); i++)
-        body = SCRATCH("%s&s%d=%s", body, i, id);
+        if (strstr(form, SCRATCH("checked name=\"s%d\"", i)))
+            body = SCRATCH("%s&s%d=%s", body, i, id);
     const char *result = request_page("POST", link, body);
     g_auto(GStrv) words = services_in(result);
     for (char **word = words; *word; word++)
@@ -51,7 +52,7 @@ bool tap_to_name_cause(const char *user, const char *link)
 
 bool tap_to_release(const char *link)
 {
-    const char *form = form_of(link, "release"), *cause = field_of(form, "behind");
+    const char *form = form_of(link, "outage", "release"), *cause = field_of(form, "behind");
     const char *button = field_of(form, "team") ? "team" : "service";
 
     if (!cause || !field_of(form, button))
