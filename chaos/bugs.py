@@ -108,6 +108,9 @@ class Trial:
             exits, fired = list(supervisor.exits), supervisor.fired()
             if not len(exits) <= fired <= CRASHES_PER_NODE:
                 raise Failed(f"the bug fired {fired} times on {supervisor.node.name}, which exited with {exits}")
+            log = pathlib.Path(supervisor.node.log)
+            if self.fault == "hang" and exits and "makes no progress" not in log.read_text():
+                raise Failed(f"{supervisor.node.name} has aborted, and has not logged why")
 
     def check_operators_page(self) -> None:
         pages = wait_for("the operators' page", lambda: self.cluster.pager.pages(OPERATOR))

@@ -77,8 +77,9 @@ persistence:
   # Kubernetes does not let a release change this value later: enlarge the PersistentVolumeClaims instead.
   size: 10Gi
   storageClass: ""
+# An idle server uses almost no CPU. The request is its share of a busy machine during a flood of alerts.
 resources:
-  requests: {cpu: 100m, memory: 256Mi}
+  requests: {cpu: 500m, memory: 256Mi}
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 65532

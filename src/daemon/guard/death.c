@@ -7,7 +7,9 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
+#include "base/telemetry/log.h"
 #include "daemon/guard/history.h"
+#include "daemon/guard/proc.h"
 #include "daemon/runtime/crashes.h"
 #include "daemon/runtime/exit.h"
 
@@ -49,6 +51,20 @@ void wf_death_watch(void)
     wf_crashes_observe(on_crash);
 }
 
+static void log_abort(const struct wf_worker *worker, enum wf_crash_cause cause)
+{
+    char work[WF_WORK_DESCRIPTION_SIZE];
+    struct wf_thread_stat stat = wf_thread_stat_of(worker->tid);
+    alarm(RECORD_S); // the thread may hold a lock that the log needs
+    wf_log(WF_LOG_ERROR,
+           cause == WF_CAUSE_HANG ? "a thread makes no progress: aborting to be restarted"
+                                  : "a thread takes too much memory: aborting to be restarted",
+           "thread", stat.name, "work", wf_work_describe(&worker->scope.work, work), "state",
+           stat.state == 'R' ? "running" : "waiting", "to_do", "see docs/runbooks/crashes.md",
+           NULL);
+    alarm(0);
+}
+
 void wf_death_abort(const struct wf_worker *worker, enum wf_crash_cause cause)
 {
     pid_t first = 0;
@@ -56,6 +72,7 @@ void wf_death_abort(const struct wf_worker *worker, enum wf_crash_cause cause)
         death =
             (struct wf_death){.at = wf_clock_unix_ms(), .cause = cause, .work = worker->scope.work};
         wf_crash_history_note_death(&death);
+        log_abort(worker, cause);
         tgkill(process, worker->tid, SIGABRT);
     }
     sleep(RECORD_S); // the thread may block the signal, and a container's first process ignores it

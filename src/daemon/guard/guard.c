@@ -26,9 +26,10 @@ enum {
     WORKERS_MAX = 512,
     IDLE_TICK_MS = WF_BEAT_MS + 5, // so that wf_crash_guard_skip_idle_tick() comes first
     BUSY_TICK_MS = 20,
-    LOOP_HANG_MS = 25000,     // outside any work; before systemd's watchdog, which names no thread
-    SLOW_DISK_MS = 1000,      // a sync that takes longer explains a thread's wait
-    SHORTAGE_S = 15,          // without descriptors, a node accepts no alert and sends no page
+    LOOP_HANG_MS = 25000, // outside any work; before systemd's watchdog, which names no thread
+    SUSPECT_MS = 2000,    // without progress; then the guard asks why. Idle loops sleep for less
+    SLOW_DISK_MS = 1000,  // a sync that takes longer explains a thread's wait
+    SHORTAGE_S = 15,      // without descriptors, a node accepts no alert and sends no page
     RETRY_SPREAD_MS = 120000, // nodes must not all crash at the same moment again
     GROWTH_SUSPECT = 32 << 20,
     GROWTH_MAX = 1 << 30,
@@ -39,6 +40,7 @@ struct watched {
     pid_t tid;
     uint64_t scopes, steps;
     unsigned work_ms, loop_ms; // without progress
+    uint64_t cpu_ms;           // one more than at the last tick; 0: not read then
     uint64_t faults;           // at the last tick; 0: not read in this work yet
     int64_t growth;            // of resident memory, credited to this work
 };
@@ -62,6 +64,20 @@ static struct {
     _Atomic uint64_t set_aside; // likewise: wf_set_aside_read()
 } idle;
 
+// Returns how much of a tick without progress counts against the thread. Waiting for a processor is no hang.
+static unsigned stalled_ms(const struct wf_worker *worker, const struct watched *was,
+                           struct watched *w, unsigned tick_ms)
+{
+    if ((worker->scope.limit == WF_HANG_NEVER || was->work_ms < SUSPECT_MS) &&
+        (!worker->loop || was->loop_ms < SUSPECT_MS))
+        return tick_ms;
+    struct wf_thread_stat stat = wf_thread_stat_of(w->tid);
+    w->cpu_ms = stat.cpu_ms + 1;
+    if (stat.state != 'R' || was->cpu_ms == 0)
+        return tick_ms;
+    return (unsigned)MIN(w->cpu_ms - was->cpu_ms, tick_ms);
+}
+
 // Returns true if a thread has begun some work since the last tick.
 static bool follow_workers(struct guard *g, unsigned tick_ms)
 {
@@ -80,10 +96,12 @@ static bool follow_workers(struct guard *g, unsigned tick_ms)
         begun |= now->scope.work.kind != WF_WORK_UNKNOWN && (!known || was->scopes != now->scopes);
         if (!known)
             continue;
-        w->loop_ms = was->steps == now->steps ? was->loop_ms + tick_ms : tick_ms;
+        bool stalled = was->steps == now->steps;
+        unsigned counted_ms = stalled ? stalled_ms(now, was, w, tick_ms) : 0;
+        w->loop_ms = stalled ? was->loop_ms + counted_ms : tick_ms;
         if (was->scopes != now->scopes)
             continue;
-        w->work_ms = was->steps == now->steps ? was->work_ms + tick_ms : 0;
+        w->work_ms = stalled ? was->work_ms + counted_ms : 0;
         w->faults = was->faults;
         w->growth = was->growth;
     }

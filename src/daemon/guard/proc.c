@@ -29,14 +29,22 @@ static char *read_text(const char *path, char text[TEXT_SIZE])
 
 struct wf_thread_stat wf_thread_stat_of(pid_t tid)
 {
-    enum { FIELDS_FROM_STATE_TO_FAULTS = 7 };
+    enum { FAULTS = 7, USER_TICKS = 11, SYSTEM_TICKS }; // fields after the state
     char path[64], text[TEXT_SIZE];
+    uint64_t field[SYSTEM_TICKS + 1];
     snprintf(path, sizeof path, "/proc/self/task/%d/stat", (int)tid);
-    const char *name_end = strrchr(read_text(path, text), ')'), *p = name_end;
-    for (int i = 0; p && i <= FIELDS_FROM_STATE_TO_FAULTS; i++)
-        p = strchr(p + 1, ' ');
-    return p ? (struct wf_thread_stat){name_end[2], strtoull(p, NULL, 10)}
-             : (struct wf_thread_stat){0};
+    const char *name = strchr(read_text(path, text), '('), *name_end = strrchr(text, ')');
+    const char *p = name_end;
+    for (int i = 0; p && i <= SYSTEM_TICKS; i++)
+        field[i] = (p = strchr(p + 1, ' ')) ? strtoull(p, NULL, 10) : 0;
+    if (!p || !name)
+        return (struct wf_thread_stat){0};
+    struct wf_thread_stat stat = {.state = name_end[2],
+                                  .faults = field[FAULTS],
+                                  .cpu_ms = (field[USER_TICKS] + field[SYSTEM_TICKS]) * 1000 /
+                                            (uint64_t)sysconf(_SC_CLK_TCK)};
+    snprintf(stat.name, sizeof stat.name, "%.*s", (int)(name_end - name - 1), name + 1);
+    return stat;
 }
 
 int64_t wf_resident_bytes(void)

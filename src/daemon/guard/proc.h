@@ -10,6 +10,8 @@
 struct wf_thread_stat {
     char state;      // as in proc(5): 'D' waits for a disk
     uint64_t faults; // minor page faults
+    uint64_t cpu_ms;
+    char name[16];
 };
 
 // These two return zeros if /proc cannot be read.
