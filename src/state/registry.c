@@ -188,6 +188,7 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_ACCEPTED] = wf_problem_acceptance_ends,
     [WF_DUE_EXPIRY] = wf_expiry_fall_due,
     [WF_DUE_OFFBOARDING] = wf_deactivation_fall_due,
+    [WF_DUE_GRACE] = wf_deactivation_check_grace,
     [WF_DUE_MEMBER] = wf_liveness_fall_due,
     [WF_DUE_AUTO_POST] = wf_auto_post_fall_due,
     [WF_DUE_WORKS] = wf_maintenance_fall_due,

@@ -2,6 +2,7 @@
 #include "state/accounts/deactivation.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/limits/state.h"
 #include "state/accounts/held_alerts.h"
@@ -22,6 +23,7 @@
 
 enum {
     HOUR_MS = 3600 * 1000, // of grace, and the guard's window
+    CHECK_MS = 60 * 1000,  // between two checks for a stall during the grace
     GUARD_LEAST = 3,       // responders
     GUARD_SHARE = 5,       // one in so many responders
     AT_ONCE = 20,          // users whom one command offboards; timers do the rest
@@ -129,6 +131,47 @@ static void leave_guard(struct wf_op *op, const char *user, const char *why)
         wf_owners_resolve(op, GUARD_KEY, why);
 }
 
+// --- the grace ----------------------------------------------------------------------------------
+
+// The timers of the users who were deactivated by the time ?2, and whose offboarding nobody has brought forward.
+#define IN_GRACE                                                                                   \
+    "kind = ?1 AND id IN (SELECT name FROM " MARKS " AND part = 'at' AND n <= ?2)"                 \
+    " AND +at >= ?3 + (SELECT n FROM " MARKS " AND name = id AND part = 'at')"
+
+// An idle cluster writes no entries, so only a late timer shows a stall. The stall began after the previous check.
+void wf_deactivation_check_grace(struct wf_op *op, const char *unused)
+{
+    struct wf_db *db = &op->s->db;
+
+    (void)unused;
+    if (wf_due_is_late(op, CHECK_MS)) {
+        wf_db_run(db, "UPDATE due SET at = min(at + ?4, ?5), turn = 0 WHERE " IN_GRACE, "iiiii",
+                  (int64_t)WF_DUE_OFFBOARDING, op->due_at, (int64_t)HOUR_MS,
+                  op->time - op->due_at + CHECK_MS, op->time + HOUR_MS);
+        wf_due_count_rows(op);
+    }
+    wf_unix_ms first = wf_db_int(db, 0, "SELECT min(+at) FROM due WHERE " IN_GRACE " AND +at > ?2",
+                                 "iii", (int64_t)WF_DUE_OFFBOARDING, op->time, (int64_t)HOUR_MS);
+    if (first != 0)
+        wf_due_set(op, WF_DUE_GRACE, "", MIN(first, op->time + CHECK_MS));
+}
+
+// The last check is due together with an offboarding, and must come first. True if it has extended the user's grace.
+static bool is_grace_extended(struct wf_op *op, const char *user)
+{
+    struct wf_db *db = &op->s->db;
+    wf_unix_ms own = op->due_at, check = wf_due_at(db, WF_DUE_GRACE, "");
+
+    if (check == 0 || check > own)
+        return false;
+    wf_due_set(op, WF_DUE_OFFBOARDING, user, own);
+    wf_due_set(op, WF_DUE_GRACE, "", 0);
+    op->due_at = check;
+    wf_deactivation_check_grace(op, "");
+    op->due_at = own;
+    return wf_due_at(db, WF_DUE_OFFBOARDING, user) > op->time;
+}
+
 // --- deactivating -------------------------------------------------------------------------------
 
 static const char *last_admin_key(struct wf_op *op, const char *user)
@@ -173,6 +216,8 @@ Wf__DepartureState wf_user_deactivate(struct wf_op *op, const char *user,
     wf_mark_set(db, WF_MARK_DEACTIVATED, user, "at", op->time);
     wf_mark_set(db, WF_MARK_DEACTIVATED, user, "source", source);
     set_state(op, user, WF__DEPARTURE_STATE__DEACTIVATED, op->time + HOUR_MS);
+    if (wf_has_schema(op, WF_SCHEMA_10))
+        wf_due_by(op, WF_DUE_GRACE, "", op->time + CHECK_MS);
     wf_held_alerts_release_soon(op, user);
     if (u.kind == WF__ACTOR_KIND__USER && wf_role_suffices(u.granted_role, WF__ROLE__RESPONDER))
         wf_mark_set(db, WF_MARK_DEPARTED, "", user, op->time);
@@ -244,7 +289,7 @@ static void report_held_alerts(struct wf_op *op, Wf__Departure *const *departure
 void wf_deactivation_fall_due(struct wf_op *op, const char *id)
 {
     if (wf_held_alerts_fall_due(op, id) ||
-        state_of(&op->s->db, id) != WF__DEPARTURE_STATE__DEACTIVATED)
+        state_of(&op->s->db, id) != WF__DEPARTURE_STATE__DEACTIVATED || is_grace_extended(op, id))
         return;
     offboard(op, id, true);
     op->work += WF_DUE_STEP; // pages go before the next offboarding

@@ -4,7 +4,8 @@
 // - A deactivated user has no access and is not paged (wf_user_find() gives them no role). Nothing of theirs is
 //   changed or deleted, so a reactivation undoes it. Only the alerts that they hold page again.
 // - They are then offboarded with the owners of their teams as successors (state/accounts/offboarding.h): an hour
-//   after the provider's deactivation, or at the end of the change set.
+//   after the provider's deactivation, or at the end of the change set. From schema 10, time in which the cluster
+//   stands still does not count, because nobody can reactivate them then.
 // - The last person who is an admin stays active.
 // - The guard: if over a fifth of the responders, and at least three, are deactivated within an hour, everybody
 //   who was deactivated in that hour is held. A held user has no access, but keeps their duties, gets pages and
@@ -35,5 +36,7 @@ void wf_users_reactivate(struct wf_op *op, const Wf__ReactivateUsersRequest *r);
 
 // The handler of WF_DUE_OFFBOARDING.
 void wf_deactivation_fall_due(struct wf_op *op, const char *id);
+// The handler of WF_DUE_GRACE.
+void wf_deactivation_check_grace(struct wf_op *op, const char *unused);
 
 #endif

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Deactivation, the offboarding that follows, its guard, and the names of former users.
-#include "paging_rig.h"
+#include "deactivation_rig.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -18,66 +18,11 @@
 #include "state/self_monitoring/owners.h"
 #include "state/forecast/next_step.h"
 
-#define DB          (&rig.w.s->db)
 #define COUNT(from) wf_db_int(DB, 0, "SELECT count(*) FROM " from, "")
-#define STATE(name) WF__DEPARTURE_STATE__##name
 #define HASH(digit) "'" #digit "gEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE='"
 #define GUARD       "access/deactivations"
 
-enum { HOUR = 3600 };
-
-static struct wf_arena arena;
-static Wf__DepartureState outcome;
-
-// --- a mock of the identity provider ---
-
-static void provider_acts(struct wf_op *op, const char *id)
-{
-    if (*id == '-')
-        outcome = wf_user_deactivate(op, id + 1, WF__DEACTIVATION_SOURCE__PROVIDER);
-    else
-        wf_user_reactivate(op, id + 1);
-}
-
-// Runs the rule in a tick, through a timer that these tests do not otherwise need.
-static void provide(char sign, const char *user)
-{
-    const struct wf_hooks *real = rig.w.s->hooks;
-    struct wf_hooks hooks = *real;
-    size_t size = (size_t)real->n_timers * sizeof *real->timers;
-    void (**timers)(struct wf_op *, const char *) =
-        memcpy(wf_arena_alloc(&arena, size), real->timers, size);
-
-    timers[WF_DUE_CUE] = provider_acts;
-    hooks.timers = timers;
-    rig.w.s->hooks = &hooks;
-    wf_db_run(DB, WF_DUE_INSERT "VALUES(?, ?, ?)", "isi", (int64_t)WF_DUE_CUE,
-              wf_arena_printf(&arena, "%c%s", sign, user), rig.w.now);
-    rig.w.s->due = rig.w.now;
-    until((rig.w.now - rig.began) / 1000);
-    rig.w.s->hooks = real;
-}
-
-static Wf__DepartureState deactivate(const char *user)
-{
-    provide('-', user);
-    return outcome;
-}
-
-#define reactivate(user) provide('+', user)
-
 // --- helpers ---
-
-static Wf__DepartureState state_of(const char *name)
-{
-    Wf__GetUserRequest q = WF__GET_USER_REQUEST__INIT;
-
-    q.name = name;
-    const Wf__GetUserResponse *r = query(&rig.w, &q.base);
-    return !r                      ? STATE(OFFBOARDED)
-           : r->user->deactivation ? r->user->deactivation->state
-                                   : STATE(UNSPECIFIED);
-}
 
 static const void *find(const struct wf_kind *k, const char *name)
 {

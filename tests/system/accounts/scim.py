@@ -1,10 +1,12 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Okta and Entra ID each take people from joining to leaving and back. Phones and browsers show what that does."""
+import datetime
 import json
 import os
 import re
 import subprocess
+import time
 
 from harness import identity_providers as oidc
 from harness.browser import Browser
@@ -61,6 +63,11 @@ def first_paged(service):
 def pass_time(seconds):
     c.move_clock(seconds)
     provider.ahead = c.ahead
+
+
+def offboarded_in(user):
+    due = datetime.datetime.fromisoformat(users()[user]["deactivation"]["offboardAt"])
+    return due.timestamp() - time.time() - c.ahead
 
 
 def set_up():
@@ -131,8 +138,9 @@ class Journey:
 
     def leave(self):
         self.scim.set_active(self.id, False)
-        pass_time(3700)
-        wait_for("the offboarding", lambda: self.user not in users(), 90, 0.5)
+        pass_time(3700)  # to the cluster, this is an outage, in which nobody could reactivate her
+        wait_for("a later offboarding", lambda: offboarded_in(self.user) > 3000, 90, 0.5)
+        pager.call("AccountService/ConfirmDeactivations", users=[self.user])
         self.expect(access=False, paged=self.team + "-lead")
         check(team(self.team) == [self.team + "-backup"], team(self.team))
         check(self.scim.send("GET", "/Users/" + self.id)["active"] is False, "the provider has lost the user")
@@ -151,8 +159,7 @@ def namesakes(okta, entra):
     okta.scim.set_active(okta.id, False)
     entra.scim.send("DELETE", "/Users/" + entra.id, expect=204)
     entra.scim.send("GET", "/Users/" + entra.id, expect=404)
-    pass_time(3700)
-    wait_for("the offboarding", lambda: not {okta.user, entra.user} & users().keys(), 90, 0.5)
+    wait_for("the offboarding", lambda: pass_time(60) or not {okta.user, entra.user} & users().keys(), 300, 1)
     okta.scim.assign("n.wizard@example.com", "Nils Wizard")
     entra.scim.assign(entra.account.email, entra.full_name)
     check({"n.wizard", "noor.entra2"} <= users().keys() and not {okta.user, entra.user} & users().keys(), users())
