@@ -73,6 +73,7 @@ static bool render(struct wf_press *p)
     int rc = wf_state_site(p->thread.reader, &f, &err);
     if (rc == WF_OK && f.site) {
         add_own_view(p, &f);
+        wf_state_site_add_overdue(p->thread.reader, &f);
         if (!add_pending_posts(p, &f, version, &own_post))
             return false;
         e = wf_site_render(&f);

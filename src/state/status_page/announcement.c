@@ -6,6 +6,7 @@
 
 #include "proto/time.h"
 #include "state/core/db/rows.h"
+#include "state/maintenance/maintenance_windows.h"
 #include "state/status_page/auto_post.h"
 #include "state/status_page/post_edit.h"
 #include "state/status_page/stories.h"
@@ -308,4 +309,63 @@ bool wf_announcement_is_open(struct wf_op *op, const char *name)
 {
     return wf_db_int(&op->s->db, 0, "SELECT 1 FROM stories WHERE owner = ? AND level <> 0", "s",
                      owner_of(op, name)) != 0;
+}
+
+// --- while the cluster stands still ---
+
+static Wf__Bulletin *overdue_bulletin(struct wf_arena *a, const Wf__Bulletin *last,
+                                      Wf__BulletinKind kind)
+{
+    Wf__Bulletin *b = wf_bulletin_after(a, last);
+    bool over = kind == WF__BULLETIN_KIND__COMPLETED;
+
+    b->kind = kind;
+    b->number = last->number + 1;
+    b->at_ms = MAX(over ? b->ends_ms : b->starts_ms, last->at_ms);
+    b->level = over ? WF__STORY_LEVEL__UNSPECIFIED : WF__STORY_LEVEL__MAINTENANCE;
+    b->outage_end_ms = over ? b->ends_ms : 0;
+    b->body = over ? COMPLETED_TEXT : b->body;
+    return b;
+}
+
+static struct wf_overdue_entry follow_times(struct wf_arena *a, const Wf__Bulletin *last,
+                                            wf_unix_ms now)
+{
+    bool begins = last->level == WF__STORY_LEVEL__PLANNED && last->starts_ms <= now;
+    const Wf__Bulletin *begun = begins ? overdue_bulletin(a, last, WF__BULLETIN_KIND__BEGUN) : last;
+    struct wf_overdue_entry e = {0};
+
+    if (last->ends_ms <= now)
+        e.newer[e.n++] = overdue_bulletin(a, begun, WF__BULLETIN_KIND__COMPLETED);
+    if (begins)
+        e.newer[e.n++] = begun;
+    return e;
+}
+
+size_t wf_announcement_overdue(struct wf_db *db, struct wf_arena *a, const Wf__Maintenance *m,
+                               wf_unix_ms now, struct wf_overdue_entry out[WF_OVERDUE_ENTRIES])
+{
+    struct wf_window w;
+    bool unannounced = wf_maintenance_repeats(m) && wf_window_running(db, a, m, now, &w);
+    size_t n = 0;
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT newest FROM stories WHERE owner = ? ORDER BY id DESC LIMIT ?", "si",
+                    wf_arena_printf(a, OWNER_PREFIX "%s", m->name), (int64_t)RECENT);
+
+    static_assert(RECENT + 1 <= WF_OVERDUE_ENTRIES);
+    while (wf_db_next(db, q)) {
+        const Wf__Bulletin *last = wf_bulletin_read(db, a, sqlite3_column_int64(q, 0));
+        if (!last || last->level == 0)
+            continue;
+        unannounced = unannounced && (last->ends_ms <= w.starts || last->starts_ms >= w.ends);
+        out[n] = follow_times(a, last, now);
+        n += out[n].n > 0;
+    }
+    if (unannounced) {
+        Wf__Bulletin *b = wf_bulletin_after(a, NULL);
+        describe(b, m, (struct wf_work_window){w.starts, w.ends, true});
+        b->body = m->body;
+        out[n++] = (struct wf_overdue_entry){{overdue_bulletin(a, b, WF__BULLETIN_KIND__BEGUN)}, 1};
+    }
+    return n;
 }

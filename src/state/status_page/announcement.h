@@ -27,4 +27,14 @@ void wf_announcement_end(struct wf_op *op, const Wf__Maintenance *m);
 // True if the page shows the maintenance as scheduled or in progress.
 bool wf_announcement_is_open(struct wf_op *op, const char *name);
 
+// The bulletins that an entry lacks because the timer of its maintenance has not run. They are not stored.
+struct wf_overdue_entry {
+    const Wf__Bulletin *newer[2]; // newest first; their story is 0 if the entry is new
+    size_t n;
+};
+enum { WF_OVERDUE_ENTRIES = 4 };
+// For a reader. Returns how many entries of an announced maintenance should have changed by now.
+size_t wf_announcement_overdue(struct wf_db *db, struct wf_arena *a, const Wf__Maintenance *m,
+                               wf_unix_ms now, struct wf_overdue_entry out[WF_OVERDUE_ENTRIES]);
+
 #endif

@@ -6,12 +6,15 @@
 
 #include "domain/pager/outage_times.h"
 #include "state/core/compaction_marks.h"
+#include "state/core/due.h"
 #include "state/core/private_texts.h"
 #include "state/core/queries/reader.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
 #include "state/incident/incident.h"
 #include "state/incident/spooled_post.h"
+#include "state/maintenance/maintenance_windows.h"
+#include "state/status_page/announcement.h"
 #include "state/status_page/components.h"
 #include "state/status_page/corrections.h"
 #include "state/status_page/shown.h"
@@ -149,8 +152,46 @@ static void put_story(struct wf_site_facts *f, struct wf_story s)
     f->n_stories += place == f->n_stories;
     f->stories[place] = s;
     sort_stories(f);
-    if (posts[0]->at_ms > f->as_of && posts[0]->at_ms <= f->now)
-        f->as_of = posts[0]->at_ms;
+}
+
+// *new_story is the provisional number for a new entry. Those of posts are lower, but for a rare collision.
+static void put_overdue(struct wf_state_reader *r, struct wf_site_facts *f,
+                        struct wf_overdue_entry e, uint64_t *new_story)
+{
+    int64_t bytes = WF_SITE_BYTES;
+    Wf__Bulletin *first = WF_NEW(&r->arena, Wf__Bulletin, wf__bulletin__init);
+    struct wf_story s;
+
+    if (e.newer[0]->story == 0) {
+        *first = *e.newer[0];
+        first->story = (*new_story)--;
+        first->after_story = wf_story_last_number(r->db);
+        e.newer[0] = first;
+    }
+    struct wf_story_part part = {f->site, e.newer[0]->story, .newer = e.newer, .n_newer = e.n,
+                                 .bytes = &bytes};
+    wf_story_read(r->db, &r->arena, part, &s);
+    if (s.n > 0)
+        put_story(f, s);
+}
+
+void wf_state_site_add_overdue(struct wf_state_reader *r, struct wf_site_facts *f)
+{
+    enum { LATE_MS = 2000 }; // a cluster that works has run the timer by then
+    uint64_t new_story = 2 * WF_PROVISIONAL_STORY - 1;
+    sqlite3_stmt *q =
+        wf_db_query(r->db, "SELECT id FROM due WHERE kind = ? AND +at <= ? ORDER BY id", "ii",
+                    (int64_t)WF_DUE_WORKS, f->now - LATE_MS);
+
+    while (wf_db_next(r->db, q)) {
+        const Wf__Maintenance *m = wf_maintenance_find(r->db, &r->arena, wf_db_text(q, 0));
+        struct wf_overdue_entry entries[WF_OVERDUE_ENTRIES];
+        size_t n =
+            m && *m->body ? wf_announcement_overdue(r->db, &r->arena, m, f->now, entries) : 0;
+        for (size_t i = 0; i < n; i++)
+            put_overdue(r, f, entries[i], &new_story);
+    }
+    (void)wf_reader_finish(r, WF_OK, NULL);
 }
 
 // Gives the part the bulletins that only the copy has, in r's arena.
@@ -188,6 +229,8 @@ uint64_t wf_state_site_add_pending(struct wf_state_reader *r, struct wf_state_re
         wf_story_read(r->db, &r->arena, part, &s);
         if (s.n > 0)
             put_story(f, s);
+        if (s.n > 0 && s.posts[0]->at_ms > f->as_of && s.posts[0]->at_ms <= f->now)
+            f->as_of = s.posts[0]->at_ms;
         if (own == 0 && strcmp(part.newer[0]->no_quorum->node, node) == 0)
             own = part.newer[0]->no_quorum->id;
     }

@@ -34,6 +34,8 @@ int wf_state_subscribable(struct wf_state_reader *r, const char *address, wf_uni
 int wf_state_subscriber(struct wf_state_reader *r, uint64_t number, const Wf__Subscriber **out,
                         const char **key, struct wf_err *err);
 
+// Begins and ends maintenance by f->now, in the facts that wf_state_site() has just read, if the cluster has not.
+void wf_state_site_add_overdue(struct wf_state_reader *r, struct wf_site_facts *f);
 // Adds the posts that only a private copy has to the facts that wf_state_site() has just read with r.
 // Returns the ID of the newest that this node has accepted, or 0.
 uint64_t wf_state_site_add_pending(struct wf_state_reader *r, struct wf_state_reader *copy,

@@ -508,12 +508,52 @@ CASE(a_refusal_says_who_may_change_a_migrated_window)
     refused(&rig.w, "NOT_MANAGER", "only the owners and the team of its services, or an admin");
 }
 
+// Returns the newest entry's updates on the page of a server that has applied nothing since.
+static const char *shown_without_quorum(int64_t second)
+{
+    static char text[200];
+
+    assert_int_equal(wf_state_site(rig.w.r, &facts, NULL), WF_OK);
+    wf_unix_ms as_of = facts.as_of;
+    facts.now = rig.began + second * 1000;
+    wf_state_site_add_overdue(rig.w.r, &facts);
+    assert_int_equal(facts.as_of, as_of);
+    int len = snprintf(text, sizeof text, "%zu:", facts.n_stories);
+    for (size_t i = 0; i < facts.stories[0].n; i++)
+        len += snprintf(text + len, sizeof text - (size_t)len, " %s",
+                        wf_bulletin_word(facts.stories[0].posts[i]->kind));
+    return text;
+}
+
+CASE(the_page_follows_a_window_without_a_quorum)
+{
+    begin();
+    DONE(book("ada", "'web'", HOUR, 2 * HOUR, TOLD));
+    assert_string_equal(shown_without_quorum(HOUR - 1), "1: Scheduled");
+    assert_string_equal(shown_without_quorum(HOUR + 5), "1: In progress Scheduled");
+    assert_string_equal(shown_without_quorum(2 * HOUR + 5), "1: Completed In progress Scheduled");
+    until(HOUR);
+    assert_string_equal(shown_without_quorum(2 * HOUR + 5), "1: Completed In progress Scheduled");
+    assert_int_equal(facts.stories[0].posts[0]->at_ms, rig.began + 2 * HOUR * 1000);
+}
+
+CASE(the_page_shows_the_next_window_of_a_series_without_a_quorum)
+{
+    begin();
+    every_saturday("'web'", TOLD);
+    assert_string_equal(shown_without_quorum(FIVE + 5), "1: Completed In progress Scheduled");
+    assert_string_equal(shown_without_quorum(WEEK + FOUR + 5), "2: In progress");
+    assert_int_equal(facts.stories[1].posts[0]->kind, WF__BULLETIN_KIND__COMPLETED);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(ending_it_pages_and_completes_the_entry),
         PAGING_TEST(extending_it_keeps_alerts_silent_also_after_its_end),
         PAGING_TEST(cancelling_it_deletes_it),
+        PAGING_TEST(the_page_follows_a_window_without_a_quorum),
+        PAGING_TEST(the_page_shows_the_next_window_of_a_series_without_a_quorum),
         PAGING_TEST(it_can_include_open_alerts_but_not_escalated_ones),
         PAGING_TEST(overlapping_windows_are_named_and_each_holds),
         PAGING_TEST(one_window_of_a_series_is_extended_or_ended),
