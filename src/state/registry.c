@@ -84,6 +84,7 @@
 #include "state/services/service.h"
 #include "state/alert_rules/silence.h"
 #include "state/degraded/alone.h"
+#include "state/degraded/awaited.h"
 #include "state/degraded/posts.h"
 #include "state/degraded/spooled.h"
 #include "state/degraded/updates.h"
@@ -189,6 +190,7 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_EXPIRY] = wf_expiry_fall_due,
     [WF_DUE_OFFBOARDING] = wf_deactivation_fall_due,
     [WF_DUE_GRACE] = wf_deactivation_check_grace,
+    [WF_DUE_AWAITED] = wf_awaited_fall_due,
     [WF_DUE_MEMBER] = wf_liveness_fall_due,
     [WF_DUE_AUTO_POST] = wf_auto_post_fall_due,
     [WF_DUE_WORKS] = wf_maintenance_fall_due,

@@ -67,7 +67,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         if (wf_backlog_check(&b, &a, c->items[i], false) == WF_OK)
             wf_backlog_add(&b, &a, c->items[i], false);
     if (b.unmerged)
-        merge(wf_backlog_part(&b, &a, true, &place), c, &a);
+        merge(wf_backlog_part(&b, &a, true, (struct wf_part_limits){UINT64_MAX, 0}, &place), c, &a);
     WF_ASSERT((place != 0) == (b.unmerged != NULL));
     wf_backlog_free(&b);
     wf_arena_free(&a);

@@ -42,6 +42,15 @@ static enum wf_revoked_by revoked_by(const struct wf_handover_peer *p)
     return wf_revoked_by(wf_tls_revoked(p->all->tls), &p->who);
 }
 
+static void compare_clocks(struct wf_handover_peer *p, const char *text)
+{
+    wf_unix_ms told;
+    if (!text || wf_rfc3339_parse(text, &told) != WF_OK)
+        return;
+    wf_gasp_set_time(p->all->gasp, wf_spool_time_now(p->all->time));
+    wf_gasp_hear_time(p->all->gasp, &p->way, told);
+}
+
 static void on_headers(void *peer, int status, const struct wf_header *h, size_t n, bool end)
 {
     struct wf_handover_peer *p = peer;
@@ -50,6 +59,7 @@ static void on_headers(void *peer, int status, const struct wf_header *h, size_t
     struct wf_arena arena;
     (void)end;
     p->status = status;
+    compare_clocks(p, value_of(h, n, WF_TIME_HEADER));
     p->doubt = status == 200 ? wf_trust_doubt(all->board, all->reader, p->who.name, shown) : NULL;
     if (all->parked && status == 200 && !p->doubt && !p->only_heard &&
         revoked_by(p) == WF_REVOKED_NOT)
@@ -130,6 +140,7 @@ static void on_open(void *peer)
     p->who = *wf_http_client_peer(p->client);
     p->way.bits = wf_giver_bits(wf_giver_of(&p->who));
     p->way.issued = p->who.begins;
+    wf_gasp_check_clock(&p->way, p->all->board->schema >= WF_SCHEMA_10);
     p->open = true;
 }
 

@@ -7,6 +7,7 @@
 
 #include "base/telemetry/log_limit.h"
 #include "delivery/degraded/gasp.h"
+#include "delivery/degraded/spool_time.h"
 #include "cluster/port/board.h"
 #include "state/state.h"
 #include "net/tls/identity.h"
@@ -33,13 +34,14 @@ struct wf_handover_peer {
     uint64_t since;    // the loop's time of the last dial or request
 };
 
-// The owner embeds it as zeros, and sets the first seven.
+// The owner embeds it as zeros, and sets the first eight.
 struct wf_handover {
     uv_loop_t *loop;
     struct wf_tls *tls; // from wf_tls_lenient()
     struct wf_gasp *gasp;
     struct wf_state_reader *reader;
     struct wf_board *board;
+    const struct wf_spool_time *time;
     uint64_t again_ms;   // between two dials
     bool parked;         // nobody else sets the board's time
     unsigned clients;    // that are not closed yet

@@ -4,6 +4,7 @@
 #include <openssl/rand.h>
 #include <unistd.h>
 
+#include "base/work/work.h"
 #include "daemon/runtime/node_dir.h"
 #include "daemon/threads/spool_file.h"
 #include "delivery/degraded/closing.h"
@@ -50,18 +51,12 @@ static int64_t mono_ms(void)
     return (int64_t)(wf_clock_mono_ns() / 1000000);
 }
 
-static wf_unix_ms time_of(const struct wf_lifeboat *b)
-{
-    return b->time.base + mono_ms();
-}
-
 // A node that stops takes nothing, since nobody would page for it.
-static void take_ask(void *ctx, struct wf_ask *ask)
+static void take_ask(struct wf_lifeboat *b, struct wf_ask *ask)
 {
-    struct wf_lifeboat *b = ctx;
     struct wf_bytes result = {NULL, 0};
     struct wf_err err;
-    wf_gasp_set_time(b->gasp, time_of(b));
+    wf_gasp_set_time(b->gasp, wf_spool_time_now(&b->time));
     int rc = b->thread.asked ? wf_fail_reason(&err, WF_UNAVAILABLE, WF_WHY_STOPPING,
                                               "the server is stopping: ask another")
                              : wf_gasp_admit(b->gasp, ask->command, &err);
@@ -78,6 +73,24 @@ static void take_ask(void *ctx, struct wf_ask *ask)
     if (STAILQ_EMPTY(&b->waiting))
         b->waiting_since = uv_now(&b->thread.loop);
     STAILQ_INSERT_TAIL(&b->waiting, ask, others);
+}
+
+static void queue_ask(void *ctx, struct wf_ask *ask)
+{
+    wf_spool_queue_add(&((struct wf_lifeboat *)ctx)->queue, ask);
+}
+
+// Between two slices the loop sends pages, answers requests and takes new ones.
+static void take_slice(struct wf_lifeboat *b)
+{
+    enum { SLICE_MS = 10 };
+    int64_t until = mono_ms() + SLICE_MS;
+    for (struct wf_ask *ask; (ask = wf_spool_queue_next(&b->queue));) {
+        take_ask(b, ask);
+        wf_work_progress();
+        if (mono_ms() >= until)
+            return;
+    }
 }
 
 static void answer(struct wf_lifeboat *b)
@@ -180,8 +193,9 @@ static void follow_time(struct wf_lifeboat *b, struct wf_gasp_moment *m)
                                             .quorum = m->quorum,
                                             .cluster_unknown = board->time_unknown,
                                             .behind = wf_gasp_is_behind(b->gasp)};
+    wf_gasp_set_time(b->gasp, wf_spool_time_now(&b->time)); // a late beat is no jump of the clock
     wf_spool_time_follow(&b->time, &sources);
-    m->now = time_of(b);
+    m->now = wf_spool_time_now(&b->time);
     m->skew_ms = sources.cluster - b->time.base;
     m->time_in_doubt = b->time.in_doubt;
     m->time_unknown = sources.cluster_unknown;
@@ -230,6 +244,7 @@ static void woken(void *ctx)
 {
     struct wf_lifeboat *b = ctx;
     wf_hub_receive(&b->hub);
+    take_slice(b);
     wf_port_receive(&b->port);
 }
 
@@ -241,6 +256,9 @@ static void turn(void *ctx)
     wf_gasp_turn(b->gasp);
     if (b->unread_status)
         b->unread_status = wf_gasp_has_unread_status(b->gasp);
+    if (wf_gasp_has_work(b->gasp) || !wf_spool_queue_is_empty(&b->queue))
+        wf_thread_wake(&b->thread);
+    wf_gasp_set_time(b->gasp, wf_spool_time_now(&b->time));
     wf_handover_turn(&b->handover);
     b->holds = wf_gasp_holds(b->gasp);
     wf_gasp_note_written(b->gasp, b->stored, wf_spool_file_synced(b->file));
@@ -324,6 +342,7 @@ static bool open_gasp(struct wf_lifeboat *b, const struct wf_state_view *state)
     b->handover.loop = &b->thread.loop;
     b->handover.tls = wf_tls_lenient(b->o.tls, WF_TAKES_TOLD_REVOKED);
     b->handover.reader = b->reader;
+    b->handover.time = &b->time;
     b->handover.board = b->port.board;
     b->handover.parked = b->o.parking->parked;
     b->handover.again_ms = (uint64_t)o.late_ms / 30;
@@ -347,12 +366,13 @@ int wf_lifeboat_open(struct wf_lifeboat *b, const struct wf_lifeboat_options *o,
     wf_heap_trim_init(&b->trim, &b->thread.loop);
     b->fronts = o->config->front.threads;
     STAILQ_INIT(&b->waiting);
+    wf_spool_queue_init(&b->queue);
     snprintf(path, sizeof path, "%s/spool", o->config->data_dir);
     if (wf_hub_init(&b->hub, b->fronts, wf_thread_wake, &b->thread) != WF_OK ||
         wf_port_open(&b->port, o->cluster, wf_thread_wake, &b->thread) != WF_OK ||
         !open_gasp(b, &state) || !(b->file = wf_spool_file_open(path, load, synced, b)))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory, or of threads");
-    b->hub.take = take_ask;
+    b->hub.take = queue_ask;
     b->hub.ctx = b;
     beat(b);
     b->unread_status = wf_gasp_has_unread_status(b->gasp);
@@ -366,4 +386,5 @@ void wf_lifeboat_close(struct wf_lifeboat *b)
     wf_thread_close(&b->thread);
     wf_port_close(&b->port);
     wf_hub_destroy(&b->hub);
+    wf_spool_queue_free(&b->queue);
 }

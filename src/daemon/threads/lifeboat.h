@@ -10,6 +10,7 @@
 #include "daemon/runtime/parking.h"
 #include "daemon/runtime/thread.h"
 #include "daemon/threads/handover.h"
+#include "daemon/threads/spool_queue.h"
 #include "delivery/degraded/spool_time.h"
 #include "cluster/port/hub.h"
 
@@ -46,6 +47,7 @@ struct wf_lifeboat {
     uint64_t stored;        // the number of the last record
     struct wf_asks waiting; // for the disk; index is the record that each needs
     uint64_t waiting_since; // the loop's time
+    struct wf_spool_queue queue;
     struct wf_spool_time time;
     struct wf_heap_trim trim;
 };

@@ -8,8 +8,11 @@
 #include <sys/queue.h>
 
 #include "base/buf.h"
+#include "base/limits.h"
 #include "proto/arena.h"
 #include "watchfire/internal/v1/command.pb-c.h"
+
+enum { WF_PART_BYTES = WF_COMMAND_MAX - 1024 }; // the rest is for the command around the items
 
 // The node that has said "committed": see wf_ousting_names().
 struct wf_holder {
@@ -19,7 +22,8 @@ struct wf_holder {
 
 struct wf_backlog_item {
     TAILQ_ENTRY(wf_backlog_item) others;
-    uint64_t place, id; // places count from 1 on
+    struct wf_backlog_item *earlier, *later; // with the same subject
+    uint64_t place, id;                      // places count from 1 on
     wf_unix_ms at, merged_at;
     uint64_t words;    // a hash of its command
     uint64_t sender;   // of an alert; 0: the item is a page or an answer
@@ -32,6 +36,10 @@ struct wf_backlog_item {
     int action;        // what a routing key says of it
     bool repeats;      // its source says the same again and again
     wf_unix_ms began;  // since when it fires, if the source says so
+    uint64_t page;     // the alias of the page that it is, or 0
+    // What a person has acknowledged, snoozed or resolved with it, or 0.
+    uint64_t answered_alert, answered_page;
+    bool source_answers; // a routing key acknowledges or resolves its subject
     // A node's own finding, which may be its network's fault. A quorum judges for itself, and gets it
     // only if somebody was paged for it.
     bool doubtful;
@@ -50,7 +58,10 @@ struct wf_backlog {
     TAILQ_HEAD(wf_backlog_items, wf_backlog_item) items;
     struct wf_backlog_item *unmerged; // the first, or NULL
     uint64_t last, last_deed;         // places: of any item, and of a page or an answer
+    uint64_t last_answer;             // likewise
     size_t bytes;                     // without posts and receipts
+    size_t doubtful;                  // how many items are
+    struct wf_tallies *tallies;       // of the list
     wf_unix_ms latest;                // no item's time is after it
     wf_unix_ms posts_merged_to;       // the time of the node's newest own post that is merged
     // Lent items that have left the list: the newest WF_SPOOL_LENT_BYTES. Pages go first, then others' items.
@@ -90,9 +101,16 @@ const struct wf_backlog_item *wf_backlog_add(struct wf_backlog *b, struct wf_are
 void wf_backlog_review(struct wf_backlog *b, struct wf_arena *a,
                        bool (*is_ousted)(void *ctx, const Wf__SpoolItem *item), void *ctx);
 
+// Returns the first item behind that place, or NULL.
+const struct wf_backlog_item *wf_backlog_after(const struct wf_backlog *b, uint64_t place);
+
+struct wf_part_limits {
+    uint64_t dated_up_to; // the part ends before an alert or an answer behind this place
+    size_t spare_bytes;   // it leaves so many free, unless it has only one item
+};
 // Returns a command's worth of the unmerged items behind *place, and moves that to the last of them.
 Wf__SpoolCommand *wf_backlog_part(const struct wf_backlog *b, struct wf_arena *a, bool share,
-                                  uint64_t *place);
+                                  struct wf_part_limits limits, uint64_t *place);
 // holder: by that node's word; NULL: by the own log.
 void wf_backlog_merged(struct wf_backlog *b, uint64_t place, wf_unix_ms now,
                        const struct wf_holder *holder);

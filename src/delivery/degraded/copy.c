@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "base/telemetry/log.h"
 #include "base/work/set_aside.h"
 #include "delivery/degraded/backlog.h"
@@ -22,6 +23,7 @@ static struct wf_bytes apply(struct wf_copy *c, struct wf_bytes command)
     if (c->o->applying)
         c->o->applying(c->o->ctx, true);
     int rc = wf_state_apply(c->state, &batch, &result, &err);
+    wf_work_progress();
     if (c->o->applying)
         c->o->applying(c->o->ctx, false);
     if (rc == WF_OK)
@@ -79,19 +81,51 @@ static void take_words_out(struct wf_arena *a, Wf__SpoolItem *item)
     item->command = (ProtobufCBinaryData){packed.len, (uint8_t *)(uintptr_t)packed.data};
 }
 
-const Wf__Result *wf_copy_merge(struct wf_copy *c, struct wf_arena *a, const Wf__SpoolItem *item)
+// Returns the item as the copy is to merge it, or NULL if the copy is spared it.
+static Wf__SpoolItem *admit(struct wf_copy *c, struct wf_arena *a, const Wf__SpoolItem *item)
 {
-    Wf__SpoolCommand spool = WF__SPOOL_COMMAND__INIT;
-    Wf__SpoolItem own = *item, *list = &own;
     if (c->o->caution == WF_CAUTION_NO_ALERTS && (!item->page || item->page->n_alerts > 0))
         return NULL;
     if (c->o->caution != WF_CAUTION_NONE && (item->post || item->n_sent > 0))
         return NULL;
+    Wf__SpoolItem *own = memcpy(wf_arena_alloc(a, sizeof *own), item, sizeof *own);
     c->posts += item->post && !item->post->draft ? item->id : 0;
     c->has_hearsay |= !wf_spooled_is_own(item);
     if (c->o->caution == WF_CAUTION_NO_WORDS)
-        take_words_out(a, &own);
-    spool.items = &list;
+        take_words_out(a, own);
+    return own;
+}
+
+void wf_copy_merge_alerts(struct wf_copy *c, struct wf_arena *a, const Wf__SpoolItem *items,
+                          size_t n)
+{
+    Wf__SpoolCommand spool = WF__SPOOL_COMMAND__INIT;
+    Wf__SpoolItem *list[WF_INTAKE_MAX];
+    size_t bytes = 0;
+    spool.items = list;
+    for (size_t i = 0; i < n; i++) {
+        Wf__SpoolItem *item = admit(c, a, &items[i]);
+        if (!item)
+            continue;
+        size_t len = wf__spool_item__get_packed_size(item);
+        if (spool.n_items == WF_INTAKE_MAX || (spool.n_items > 0 && bytes + len > WF_PART_BYTES)) {
+            wf_copy_apply(c, WF__COMMAND__REQUEST_SPOOL, &spool);
+            spool.n_items = bytes = 0;
+        }
+        list[spool.n_items++] = item;
+        bytes += len;
+    }
+    if (spool.n_items > 0)
+        wf_copy_apply(c, WF__COMMAND__REQUEST_SPOOL, &spool);
+}
+
+const Wf__Result *wf_copy_merge(struct wf_copy *c, struct wf_arena *a, const Wf__SpoolItem *item)
+{
+    Wf__SpoolCommand spool = WF__SPOOL_COMMAND__INIT;
+    Wf__SpoolItem *own = admit(c, a, item);
+    if (!own)
+        return NULL;
+    spool.items = &own;
     spool.n_items = 1;
     struct wf_bytes b = wf_copy_apply(c, WF__COMMAND__REQUEST_SPOOL, &spool);
     const Wf__Result *r =

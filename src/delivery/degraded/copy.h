@@ -35,6 +35,9 @@ void wf_copy_free(struct wf_copy *c);
 struct wf_bytes wf_copy_apply(struct wf_copy *c, int request_case, const void *request);
 // Merges an item, and returns the Result of its command in the arena, or NULL.
 const Wf__Result *wf_copy_merge(struct wf_copy *c, struct wf_arena *a, const Wf__SpoolItem *item);
+// Merges an integration's items in as few commands as possible.
+void wf_copy_merge_alerts(struct wf_copy *c, struct wf_arena *a, const Wf__SpoolItem *items,
+                          size_t n);
 // Lets the sender work, and applies what it reports.
 void wf_copy_turn(struct wf_copy *c);
 

@@ -153,7 +153,7 @@ void wf_gasp_keep_progress(struct wf_gasp *g, const Wf__SpoolItem *content)
 }
 
 // An update whose receipt finds no room may be repeated.
-static void keep_receipts(struct wf_gasp *g)
+void wf_gasp_keep_receipts(struct wf_gasp *g)
 {
     Wf__SpoolItem item = new_item(g, NULL);
     wf_gasp_take_receipts(g, &item);
@@ -281,43 +281,6 @@ static void follow_oustings(struct wf_gasp *g, uint64_t ousted_before)
 
 // --- the copy ------------------------------------------------------------------------------------
 
-static void set_copy(struct wf_gasp *g, struct wf_copy *c)
-{
-    struct wf_copy *old = g->copy;
-    pthread_mutex_lock(&g->lock);
-    g->copy = c;
-    pthread_mutex_unlock(&g->lock);
-    wf_copy_free(old);
-}
-
-// The copy is always the real state and the spool, so a restart and a heal are the same merge.
-void wf_gasp_make_copy(struct wf_gasp *g)
-{
-    struct wf_arena_mark mark = wf_arena_here(&g->arena);
-    struct wf_err err;
-    if (g->alone.n_sent > 0)
-        keep_receipts(g);
-    g->alone.handed_at = g->backlog.posts_merged_to;
-    struct wf_copy *c = wf_copy_new(&g->o, &g->alone, g->now, g->well, &err);
-    g->copied_at = g->now;
-    g->renewed = true;
-    g->bare = g->well;
-    g->misjudged = !c;
-    if (!c) {
-        wf_log(WF_LOG_ERROR, "the node cannot page in degraded mode", "why", err.msg, NULL);
-        return;
-    }
-    wf_sender_use_gate(c->sender, &g->recheck.gate);
-    g->copied = wf_state_applied(c->state);
-    g->copy_told = g->alone.told.distinct;
-    for (struct wf_backlog_item *i = TAILQ_FIRST(&g->backlog.items); i; i = TAILQ_NEXT(i, others)) {
-        wf_copy_merge(c, &g->arena,
-                      wf_arena_unpack(&g->arena, &wf__spool_item__descriptor, i->len, i->packed));
-        wf_arena_back(&g->arena, mark);
-    }
-    set_copy(g, c);
-}
-
 static const Wf__Result *merge(struct wf_gasp *g, const Wf__SpoolItem *item, bool fresh)
 {
     if (!g->copy)
@@ -355,11 +318,21 @@ static int take_unseen(struct wf_gasp *g, Wf__SpoolItem item, bool fresh)
 
 static int take_intake(struct wf_gasp *g, Wf__Command *c)
 {
-    size_t n = c->intake->n_items;
+    size_t n = c->intake->n_items, n_kept = 0;
+    Wf__SpoolItem *kept = wf_arena_calloc(&g->arena, n + 1, sizeof *kept);
     int rc = WF_OK;
     c->intake->n_items = 1;
-    for (; rc == WF_OK && n > 0; n--, c->intake->items++)
-        rc = take_unseen(g, new_item(g, c), true);
+    for (; rc == WF_OK && n > 0; n--, c->intake->items++) {
+        kept[n_kept] = new_item(g, c);
+        rc = keep(g, &kept[n_kept]);
+        n_kept += rc == WF_OK;
+        rc = rc == WF_ALREADY_EXISTS ? WF_OK : rc;
+    }
+    if (g->copy) {
+        pthread_mutex_lock(&g->lock);
+        wf_copy_merge_alerts(g->copy, &g->arena, kept, n_kept);
+        pthread_mutex_unlock(&g->lock);
+    }
     return rc;
 }
 
@@ -386,12 +359,11 @@ static int take_judged(struct wf_gasp *g, const Wf__Command *c, struct wf_bytes 
     Wf__SpoolItem largest = item; // it grows when the copy has judged it
     largest.person = wf_arena_printf(&g->arena, "%*s", WF_USER_NAME_MAX, "");
     largest.told = UINT32_MAX;
-    largest.alert = largest.judged_at = UINT64_MAX;
+    largest.alert = largest.answered_page = largest.judged_at = UINT64_MAX;
     int rc = post ? WF_OK : wf_backlog_check(&g->backlog, &g->arena, &largest, false);
     if (rc != WF_OK)
         return rc;
-    if (!g->copy)
-        wf_gasp_make_copy(g);
+    wf_gasp_need_copy(g);
     item.post = g->copy ? wf_gasp_draft(g, c, largest) : NULL;
     item.login = wf_gasp_login(g, c);
     if (post && !item.post)
@@ -458,7 +430,7 @@ int wf_gasp_take(struct wf_gasp *g, struct wf_bytes command, struct wf_bytes *re
 
 bool wf_gasp_has_copy(const struct wf_gasp *g)
 {
-    return g->copy != NULL;
+    return g->copy || g->copying.copy;
 }
 
 bool wf_gasp_troubled(const struct wf_gasp *g)
@@ -491,8 +463,14 @@ Wf__SpoolCommand *wf_gasp_offer(struct wf_gasp *g, struct wf_gasp_way *way)
     way->shares = !way->own && !(way->well && g->backlog.unmerged);
     way->offered = way->shares ? way->shared : 0;
     g->handing |= !way->own && !way->shares;
-    Wf__SpoolCommand *c = wf_backlog_part(&g->backlog, &g->arena, way->shares, &way->offered);
+    struct wf_part_limits limits = {wf_clock_check_limit(&way->clock),
+                                    way->shares ? 0 : wf_gasp_list_answered(g)};
+    Wf__SpoolCommand *c =
+        wf_backlog_part(&g->backlog, &g->arena, way->shares, limits, &way->offered);
     c->now_ms = g->now;
+    wf_clock_check_stamp(&way->clock, g->backlog.last, c);
+    if (!way->shares)
+        wf_gasp_name_answered(g, way, c);
     c->after_outage = way->own && !ago(g, g->outage_at, ELECTION);
     c->more |= g->copy && !wf_sender_idle(g->copy->sender);
     c->more |= !ago(g, g->more_at, SEARCH); // it may have only the beginning of another's spool
@@ -516,6 +494,7 @@ void wf_gasp_answered(struct wf_gasp *g, struct wf_gasp_way *way, enum wf_gasp_a
         wf_backlog_merged(&g->backlog, way->offered, g->now,
                           way->own ? NULL : &(struct wf_holder){way->bits, way->issued});
         g->alone.handed_at = g->backlog.posts_merged_to;
+        wf_gasp_answered_named(g, way);
         g->holds = g->backlog.unmerged;
         if (!g->holds && g->backlog.lent > 0)
             store_handed(g);
@@ -559,10 +538,6 @@ void wf_gasp_set_time(struct wf_gasp *g, wf_unix_ms now)
                          &g->loss.reported_at, &g->outage_at,         &g->cut_off_at};
     for (size_t i = 0; now < g->now && i < sizeof all / sizeof *all; i++)
         *all[i] -= g->now - now;
-    // The machine may have been suspended, and has dated what it took since by the old time.
-    for (struct wf_backlog_item *i = g->backlog.unmerged; i && now - g->now > WF_SPOOL_SKEW_MS;
-         i = TAILQ_NEXT(i, others))
-        i->undated |= i->own;
     g->now = now;
 }
 
@@ -570,6 +545,10 @@ static void look(struct wf_gasp *g, const struct wf_gasp_moment *m)
 {
     uint64_t row = g->pulse.row, ousted = g->pulse.ousted;
     struct wf_err err; // what was seen last stands
+    // The machine may have been suspended, and has dated what it took since by the old time.
+    for (struct wf_backlog_item *i = g->backlog.unmerged; i && m->now - g->now > WF_SPOOL_SKEW_MS;
+         i = TAILQ_NEXT(i, others))
+        i->undated |= i->own;
     wf_gasp_set_time(g, m->now);
     g->misjudged |= m->time_in_doubt != g->alone.time_in_doubt;
     g->skew_ms = m->skew_ms;
@@ -672,7 +651,8 @@ static void let_go(struct wf_gasp *g)
     struct wf_backlog *b = &g->backlog;
     struct wf_backlog_item *i;
     bool had_lent = b->lent > 0;
-    while ((i = TAILQ_FIRST(&b->items)) && i != b->unmerged) {
+    // A copy that is being made has an older state, and still needs these items.
+    while (!g->copying.copy && (i = TAILQ_FIRST(&b->items)) && i != b->unmerged) {
         bool committed = is_committed(g, i);
         if (!committed && (g->stranded || !ago(g, i->merged_at, KEPT)) &&
             !(i->lent && g->well && ago(g, i->merged_at, ELECTION)))
@@ -696,6 +676,8 @@ static bool is_unfit(const struct wf_gasp *g)
 
 static void tidy(struct wf_gasp *g)
 {
+    if (g->copying.copy && g->well && !g->stranded && !g->backlog.unmerged)
+        wf_gasp_abandon_copy(g);
     let_go(g);
     const struct wf_backlog_item *i = TAILQ_FIRST(&g->backlog.items);
     if (g->well && !g->copy && !i) // the cluster has got through what crashed the copy
@@ -704,10 +686,10 @@ static void tidy(struct wf_gasp *g)
     if (g->copy && (g->renewed || g->copied == g->pulse.applied))
         g->copied_at = g->now;
     g->renewed = false;
-    if (g->copy && !wf_sender_idle(g->copy->sender))
+    if (g->copying.copy || (g->copy && !wf_sender_idle(g->copy->sender)))
         return;
     if (g->copy && !g->stranded && !i)
-        set_copy(g, NULL);
+        wf_gasp_drop_copy(g);
     else if (g->stranded && (ago(g, g->copied_at, g->copy ? SEARCH : ASKING) || is_unfit(g)))
         wf_gasp_make_copy(g);
 }
@@ -740,20 +722,27 @@ void wf_gasp_beat(struct wf_gasp *g, const struct wf_gasp_moment *m)
     wf_metric_set(g->metric.parked, m->parked != NULL);
 }
 
-void wf_gasp_turn(struct wf_gasp *g)
+static void turn_copy(struct wf_gasp *g)
 {
-    g->posts = g->copy && !g->alone.pages_only ? g->copy->posts : 0;
-    if (!g->copy)
-        return;
-    wf_arena_reset(&g->arena);
     pthread_mutex_lock(&g->lock);
     wf_copy_turn(g->copy);
     wf_gasp_spool_progress(g);
     if (wf_gasp_receipts_due(g))
-        keep_receipts(g);
+        wf_gasp_keep_receipts(g);
     wf_metric_add(g->metric.outcomes, g->copy->outcomes);
     g->copy->outcomes = 0;
     pthread_mutex_unlock(&g->lock);
+}
+
+void wf_gasp_turn(struct wf_gasp *g)
+{
+    g->posts = g->copy && !g->alone.pages_only ? g->copy->posts : 0;
+    if (!wf_gasp_has_copy(g))
+        return;
+    wf_arena_reset(&g->arena);
+    if (g->copy)
+        turn_copy(g);
+    wf_gasp_continue_copy(g);
 }
 
 // --- life ----------------------------------------------------------------------------------------
@@ -778,7 +767,8 @@ struct wf_gasp *wf_gasp_new(const struct wf_gasp_options *o, wf_unix_ms now)
 
 void wf_gasp_free(struct wf_gasp *g)
 {
-    wf_copy_free(g->copy);
+    wf_gasp_drop_copy(g);
+    wf_gasp_forget_answered(g);
     wf_backlog_free(&g->backlog);
     wf_arena_free(&g->arena);
     pthread_mutex_destroy(&g->lock);

@@ -5,6 +5,7 @@
 #ifndef WF_GASP_GASP_H
 #define WF_GASP_GASP_H
 
+#include "delivery/degraded/clock_check.h"
 #include "delivery/notify/sender.h"
 #include "state/auth/givers.h"
 
@@ -60,7 +61,10 @@ struct wf_gasp_moment {
 // Call some times a second, and wf_gasp_turn() at both ends of a turn of the loop.
 void wf_gasp_beat(struct wf_gasp *g, const struct wf_gasp_moment *m);
 void wf_gasp_turn(struct wf_gasp *g);
-// Call before wf_gasp_take(): an item's time decides whether it came before or after a resolve.
+// True if the next wf_gasp_turn() has a slice of work to do, and should not wait for an event.
+bool wf_gasp_has_work(const struct wf_gasp *g);
+// Says that time has passed. Call before wf_gasp_take(): an item's time decides whether it came before or after a
+// resolve. Call before wf_gasp_beat(), too, which takes any further difference for a jump of the clock.
 void wf_gasp_set_time(struct wf_gasp *g, wf_unix_ms now);
 
 // A way into the log: the node's own, or an address of another node. Begins as zeros.
@@ -73,6 +77,8 @@ struct wf_gasp_way {
     bool busy, well, shares;
     uint64_t offered, shared; // places in the spool
     wf_unix_ms asked_at;
+    size_t named; // see delivery/degraded/answered.h
+    struct wf_clock_check clock;
 };
 enum wf_gasp_answer {
     WF_GASP_FAILED,

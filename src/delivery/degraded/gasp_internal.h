@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// The state of degraded mode, for gasp.c, gasp_shared.c, closing.c, posts.c, progress.c and unread.c only.
+// The state of degraded mode, for the files of this folder only.
 #ifndef WF_GASP_GASP_INTERNAL_H
 #define WF_GASP_GASP_INTERNAL_H
 
+#include "delivery/degraded/answered.h"
 #include "delivery/degraded/backlog.h"
 #include "delivery/degraded/closing.h"
-#include "delivery/degraded/copy.h"
+#include "delivery/degraded/copying.h"
 #include "delivery/degraded/quorum_loss.h"
 #include "delivery/degraded/recheck.h"
 
@@ -26,6 +27,8 @@ struct wf_gasp {
     struct wf_quorum_loss loss;
     struct wf_recheck recheck;
     struct wf_gasp_closing closing;
+    struct wf_gasp_copying copying;
+    struct wf_gasp_answered answered;
     wf_unix_ms now;
     int64_t skew_ms;
     bool quorum, handing, poison_told;
@@ -41,8 +44,8 @@ struct wf_gasp {
     struct wf_gasp_metrics metric;
 };
 
-// Creates or replaces g->copy. A failure is logged, and changes nothing.
-void wf_gasp_make_copy(struct wf_gasp *g);
+// Spools the receipts that the copy has gathered.
+void wf_gasp_keep_receipts(struct wf_gasp *g);
 // Spools an item with the page or the positions of `content`, if there is room.
 void wf_gasp_keep_progress(struct wf_gasp *g, const Wf__SpoolItem *content);
 

@@ -3,6 +3,8 @@
 
 #include <sys/param.h>
 
+#include "base/clock.h"
+
 enum { AGREE_MS = 60000 }; // silences and support hours go by minutes
 
 static bool differ(int64_t a, int64_t b)
@@ -13,6 +15,11 @@ static bool differ(int64_t a, int64_t b)
 void wf_spool_time_init(struct wf_spool_time *t, int64_t base, uint64_t applied)
 {
     *t = (struct wf_spool_time){.base = base, .sure = base, .applied = applied};
+}
+
+int64_t wf_spool_time_now(const struct wf_spool_time *t)
+{
+    return t->base + (int64_t)(wf_clock_mono_ns() / 1000000);
 }
 
 // Without a majority's clocks the cluster's time may stand at the last entry, and nothing would fall due. So it

@@ -24,6 +24,8 @@ struct wf_time_sources {
 };
 
 void wf_spool_time_init(struct wf_spool_time *t, int64_t base, uint64_t applied);
+// Returns Unix milliseconds.
+int64_t wf_spool_time_now(const struct wf_spool_time *t);
 void wf_spool_time_follow(struct wf_spool_time *t, const struct wf_time_sources *s);
 
 #endif

@@ -161,6 +161,8 @@ static bool answer_all(struct wf_op *op, Wf__Page *p, const Wf__Actor *by, Wf__A
                        uint32_t *left)
 {
     wf_spooled_heed(op, by->name, p->alerts > 1 ? 0 : (int64_t)p->alert);
+    if (op->spooled && p->alerts > 1)
+        op->s->heeded.page = p->alias != 0 ? p->alias : p->number;
     if (p->answers & (1u << answer | 1u << WF__ANSWER__RESOLVE))
         return false;
     p->answers |= 1u << answer;

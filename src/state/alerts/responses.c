@@ -22,6 +22,8 @@
 #include "state/services/memo.h"
 #include "state/alert_rules/merging.h"
 #include "state/services/service.h"
+#include "state/degraded/awaited.h"
+#include "state/degraded/early_answers.h"
 #include "state/degraded/positions.h"
 #include "state/outages/brief_refresh.h"
 
@@ -42,6 +44,8 @@ static void finish(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, co
     if (a->service || by != &wf_the_pager)
         wf_waiting_update(op, a, by, sentence);
     wf_alert_store(op, a, INT64_MAX);
+    if (by->kind == WF__ACTOR_KIND__USER)
+        wf_early_note_closed(op, a);
     wf_episode_forget(op, m);
     wf_merging_end(op, m);
     wf_briefs_alert_ended(op, a);
@@ -144,6 +148,8 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
 
     if (person)
         wf_answered_note(op, by->name);
+    if (answer != WF__ANSWER__ESCALATE || !op->spooled)
+        wf_awaited_release(op, a->number);
     if (m->state == WF__ALERT_STATE__RESOLVED || said)
         return false;
     if (wf_answer_outdated(op, m, by, answer)) {

@@ -34,11 +34,13 @@ bool wf_ousting_names(const Wf__Ousting *o, uint64_t givers, wf_unix_ms issued)
 void wf_givers_add(Wf__SpoolCommand *c, struct wf_giver giver, uint64_t good_at, wf_unix_ms now)
 {
     uint64_t bits = wf_giver_bits(giver);
+    bool behind = !c->clock_checked && c->now_ms < now - WF_SPOOL_SKEW_MS;
 
+    c->clock_checked = false;
     c->n_oustings = 0; // it would name its own teller
     for (size_t i = 0; i < c->n_items; i++) {
         Wf__SpoolItem *item = c->items[i];
-        item->own_clock |= c->now_ms < now - WF_SPOOL_SKEW_MS;
+        item->own_clock |= behind;
         item->good_at = MIN(item->good_at, good_at);
         item->issued_ms = MIN(item->issued_ms, giver.issued);
         item->givers |= bits;

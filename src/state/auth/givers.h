@@ -18,8 +18,8 @@ uint64_t wf_giver_bits(struct wf_giver giver);
 // True if the ousting may be that of one of the givers, whose oldest certificate was issued then.
 bool wf_ousting_names(const Wf__Ousting *o, uint64_t givers, wf_unix_ms issued);
 
-// Notes the giver in each item, and whether its clock is behind the time now. The giver is a member with a
-// good certificate as of the index good_at.
+// Notes the giver in each item, and whether its clock is behind the time now, unless it has checked that itself.
+// The giver is a member with a good certificate as of the index good_at.
 void wf_givers_add(Wf__SpoolCommand *c, struct wf_giver giver, uint64_t good_at, wf_unix_ms now);
 // True if at most one node has passed the item on.
 bool wf_givers_are_one(const Wf__SpoolItem *item);

@@ -26,6 +26,7 @@
 #include "state/outbox/outbox.h"
 #include "state/outbox/slices.h"
 #include "state/outbox/waiting.h"
+#include "state/degraded/awaited.h"
 #include "state/degraded/needless_pages.h"
 #include "state/degraded/spooled.h"
 
@@ -96,15 +97,13 @@ void wf_covers_check_delay(struct wf_op *op)
 
 wf_unix_ms wf_covers_wait(struct wf_op *op, int64_t contact)
 {
+    enum { LOOK_AGAIN_MS = 1000 };
     wf_unix_ms ends = mark(op->s, "ends");
 
-    if (ends <= op->time ||
-        wf_db_int(
-            &op->s->db, 0,
-            "SELECT 1 FROM waiting WHERE contact = ? AND kind = 1 AND since >= ?" WF_UNCLAIMED,
-            "ii", contact, mark(op->s, "began")))
-        return 0;
-    return ends;
+    if (ends > op->time)
+        return wf_awaited_leaves_page(op, contact, mark(op->s, "began")) ? 0 : ends;
+    return wf_awaited_any(op) && !wf_awaited_leaves_page(op, contact, 0) ? op->time + LOOK_AGAIN_MS
+                                                                         : 0;
 }
 
 static bool wanted_before(struct wf_op *op, const Wf__Page *p, wf_unix_ms at)

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/limits/spool.h"
 #include "base/limits/state.h"
@@ -26,7 +27,7 @@ enum {
 };
 
 // Each service and key has at most one row of each kind.
-enum early_kind { RESOLVE = 1, ACKNOWLEDGE, OPENED, ENDED };
+enum early_kind { RESOLVE = 1, ACKNOWLEDGE, OPENED, ENDED, CLOSED };
 // What an answer has in place of an alert if it found none, or only one from a spool.
 enum { UNMATCHED = 0, UNMATCHED_AGAIN = -1 };
 
@@ -69,6 +70,23 @@ static void replace_row(struct wf_db *db, const struct early_row *r, wf_unix_ms 
 int64_t wf_early_alert(struct wf_op *op, const char *service, const char *key)
 {
     return wf_has_schema(op, WF_SCHEMA_3) ? read_row(&op->s->db, OPENED, service, key).alert : 0;
+}
+
+void wf_early_note_closed(struct wf_op *op, const struct wf_alert *a)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_10) || !a->service || !*a->m->signal->key)
+        return;
+    struct early_row r = read_row(&op->s->db, CLOSED, a->m->service, a->m->signal->key);
+
+    replace_row(&op->s->db, &r, op->time, "", a->number);
+}
+
+int64_t wf_early_resolved(struct wf_op *op, const char *service, const char *key)
+{
+    int64_t by_source = read_row(&op->s->db, RESOLVE, service, key).alert;
+    int64_t by_person = read_row(&op->s->db, CLOSED, service, key).alert;
+
+    return MAX(by_source, by_person);
 }
 
 // Such a row has the firing's start in place of a source.

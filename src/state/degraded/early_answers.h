@@ -22,6 +22,12 @@ void wf_early_ping_apply(struct wf_op *op, const char *heartbeat);
 // Returns the alert that a spool has last opened with that key, wherever it was routed, or 0.
 int64_t wf_early_alert(struct wf_op *op, const char *service, const char *key);
 
+// From schema 10. Remembers an alert that a person has resolved.
+struct wf_alert;
+void wf_early_note_closed(struct wf_op *op, const struct wf_alert *a);
+// Returns the newest remembered alert with that key for which a person or its source has sent a resolve, or 0.
+int64_t wf_early_resolved(struct wf_op *op, const char *service, const char *key);
+
 // The last firing of a key that its source has resolved, for state/integrations/late_firing.h.
 struct wf_ended_firing {
     int64_t alert; // 0: none is remembered

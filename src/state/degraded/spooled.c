@@ -34,6 +34,7 @@
 #include "state/services/service_names.h"
 #include "state/degraded/acting_pages.h"
 #include "state/degraded/alone.h"
+#include "state/degraded/awaited.h"
 #include "state/degraded/covers.h"
 #include "state/degraded/early_answers.h"
 #include "state/degraded/logins.h"
@@ -121,9 +122,11 @@ int64_t wf_spooled_page(struct wf_db *db, int64_t number)
 
 void wf_spooled_names(struct wf_op *op, int64_t alert)
 {
-    if (op->spooled)
-        wf_db_run(&op->s->db, "UPDATE spooled SET alert = ? WHERE id = ? AND alert = 0", "ii",
-                  alert, (int64_t)op->spooled->id);
+    if (!op->spooled)
+        return;
+    wf_db_run(&op->s->db, "UPDATE spooled SET alert = ? WHERE id = ? AND alert = 0", "ii", alert,
+              (int64_t)op->spooled->id);
+    wf_awaited_follow_item(op, alert);
 }
 
 void wf_spooled_heed(struct wf_op *op, const char *person, int64_t alert)
@@ -141,6 +144,7 @@ void wf_spooled_promise(struct wf_state *copy, struct wf_arena *a, const Wf__Com
 {
     item->person = copy->heeded.person;
     item->alert = (uint64_t)copy->heeded.alert;
+    item->answered_page = copy->schema >= WF_SCHEMA_10 ? copy->heeded.page : 0;
     if (copy->schema < WF_SCHEMA_7 ||
         !(item->private_page = wf_private_page_split(&copy->db, a, c)))
         return;
@@ -205,25 +209,49 @@ static const Wf__Signal *trigger_of(struct wf_op *op, const Wf__Command *c, cons
     return c->intake->items[0]->signal;
 }
 
-// True if the command would open an alert that somebody has resolved since.
-static bool is_over(struct wf_op *op, const Wf__Command *c)
+// True if the alert was resolved after the command's signal, and that settles the signal.
+static bool settles(struct wf_op *op, const Wf__Command *c, const Wf__Signal *s, const Wf__Alert *m)
 {
-    struct wf_db *db = &op->s->db;
-    const char *service = "";
-    const Wf__Signal *s = trigger_of(op, c, &service);
-
-    if (!s || !*s->key || op->spooled->own_clock || wf_route_alert(op, service, s->key) != 0)
-        return false;
-    const Wf__Alert *m = wf_alert_last(db, op->arena, service, s->key);
-    if (!m)
-        m = wf_alert_read(db, op->arena, wf_early_alert(op, service, s->key));
     if (!m || wf_timestamp_ms(m->resolved_at) <= wf_when(op) + WF_UNSURE_MS)
         return false;
     if (wf_timestamp_ms(m->resolved_at) > op->time ||
-        wf_timestamp_ms(m->resolved_at) <= wf_mark(db, WF_MARK_LATEST, "", ""))
+        wf_timestamp_ms(m->resolved_at) <= wf_mark(&op->s->db, WF_MARK_LATEST, "", ""))
         return false; // that may be a time from before the cluster's was set back
-    if (c->request_case == WF__COMMAND__REQUEST_INTAKE ? !wf_alert_settles(op, m, s)
-                                                       : wf_may_be_decoy(op, m))
+    return c->request_case == WF__COMMAND__REQUEST_INTAKE ? wf_alert_settles(op, m, s)
+                                                          : !wf_may_be_decoy(op, m);
+}
+
+// Returns the resolved alert that settles the signal, or NULL. wf_alert_last() is slow, and misses most of a flood.
+static const Wf__Alert *settled_by(struct wf_op *op, const Wf__Command *c, const char *service,
+                                   const Wf__Signal *s)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Alert *m;
+
+    if (wf_has_schema(op, WF_SCHEMA_10)) {
+        if (settles(op, c, s,
+                    m = wf_alert_read(db, op->arena, wf_early_resolved(op, service, s->key))))
+            return m;
+        if (c->request_case == WF__COMMAND__REQUEST_INTAKE &&
+            wf_episode_last_resolve(op, s->key) <= wf_when(op))
+            return NULL;
+    }
+    if (!(m = wf_alert_last(db, op->arena, service, s->key)))
+        m = wf_alert_read(db, op->arena, wf_early_alert(op, service, s->key));
+    return settles(op, c, s, m) ? m : NULL;
+}
+
+// True if the command would open an alert that somebody has resolved since.
+static bool is_over(struct wf_op *op, const Wf__Command *c)
+{
+    const char *service = "";
+    bool fresh = wf_when(op) + WF_UNSURE_MS >= op->time;
+    const Wf__Signal *s = fresh || op->spooled->own_clock ? NULL : trigger_of(op, c, &service);
+
+    if (!s || !*s->key || wf_route_alert(op, service, s->key) != 0)
+        return false;
+    const Wf__Alert *m = settled_by(op, c, service, s);
+    if (!m)
         return false;
     int64_t number = wf_alert_number(m->id);
     wf_spooled_names(op, number);
@@ -408,6 +436,16 @@ Wf__Answer wf_spooled_answer(const Wf__Command *c)
     }
 }
 
+bool wf_spooled_stops_paging(const Wf__Command *c)
+{
+    Wf__Answer answer = wf_spooled_answer(c);
+
+    return c->request_case == WF__COMMAND__REQUEST_SNOOZE_ALERT ||
+           c->request_case == WF__COMMAND__REQUEST_OUTCOME || // an acknowledgement at the provider
+           answer == WF__ANSWER__ACKNOWLEDGE || answer == WF__ANSWER__SNOOZE ||
+           answer == WF__ANSWER__RESOLVE;
+}
+
 // Returns the number of the one alert that the command would resolve, or 0.
 static int64_t resolved_by(struct wf_op *op, const Wf__Command *c)
 {
@@ -458,6 +496,7 @@ static void tell_of_refusal(struct wf_op *op, const Wf__Command *c, const char *
                                   what ? ": " : "", what ? what : ""));
     if (c)
         watch_for_firing(op, c);
+    wf_awaited_release(op, wf_spooled_alert(&op->s->db, (int64_t)op->spooled->alert));
     op->spooled = NULL; // what follows is the cluster's own doing
     if (op->s->alone)
         return;
@@ -677,6 +716,7 @@ void wf_spooled_merge(struct wf_op *op, const Wf__SpoolCommand *c)
               "ii", (int64_t)(op->time - WF_SPOOL_KEPT_MS), (int64_t)(2 * cost));
     if (c->more)
         wf_covers_expect(op->s);
+    wf_awaited_before_part(op, c);
     if (c->after_outage && wf_has_schema(op, WF_SCHEMA_3))
         wf_covers_before_finding(op);
     for (size_t i = 0; i < c->n_items; i++) {

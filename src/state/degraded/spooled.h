@@ -28,6 +28,8 @@ bool wf_spooled_takes_at(int request_case, int schema);
 const char *wf_spooled_alarm(struct wf_arena *a, const Wf__Command *c);
 // Returns what a person answers with the command, or UNSPECIFIED.
 Wf__Answer wf_spooled_answer(const Wf__Command *c);
+// True if a person may acknowledge, snooze or resolve with the command.
+bool wf_spooled_stops_paging(const Wf__Command *c);
 // Returns an item's share of the WF_INTAKE_MAX of a command; more than that if it is malformed.
 size_t wf_spooled_cost(const Wf__SpoolItem *item);
 

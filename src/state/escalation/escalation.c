@@ -27,6 +27,7 @@
 #include "state/services/memo.h"
 #include "state/alert_rules/merging.h"
 #include "state/services/service.h"
+#include "state/degraded/awaited.h"
 #include "state/degraded/positions.h"
 
 static wf_unix_ms time_or_never(const Google__Protobuf__Timestamp *t)
@@ -346,7 +347,8 @@ void wf_alert_fall_due(struct wf_op *op, const char *number)
 {
     struct wf_alert a;
 
-    if (!wf_alert_load(op, wf_due_number(number), &a) || a.m->state == WF__ALERT_STATE__RESOLVED)
+    if (!wf_alert_load(op, wf_due_number(number), &a) || a.m->state == WF__ALERT_STATE__RESOLVED ||
+        wf_awaited_postpone(op, a.number))
         return;
     wf_unix_ms end = wf_alert_expires_at(op, &a);
     if (a.m->signal->test && end <= op->time) {
