@@ -7,6 +7,7 @@
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/alerts/alerts.h"
+#include "state/core/db/batch.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
 #include "state/core/resources/things.h"
@@ -307,6 +308,32 @@ bool wf_alert_has_recovered(struct wf_db *db, struct wf_arena *a, const Wf__Aler
 
 // --- hooks --------------------------------------------------------------------------------------
 
+// True if this request has already written that row, so that writing it again would change nothing. A rollback counts as a
+// write to every table, and so makes the batch forget.
+static bool is_noted(struct wf_db *db, const char *service, const struct wf_place *place)
+{
+    enum { REMEMBERED = 16 };
+    static const struct wf_shared_key key = {WF_SHARED_SOURCES, WF_TABLE_ALERTS, "", 0};
+    struct wf_shared_read *noted = wf_db_shared(db, &key);
+
+    if (!noted)
+        return false;
+    if (!noted->data)
+        noted->data = wf_arena_alloc(noted->arena, REMEMBERED * sizeof(struct wf_watched_service));
+    struct wf_watched_service *rows = (void *)noted->data;
+    if (!noted->known)
+        noted->number = 0;
+    noted->known = true;
+    for (int64_t i = 0; i < noted->number; i++)
+        if (strcmp(rows[i].service, service) == 0 &&
+            memcmp(&rows[i].place, place, sizeof *place) == 0)
+            return true;
+    if (noted->number < REMEMBERED)
+        rows[noted->number++] =
+            (struct wf_watched_service){wf_arena_text(noted->arena, service), *place};
+    return false;
+}
+
 void wf_source_alerted(struct wf_op *op, const Wf__Actor *key, const struct wf_alert *a)
 {
     struct wf_db *db = &op->s->db;
@@ -317,6 +344,8 @@ void wf_source_alerted(struct wf_op *op, const Wf__Actor *key, const struct wf_a
     if (a->m->signal->test)
         return;
     const struct wf_place place = wf_place_of(a->m->signal);
+    if (is_noted(db, a->m->service, &place))
+        return;
     wf_db_run(db,
               "INSERT INTO source_services(service, key, first_at, last_at, " PLACE_COLUMNS ")"
               " VALUES(?1, ?2, ?3, ?3, ?5, ?6, ?7, ?8, ?9, ?10, ?11)"

@@ -46,7 +46,13 @@ void wf_db_insert(struct wf_db *db, const struct wf_insert *insert, ...);
 
 // Identifies a shared read.
 struct wf_shared_key {
-    enum { WF_SHARED_LAST_ALERT, WF_SHARED_OPEN_ALERTS, WF_SHARED_ON_CALL, WF_SHARED_JOINS } what;
+    enum {
+        WF_SHARED_LAST_ALERT,
+        WF_SHARED_OPEN_ALERTS,
+        WF_SHARED_ON_CALL,
+        WF_SHARED_JOINS,
+        WF_SHARED_SOURCES
+    } what;
     unsigned tables; // from which it is read
     const char *name;
     int64_t number;
