@@ -52,6 +52,26 @@ static void in_maintenance(bool broken)
     update_service("maintenanceEndsAt", broken ? TEXT("'%s'", time_in(DAY_MS)) : "null");
 }
 
+static void restored_with_silence(bool broken)
+{
+    const char *members = "";
+    if (!broken) {
+        call("SilenceService/DeleteSilence", "{'name':'old'}");
+        return;
+    }
+    call("SilenceService/CreateSilence",
+         "{'silence':{'name':'old','service':'runtime','matchers':['host=db1'],'endsAt':'%s'}}",
+         time_in(DAY_MS));
+    pass_time(MINUTE_MS);
+    for (unsigned i = 0; i < cluster.node.status.n; i++) {
+        const struct wf_member *m = &cluster.node.status.members[i].member;
+        members = TEXT("%s%s{'name':'%s','region':'%s','address':'%s','role':%d}", members,
+                       i ? "," : "", m->name, m->region, m->address, (int)wf_member_role(m->role));
+    }
+    command("fra-1", "members",
+            "{'incarnation':2,'configuration':99,'restored':true,'members':[%s]}", members);
+}
+
 static void silenced(bool broken)
 {
     if (broken)
@@ -452,6 +472,7 @@ const struct problem_case receiving_cases[] = {
     CASE(ROUTED_TO_SHADOW, ADVICE, routed_to_shadow, "routes alerts to db"),
     CASE(IN_MAINTENANCE, ADVICE, in_maintenance, "service runtime"),
     CASE(SERVICE_SILENCED, ADVICE, silenced, "every alert of runtime"),
+    CASE(SUPPRESSIONS_RESTORED, URGENT, restored_with_silence, "Do they still apply?"),
     CASE(MONITORS_SILENCED, ADVICE, silenced, "nightly", add_heartbeat),
     CASE(SERVICE_FULL, OWN_ALERT, service_full, "service runtime"),
     CASE(KEY_QUOTA_EXCEEDED, OWN_ALERT, key_quota_exceeded, "service runtime", use_key),

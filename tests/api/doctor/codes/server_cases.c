@@ -211,6 +211,11 @@ static void reload_refused(bool broken)
     wf_local_fault_set(WF_FAULT_CERTIFICATE_RELOAD, broken ? "certificates" : NULL);
 }
 
+static void disk_filling(bool broken)
+{
+    wf_local_fault_set(WF_FAULT_DISK_FILLING, broken ? "has only 70 MiB of free disk space" : NULL);
+}
+
 static void port_unavailable(bool broken)
 {
     wf_local_fault_set(WF_FAULT_PROXY_PORT, broken ? "cannot listen" : NULL);
@@ -252,6 +257,7 @@ const struct problem_case server_cases[] = {
     CASE(BACKUP_KEYS_DIFFER, LOW, backup_keys_differ, "on iad-1"),
     CASE(TIME_ZONES_OUTDATED, ADVICE, time_zones_outdated, "iad-1 has no time zone rules"),
     CASE(RELOAD_REFUSED, LOW, reload_refused, "fra-1 could not reload its certificates"),
+    CASE(DISK_FILLING, LOW, disk_filling, "fra-1 has only 70 MiB"),
     CASE(PORT_UNAVAILABLE, ADVICE, port_unavailable, "fra-1 cannot listen"),
     CASE(VERSIONS_DIFFER, ADVICE, versions_differ, "0.2.0 on iad-1"),
     CASE(NO_OUTSIDE_HEARTBEAT, ADVICE, no_outside_heartbeat, "node fra-1"),
