@@ -163,8 +163,7 @@ await withServer(async (server) => {
     service: 'checkout-api',
     signal: { summary: 'Gateway is slow' },
   });
-  await click(/^Alerts and deploys 1$/, 'link');
-  await click('Attach alert');
+  await page.getByRole('region', { name: 'Outage' }).getByRole('button', { name: 'Attach an alert' }).click();
   await page.getByRole('dialog').getByRole('combobox').selectOption({ index: 1 });
   await click(/^Attach$/);
   await page.locator('main').getByRole('link', { name: 'Gateway is slow' }).waitFor();

@@ -158,7 +158,7 @@ await withServer(async (server) => {
   await sees(page, 'deployed Checkout: 4790: Cache tax rates');
   await sees(page, 'Last deploy');
   await check(page, 'deploys-timeline');
-  await page.getByRole('link', { name: 'Alerts and deploys' }).click();
+  await page.getByRole('link', { name: /^Deploys/ }).click();
   await sees(page, '14 min before the first alert');
   await sees(page, 'Upgrade to 16.4');
   await check(page, 'deploys-incident');

@@ -20,8 +20,9 @@ await withServer(async (server) => {
     const { hold, ackHold } = await alertOf(alertId);
     return (hold ?? ackHold)?.kind === 'HOLD_KIND_DEPENDENCY';
   };
-  const trigger = async (service, summary, key = service) => {
-    const signal = { key, summary, severity: 'ALERT_SEVERITY_CRITICAL' };
+  const trigger = async (service, summary, key = service, region = '') => {
+    const labels = region ? [{ name: 'region', value: region }] : [];
+    const signal = { key, summary, severity: 'ALERT_SEVERITY_CRITICAL', labels };
     return (await call('AlertService/TriggerAlert', { service, signal })).alert.id;
   };
   const createService = (service) => call('ServiceService/CreateService', { service });
@@ -51,51 +52,76 @@ await withServer(async (server) => {
   const button = (name, on = page) => on.getByRole('button', { name });
   const other = await server.open('bo', '/i/1', { viewport: PHONE });
 
+  const openCause = async (on, service) => {
+    await button('Name the cause', on).click();
+    const dialog = on.getByRole('dialog');
+    if (service) await dialog.getByRole('combobox').selectOption(ids[service]);
+    return dialog;
+  };
+
   step('somebody who is not involved is refused, and attaches nothing');
-  await sees(other, 'Acknowledge one of these alerts first, or ask the commander');
-  await button(/This is the cause: .Mailer/, other).click();
+  await button(/^Stop paging for/, await openCause(other, 'mailer')).click();
   await sees(other, /acknowledge it or one of the other alerts first/);
   assert.ok(!(await alertOf(ids.mailer)).incidentId);
+  await button('Cancel', other).click();
 
-  step('the commander names the cause with one tap, and learns that nobody works on it');
-  await sees(page, /8 alerts in 7 services began within \d minutes?\. Which is the cause\?/);
-  await page.getByRole('checkbox', { name: /Office/ }).uncheck();
+  step('the commander names the cause, and learns that nobody works on it');
+  await sees(page, /7 services began alerting within \d minutes?\./);
   await look(page, 'outage-question');
-  await button(/This is the cause: .Postgres/).click();
+  const naming = await openCause(page, 'postgres');
+  await button('Stop paging for 6 alerts of 2 teams').waitFor();
+  assert.ok(await naming.getByRole('checkbox', { name: /Network.* may be the real cause/ }).isDisabled());
+  await naming.getByRole('checkbox', { name: /Office/ }).uncheck();
+  await look(page, 'outage-naming');
+  await button('Stop paging for 5 alerts of 2 teams').click();
   await sees(page, /keep paging/);
-  await sees(page, /Skipped: .*Network.* may be the real cause/);
   assert.equal((await alertOf(ids.postgres)).incidentId, 'INC-1');
   await look(page, 'outage-unattended');
 
-  step('once the cause is acknowledged, the room lists the symptoms by team');
+  step('once the cause is acknowledged, the panel lists the broken services by team');
   await page.getByRole('status').getByRole('button', { name: 'Acknowledge ALT-7' }).click();
-  await sees(page, /5 alerts in 4 services are waiting for .Postgres/);
+  await sees(page, /5 alerts in 4 services wait for it/);
   await sees(page, /You named .Postgres/);
-  await sees(page, /Would page \d\d:\d\d, in \d+ min/);
   await sees(page, /5 alerts in .* waited for ALT-7 \(Postgres\)/);
   assert.ok(!(await waits(ids.office)) && !(await waits(ids.network)));
   await button('Dismiss').click();
+  await sees(page, /Broken: 5 services of 3 teams \(5 alerts wait\)/);
+  await page.getByText('Broken:').click();
+  await sees(page, /Would page .*\d\d:\d\d \(in \d+ min\)/);
   await look(page, 'outage-room');
   await button(/Page them: .Search/).click();
-  await sees(page, /Catalog.*1 no longer waiting/);
+  await sees(page, /1 alert of .Catalog. stopped waiting/);
   assert.ok(!(await waits(ids.catalog)) && (await waits(ids.billing)));
 
-  step('the screens of a symptom, the cause, the brief and the service');
+  step('the screens of a symptom, the cause, and the brief');
   await goTo(other, `/alerts/${ids.checkout}`);
-  await sees(other, /Waiting for Postgres \(Di\)\. Would page \d\d:\d\d/);
+  await sees(other, /Waiting for Postgres \(Di\)\. Would page .*\d\d:\d\d/);
   await sees(other, /Di. is working on it/);
   await other.getByRole('link', { name: 'Open INC-1' }).waitFor();
+  assert.equal(await button(/Name the cause|Page them/, other).count(), 0);
   await look(other, 'outage-symptom');
   await goTo(page, `/alerts/${ids.postgres}`);
   await sees(page, 'This alert holds back 4 alerts in 3 services');
+  await button('Hold more alerts').waitFor();
   await button(/Page them: .Payments/).waitFor();
+  await sees(page, /Catalog.*1 no longer waiting/);
   await look(page, 'outage-cause');
   await goTo(page, '/i/1/brief');
-  await sees(page, /4 alerts in 3 services are waiting/);
+  await sees(page, /4 alerts in 3 services wait for it/);
   await look(page, 'outage-brief');
 
+  step('after the cause has recovered, only the commander can keep its symptoms waiting');
+  await call('AlertService/ResolveAlert', { alertId: ids.postgres });
+  await goTo(page, '/i/1');
+  await sees(page, /4 alerts are still open, and will page at .* \(in (9|10) min\)/);
+  await sees(other, /4 alerts are still open/);
+  assert.equal(await button('Keep waiting', other).count(), 0);
+  await look(page, 'outage-keep-waiting');
+  await button('Keep waiting for 30 minutes').click();
+  await sees(page, /will page at .* \(in (29|30) min\)/);
+
   step('the post-mortem proposes dependencies, and the owner accepts one');
-  for (const name of ['postgres', 'checkout', 'second', 'billing', 'mailer', 'office', 'network'])
+  for (const name of ['checkout', 'second', 'billing', 'mailer', 'office', 'network'])
     await call('AlertService/ResolveAlert', { alertId: ids[name] });
   await server.cli('di', 'incident', 'resolve', '1');
   const text = await server.cli('di', 'postmortem', 'show', '1');
@@ -124,20 +150,72 @@ await withServer(async (server) => {
   const { service } = await call('ServiceService/GetService', { name: 'checkout' });
   assert.deepEqual(service.dependsOn, ['mailer', 'postgres']);
 
-  step('a paged responder acknowledges and names the cause with one tap');
-  const again = {};
-  for (const name of ['office', 'billing', 'mailer']) again[name] = await trigger(name, `${name} fails again`);
-  await call('AlertService/AcknowledgeAlert', { alertId: again.office }, 'di');
-  await goTo(other, `/alerts/${again.billing}`);
-  await sees(other, `Your choice also acknowledges ${again.billing}`);
+  step('a paged responder names the alert on the screen, not an older one of its service, and can undo that');
+  const again = { backup: await trigger('office', 'The backup volume is 91% full', 'backup') };
+  for (const name of ['billing', 'mailer', 'office']) again[name] = await trigger(name, `${name} fails again`);
+  await goTo(other, `/alerts/${again.office}`);
+  await button('Name the cause', other).waitFor();
+  const top = async (locator) => (await locator.boundingBox()).y;
+  assert.ok((await top(other.locator('dl.facts'))) < (await top(button('Name the cause', other))));
   await look(other, 'outage-question-on-alert');
-  await button(/This is the cause: .Office/, other).click();
-  await sees(other, /Acknowledged by you\. Waiting for Office Wi-Fi \(Di\)\. Would page again/);
+  const own = await openCause(other);
+  await sees(own, `This also acknowledges ${again.office}`);
+  await own.getByRole('checkbox', { name: /Billing/ }).waitFor();
+  await button(/^Stop paging for/, own).click();
+  await sees(other, `(${again.office}) as the cause`);
+  assert.equal((await alertOf(again.billing)).symptom.causeId, again.office);
   await look(other, 'outage-named-on-alert');
+  await button('Undo: page them again', other).click();
+  await sees(other, `no longer wait for ${again.office}`);
+  assert.ok(!(await waits(again.billing)));
+
+  step('a dependent in another region is held with one tap');
+  await createService({ name: 'ledger', displayName: 'Ledger', policy: 'bo' });
+  await createService({ name: 'payouts', displayName: 'Payouts', policy: 'bo', dependsOn: ['ledger'] });
+  const ledger = await trigger('ledger', 'The ledger is down', 'eu', 'eu-west-1');
+  const payouts = await trigger('payouts', 'Payouts fail', 'us', 'us-east-1');
+  await goTo(other, `/alerts/${ledger}`);
+  await sees(other, /Payouts. in .us-east-1. still pages/);
+  await look(other, 'outage-kept-apart');
+  await button('Hold it too', other).click();
+  await until('the hold', () => waits(payouts));
+
+  step('the owner of a maintenance says whether that work is the cause');
+  const planned = async (name) => {
+    await createService({ name, displayName: `Queue ${name}`, policy: 'di', manager: 'bo' });
+    await createService({ name: `${name}-jobs`, displayName: 'Jobs', policy: 'bo', dependsOn: [name] });
+    const window = ['--service', name, '--from', 'now', '--until', '1h', '--title', 'Upgrade'];
+    await server.cli('bo', 'maintenance', 'create', name, ...window);
+    await trigger(name, 'The queue is down');
+    return trigger(`${name}-jobs`, 'Jobs are late');
+  };
+  const jobs = await planned('one');
+  await goTo(other, '/');
+  await button('It is my work', other).waitFor();
+  await look(other, 'outage-maintenance-card');
+  assert.ok(await waits(jobs));
+  await button('Not my work: page them', other).click();
+  await until('the page', async () => !(await waits(jobs)));
+  const moreJobs = await planned('two');
+  const request = await until('the request', async () =>
+    (await call('AlertService/ListAlerts', { open: true, category: 'ALERT_CATEGORY_REQUESTS' })).alerts.find(
+      ({ kind, wordedFrom }) => kind === 'ALERT_KIND_MAINTENANCE_CAUSE' && wordedFrom.otherId === 'two',
+    ),
+  );
+  await goTo(other, `/alerts/${request.id}`);
+  await sees(other, 'Notification log');
+  await button('Not my work: page them', other).waitFor();
+  await look(other, 'outage-maintenance-request');
+  await button('It is my work', other).click();
+  await sees(other, 'Accepted by you');
+  await goTo(other, `/alerts/${moreJobs}`);
+  await sees(other, /Waiting for the maintenance of Queue two \(Bo\)\. Would page/);
+  await look(other, 'outage-maintenance-symptom');
 
   step("a service's page draws its graph, also with 100 dependents");
   await createService({ name: 'storefront', displayName: 'Storefront', dependsOn: ['checkout'] });
   await trigger('checkout', 'Checkout fails again');
+  await call('AlertService/HoldAlerts', { behind: again.office, alertIds: [again.mailer] }, 'bo');
   await goTo(page, '/services/checkout');
   await page.getByRole('list', { name: 'Depends on', exact: true }).getByText('1 waiting').waitFor();
   await sees(page, /through .Postgres/);

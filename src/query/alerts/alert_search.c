@@ -155,7 +155,9 @@ static bool is_request_or_test(struct search *s, const struct wf_alert_scan *sca
     Wf__Alert *m = wf_row_doc(s->reader->db, a, &wf__alert__descriptor, scan->rows);
     if (m && !m->kind)
         wf_describe_alert(&(struct wf_audience){.arena = a}, m);
-    bool request = m && (wf_alert_is_request(m) || wf_alert_is_incident_duty(m));
+    bool request = m && (wf_alert_is_request(m) || wf_alert_is_incident_duty(m) ||
+                         m->kind == WF__ALERT_KIND__HOLD_ENDING ||
+                         m->kind == WF__ALERT_KIND__MAINTENANCE_CAUSE);
     wf_arena_back(a, mark);
     return request;
 }

@@ -7,11 +7,15 @@ import { moment, wallClock } from './time';
 // Without a quorum alerts come and go without an event.
 export const ALONE_MS = 10_000;
 
-// True for a handoff, a takeover, a new incident and a due sitrep. Their work is done on the incident's screen.
+// True for a handoff, a takeover, a new incident, a due sitrep and a hold that ends. Their work is done on the incident's screen.
 export const isDuty = ({ kind, incidentId }: Alert) =>
   (kind === AlertKind.COMMAND_CHANGE && !!incidentId) ||
-  (kind >= AlertKind.HANDOFF && kind <= AlertKind.SITREP_DUE) || kind === AlertKind.UPDATE_OVERDUE || kind === AlertKind.OUTAGE_RETURNED;
-export const isRequest = ({ kind }: Alert) => kind === AlertKind.RESPONDER_REQUEST || kind === AlertKind.COMMANDER_REQUEST;
+  (kind >= AlertKind.HANDOFF && kind <= AlertKind.SITREP_DUE) || kind === AlertKind.UPDATE_OVERDUE || kind === AlertKind.OUTAGE_RETURNED || kind === AlertKind.HOLD_ENDING;
+export const isRequest = ({ kind }: Alert) => kind === AlertKind.RESPONDER_REQUEST || kind === AlertKind.COMMANDER_REQUEST || kind === AlertKind.MAINTENANCE_CAUSE;
+// The labels for acknowledging and declining a question about waiting alerts. Nothing extends a hold that has lasted a day.
+export const answersTo = ({ kind, wordedFrom }: Alert): [yes?: string, no?: string] =>
+  kind === AlertKind.MAINTENANCE_CAUSE ? ['It is my work', 'Not my work: page them']
+  : kind === AlertKind.HOLD_ENDING && !wordedFrom?.number ? ['Keep holding'] : [];
 // False for what stays out of the counts of alerts, as with AlertCategory.PROBLEMS.
 export const isProblem = (alert: Alert) => !isRequest(alert) && !isDuty(alert) && !alert.signal?.test;
 

@@ -62,13 +62,11 @@
       <div class="columns">
         <div class="stack">
           {#if sitrep}<LatestSitrep {sitrep} />{:else}<p class="notice">There is no sitrep yet.</p>{/if}
-          {#each brief.outages as outage (outage.cause!.id)}
-            {#await import('./outage/Symptoms.svelte') then { default: Symptoms }}
-              <Symptoms {outage} card onchange={answer.reload} />
-            {:catch}
-              <p class="notice">The alerts that wait for {outage.cause!.id} could not be loaded. Reload to see them.</p>
+          {#if brief.outageSummary || brief.placeHolds.length}
+            {#await import('./outage/displays') then { OfBrief }}<OfBrief {brief} onchange={answer.reload} />{:catch}
+              <p class="notice">The broken services could not be loaded. Reload to see them.</p>
             {/await}
-          {/each}
+          {/if}
           <Unreached {brief} />
           {#if status}
             <section class="card">

@@ -1,11 +1,13 @@
 <!-- On every screen: a role that is offered to me, or one of mine that somebody claims. -->
 <script lang="ts">
+  import { IncidentRole } from '$proto/incident_pb';
   import { incidents, overview } from '../api/cluster';
   import { roleInWords, roleLine, roomOf } from '../api/incident';
   import { link } from '../api/link';
   import { countdown, moment, now } from '../api/time';
   import Problem from '../parts/Problem.svelte';
   import { Sending } from '../parts/sending.svelte';
+  import HeldPlaces from '../screens/outage/HeldPlaces.svelte';
   import { offer } from './actions.svelte';
   import { go } from './router.svelte';
   import { me, nameOf } from './who.svelte';
@@ -42,6 +44,9 @@
         {offered ? `${countdown(moment(offered.expiresAt) - $now)} left` : `Takes effect in ${countdown(moment(mine.post.claim!.validAt) - $now)}`} ·
         <a href="{roomOf(mine.incident.id)}/brief"><bdi>{mine.incident.title}</bdi></a>
       </small>
+      {#if offered && mine.post.role === IncidentRole.COMMANDER}
+        {#key mine.incident.id}<HeldPlaces incidentId={mine.incident.id} taking />{/key}
+      {/if}
       {#if alone}<p><small>There is no quorum. If you accept, you act in this role until the cluster confirms it.</small></p>{/if}
       <Problem text={sending.error} />
     </div>

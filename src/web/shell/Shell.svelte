@@ -1,11 +1,11 @@
 <!-- What is around every screen: the bar, the state of the connection, the keys. -->
 <script lang="ts">
   import type { Component } from 'svelte';
+  import { overview } from '../api/cluster';
   import { zone } from '../api/time';
   import { keys, offer, press } from './actions.svelte';
   import { keepFocus } from './focus';
   import Navigation from './Navigation.svelte';
-  import Offer from './Offer.svelte';
   import Outage from './Outage.svelte';
   import Paged from './Paged.svelte';
   import Reminders from './Reminders.svelte';
@@ -39,6 +39,13 @@
   ]);
   $effect(() => void document.body.classList.toggle('keyless', !keys.on));
 
+  // Handoffs are rare, so their banner stays out of the first load. It remains once it is there, with its errors.
+  let handoff = $state(false);
+  $effect(() => {
+    const roles = $overview.data?.open.flatMap(({ incident }) => incident!.roles);
+    if (roles?.some(({ offer, claim, holder }) => offer?.to === me.name || (claim && holder === me.name))) handoff = true;
+  });
+
   // Tab then continues behind the section's tabs.
   function skip(): void {
     const target = content.querySelector('main') ?? content;
@@ -62,7 +69,11 @@
     <Outage />
     {#if section !== '/' && section !== '/alerts'}<Paged />{/if}
     <Reminders />
-    <Offer />
+    {#if handoff}
+      {#await import('./Offer.svelte') then { default: Offer }}<Offer />{:catch}
+        <p class="outage" role="alert">A handoff needs your answer. Reload to see it.</p>
+      {/await}
+    {/if}
     {#if here?.screen.title && permitted(here.screen)}<Tabs screen={here.screen} />{/if}
     {#key `${address.path} ${$zone}`}
       {#if !here}

@@ -3,7 +3,7 @@
   import { AlertKind, AlertState, Answer, BulkAction } from '$proto/alert_pb';
   import { PolicyService } from '$proto/policy_pb';
   import { ServiceService } from '$proto/service_pb';
-  import { ALONE_MS, isDuty, isRequest } from '../../api/alert';
+  import { ALONE_MS, answersTo, isDuty, isRequest } from '../../api/alert';
   import { client, reasonOf } from '../../api/client';
   import { overview } from '../../api/cluster';
   import { roomOf } from '../../api/incident';
@@ -22,7 +22,17 @@
   import { me, myName, nameOf } from '../../shell/who.svelte';
   import { whyNoCommander } from '../room/commanders';
   import { declaration } from '../room/declare';
-  import { alerts, burns, concernsAlerts, overdueText, plannedHoldOf, standing, summaryOf, waitsForMe } from './alerts';
+  import {
+    alerts,
+    burns,
+    concernsAlerts,
+    overdueText,
+    plannedHoldOf,
+    standing,
+    summaryOf,
+    waitingText,
+    waitsForMe,
+  } from './alerts';
   import { updateAlerts } from './bulk';
   import Facts from './Facts.svelte';
   import More from './More.svelte';
@@ -78,11 +88,14 @@
   };
   // Acknowledging such an alert only stops the paging, so the main button leads to its incident.
   const duty = $derived(alert && isDuty(alert) ? (duties[alert.kind] ?? 'Open incident') : '');
-  const verb = $derived(request ? 'Accept' : duty ? 'Stop paging' : 'Acknowledge');
+  const [yes, no] = $derived(alert ? answersTo(alert) : []);
+  const verb = $derived(yes ?? (request ? 'Accept' : duty ? 'Stop paging' : 'Acknowledge'));
+  const answerLeads = $derived(!duty || (!!yes && unanswered));
   const mayResolve = $derived(mayAct && !restrictedBy && !duty && !request);
   const subject = $derived($answer.data?.subject);
   // The work on a waiting symptom is done at its cause, so the main button leads there.
-  const symptom = $derived(alert?.symptom?.endedAt || alert?.symptom?.causeResolvedAt ? undefined : alert?.symptom);
+  const waiting = $derived(alert && waitingText(alert) && !alert.symptom?.endedAt ? alert.symptom : undefined);
+  const symptom = $derived(waiting?.incidentId || !(waiting?.place || waiting?.causeResolvedAt) ? waiting : undefined);
   const accepted = $derived(alert?.people.find(({ user }) => user === me.name)?.answer === Answer.ACKNOWLEDGE);
   const shouldDeclare = $derived(mayAct && me.commands && accepted && !!subject && !alert?.incidentId);
   const advice = $derived(alert ? alert.commanderStatus && `Incident commander: ${alert.commanderStatus}` : '');
@@ -91,7 +104,7 @@
     first ? `${nameOf(first)}${rest.length ? ` and ${rest.length} more` : ''}` : '';
   const escalation = $derived.by(() => {
     const next = namesOf($answer.data?.escalatesTo);
-    if (!hasService) return request && asked ? 'Decline' : '';
+    if (!hasService) return request && asked ? (no ?? 'Decline') : '';
     return next ? `Escalate to ${next}` : 'Escalate';
   });
   const skipped = $derived(namesOf($answer.data?.escalationSkips));
@@ -122,6 +135,7 @@
   const confirm = (action: BulkAction) => () => (asking = action);
   const escalate = send(alerts.escalateAlert),
     resolve = confirm(BulkAction.RESOLVE);
+  const pageUs = send(() => alerts.releaseAlerts({ behind: waiting!.causeId, services: [alert!.service] }));
   const declare = () => (ask = declaration(subject ?? alert));
 
   // A commander who accepts, here or on the dashboard, gets the dialog that declares the incident.
@@ -152,8 +166,8 @@
   const others = $derived(
     !hasService
       ? [
-          ...(request && asked ? [action('Join later', 'snooze', send(alerts.snoozeAlert))] : []),
-          ...(request ? [action('Close the request', 'resolve', send(alerts.resolveAlert))] : []),
+          ...(request && asked && !yes ? [action('Join later', 'snooze', send(alerts.snoozeAlert))] : []),
+          ...(request && !yes ? [action('Close the request', 'resolve', send(alerts.resolveAlert))] : []),
         ]
       : [
           ...(restrictedBy
@@ -205,6 +219,11 @@
       <p>
         {standing(alert, $now)}{#if planned}. <a class="link" href={planned.href}>View {planned.noun}</a>{/if}
       </p>
+      {#if mayAct && waiting}<button class="compact" aria-disabled={sending.busy} onclick={pageUs}>Page us</button>{/if}
+    </div>{/if}
+  {#if alert?.unknownBecause}<div class="notice warn">
+      <Icon name="help" />
+      <p><bdi>{alert.unknownBecause}</bdi></p>
     </div>{/if}
   {#if alert?.symptoms}
     <div class="notice warn">
@@ -229,10 +248,12 @@
       {:else if request && !unanswered && alert?.incidentId}
         <a class="button go grow" href={roomOf(alert.incidentId)}>Open incident</a>
       {/if}
-      {#if duty && alert}<a class="button go grow" href={roomOf(alert.incidentId)}>{duty}</a>{/if}
+      {#if duty && alert}<a class={['button', { 'go grow': !answerLeads }]} href={roomOf(alert.incidentId)}>
+          {duty}
+        </a>{/if}
       {#if symptom?.incidentId}<a class="button go grow" href={roomOf(symptom.incidentId)}>Open {symptom.incidentId}</a>
       {:else if symptom}<a class="button go grow" href="/alerts/{symptom.causeId}">View cause</a>{/if}
-      {#if unanswered}<button class={{ go: !duty, grow: !duty }} aria-disabled={sending.busy} onclick={acknowledge}>
+      {#if unanswered}<button class={{ 'go grow': answerLeads }} aria-disabled={sending.busy} onclick={acknowledge}>
           {verb}
         </button>{/if}
       {#if mayResolve}<button
@@ -284,6 +305,9 @@
       {#if !alert.noQuorum}<RedactButton alertId={alert.id} />{/if}
     </div>
   </div>
+  {#if hasService || subject}{#await import('./Guidance.svelte') then { default: Guidance }}{#key alert.id}<Guidance
+          alert={subject ?? alert}
+        />{/key}{/await}{/if}
   {#if hasService && !alert.noQuorum}
     {#await import('../outage/Causes.svelte') then { default: Causes }}
       {#key alert.id}<Causes shown={[alert]} />{/key}
@@ -291,9 +315,6 @@
       <Problem text="Related alerts could not be loaded. Check your connection and reload." />
     {/await}
   {/if}
-  {#if hasService || subject}{#await import('./Guidance.svelte') then { default: Guidance }}{#key alert.id}<Guidance
-          alert={subject ?? alert}
-        />{/key}{/await}{/if}
   {#if !alert.noQuorum && me.name}<Notes alertId={alert.id} />{/if}
   {#if policy && alert.state !== AlertState.RESOLVED}
     <section class="stack tight">

@@ -87,12 +87,12 @@
   <section class="stack tight" aria-label="Earlier occurrences">
     <h2>Earlier occurrences</h2>
     {#each $earlier.data.occurrences as occurrence (occurrence.alert!.id)}
-      {const { id, triggeredAt, resolvedAt, noAction } = $derived(occurrence.alert!)}
+      {const { id, triggeredAt, resolvedAt, expired, noAction } = $derived(occurrence.alert!)}
       <small>
         <a href="/alerts/{numberOf(id)}">{id}</a> · <When at={triggeredAt} /> ·
-        {resolvedAt ? `Resolved after ${duration(moment(resolvedAt) - moment(triggeredAt))}` : 'Still open'}{noAction
-          ? ', no action needed'
-          : ''}
+        {resolvedAt
+          ? `${expired ? 'Expired' : 'Resolved'} after ${duration(moment(resolvedAt) - moment(triggeredAt))}`
+          : 'Still open'}{noAction ? ', no action needed' : ''}
       </small>
       {@render list(occurrence.notes)}
     {/each}

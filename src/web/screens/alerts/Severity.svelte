@@ -18,6 +18,8 @@
     [AlertKind.SITREP_DUE]: ['warn', 'clock'],
     [AlertKind.UPDATE_OVERDUE]: ['warn', 'clock'],
     [AlertKind.OUTAGE_RETURNED]: ['warn', 'globe'],
+    [AlertKind.HOLD_ENDING]: ['warn', 'clock'],
+    [AlertKind.MAINTENANCE_CAUSE]: ['warn', 'calendar'],
     [AlertKind.REGION_LOST]: ['fire', 'globe'],
   };
   const severities: Partial<Record<AlertSeverity, Look>> = {

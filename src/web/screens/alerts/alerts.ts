@@ -51,7 +51,8 @@ export function causeOf({ kind, name, alertId, cause, route, maintenance }: Hold
 export function waitingText({ hold, ackHold, symptom }: Alert) {
   const held = hold ?? ackHold;
   if (held?.kind !== HoldKind.DEPENDENCY) return '';
-  return symptom && !symptom.endedAt ? symptom.description : `Waiting for ${isolate(resourceName('service', held.name))}`;
+  if (symptom && !symptom.endedAt) return symptom.description;
+  return held.placeHoldId ? 'Waiting while its place is held' : `Waiting for ${isolate(resourceName('service', held.name))}`;
 }
 
 // True if a silence will suppress the alert when its acknowledgement expires.
@@ -60,7 +61,7 @@ const staysSilent = ({ silence, symptom, ackHold, ackEndsAt }: Alert) =>
 
 // What happens next, in a few words; may be empty.
 export function nextEvent(alert: Alert, now: number) {
-  if (alert.resolvedAt) return `Resolved ${wallClock(moment(alert.resolvedAt))}`;
+  if (alert.resolvedAt) return `${alert.expired ? 'Expired' : 'Resolved'} ${wallClock(moment(alert.resolvedAt))}`;
   if (alert.mergedInto) return `Merged into ${alert.mergedInto}`;
   if (alert.shadow) return 'Shadow mode';
   if (alert.escalatesAt) return `Escalates in ${countdown(moment(alert.escalatesAt) - now)}`;
@@ -86,6 +87,7 @@ const suppressedBy = (hold: Hold) => `Suppressed by ${causeOf(hold)}${hold.endsA
 // The alert's state as a sentence.
 export function standing(alert: Alert, now: number) {
   const { state, hold, silence } = alert, next = nextEvent(alert, now), assignee = assigneeOf(alert, 'you');
+  if (alert.expired) return `Expired ${stamp(moment(alert.resolvedAt))}, because nobody repeated it. The problem may not be over`;
   if (state === AlertState.RESOLVED)
     return `${isRequest(alert) ? 'Closed' : 'Resolved'} by ${who(alert.resolvedBy)}, ${stamp(moment(alert.resolvedAt))}${alert.noAction ? '. No action was needed' : ''}`;
   if (alert.mergedInto) return next;

@@ -12,6 +12,6 @@
 {#if last}
   <dt>Last deploy</dt>
   <dd>
-    <a href="{roomOf(brief.incident!.id)}?tab=alerts"><bdi>{last.serviceName}</bdi>, {wallClock(moment(last.at))}</a>
+    <a href="{roomOf(brief.incident!.id)}?tab=deploys"><bdi>{last.serviceName}</bdi>, {wallClock(moment(last.at))}</a>
   </dd>
 {/if}

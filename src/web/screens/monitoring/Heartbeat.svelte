@@ -8,6 +8,7 @@
   import Name from '../../parts/Name.svelte';
   import When from '../../parts/When.svelte';
   import { ownerOf } from '../../shell/teams.svelte';
+  import Unrepeated from '../outage/Unrepeated.svelte';
   import Badge from './Badge.svelte';
   import Head from './Head.svelte';
   import PingSetup from './PingSetup.svelte';
@@ -62,6 +63,9 @@
         </div>
       </dl>
     </section>
+    {#if heartbeat.condition?.silentSource?.unrepeatedAlertIds.length}
+      <div class="card body"><Unrepeated source={heartbeat.condition.silentSource} onchange={answer.reload} /></div>
+    {/if}
     {#key heartbeat.service}<PingSetup {heartbeat} />{/key}
   {/if}
 </main>

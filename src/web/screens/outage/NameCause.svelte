@@ -1,92 +1,54 @@
-<!-- Asks which of the services that began alerting together is the cause, and reports what the answer has done. -->
+<!-- Offers to name the cause of alerts that began together, and reports what naming has done. -->
 <script lang="ts">
-  import type { Snippet } from 'svelte';
-  import { SvelteSet } from 'svelte/reactivity';
-  import { AlertState, type Alert, type AlertingService, type HoldAlertsResponse, type Outage } from '$proto/alert_pb';
-  import type { Incident } from '$proto/incident_pb';
-  import { overview } from '../../api/cluster';
+  import type { AlertingService } from '$proto/alert_pb';
   import { numberOf } from '../../api/incident';
   import { link } from '../../api/link';
-  import { MINUTE, moment, wallClock } from '../../api/time';
-  import { count } from '../../api/words';
+  import { MINUTE, moment } from '../../api/time';
+  import { count, isolate } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
-  import Name from '../../parts/Name.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
-  import { me } from '../../shell/who.svelte';
-  import { alerts, summaryOf, waitsForMe } from '../alerts/alerts';
-  import { alertsIn, serviceList, serviceName } from './words';
+  import { alerts } from '../alerts/alerts';
+  import type { Naming } from './naming.svelte';
+  import { alertsIn, ofTeams, serviceList, serviceName } from './words';
 
-  interface Props {
-    rows: AlertingService[];
-    outages: Outage[];
-    incident?: Incident;
-    shown: Alert[]; // the incident's alerts, or the screen's alert
-    onchange: () => void;
-    children: Snippet; // stands between the report and the question
-  }
-  const { rows, outages, incident, shown, onchange, children }: Props = $props();
-  const unticked = new SvelteSet<string>(), // services
-    sending = new Sending();
-  let result = $state.raw<HoldAlertsResponse>();
-
-  const candidates = $derived(rows.map(({ alert }) => alert!));
+  // quiet: the screen has its own button for the dialog.
+  const { naming, quiet = false }: { naming: Naming; quiet?: boolean } = $props();
+  const APART_SHOWN = 3;
+  const { around, onchange } = $derived(naming.screen());
+  const result = $derived(naming.result);
+  const alone = $derived($link.state === 'no quorum');
+  const apart = $derived(around.alerting.filter(({ keptApart }) => keptApart));
   const began = $derived.by(() => {
-    const times = candidates.map(({ triggeredAt }) => moment(triggeredAt));
+    const rows = around.alerting,
+      times = rows.map(({ alert }) => moment(alert!.triggeredAt));
     const minutes = Math.max(1, Math.ceil((Math.max(...times) - Math.min(...times)) / MINUTE));
-    const total = rows.reduce((sum, row) => sum + row.alerts, 0);
-    return `${alertsIn(total, rows.length)} began within ${count(minutes, 'minute')}.`;
+    return `${count(new Set(rows.map(({ alert }) => alert!.service)).size, 'service')} began alerting within ${count(minutes, 'minute')}.`;
   });
-  // The question folds once some cause holds alerts.
-  const hasCause = $derived(outages.some(({ cause }) => cause?.symptoms));
-  const isMine = ({ state, acknowledgedBy }: Alert): boolean =>
-    state === AlertState.ACKNOWLEDGED && acknowledgedBy === me.name;
-  // Naming a cause needs an acknowledgement. Somebody who is being paged for this screen's alert gives it with the same tap.
-  const unanswered = $derived(
-    incident ? undefined : shown.find((alert) => alert.state === AlertState.TRIGGERED && waitsForMe(alert)),
-  );
-  const isInvolved = $derived(
-    !!unanswered ||
-      [...shown, ...candidates].some(isMine) ||
-      incident?.commander === me.name ||
-      !!$overview.data?.open.some(
-        (open) =>
-          open.incident!.commander === me.name && candidates.some(({ incidentId }) => incidentId === open.incident!.id),
-      ),
-  );
+  const outage = $derived(around.outages.find(({ cause }) => cause!.id === result?.cause!.id));
+  const isUnattended = $derived(!!result?.unattended && !outage?.cause!.symptoms);
 
-  async function name(cause: Alert): Promise<void> {
-    const included = ({ service }: Alert): boolean => service === cause.service || !unticked.has(service);
-    const own = [unanswered ?? [], shown.filter(isMine)].flat().filter(included).slice(0, 1);
-    // The cause is always listed, because an empty list means all alerts.
-    const listed = [cause, ...candidates.filter(included), ...own];
-    const alertIds = listed.map(({ id }) => id).filter((id, i, all) => all.indexOf(id) === i);
-    const isLoose = !$overview.data?.open.some((open) => open.incident!.id === cause.incidentId);
-    const attach = async () =>
-      incident && isLoose && alerts.attachAlert({ alertId: cause.id, incidentId: incident.id });
-    const commands = incident?.commander === me.name;
-
-    result = undefined;
-    if (unanswered) await alerts.acknowledgeAlert({ alertId: unanswered.id });
-    // Attaching the cause lets the commander name it. Anybody else may be refused, and then nothing must have changed.
-    if (commands) await attach();
-    result = await alerts.holdAlerts({ behind: cause.id, alertIds });
-    if (!commands) await attach();
-  }
-  const choose = (cause: Alert) => sending.run(() => name(cause).finally(onchange));
-  const acknowledge = (alertId: string) => sending.run(() => alerts.acknowledgeAlert({ alertId }).then(onchange));
-
-  const skipped = $derived(result?.skipped.filter(({ service }) => service !== result?.cause!.service) ?? []);
-  const isUnattended = $derived(
-    !!result?.unattended && !outages.some(({ cause }) => cause?.id === result?.cause!.id && cause?.symptoms),
-  );
+  const sending = new Sending();
+  const holdToo = (row: AlertingService): Promise<boolean> =>
+    sending.run(() => naming.name(around.proposedCause!, [row], around.alerting));
+  const acknowledge = (alertId: string): Promise<boolean> =>
+    sending.run(() => alerts.acknowledgeAlert({ alertId }).then(onchange));
+  let undone = $state('');
+  const undo = (behind: string): Promise<boolean> =>
+    sending.run(async () => {
+      // Services that were named earlier stay as they are.
+      await alerts.releaseAlerts({ behind, services: result!.services, undo: true });
+      undone = `The alerts of ${serviceList(result!.services)} no longer wait for ${behind}.`;
+      naming.result = undefined;
+      onchange();
+    });
   const reveal = (element: HTMLElement): void => element.scrollIntoView({ block: 'center' });
 </script>
 
 {#if result}
   {const { id, service } = $derived(result.cause!)}
-  <div class={['outcome', { card: incident }]} {@attach reveal}>
-    <div class={['notice', isUnattended || skipped.length || !result.services.length ? 'warn' : 'ok']}>
+  <div {@attach reveal}>
+    <div class={['notice', isUnattended || result.skipped.length || !result.services.length ? 'warn' : 'ok']}>
       <div class="grow" role="status">
         <p>
           {#if !result.services.length}<b>No alert is waiting for {serviceName(service)} because of this.</b>
@@ -94,133 +56,77 @@
             <b>The alerts of {serviceList(result.services)} keep paging</b> until somebody acknowledges
             <a class="link" href="/alerts/{numberOf(id)}">{id}</a>, because nobody is working on it.
           {:else}
-            <b>You named {serviceName(service)} ({id}) as the cause</b> of the alerts of {serviceList(result.services)}.
+            <b>You named {serviceName(service)} ({id}) as the cause.</b>
+            {alertsIn(result.alerts, result.services.length)}{ofTeams(result.teams)} stopped paging.
           {/if}
         </p>
-        {#if isUnattended && result.services.length}
-          <button class="compact take" onclick={() => acknowledge(id)}>Acknowledge {id}</button>
-        {/if}
-        {#if skipped.length}
-          <ul>
-            {#each skipped as one (one.alertId)}
-              <li>
-                Skipped: <a class="link" href="/alerts/{numberOf(one.alertId)}">{one.alertId}</a>
-                ({serviceName(one.service)}) <bdi>{one.reason}</bdi>.
-              </li>
-            {/each}
-          </ul>
+        {#each result.skipped as one (one.alertId)}
+          <p>
+            Skipped: <a class="link" href="/alerts/{numberOf(one.alertId)}">{one.alertId}</a>
+            ({serviceName(one.service)}) <bdi>{one.reason}</bdi>.
+          </p>
+        {/each}
+        {#if result.services.length}
+          <div class="actions">
+            {#if isUnattended}<button class="compact" onclick={() => acknowledge(id)}>Acknowledge {id}</button>{/if}
+            <button class="compact" aria-disabled={sending.busy} onclick={() => undo(id)}>
+              {isUnattended ? 'Undo' : 'Undo: page them again'}
+            </button>
+          </div>
         {/if}
       </div>
-      <button class="square plain" aria-label="Dismiss" onclick={() => (result = undefined)}><Icon name="x" /></button>
+      <button class="square plain" aria-label="Dismiss" onclick={() => ((naming.result = undefined), (undone = ''))}>
+        <Icon name="x" />
+      </button>
     </div>
   </div>
+{:else if undone}<p class="dim" role="status">{undone}</p>{/if}
+<Problem text={sending.error} />
+{#if naming.possible}
+  {#each apart.slice(0, APART_SHOWN) as row (row.alert!.id)}
+    {const name = $derived(`${serviceName(row.alert!.service)}${row.place && ` in ${isolate(row.place)}`}`)}
+    <div class="outage-row">
+      <p>
+        <b>{name} still pages,</b> although it depends on {serviceName(around.proposedCause!.service)}:
+        <a href="/alerts/{numberOf(row.alert!.id)}">{row.alert!.id}</a>
+        <bdi>{row.reason}</bdi>.
+      </p>
+      <button
+        class="compact"
+        aria-label="Hold it too: {name}"
+        aria-disabled={sending.busy}
+        disabled={alone}
+        onclick={() => holdToo(row)}
+      >
+        Hold it too
+      </button>
+    </div>
+  {/each}
+  {#if !quiet && !result}
+    <div class="outage-row">
+      <p>
+        {began}
+        <small>{alone ? 'Naming their cause needs a quorum.' : 'If they have one cause, the others can wait.'}</small>
+      </p>
+      <button class="compact" disabled={alone} onclick={() => (naming.asking = true)}>Name the cause</button>
+    </div>
+  {/if}
 {/if}
-{#if sending.error}<div {@attach reveal}><Problem text={sending.error} /></div>{/if}
-{@render children()}
-{#if rows.length && me.responds}
-  <details class={{ card: incident }} open={!hasCause}>
-    <summary>
-      <h2 class="grow">{hasCause ? 'Change the cause, or hold more' : `${began} Which is the cause?`}</h2>
-      <Icon name="down" />
-    </summary>
-    <p>
-      {hasCause ? `${began} Which is the cause?` : ''} The others will stop paging. Untick any that are unrelated.
-      {#if $link.state === 'no quorum'}<b>This needs a quorum.</b>
-      {:else if unanswered}Your choice also acknowledges {unanswered.id}.
-      {:else if !isInvolved}<b>Acknowledge one of these alerts first{incident ? ', or ask the commander' : ''}.</b>{/if}
-    </p>
-    <ul class="rows" aria-label="Alerting services">
-      {#each rows as row (row.alert!.id)}
-        {const alert = $derived(row.alert!)}
-        <li>
-          <label>
-            <input
-              type="checkbox"
-              aria-label="Include {serviceName(alert.service)}"
-              bind:checked={
-                () => !unticked.has(alert.service), (ticked) => void unticked[ticked ? 'delete' : 'add'](alert.service)
-              }
-            />
-          </label>
-          <div class="grow">
-            <b><Name kind="service" id={alert.service} /></b>
-            <a class="two" href="/alerts/{numberOf(alert.id)}"><bdi>{summaryOf(alert)}</bdi></a>
-            <small>
-              {wallClock(moment(alert.triggeredAt))} · {row.alerts > 1 ? count(row.alerts, 'alert') : alert.id}
-              {alert.symptom && !alert.symptom.endedAt ? '· Waiting' : ''}
-            </small>
-          </div>
-          <button
-            class="compact"
-            aria-label="This is the cause: {serviceName(alert.service)}"
-            aria-disabled={sending.busy}
-            disabled={$link.state === 'no quorum'}
-            onclick={() => choose(alert)}
-          >
-            This is the cause
-          </button>
-        </li>
-      {/each}
-    </ul>
-  </details>
+{#if naming.asking}
+  {#await import('./CauseDialog.svelte') then { default: CauseDialog }}<CauseDialog {naming} />{:catch}
+    <Problem text="The form could not be loaded. Check your connection and reload." />
+  {/await}
 {/if}
 
 <style>
-  details.card {
-    padding: var(--s3) var(--pad);
-  }
-  .outcome.card {
-    overflow: clip;
-  }
-  .outcome .notice {
+  div .notice {
     flex-wrap: nowrap;
     align-items: start;
   }
-  .outcome button {
-    flex: none;
+  div .notice button {
     margin: 0;
   }
-  .outcome .take {
-    margin-block: var(--s2);
-  }
-  .outcome li {
-    margin-top: var(--s1);
-    color: var(--ink);
-  }
-  summary {
-    display: flex;
-    align-items: center;
-    gap: var(--s3);
-    min-height: var(--touch-2);
-  }
-  details > p {
-    margin-block: var(--s2);
-    font-size: var(--small);
-  }
-  .rows li {
-    display: flex;
-    align-items: center;
-    gap: var(--s2);
-    padding-block: var(--s2);
-    border-top: 1px solid var(--line);
-    overflow-wrap: anywhere;
-  }
-  .rows label {
-    display: flex;
-    flex: none;
-    align-items: center;
-    align-self: stretch;
-    margin-left: calc(-1 * var(--s3));
-    padding-inline: var(--s3) var(--s1);
-  }
-  .rows a {
-    font-size: var(--small);
-    line-height: 1.5rem;
-  }
-  .rows small {
-    display: block;
-  }
-  .rows button {
-    flex: none;
+  .notice .grow > * + * {
+    margin-top: var(--s2);
   }
 </style>

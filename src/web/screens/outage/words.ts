@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Phrases about the alerts of several services.
+import { duration, wallClock } from '../../api/time';
 import { count, isolate } from '../../api/words';
 import { resourceName } from '../../shell/names.svelte';
 
@@ -17,3 +18,10 @@ export function serviceList(ids: string[]): string {
   if (names.length < ids.length) names.push(`${ids.length - names.length} more services`);
   return names.length > 1 ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}` : names.join();
 }
+
+// " of 3 teams", or nothing if the services have no team.
+export const ofTeams = (teams: number): string => (teams ? ` of ${count(teams, 'team')}` : '');
+
+// "at 04:12 (in 38 min)"
+export const timeAhead = (at: number, now: number): string =>
+  at > now ? `at ${wallClock(at)} (in ${duration(at - now)})` : 'now';

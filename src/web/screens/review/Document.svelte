@@ -1,12 +1,14 @@
 <!-- One version of a post-mortem as it is read. The public version has nothing that customers would not see. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import type { OutageSummary } from '$proto/alert_pb';
   import type { Incident } from '$proto/incident_pb';
   import type { Postmortem } from '$proto/postmortem_pb';
   import { duration, isoDate, local, localDate, moment, timeOfDay, zoneName } from '../../api/time';
   import Markdown from '../../parts/Markdown.svelte';
   import { resourceName } from '../../shell/names.svelte';
   import { nameOf } from '../../shell/who.svelte';
+  import Groups from '../outage/Groups.svelte';
   import { apology, publicRemedy, publicTitle, publicWhatHappened, remedy, whatHappened } from './parts';
   import Section from './Section.svelte';
   import type { Texts } from './texts.svelte';
@@ -17,9 +19,10 @@
     texts: Pick<Texts, 'text'>;
     isPublic: boolean;
     defaultTitle: string;
+    outage?: OutageSummary;
     children: Snippet; // ends the internal version
   }
-  const { postmortem, incident, texts, isPublic, defaultTitle, children }: Props = $props();
+  const { postmortem, incident, texts, isPublic, defaultTitle, outage, children }: Props = $props();
   const declared = $derived(moment(incident.declaredAt));
   const affected = $derived(
     incident.services.map((id) => resourceName('service', id)).join(', ') || incident.componentGroups.join(', '),
@@ -61,11 +64,17 @@
     </dl>
     {#if !postmortem.separateVersions && postmortem.apology}<Section part={apology} text={postmortem.apology} />{/if}
     <Section part={whatHappened} text={texts.text(whatHappened)} />
+    {#if outage}
+      <section aria-label="Outage">
+        <h2>Services <span class="dim">{outage.endedAt ? 'when the incident ended' : 'now'}</span></h2>
+        <Groups summary={outage} />
+      </section>
+    {/if}
     {#if postmortem.timeline.length}
       <section class="stack tight" aria-label="Timeline">
         <h2>Timeline <span class="dim">{zoneName(declared)}</span></h2>
         <ol>
-          {#each postmortem.timeline as line, i (line.seq || line.alertId)}
+          {#each postmortem.timeline as line, i (line.seq || line)}
             {const at = $derived(moment(line.at))}
             {#if isoDate(at) !== dayBefore(i)}<li><b class="day">{localDate(at)}</b></li>{/if}
             <li>

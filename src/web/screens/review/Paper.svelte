@@ -123,7 +123,7 @@
     <p role="status"><b>This is the text as published</b> on {localDate(moment(publishedAt))}, without later changes.</p>
     <button class="compact" onclick={() => (asPublished = undefined)}>Show the draft</button>
   </div>
-  <Document postmortem={shown} {incident} texts={{ text: (part) => storedText(shown, part) }} {isPublic} {defaultTitle}>{@render actions()}</Document>
+  <Document postmortem={shown} {incident} texts={{ text: (part) => storedText(shown, part) }} {isPublic} {defaultTitle} outage={response.outageSummary}>{@render actions()}</Document>
   {@render buttons()}
 {:else if isPublic && !written && !editing && !published}
   <div class="card">
@@ -160,7 +160,7 @@
     {/if}
   {:else}
     {#if parts.some((part) => texts.error(part) || texts.conflicts(part).length)}<Problem text="Some of this text is not saved. Choose Edit to see why." />{/if}
-    <Document {postmortem} {incident} {texts} {isPublic} {defaultTitle}>{@render actions()}</Document>
+    <Document {postmortem} {incident} {texts} {isPublic} {defaultTitle} outage={response.outageSummary}>{@render actions()}</Document>
   {/if}
   {#if !isPublic && !postmortem.drill}
     {#await import('./Dependencies.svelte') then { default: Dependencies }}<Dependencies {incidentId} />{:catch}{@render failed()}{/await}

@@ -78,6 +78,7 @@
       };
     }
     if (what.case === 'updateOverdue') return { lead: '', icon: 'clock', did };
+    if (what.case === 'placeHold') return { lead: event.description, icon: what.value.endedAt ? 'bell' : 'mute' };
     if (what.case === 'customers') return { lead: '', icon: 'user', did };
     if (what.case === 'tickets') return { lead: did === event.description ? '' : who, icon: 'ticket', did };
     const icons: Record<string, IconName> = {

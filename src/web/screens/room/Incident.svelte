@@ -39,11 +39,14 @@
     asked = $state.raw<[typeof import('./questions').Questions, Questionnaire]>(),
     loadFailed = $state(false),
     adding = $state(false),
+    holding = $state(false),
     writing = $state<'sitrep' | 'post'>(),
     work = $state<HTMLElement>();
   const wide = $derived(width >= 1024); // the responders are beside the tabs, instead of in one
   const tab = $derived(
-    ['alerts', 'tasks', 'customers', wide || 'people'].includes(tabParam.value) ? tabParam.value : 'timeline',
+    [incident.drill || 'deploys', 'tasks', 'customers', wide || 'people'].includes(tabParam.value)
+      ? tabParam.value
+      : 'timeline',
   );
   const roster = $derived(rosterOf(brief));
   const summary = $derived(customersOf(brief));
@@ -68,8 +71,9 @@
 
   async function ask(question: Question) {
     const loaded = await import('./questions').catch(() => undefined);
-    loadFailed = !loaded;
-    asked = loaded && [loaded.Questions, await question(loaded)];
+    const questionnaire = loaded && (await Promise.resolve(question(loaded)).catch(() => undefined));
+    loadFailed = !questionnaire;
+    asked = questionnaire && [loaded.Questions, questionnaire];
   }
   const add = () => (adding = true);
   const write = (what: typeof writing) => (writing = what);
@@ -149,8 +153,22 @@
       posts && { label: 'Post a status update', key: 'p', cli: `status post ${n} KIND TEXT`, run: () => write('post') },
     ),
   );
+  const forOutage = $derived(
+    some(
+      works &&
+        !incident.drill &&
+        incident.commander === me.name && {
+          label: 'Hold a place',
+          cli: `incident hold ${n} --match region=NAME`,
+          run: () => (holding = true),
+          disabled: needsQuorum,
+        },
+      works && !incident.drill && asks('Attach an alert', `alert attach ALERT ${n}`, (q) => q.attachAlert(incident)),
+    ),
+  );
   const forIncident = $derived(
     some(
+      ...forOutage,
       me.responds && asks('Add a link', `link add ${n} URL`, (q) => q.addLink(incident)),
       me.responds && asks('Record impact', `impact set ${n}`, (q) => q.setImpact(incident)),
       leads && asks('Edit incident', `incident update ${n}`, (q) => q.edit(incident)),
@@ -295,9 +313,9 @@
           <Problem text={NOT_LOADED} />
         {/await}
       {/if}
-      {#if !incident.drill && !incident.provisionalIds.includes(id)}
+      {#if !incident.provisionalIds.includes(id)}
         {#await import('../outage/Causes.svelte') then { default: Causes }}
-          <Causes {incident} shown={brief.alerts} />
+          <Causes {incident} shown={brief.alerts} actions={forOutage} bind:holding />
         {:catch}
           <Problem text={NOT_LOADED} />
         {/await}
@@ -314,7 +332,7 @@
       <nav class="tabs" aria-label="Incident">
         {@render tabLink('timeline', 'Timeline', news.length, 'you', ' new')}
         {#if !wide}{@render tabLink('people', 'People', unnotified, 'fire', ' not notified')}{/if}
-        {@render tabLink('alerts', wide ? 'Alerts and deploys' : 'Alerts', brief.alerts.length)}
+        {#if !incident.drill}{@render tabLink('deploys', 'Deploys', brief.changes.length)}{/if}
         {@render tabLink('tasks', 'Tasks', brief.tasks.length + brief.vendorTickets.length)}
         <a class="tab" href="?tab=customers" aria-current={tab === 'customers' ? 'page' : undefined}>
           Customers
@@ -338,8 +356,8 @@
         </div>
       {:else if tab === 'people'}{@render responders()}
       {:else}
-        {#await import('./tabs') then { Alerts, Customers, Posts, Support, Tasks }}
-          {#if tab === 'alerts'}<Alerts {brief} {incident} {ask} />
+        {#await import('./tabs') then { Customers, Deploys, Posts, Support, Tasks }}
+          {#if tab === 'deploys'}<Deploys {brief} />
           {:else if tab === 'tasks'}
             {#if alone && me.responds}<p class="dim">Changing tasks and vendor tickets needs a quorum.</p>{/if}
             <Tasks {brief} {incident} {events} ask={me.responds && !alone ? ask : undefined} />

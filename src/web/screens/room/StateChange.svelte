@@ -6,6 +6,7 @@
   import type { Incident } from '$proto/incident_pb';
   import { client } from '../../api/client';
   import { count } from '../../api/words';
+  import StillBroken from '../outage/StillBroken.svelte';
   import OpenTasks from './OpenTasks.svelte';
   import Recipients from './Recipients.svelte';
   import TellCustomers from './TellCustomers.svelte';
@@ -35,6 +36,7 @@
   $effect(() => onalerts?.(checked ? ids : []));
 </script>
 
+{#if onalerts && !incident.drill}<StillBroken incidentId={incident.id} resolving={checked ? ids : []} />{/if}
 {#if ids.length}
   <label class="tick"><input type="checkbox" bind:checked /> Also resolve its {count(ids.length, 'open alert')}</label>
   {#if !checked}<small>Alerts that stay open page again.</small>{/if}

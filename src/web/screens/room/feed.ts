@@ -50,6 +50,7 @@ export function topicOf(row: Row): keyof typeof filters | undefined {
   if (what.case === 'correction') return 'notes';
   if (what.case === 'sitrep' || what.case === 'status' || what.case === 'statusChanged') return 'updates';
   if (what.case === 'pager' || what.case === 'updateOverdue') return 'paging';
+  if (what.case === 'placeHold') return 'key';
   if (what.case === 'declared' || what.case === 'announced' || what.case === 'privacy' || announcement) return 'key';
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The room's small dialogs: what each asks, and the call that it makes. They are loaded when the first one opens.
 import { Code, ConnectError } from '@connectrpc/connect';
+import { AlertService } from '$proto/alert_pb';
 import { ActorKind, Role } from '$proto/common_pb';
 import {
   IncidentRole,
@@ -16,6 +17,7 @@ import { client, revisionOf } from '../../api/client';
 import { incidents } from '../../api/cluster';
 import { isPrivate, numberOf, roleInWords, roomOf, severities } from '../../api/incident';
 import { link } from '../../api/link';
+import { headlineOf } from '../../api/triggered';
 import { lines } from '../../api/words';
 import { versions } from '../../parts/questionEdit';
 import { typeNumber, type Field, type Questionnaire } from '../../parts/Questions.svelte';
@@ -93,6 +95,26 @@ export function changeState(incident: Incident, to: IncidentState, isPublic: boo
   };
 }
 
+export async function attachAlert({ id }: Incident): Promise<Questionnaire> {
+  const api = client(AlertService),
+    { alerts } = await api.listAlerts({ open: true, pageSize: 500 });
+  const choices: Choices = alerts
+    .filter(({ service, incidentId }) => service && incidentId !== id)
+    .map((alert) => [alert.id, `${alert.id} ${headlineOf(alert)}${alert.incidentId && ` (in ${alert.incidentId})`}`]);
+  return {
+    title: 'Attach an alert',
+    verb: 'Attach',
+    fields: [{ label: 'Alert', choices: [['', choices.length ? 'Choose an alert' : 'No other alert is open'], ...choices] }],
+    submit: (alertId) => api.attachAlert({ alertId, incidentId: id }),
+  };
+}
+
+// Names the places whose holds pass on with the command.
+const heldPlaces = (incidentId: string, taking: boolean): Questionnaire['extra'] => ({
+  load: () => import('../outage/HeldPlaces.svelte'),
+  props: () => ({ incidentId, taking }),
+});
+
 // The commander offers any role, a holder the own one.
 export async function offerRole(incident: Incident, own?: RoleAssignment): Promise<Questionnaire> {
   const everybody = own?.role === IncidentRole.COMMANDER ? await commandersFirst(responders()) : responders();
@@ -111,6 +133,7 @@ export async function offerRole(incident: Incident, own?: RoleAssignment): Promi
       planned,
       verb: 'Offer',
       fields: [to],
+      extra: own.role === IncidentRole.COMMANDER ? heldPlaces(incident.id, false) : undefined,
       submit: (to) => send(to, own.role, own.group),
     };
   return {
@@ -144,6 +167,7 @@ export const takeCommand = ({ id, commander, roles: [{ epoch }] }: Incident): Qu
   text: `You become the acting commander immediately, and ${nameOf(commander)} is paged. The cluster confirms this when the quorum is back, unless command has changed elsewhere.`,
   verb: 'Take command',
   fields: [{ label: 'Reason', value: 'Taking over during the outage' }],
+  extra: heldPlaces(id, true),
   planned: () => ({ incidentId: id, postKind: PostKind.ROLE }),
   submit: (reason) => incidents.claimRole({ incidentId: id, role: IncidentRole.COMMANDER, roleEpoch: epoch, reason }),
 });
