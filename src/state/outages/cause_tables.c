@@ -369,9 +369,11 @@ static void follow_change(struct wf_op *op, const struct wf_cause *was, const st
         was->alert != 0 && (strcmp(was->service, is->service) != 0 || was->labels != is->labels ||
                             was->severity != is->severity || was->shadow != is->shadow ||
                             memcmp(&was->place, &is->place, sizeof is->place) != 0);
+    bool limit_returns = was->planned && !is->planned; // the one for a single service
 
-    if (matches_others || (is->phase == WF_CAUSE_ENDED && was->phase != WF_CAUSE_ENDED &&
-                           wf_mark(&op->s->db, WF_MARK_OPEN, is->service, "") > 1))
+    if (matches_others || limit_returns ||
+        (is->phase == WF_CAUSE_ENDED && was->phase != WF_CAUSE_ENDED &&
+         wf_mark(&op->s->db, WF_MARK_OPEN, is->service, "") > 1))
         wf_symptoms_look(op, is->alert);
     if (holds && !held) {
         look_at_ended(op, is);

@@ -80,6 +80,16 @@ CASE(an_answer_lasts_until_the_window_ends_and_then_the_cause_pages)
     is(3, RESOLVED);
 }
 
+CASE(a_single_dependent_has_its_limit_again_once_somebody_takes_the_cause)
+{
+    asked(5000);
+    act("chris", "acknowledge", 3);
+    until(1000);
+    act("sam", "acknowledge", 1);
+    until(2000);
+    assert_int_equal(paged("tia", 2), 1860);
+}
+
 CASE(after_two_hours_the_planner_is_asked_again)
 {
     asked(20000);
@@ -195,6 +205,7 @@ int main(void)
         PLACE_TEST(without_a_symptom_nobody_is_paged),
         PLACE_TEST(the_planner_gets_one_page_and_the_dependents_wait_ten_minutes),
         PLACE_TEST(an_answer_lasts_until_the_window_ends_and_then_the_cause_pages),
+        PLACE_TEST(a_single_dependent_has_its_limit_again_once_somebody_takes_the_cause),
         PLACE_TEST(after_two_hours_the_planner_is_asked_again),
         PLACE_TEST(declining_pages_the_dependents),
         PLACE_TEST(without_a_planner_the_service_s_responder_is_asked),
