@@ -799,7 +799,6 @@ const struct wf_field_row wf_field_rows[] = {
     {"RejectedRequest", "node", .text = WF_TEXT_NAME},
     {"RejectedRequest", "route", .text = WF_TEXT_NAME},
     {"ReleaseAlertsRequest", "behind", .traits = WF_REQUIRED, .example = "ALT-9"},
-    {"ReleaseAlertsRequest", "undo", .not_drawn = VARIANT},
     {"RemoveIncidentMemberRequest", "user", .traits = WF_REQUIRED},
     {"RenameComponentRequest", "new_name", .traits = WF_REQUIRED},
     {"RenameScheduleRequest", "new_name", .traits = WF_REQUIRED},

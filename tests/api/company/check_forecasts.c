@@ -181,7 +181,8 @@ static void check_simulation(const struct track *t, struct forecasts *f)
         return;
     }
     // The end of another alert, or the beginning of the support hours, is a change.
-    if (!nothing_changed(t, f->simulated_at) || is_limited(t) || (a->hold && *a->hold->alert_id) ||
+    if (!nothing_changed(t, f->simulated_at) || is_limited(t) ||
+        (a->hold && (*a->hold->alert_id || *a->hold->place_hold_id)) ||
         (t->was.step > 0 && t->urgent_since > t->was.until - SECOND) ||
         (a->state == WF__ALERT_STATE__SILENCED && t->was.step > 0)) {
         drop_simulation(f);

@@ -90,8 +90,9 @@ static void remember(struct track *t)
     t->was.step = a->step;
     t->was.round = a->round;
     t->was.escalates_at = time_of(a->escalates_at);
-    // Behind another alert, it stays quiet only as long as that one lasts.
-    bool follows_other = *a->merged_into || (a->hold && *a->hold->alert_id);
+    // Behind another alert or a held place, it stays quiet only as long as that lasts.
+    const Wf__Hold *h = a->hold;
+    bool follows_other = *a->merged_into || (h && (*h->alert_id || *h->place_hold_id));
     t->was.quiet_until = follows_other ? 0 : time_of(a->hold ? a->hold->ends_at : a->ack_ends_at);
     t->was.until = seen.now;
     t->was.failing = 0;

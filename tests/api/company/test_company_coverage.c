@@ -63,7 +63,6 @@ static const struct omission methods[] = {
      "are like those of CallPeople and OfferRole, which are drawn.",
      "SetCommandRole DeclareRestrictedIncident AnnounceIncident DiscloseIncident "
      "AddIncidentMembers "
-     "HoldPlace ReleasePlace "
      "RemoveIncidentMember MergeIncident UpdateIncident AcceptRole DeclineRole WithdrawOffer "
      "ClaimRole "
      "RefuseClaim ReleaseRole RotateCommand AnswerPrompt SetLoop PostSitrep AmendSitrep "

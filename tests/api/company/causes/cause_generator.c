@@ -9,6 +9,7 @@ enum { OUTAGES = 3 };
 
 static int first_alert, cause; // of the present outage
 static const char *cause_service, *responder;
+static bool has_places; // the story's alerts have regions and environments
 
 static void pass(int seconds)
 {
@@ -86,11 +87,35 @@ static void tell_services(void)
 
 // --- alerts ---
 
+#define LABEL(name, value) "{'name':'" name "','value':'" value "'}"
+#define PROD               LABEL("env", "prod")
+#define EU                 "," LABEL("region", "eu")
+
+// An alert keeps its place when it is repeated.
+static const char *place_of(int number)
+{
+    static const char *const places[] = {
+        PROD EU,
+        PROD EU,
+        LABEL("environment", "production") "," LABEL("Region", "eu"),
+        PROD "," LABEL("region", "us"),
+        PROD EU,
+        PROD EU "," LABEL("zone", "b"),
+        LABEL("env", "staging") EU,
+        PROD EU "," LABEL("cluster", "a"),
+        PROD,
+        PROD EU "," LABEL("cluster", "b"),
+        LABEL("region", "eu")};
+
+    return has_places ? places[(size_t)number * 7 % G_N_ELEMENTS(places)] : PROD;
+}
+
 static void trigger(const char *service, int number, const char *severity)
 {
-    TELL("ricardo calls AlertService/TriggerAlert {'service':'%s','signal':{'key':'a%d','summary':"
-         "'a%d','severity':'ALERT_SEVERITY_%s','labels':[{'name':'env','value':'prod'}%s]}}",
-         service, number, number, severity,
+    TELL("a%d=ricardo calls AlertService/TriggerAlert "
+         "{'service':'%s','signal':{'key':'a%d','summary':"
+         "'a%d','severity':'ALERT_SEVERITY_%s','labels':[%s%s]}}",
+         number, service, number, number, severity, place_of(number),
          below(8) ? drawn_text(",{'name':'host','value':'h%d'}", below(5) == 0) : "");
 }
 
@@ -193,7 +218,57 @@ static void release(void)
     const char *user = some_user();
 
     TELL("%s calls AlertService/ReleaseAlerts {'behind':'$a%d'%s}", user, cause,
-         one_of("|,'team':'t'|,'services':['web']|,'services':['api','edge']"));
+         one_of("|,'team':'t'|,'services':['web']|,'services':['api','edge']|,'undo':true"));
+}
+
+static void declare(void)
+{
+    if (generator.closed == generator.incidents)
+        TELL("i%d=%s calls IncidentService/DeclareIncident {'title':'Down','alertId':'$a%d'}",
+             ++generator.incidents, responder, cause);
+}
+
+static void hold_place(void)
+{
+    if (!has_places)
+        return;
+    declare();
+    TELL("%s calls IncidentService/HoldPlace {'incidentId':'$i%d','matchers':['region=%s']}",
+         below(8) ? responder : some_user(), generator.incidents, one_of("eu|eu|eu|us"));
+}
+
+static void release_place(void)
+{
+    const char *user = some_user();
+
+    if (generator.incidents == 0)
+        return;
+    if (below(2))
+        TELL("%s calls IncidentService/ReleasePlace {'incidentId':'$i%d'}", user,
+             generator.incidents);
+    else
+        TELL("%s calls AlertService/ReleaseAlerts {'behind':'$i%d','services':['%s']}", user,
+             generator.incidents, one_of(SERVICES));
+}
+
+static void keep_waiting(void)
+{
+    TELL("%s calls AlertService/HoldAlerts {'behind':'$a%d'}", responder, cause);
+    pass(60 + below(2000));
+}
+
+// The newest alert is often a request to the planner or the commander.
+static void answer_newest(void)
+{
+    TELL("%s calls AlertService/%sAlert {'alertId':'$newest'}", responder,
+         one_of("Acknowledge|Acknowledge|Acknowledge|Escalate"));
+}
+
+static void plan_work(void)
+{
+    TELL("ricardo calls MaintenanceService/CreateMaintenance {'maintenance':{'name':'w%d',"
+         "'manager':'%s','services':['%s'],'endsAt':'@%d'}}",
+         first_alert, responder, cause_service, 900 + below(9000));
 }
 
 static void tap(void)
@@ -208,8 +283,7 @@ static void handle_incident(void)
     int last = generator.incidents;
 
     if (generator.closed == last)
-        TELL("i%d=%s calls IncidentService/DeclareIncident {'title':'Down','alertId':'$a%d'}",
-             ++generator.incidents, responder, cause);
+        declare();
     else if (below(4) == 0)
         act(responder, "Attach", some_alert(), drawn_text(",'incidentId':'$i%d'", last));
     else
@@ -232,7 +306,10 @@ static void lose_quorum(void)
     TELL("quorum is lost");
     pass(5 + below(20));
     for (int n = below(3); n > 0; n--) {
-        (below(2) ? answer_cause : below(2) ? open_symptom : recover_some)();
+        (below(2)        ? answer_cause
+         : below(6) == 0 ? release_place
+         : below(2)      ? open_symptom
+                         : recover_some)();
         pass_seconds();
     }
     pass(1 + below(300));
@@ -266,6 +343,9 @@ static void tell_outage(void)
                                             {WITH_EDITS, 2, edit_service},
                                             {WITH_INCIDENTS, 6, handle_incident},
                                             {WITH_INCIDENTS, 1, close_incident},
+                                            {WITH_INCIDENTS, 5, hold_place},
+                                            {WITH_INCIDENTS, 1, release_place},
+                                            {WITH_MAINTENANCE, 4, answer_newest},
                                             {WITH_OUTAGES, 2, lose_quorum},
                                             {WITH_SILENCES, 1, silence_cause}};
     const char *broken = has_feature(WITH_REFUSALS) && below(3) == 0 ? one_of("sms|push") : NULL;
@@ -275,6 +355,9 @@ static void tell_outage(void)
     responder = some_user();
     if (broken)
         TELL("%s becomes %s", broken, one_of("refusing|losing|unreachable"));
+    bool planned = has_feature(WITH_MAINTENANCE) && below(2);
+    if (planned)
+        plan_work();
     for (int n = below(4); n > 0; n--) { // symptoms often come first
         open_symptom();
         pass(1 + below(below(6) ? 200 : 900));
@@ -283,6 +366,10 @@ static void tell_outage(void)
     for (int n = 6 + below(12); n > 0; n--)
         tell_one_of(options, G_N_ELEMENTS(options));
     recover(cause);
+    for (int n = generator.closed < generator.incidents ? below(3) : 0; n > 0; n--)
+        keep_waiting();
+    if (planned)
+        TELL("ricardo calls MaintenanceService/DeleteMaintenance {'name':'w%d'}", first_alert);
     close_incident();
     pass(500 + below(300));
     if (broken)
@@ -294,13 +381,14 @@ static void tell_outage(void)
 GPtrArray *generate_causes_story(unsigned seed)
 {
     static const enum company_feature features[] = {
-        WITH_EMAIL,   WITH_RULE_DELAYS, WITH_DEFAULT_RULES, WITH_CHAT,     WITH_VARIED_STEPS,
-        WITH_REPEATS, WITH_REFUSALS,    WITH_OUTAGES,       WITH_SILENCES, WITH_TRIAGE,
-        WITH_EDITS,   WITH_INCIDENTS,   WITH_WAITS};
+        WITH_EMAIL,   WITH_RULE_DELAYS, WITH_DEFAULT_RULES, WITH_CHAT,       WITH_VARIED_STEPS,
+        WITH_REPEATS, WITH_REFUSALS,    WITH_OUTAGES,       WITH_SILENCES,   WITH_TRIAGE,
+        WITH_EDITS,   WITH_INCIDENTS,   WITH_WAITS,         WITH_MAINTENANCE};
 
     generator_open(seed, FEATURE(WITH_TEAMS));
     for (size_t i = 0; i < G_N_ELEMENTS(features); i++)
         generator.features |= below(2) ? FEATURE(features[i]) : 0;
+    has_places = below(3) > 0;
     pass(36000 + below(7200));
     if (seed % 4 == 0)
         TELL("cluster slices 900");

@@ -25,4 +25,31 @@ void causes_note_release(const char *cause_id, const char *service);
 // Call once in each period, after the other checks of its alerts.
 void check_causes(void);
 
+// --- between the checker's files ---
+
+#define AS(name, type, message)                                                                    \
+    ((message)->descriptor == &wf__##name##__descriptor ? (const type *)(message) : NULL)
+
+// When an incident's commander may have acted last, and surely has.
+struct activity {
+    const char *user;
+    int64_t maybe_at, surely_at;
+};
+struct activity commander_activity(const char *incident);
+
+const char *environment_of(const Wf__Alert *a);
+// True if the cause does not hold the alert by itself, because of their environments or places.
+bool are_apart(const Wf__Alert *a, const Wf__Alert *cause);
+// Returns an interned text that is the same for the alerts that one naming holds together.
+const char *service_and_place(const Wf__Alert *a);
+
+void places_open(void);
+void places_close(void);
+void places_note_call(const ProtobufCMessage *request, const ProtobufCMessage *response);
+void places_note_resolved(const Wf__Alert *a);
+bool is_hold_of(const char *hold_id, const char *incident);
+// Check an alert that waits for a place, and an urgent alert that pages although nobody has asked for that.
+void check_place_wait(const Wf__Alert *a, const char *hold_id);
+void check_place_pages(const Wf__Alert *a);
+
 #endif

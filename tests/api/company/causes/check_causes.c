@@ -13,10 +13,12 @@
 #define WOKEN    (10 * MINUTE)
 #define ANSWERED (30 * MINUTE)
 #define GRACE    (10 * MINUTE)
+#define KEPT     (30 * MINUTE)
+#define PLANNER  (2 * HOUR)
 #define LONE     (30 * MINUTE)
 #define RECEIPT  (3 * SECOND)
 
-enum phase { IDLE, PAGING, HAS_ANSWER, ENDED };
+enum phase { IDLE, PAGING, HAS_ANSWER, PLANNED, ENDED };
 
 // What is known of an alert, also after it has ended.
 struct record {
@@ -31,13 +33,16 @@ struct record {
     int64_t inherited_at;  // the last answer to the leader of its group
     int64_t named_at;
     bool has_grace;
-    bool needs_others;   // it is acknowledged, and its step goes on for other people
-    bool had_others;     // that has been so
-    GHashTable *named;   // the services that a person has put behind it
+    bool needs_others; // it is acknowledged, and its step goes on for other people
+    bool had_others;   // that has been so
+    bool was_planned;
+    int64_t kept_at; // a commander last kept its symptoms waiting
+    // Each service_and_place() that a person may have put behind it. The value is not NULL if they surely have.
+    GHashTable *named;
     GHashTable *holding; // the services of its urgent symptoms, each with the time of the first
     // As a symptom.
     GPtrArray *causes; // that have held it
-    bool waits, was_quiet, released;
+    bool waits, has_waited, waited_for_place, was_quiet, released;
 };
 
 struct incident {
@@ -69,12 +74,14 @@ static void free_record(void *record)
 void causes_open(void)
 {
     memset(&known, 0, sizeof known);
+    places_open();
     known.records = g_hash_table_new_full(NULL, NULL, NULL, free_record);
     known.incidents = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
 }
 
 void causes_close(void)
 {
+    places_close();
     g_hash_table_unref(known.records);
     g_hash_table_unref(known.incidents);
 }
@@ -127,26 +134,67 @@ static const Wf__Hold *cause_hold_of(const Wf__Alert *a)
 
 // --- commands ---
 
-void causes_note_naming(const char *user, const char *cause_id, const char *service)
+static bool is_among(const char *text, const char *const *list, size_t n)
+{
+    for (size_t i = 0; i < n; i++)
+        if (g_str_equal(list[i], text))
+            return true;
+    return false;
+}
+
+// A link ticks its own rows, so its request is NULL. A listed alert is surely held unless the response has skipped it.
+static void note_naming(const char *user, const char *cause_id, const char *service,
+                        const Wf__HoldAlertsRequest *request,
+                        const Wf__HoldAlertsResponse *response)
 {
     struct record *cause = record_with_id(cause_id);
 
     known.called_at[user_index(user)] = cause->named_at = seen.now;
-    g_hash_table_add(cause->named, (void *)g_intern_string(service));
-    cause->released |= cause->causes->len > 0; // a symptom that is named as the cause pages
+    cause->released |= cause->has_waited; // a symptom that is named as the cause pages
+    EACH (a, seen.alerts, alerts) {
+        void *group = (void *)service_and_place(a);
+        bool listed = request && is_among(a->id, request->alert_ids, request->n_alert_ids);
+        if (!g_str_equal(a->service, service) ||
+            !(listed || ((!request || request->n_alert_ids == 0) && !are_apart(a, cause->alert))))
+            continue;
+        bool sure = request && a->urgency == WF__URGENCY__HIGH &&
+                    ABS(time_of(a->triggered_at) - time_of(cause->alert->triggered_at)) < WINDOW;
+        if (response)
+            EACH (skipped, response, skipped)
+                sure &= !g_str_equal(skipped->alert_id, a->id);
+        if (sure || !g_hash_table_contains(cause->named, group))
+            g_hash_table_insert(cause->named, group, sure ? group : NULL);
+    }
 }
 
-void causes_note_release(const char *cause_id, const char *service)
+void causes_note_naming(const char *user, const char *cause_id, const char *service)
 {
-    g_autoptr(GList) all = g_hash_table_get_values(known.records);
-
-    EACH_RECORD(r, all)
-    r->released |= r->waits && g_str_equal(r->alert->service, service) &&
-                   g_str_equal(cause_hold_of(r->alert)->alert_id, cause_id);
+    note_naming(user, cause_id, service, NULL, NULL);
 }
 
-#define AS(name, type, message)                                                                    \
-    ((message)->descriptor == &wf__##name##__descriptor ? (const type *)(message) : NULL)
+static gboolean is_of_service(void *group, void *unused, void *service)
+{
+    (void)unused;
+    return g_str_has_prefix(group, service) && ((char *)group)[strlen(service)] == '/';
+}
+
+static void note_longer_wait(const char *user, const char *cause_id)
+{
+    struct record *cause = record_with_id(cause_id);
+
+    known.called_at[user_index(user)] = cause->kept_at = seen.now;
+}
+
+void causes_note_release(const char *behind, const char *service)
+{
+    EACH (a, seen.alerts, alerts) {
+        const Wf__Hold *h = cause_hold_of(a);
+        if (h && g_str_equal(a->service, service) &&
+            (g_str_equal(h->alert_id, behind) || g_str_equal(h->place_hold_id, behind) ||
+             is_hold_of(h->place_hold_id, behind)))
+            see(a)->released = true;
+    }
+}
 
 static void note_way_out(const ProtobufCMessage *request)
 {
@@ -163,7 +211,7 @@ static void note_way_out(const ProtobufCMessage *request)
                                       : withdraw ? withdraw->alert_id
                                                  : "");
 
-    if (r && r->causes->len > 0)
+    if (r && r->has_waited)
         r->released |= move       ? !g_str_equal(move->service, r->alert->service)
                        : withdraw ? r->alert->state == WF__ALERT_STATE__ACKNOWLEDGED
                                   : true;
@@ -207,12 +255,34 @@ void causes_note_call(const char *user, const ProtobufCMessage *request,
         known.called_at[user_index(user)] = seen.now;
     note_way_out(request);
     note_incident(user, request, response);
-    if (held)
+    places_note_call(request, response);
+    if (held && held->waits_until)
+        note_longer_wait(user, held->cause->id);
+    else if (held)
         EACH (service, held, services)
-            causes_note_naming(user, held->cause->id, service);
-    if (released)
-        EACH (service, released, services)
-            causes_note_release(((const Wf__ReleaseAlertsRequest *)request)->behind, service);
+            note_naming(user, held->cause->id, service, (const void *)request, held);
+    if (!released)
+        return;
+    const Wf__ReleaseAlertsRequest *release = (const void *)request;
+    EACH (service, released, services) {
+        if (release->undo)
+            g_hash_table_foreach_remove(record_with_id(release->behind)->named, is_of_service,
+                                        (void *)service);
+        else
+            causes_note_release(release->behind, service);
+    }
+}
+
+struct activity commander_activity(const char *incident)
+{
+    const struct incident *inc = g_hash_table_lookup(known.incidents, incident);
+    struct activity activity = {inc ? inc->commander : "", 0, inc ? inc->noted_at : 0};
+
+    EACH (u, seen.config.users, users)
+        if (inc && (inc->may_command & user_bit(u->name)))
+            activity.maybe_at = MAX(activity.maybe_at, MAX(known.called_at[user_index(u->name)],
+                                                           responded_at(u->name, false)));
+    return activity;
 }
 
 // --- who works on an alert ---
@@ -236,9 +306,7 @@ static void follow_answer(struct record *r)
     const Wf__PagedPerson *holder = holder_of(r->alert);
     int64_t may = MAX(MAX(commands_on(r->track->key)->answered_at, r->inherited_at), r->named_at);
 
-    EACH (u, seen.config.users, users)
-        if (inc && (inc->may_command & user_bit(u->name)))
-            may = MAX(may, MAX(known.called_at[user_index(u->name)], responded_at(u->name, false)));
+    may = MAX(may, commander_activity(r->alert->incident_id).maybe_at);
     r->may_work_until = r->alert->shadow ? NEVER : may + ANSWERED + SENDING;
     r->works_until = holder ? time_of(holder->answered_at) + ANSWERED : 0;
     if (inc && r->alert->ack_hold && r->alert->ack_hold->kind == WF__HOLD_KIND__INCIDENT)
@@ -264,6 +332,48 @@ static void follow_pages(struct record *r)
     }
 }
 
+static bool is_planned(const Wf__Alert *a)
+{
+    const Wf__Hold *h = a->hold || a->ack_ends_at ? a->hold : a->ack_hold;
+
+    return h && h->kind == WF__HOLD_KIND__MAINTENANCE && !a->shadow;
+}
+
+// Returns until when the request to a planner may count as work. One that has ended may have had an answer just before.
+static int64_t request_counts_until(struct record *request)
+{
+    int64_t asked = time_of(request->alert->triggered_at), answered = 0;
+
+    EACH (p, request->alert, people)
+        answered =
+            MAX(answered, p->answer == WF__ANSWER__ACKNOWLEDGE ? time_of(p->answered_at) : 0);
+    EACH (u, seen.config.users, users)
+        if (request->seen_until != seen.now && responded_at(u->name, false) >= request->seen_until)
+            answered = MAX(answered, request->seen_until + 1);
+    if (answered != 0)
+        return answered + PLANNER;
+    if (request->seen_until == seen.now)
+        follow_pages(request);
+    return MAX(request->may_work_until, asked + SENDING);
+}
+
+static void follow_plan(struct record *r, const GList *all)
+{
+    r->may_work_until = r->works_until = 0;
+    EACH_RECORD(request, all)
+    {
+        if (request->alert->kind != WF__ALERT_KIND__MAINTENANCE_CAUSE)
+            continue;
+        r->may_work_until = MAX(r->may_work_until, request_counts_until(request));
+        const Wf__PagedPerson *planner = holder_of(request->alert);
+        if (planner && planner->answer == WF__ANSWER__ACKNOWLEDGE &&
+            request->seen_until == seen.now && r->alert->hold &&
+            g_str_equal(request->alert->worded_from->id, r->alert->id) &&
+            seen.changed_at < time_of(request->alert->triggered_at))
+            r->works_until = time_of(planner->answered_at) + PLANNER;
+    }
+}
+
 static void follow_end(struct record *r)
 {
     bool by_person = *r->alert->merged_into ||
@@ -273,7 +383,9 @@ static void follow_end(struct record *r)
     r->has_grace = r->phase == HAS_ANSWER && r->works_until > seen.since;
     if (r->has_grace)
         r->works_until = r->seen_until + GRACE;
-    if (r->phase == HAS_ANSWER || (r->phase == PAGING && by_person))
+    if (r->phase == PLANNED)
+        r->works_until = 0;
+    if (r->phase == HAS_ANSWER || r->phase == PLANNED || (r->phase == PAGING && by_person))
         r->may_work_until = seen.since + GRACE;
     else if (r->phase == PAGING && r->may_work_until == 0)
         r->may_work_until = seen.since + SENDING;
@@ -285,17 +397,19 @@ static void follow(struct record *r)
 {
     const Wf__Alert *a = r->alert;
     const struct track *leader = r->track->answer.leader;
-    enum phase phase = !is_ordinary(a) || a->urgency != WF__URGENCY__HIGH || a->hold ? IDLE
-                       : *a->merged_into                                             ? ENDED
-                       : a->shadow || holder_of(a)                                   ? HAS_ANSWER
-                                                                                     : PAGING;
+    enum phase phase = !is_ordinary(a) || a->urgency != WF__URGENCY__HIGH ? IDLE
+                       : is_planned(a) && !*a->merged_into                ? PLANNED
+                       : a->hold                                          ? IDLE
+                       : *a->merged_into                                  ? ENDED
+                       : a->shadow || holder_of(a)                        ? HAS_ANSWER
+                                                                          : PAGING;
 
     if (leader) {
         const struct record *of_leader = g_hash_table_lookup(known.records, leader->name);
         r->inherited_at =
             MAX(commands_on(leader->key)->answered_at, of_leader ? of_leader->inherited_at : 0);
     }
-    if (r->causes->len > 0 && r->track->answer.worse_at > r->seen_until)
+    if (r->has_waited && r->track->answer.worse_at > r->seen_until)
         r->released = true;
     if (phase == ENDED && r->phase != ENDED) {
         follow_end(r);
@@ -313,7 +427,10 @@ static void follow(struct record *r)
         follow_pages(r);
     r->needs_others = phase == HAS_ANSWER && a->escalates_at;
     r->had_others |= r->needs_others;
+    r->was_planned |= phase == PLANNED;
     r->waits = cause_hold_of(a) != NULL;
+    r->has_waited |= r->waits;
+    r->waited_for_place |= r->waits && *cause_hold_of(a)->place_hold_id;
     r->seen_until = seen.now;
 }
 
@@ -344,7 +461,9 @@ static bool has_same_labels(const Wf__Alert *a, const Wf__Alert *cause)
 
     if (s)
         EACH (name, s, inhibit_equal)
-            if (!*label_of(a, name) || !g_str_equal(label_of(a, name), label_of(cause, name)))
+            if (g_str_equal(name, "env")
+                    ? !*environment_of(a) != !*environment_of(cause)
+                    : !*label_of(a, name) || !g_str_equal(label_of(a, name), label_of(cause, name)))
                 return false;
     return s != NULL;
 }
@@ -353,13 +472,14 @@ static bool began_together(const Wf__Alert *a, const struct record *cause, int64
 {
     int64_t opened = time_of(a->triggered_at), worse = cause->track->answer.worse_at;
 
-    return ABS(opened - time_of(cause->alert->triggered_at)) <= window ||
+    return (cause->phase == PLANNED && opened >= time_of(cause->alert->triggered_at)) ||
+           ABS(opened - time_of(cause->alert->triggered_at)) <= window ||
            (worse != 0 && ABS(opened - worse) <= window);
 }
 
 static bool is_named(const Wf__Alert *a, const struct record *cause)
 {
-    return g_hash_table_contains(cause->named, g_intern_string(a->service)) &&
+    return g_hash_table_contains(cause->named, service_and_place(a)) &&
            !g_str_equal(a->service, cause->alert->service) &&
            !depends_on(cause->alert->service, a->service);
 }
@@ -367,7 +487,7 @@ static bool is_named(const Wf__Alert *a, const struct record *cause)
 static bool is_dependent(const Wf__Alert *a, const struct record *cause)
 {
     return depends_on(a->service, cause->alert->service) &&
-           cause->alert->signal->severity <= a->signal->severity;
+           cause->alert->signal->severity <= a->signal->severity && !are_apart(a, cause->alert);
 }
 
 // True if the cause had held urgent alerts of another service before that time.
@@ -413,7 +533,8 @@ static void check_match(const struct record *r, const struct record *cause)
 {
     const Wf__Alert *a = r->alert;
     const Wf__Service *s = service_named(a->service);
-    bool in_time = began_together(a, cause, WINDOW + SECOND), widespread = false;
+    bool in_time = began_together(a, cause, WINDOW + SECOND) || cause->was_planned;
+    bool widespread = cause->was_planned || cause->kept_at != 0;
 
     for (guint i = 0; i < r->causes->len; i++) {
         const struct record *earlier = r->causes->pdata[i];
@@ -423,7 +544,8 @@ static void check_match(const struct record *r, const struct record *cause)
     g_autoptr(GList) all = g_hash_table_get_values(known.records);
     EACH_RECORD(other, all) // a cause that holds it need not be the one that it shows
     widespread |= (other->phase == PAGING || other->may_work_until > seen.since) &&
-                  (is_named(a, other) || was_widespread(other, a->service, NEVER));
+                  (is_named(a, other) || other->was_planned || other->kept_at != 0 ||
+                   was_widespread(other, a->service, NEVER));
     // A recovered cause keeps the symptoms that it had under the earlier settings.
     REQUIRE((is_ordinary(a) && in_time && (is_named(a, cause) || is_dependent(a, cause)) &&
              has_same_labels(a, cause->alert)) ||
@@ -440,7 +562,13 @@ static void check_waiting(struct record *r)
     const char *name = r->track->name, *id = cause_hold_of(r->alert)->alert_id;
     struct record *cause = record_with_id(id);
 
+    if (*cause_hold_of(r->alert)->place_hold_id)
+        check_place_wait(r->alert, cause_hold_of(r->alert)->place_hold_id);
     if (near_outage(seen.since))
+        return;
+    REQUIRE(!r->released, "H/released-alert-waits", "%s waits for %s", name,
+            cause_hold_of(r->alert)->cause);
+    if (!*id)
         return;
     if (!cause) {
         violate("H/no-cause", "%s waits for %s, which nobody has seen", name, id);
@@ -452,7 +580,6 @@ static void check_waiting(struct record *r)
     REQUIRE(seen.now <= cause->may_work_until + tolerance() || may_be_sending(cause),
             "H/waits-for-nobody", "%s waits for %s, on which nobody has worked since %s", name,
             cause->track->name, clock_of(cause->may_work_until));
-    REQUIRE(!r->released, "H/released-alert-waits", "%s waits for %s", name, cause->track->name);
     check_match(r, cause);
 }
 
@@ -471,8 +598,10 @@ static bool must_hold(const struct record *cause, const struct record *r)
 {
     const Wf__Alert *a = r->alert;
     int64_t opened = time_of(a->triggered_at);
-    bool named = is_named(a, cause);
-    bool stops_pages = cause->phase == HAS_ANSWER || cause->has_grace;
+    bool named = is_named(a, cause) && g_hash_table_lookup(cause->named, service_and_place(a)) &&
+                 (!r->has_waited ||
+                  (r->causes->len == 1 && r->causes->pdata[0] == cause && !r->waited_for_place));
+    bool stops_pages = cause->phase == HAS_ANSWER || cause->phase == PLANNED || cause->has_grace;
 
     if (cause == r || cause->works_until <= seen.since + tolerance() || cause->alert->shadow ||
         cause->alert->doubted || (cause->phase == ENDED && opened >= cause->phase_since) ||
@@ -485,9 +614,11 @@ static bool must_hold(const struct record *cause, const struct record *r)
     // A server without a quorum may have seen other pages and answers, or have paged first.
     if (cause->phase != HAS_ANSWER && had_outage_since(MIN(opened, cause->phase_since)))
         return false;
-    int64_t limit =
-        length_of(service_named(a->service)->inhibit_for,
-                  named || was_widespread(cause, a->service, opened + LONE) ? 24 * HOUR : LONE);
+    int64_t limit = length_of(service_named(a->service)->inhibit_for,
+                              named || cause->phase == PLANNED ||
+                                      was_widespread(cause, a->service, opened + LONE)
+                                  ? 24 * HOUR
+                                  : LONE);
     return (stops_pages || r->was_quiet) && (named || is_dependent(a, cause)) &&
            began_together(a, cause, WINDOW - SECOND) && has_same_labels(a, cause->alert) &&
            seen.since + tolerance() < opened + limit;
@@ -502,6 +633,7 @@ static void check_paging(const struct record *r, const GList *all)
         *a->incident_id || commands_on(r->track->key)->asked_to_page_at != 0 ||
         near_outage(seen.since) || is_restricted(service_named(a->service)))
         return;
+    check_place_pages(a);
     EACH_RECORD(cause, all)
     REQUIRE(!must_hold(cause, r), "H/symptom-pages",
             "%s pages, although somebody works on %s until %s", r->track->name, cause->track->name,
@@ -516,9 +648,15 @@ void check_causes(void)
     EACH_RECORD(r, all)
     if (r->seen_until != seen.now) {
         r->waits = false;
+        places_note_resolved(r->alert);
         if (r->phase != ENDED)
             follow_end(r);
     }
+    EACH_RECORD(r, all)
+    if (r->phase == PLANNED)
+        follow_plan(r, all);
+    else if (r->kept_at != 0)
+        r->may_work_until = r->works_until = r->kept_at + KEPT;
     EACH_RECORD(r, all) // first of all, because it shows which outages are widespread
     if (r->waits && record_with_id(cause_hold_of(r->alert)->alert_id))
         note_hold(r, record_with_id(cause_hold_of(r->alert)->alert_id));
