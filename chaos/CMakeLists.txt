@@ -41,6 +41,10 @@ if(TARGET watchfired)
   set_tests_properties(chaos.incident chaos.commanding PROPERTIES TIMEOUT 900)
   set_tests_properties(chaos.cut-off chaos.flood PROPERTIES TIMEOUT 1500)
 
+  add_test(NAME chaos.lost-region COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run.sh lost-region)
+  set_tests_properties(chaos.lost-region PROPERTIES LABELS "chaos;real" TIMEOUT 900 PROCESSORS 3 RESOURCE_LOCK load COST 1000
+    ENVIRONMENT "WF_BUILD=${PROJECT_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
+
   # Loaded into nodes, which bring their own sanitizer.
   add_library(planted_bug MODULE planted_bug.c)
   set_target_properties(planted_bug PROPERTIES LINK_OPTIONS "" COMPILE_OPTIONS "-Wall;-fvisibility=default")

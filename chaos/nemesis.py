@@ -192,6 +192,10 @@ def set_clock(w, node, text):
     """+3600, -3600, "+0 x1.0005", "2026-01-01 00:00:00" (it stands still there), "@2026-01-01 00:00:00" (it
     goes on from there), and what else libfaketime understands."""
     w.mark("clock", "%s %s" % (node.name, text), heal=text == RIGHT)
+    write_clock(node, text)
+
+
+def write_clock(node, text):
     new = node.clock + ".new"
     with open(new, "w") as file:
         file.write(text + "\n")

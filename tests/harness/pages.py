@@ -10,6 +10,7 @@ import time
 import uuid
 
 PATIENCE_S = 90
+RINGS = 4  # ntfy's lowest priority that sounds an alarm
 
 
 class Receiver(http.server.BaseHTTPRequestHandler):
@@ -51,20 +52,21 @@ class Pager(Phones):
     def connect(self, node, seconds=5):
         return http.client.HTTPSConnection(node.admin, context=self.tls, timeout=seconds)
 
-    def post(self, path, body, connection=None):
+    def post(self, path, body, connection=None, bearer=None):
         """At one node after the other, until it is answered."""
         end, tries = time.monotonic() + PATIENCE_S, 0
+        headers = {"Content-Type": "application/json"} | ({"Authorization": "Bearer " + bearer} if bearer else {})
         while True:
             connection = connection or self.connect(self.cluster.nodes[tries % len(self.cluster.nodes)])
             try:
-                connection.request("POST", path, json.dumps(body).encode(), {"Content-Type": "application/json"})
+                connection.request("POST", path, json.dumps(body).encode(), headers)
                 answer = connection.getresponse()
                 status, text = answer.status, answer.read()
             except (OSError, http.client.HTTPException) as error:
                 connection.close()
                 status, text = 503, error
             if status < 300:
-                return json.loads(text)
+                return json.loads(text) if text.startswith(b"{") else text
             if (status < 500 and status != 429) or time.monotonic() > end:
                 raise OSError("%s: %s" % (path, text))
             connection, tries = None, tries + 1
@@ -107,3 +109,48 @@ class Pager(Phones):
     def pages(self, to=None):
         """Those about alerts."""
         return [page for page in self.arrived if page["alert"] and to in (None, page["to"])]
+
+
+def text_of(message):
+    return message.get("title", "") + "\n" + message["message"]
+
+
+class Ntfy(Receiver):
+    def do_POST(self):
+        message = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        # A jump of the clock can make a server doubt a message that is on its way.
+        known = self.server.messages(message["topic"], re.escape(message["message"][:40]))
+        if not known or "(may be a repeat)" not in text_of(message):
+            self.server.arrived.append(message)
+        self.send_response(200)
+        self.end_headers()
+        receipt = dict(id=uuid.uuid4().hex[:12], event="message", topic=message["topic"])
+        self.wfile.write(json.dumps(receipt).encode())
+
+
+class PushPhones(Phones):
+    """An ntfy provider beside the pager's webhook. Each person's topic is their name."""
+
+    def __init__(self, pager):
+        super().__init__(pager.server_address[0])
+        self.pager, self.RequestHandlerClass = pager, Ntfy
+        pager.call("ProviderService/CreateProvider", provider=dict(
+            name="push", channel="CHANNEL_NTFY", url="http://%s:%d" % self.server_address))
+
+    def messages(self, user=None, words=""):
+        return [m for m in self.arrived if user in (None, m["topic"]) and re.search(words, text_of(m))]
+
+    def alarms(self, user=None, words=""):
+        return [m for m in self.messages(user, words) if m.get("priority", 3) >= RINGS]
+
+    def person(self, user):
+        """Adds somebody who may command."""
+        self.pager.call("AccessService/GrantRole", name=user, kind="ACTOR_KIND_USER", role="ROLE_COMMANDER")
+        made = self.pager.call("ContactService/CreateContact", contact=dict(user=user, channel="CHANNEL_NTFY", address=user))
+        end = time.monotonic() + PATIENCE_S
+        while not (codes := self.messages(user, r"code is \d{6}")):
+            if time.monotonic() > end:
+                raise OSError("no code came for " + user)
+            time.sleep(0.01)
+        code = re.search(r"code is (\d{6})", text_of(codes[0]))[1]
+        self.pager.call("ContactService/VerifyContact", contactId=made["contact"]["id"], code=code)

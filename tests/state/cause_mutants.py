@@ -19,9 +19,10 @@ from pathlib import Path
 
 import random_mutants as base
 
-SOURCES = ["outages/causes", "outages/cause_tables", "outages/outage_requests", "escalation/ack_hold"]
+SOURCES = ["outages/causes", "outages/cause_tables", "outages/outage_requests", "outages/place_holds",
+           "outages/place_requests", "outages/planned_causes", "escalation/ack_hold"]
 TESTS = [("test_state", "state/outages", name)
-         for name in ["causes", "named_causes", "cause_timing", "cause_details"]]
+         for name in ["causes", "named_causes", "cause_timing", "cause_details", "places", "place_holds", "planned_causes"]]
 TESTS += [("test_state", "state/outages", "cause_forecasts"),
           ("test_state", "state/outages", "symptom_news"), ("test_degraded", "delivery/degraded", "causes")]
 CASE = re.compile(r"(?:^ {8}|= \{)(?:\w+_TEST|CASE|cmocka_unit_test\w*)\(\s*(\w+)", re.M)
@@ -38,7 +39,7 @@ void __wrap_world_open_dir(void *w) { world_open(w); }
 void __wrap_world_reopen(void *w) {}
 int wf_mutant(int n)
 {
-    static char reached[1000];
+    static char reached[2000];
     static int on;
     char name[16];
     int status;

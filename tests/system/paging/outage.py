@@ -6,17 +6,15 @@ Three servers share a clock that the test moves. With --show, it prints every me
 """
 import json
 import pathlib
-import re
 import sys
 import time
 from datetime import datetime
 
 from harness.lib import Cluster, answer_to, check, clock_ahead, step, wait_for
-from harness.pages import Pager, Phones, Receiver
+from harness.pages import Pager, PushPhones, text_of
 
 TEAMS = ["payments", "search", "growth", "mobile", "billing", "identity", "content", "data"]
 DEPENDENTS = [f"{TEAMS[i % 8]}-{'api' if i < 8 else 'worker'}" for i in range(15)]
-RINGS = 4  # ntfy's lowest priority that sounds an alarm
 
 
 class TimedCluster(Cluster):
@@ -30,42 +28,9 @@ class TimedCluster(Cluster):
         super().start_node(node, [*faked, f"FAKETIME_TIMESTAMP_FILE={self.clock}", "FAKETIME_NO_CACHE=1"])
 
 
-class Ntfy(Receiver):
-    def do_POST(self):
-        message = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-        # A jump of the clock can make a server doubt a message that is on its way.
-        known = messages(message["topic"], re.escape(message["message"][:40]))
-        if not known or "(may be a repeat)" not in text_of(message):
-            self.server.arrived.append(message)
-        self.send_response(200)
-        self.end_headers()
-        receipt = dict(id=f"m{len(self.server.arrived)}", event="message", topic=message["topic"])
-        self.wfile.write(json.dumps(receipt).encode())
-
-
-def messages(user=None, words=""):
-    return [m for m in phones.arrived if user in (None, m["topic"]) and re.search(words, text_of(m))]
-
-
-def text_of(message):
-    return message.get("title", "") + "\n" + message["message"]
-
-
-def alarms():
-    return [m for m in phones.arrived[set_up:] if m.get("priority", 3) >= RINGS]
-
-
-def add_person(user):
-    pager.call("AccessService/GrantRole", name=user, kind="ACTOR_KIND_USER", role="ROLE_COMMANDER")
-    made = pager.call("ContactService/CreateContact", contact=dict(user=user, channel="CHANNEL_NTFY", address=user))
-    message = wait_for("the code", lambda: messages(user, r"code is \d{6}"), 60)[0]
-    code = re.search(r"code is (\d{6})", text_of(message))[1]
-    pager.call("ContactService/VerifyContact", contactId=made["contact"]["id"], code=code)
-
-
 def add_team(team, *people):
     for user in people:
-        add_person(user)
+        phones.person(user)
     pager.call("TeamService/CreateTeam", team=dict(name=team, members=people))
     pager.call("PolicyService/CreatePolicy", policy=dict(
         name=team, steps=[dict(users=[user], wait="300s") for user in people]))
@@ -115,16 +80,14 @@ def pass_until(minute):
 
 
 def expect_alarms(*users):
-    check([m["topic"] for m in alarms()] == list(users),
-          f"at minute {c.minutes}, the alarms were:\n" + "\n\n".join(map(text_of, alarms())))
+    check([m["topic"] for m in phones.alarms()] == list(users),
+          f"at minute {c.minutes}, the alarms were:\n" + "\n\n".join(map(text_of, phones.alarms())))
 
 
 with TimedCluster() as c:
     c.start()
-    pager, phones, keys = Pager(c), Phones("127.0.0.1"), {}
-    phones.RequestHandlerClass = Ntfy
-    pager.call("ProviderService/CreateProvider", provider=dict(
-        name="push", channel="CHANNEL_NTFY", url="http://%s:%d" % phones.server_address))
+    pager, keys = Pager(c), {}
+    phones = PushPhones(pager)
     add_team("databases", "di")
     add_team("office", "wes")
     add_service("postgres", "databases")
@@ -135,11 +98,11 @@ with TimedCluster() as c:
     for name in DEPENDENTS:
         add_service(name, name.split("-")[0], "postgres")
     pass_until(2)  # the phones rest after their codes
-    set_up = len(phones.arrived)
+    phones.arrived.clear()
 
     step("the database fails, and its person declares an incident")
     send("postgres", summary="postgres is down")
-    wait_for("the database's page", alarms, 60)
+    wait_for("the database's page", phones.alarms, 60)
     cause = open_alerts()[0]["id"]
     incident = as_di("IncidentService/DeclareIncident", alertId=cause, severity="SEVERITY_SEV1")["incident"]["id"]
 
@@ -152,13 +115,13 @@ with TimedCluster() as c:
     check(waiting() == sorted(DEPENDENTS), f"only these wait: {waiting()}")
     pass_until(10)
     for name in TEAMS:
-        told = wait_for("the notice to " + name, lambda: messages(name + "-first", cause), 60)
+        told = wait_for("the notice to " + name, lambda: phones.messages(name + "-first", cause), 60)
         check(len(told) == 1 and incident in text_of(told[0]), f"{name} was told: {told}")
     expect_alarms("di")
 
     step("a service that does not depend on it pages at once, and names the incident")
     send("vpn", summary="The VPN is down")
-    page = wait_for("the page for the VPN", lambda: messages("wes", "VPN"), 60)[0]
+    page = wait_for("the page for the VPN", lambda: phones.messages("wes", "VPN"), 60)[0]
     check(incident in text_of(page), text_of(page))
     send("vpn", "resolve")
 
@@ -183,9 +146,9 @@ with TimedCluster() as c:
 
     step("the last symptom pages its team, and says why")
     pass_until(61)
-    page = wait_for("the last symptom's page", lambda: alarms()[2:], 60)[-1]
+    page = wait_for("the last symptom's page", lambda: phones.alarms()[2:], 60)[-1]
     check(cause in text_of(page) and "recovered" in text_of(page), text_of(page))
     expect_alarms("di", "wes", "payments-first")
     if "--show" in sys.argv:
-        for message in phones.arrived[set_up:]:
+        for message in phones.arrived:
             print(f"\n=== to {message['topic']}, priority {message.get('priority')}\n{text_of(message)}")
