@@ -420,6 +420,61 @@ CASE(revoking_its_credential_ends_it)
     state_is(REVOKED);
 }
 
+CASE(expired_alerts_are_no_recovery)
+{
+    declared();
+    raise_at("web", "web", EU);
+    for (char name[] = "a"; *name < 'e'; ++*name) {
+        add_service(name, "sam", ",'idle_timeout':'600s'");
+        raise_at(name, name, EU);
+    }
+    until(60);
+    HOLD("chris", "'region=eu'");
+    until(1500);
+    is(2, RESOLVED);
+    is(raise_at("a", "again", EU), SILENCED);
+    is(raise_at("shop", "new", EU), SILENCED);
+}
+
+CASE(only_the_same_matchers_of_a_current_hold_are_the_same_hold)
+{
+    held();
+    HOLD("chris", "'region=eu'");
+    assert_int_equal(outage_of("INC-1")->n_place_holds, 1);
+    HOLD("chris", "'region=eu','env=prod'");
+    assert_int_equal(outage_of("INC-1")->n_place_holds, 2);
+    ok("chris", "release_place", "'incident_id':'INC-1'");
+    HOLD("chris", "'region=eu','env=prod'");
+    HOLD("chris", "'region=eu'");
+    assert_int_equal(outage_of("INC-1")->n_place_holds, 4);
+    assert_int_equal(recorded("Chris Stolt holds"), 4);
+    assert_string_equal(outage_of("INC-1")->place_holds[0]->held_by, "chris");
+    assert_string_equal(outage_of("INC-1")->place_holds[3]->released_by, "chris");
+}
+
+CASE(after_a_merge_it_ends_with_the_other_incident)
+{
+    held();
+    ok("ricardo", "declare_incident", "'title':'Everything'");
+    ok("chris", "merge_incident", "'incident_id':'INC-1','into':'INC-2'");
+    until(100);
+    ok("ricardo", "change_incident_state", "'incident_id':'INC-2','to':'INCIDENT_STATE_RESOLVED'");
+    until(1000);
+    assert_int_equal(paged("tia", 1), 700);
+}
+
+CASE(the_commander_s_page_lasts_while_any_of_its_holds_does)
+{
+    held();
+    HOLD("chris", "'dc=other'");
+    raise_at("shop", "shop", "dc=other");
+    until(1900);
+    ok("sam", "release_place", "'incident_id':'INC-1','matchers':['dc=other']");
+    is(3, TRIGGERED);
+    ok("sam", "release_place", "'incident_id':'INC-1'");
+    is(3, RESOLVED);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -449,6 +504,10 @@ int main(void)
         PLACE_TEST(the_links_of_a_page_and_a_notice_hold_and_release),
         PLACE_TEST(a_private_incident_holds_without_being_named),
         PLACE_TEST(revoking_its_credential_ends_it),
+        PLACE_TEST(expired_alerts_are_no_recovery),
+        PLACE_TEST(only_the_same_matchers_of_a_current_hold_are_the_same_hold),
+        PLACE_TEST(after_a_merge_it_ends_with_the_other_incident),
+        PLACE_TEST(the_commander_s_page_lasts_while_any_of_its_holds_does),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -312,6 +312,16 @@ CASE(the_upgrade_narrows_a_naming_to_the_places_that_it_holds)
     is(raise_at("web", "other", US), TRIGGERED);
 }
 
+CASE(a_milder_repeat_from_another_place_keeps_the_severity)
+{
+    answered_in(EU);
+    raise_at("web", "web", EU);
+    until(100);
+    raise_with("web", "web", "INFO", ",'labels':[{'name':'region','value':'us'}]");
+    assert_int_equal(paged("tia", 2), 100);
+    assert_int_equal(alert(2)->signal->severity, WF__ALERT_SEVERITY__CRITICAL);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -333,6 +343,7 @@ int main(void)
         PLACE_TEST(a_cause_without_an_incident_cannot_be_kept),
         UPGRADE_TEST(the_upgrade_pages_what_waits_across_places),
         UPGRADE_TEST(the_upgrade_narrows_a_naming_to_the_places_that_it_holds),
+        PLACE_TEST(a_milder_repeat_from_another_place_keeps_the_severity),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

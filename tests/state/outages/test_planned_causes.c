@@ -199,6 +199,33 @@ CASE(the_upgrade_makes_an_alert_under_maintenance_a_cause)
     is(raise_at("web", "web", EU), SILENCED);
 }
 
+CASE(the_request_lasts_while_any_of_its_causes_does)
+{
+    asked(3600);
+    raise_at("db", "replica", EU);
+    until(100);
+    recover(1);
+    until(200);
+    is(3, TRIGGERED);
+}
+
+CASE(resolving_the_request_is_an_answer)
+{
+    asked(3600);
+    act("chris", "resolve", 3);
+    until(3000);
+    is(2, SILENCED);
+}
+
+CASE(a_planner_who_may_no_longer_answer_is_not_asked)
+{
+    planned_by("chris", 3600);
+    ok("ada", "grant_role", "'name':'chris','role':'ROLE_VIEWER'");
+    raise_at("web", "web", EU);
+    until(100);
+    assert_int_equal(paged("sam", last_alert()), 60);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -216,6 +243,9 @@ int main(void)
         PLACE_TEST(ending_the_maintenance_early_pages_the_cause),
         PLACE_TEST(the_teams_are_told_of_the_maintenance),
         UPGRADE_TEST(the_upgrade_makes_an_alert_under_maintenance_a_cause),
+        PLACE_TEST(the_request_lasts_while_any_of_its_causes_does),
+        PLACE_TEST(resolving_the_request_is_an_answer),
+        PLACE_TEST(a_planner_who_may_no_longer_answer_is_not_asked),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
