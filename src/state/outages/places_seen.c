@@ -41,8 +41,9 @@ void wf_places_migrated(struct wf_op *op)
 {
     struct wf_db *db = &op->s->db;
     struct wf_arena_mark mark = wf_arena_here(op->arena);
-    sqlite3_stmt *q = wf_db_query(db, "SELECT doc FROM alerts ORDER BY id DESC LIMIT ?", "i",
-                                  (int64_t)MIGRATED_ALERTS);
+    sqlite3_stmt *q = wf_db_query(
+        db, "SELECT doc FROM alerts WHERE id > (SELECT max(id) FROM alerts) - ? ORDER BY id DESC",
+        "i", (int64_t)MIGRATED_ALERTS);
 
     for (; wf_db_next(db, q); wf_arena_back(op->arena, mark)) {
         const Wf__Alert *m = wf_row_doc(db, op->arena, &wf__alert__descriptor, q);
