@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Removes each statement and condition of the rules of causes and symptoms, and lists those that no test misses.
 
-    tests/state/cause_mutants.py build             after building test_state and test_degraded
+    tests/state/cause_mutants.py build             after building test_state, test_query and test_degraded
     tests/state/cause_mutants.py run [NUMBER...]
 
 All mutants share one build, as in random_mutants.py. Each test case runs once, with its state in memory. Where it first
@@ -24,7 +24,8 @@ SOURCES = ["outages/causes", "outages/cause_tables", "outages/outage_requests", 
 TESTS = [("test_state", "state/outages", name)
          for name in ["causes", "named_causes", "cause_timing", "cause_details", "places", "place_holds", "planned_causes"]]
 TESTS += [("test_state", "state/outages", "cause_forecasts"),
-          ("test_state", "state/outages", "symptom_news"), ("test_degraded", "delivery/degraded", "causes")]
+          ("test_state", "state/outages", "symptom_news"), ("test_degraded", "delivery/degraded", "causes"),
+          ("test_query", "query/outages", "silent_sources")]
 CASE = re.compile(r"(?:^ {8}|= \{)(?:\w+_TEST|CASE|cmocka_unit_test\w*)\(\s*(\w+)", re.M)
 
 # The working directory has a file for each mutant that is alive.

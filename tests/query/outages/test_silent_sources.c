@@ -185,6 +185,20 @@ CASE(a_source_s_services_are_those_of_30_days_under_their_current_names)
     assert_string_equal(source->unmonitored_services[0], "store");
 }
 
+CASE(a_held_place_has_not_recovered_because_its_alerts_have_expired)
+{
+    company();
+    ok("chris", "declare_incident", "'title':'eu is down'");
+    ok("chris", "hold_place", "'incident_id':'INC-1','matchers':['region=eu']");
+    send_item("db", "TRIGGER", "a", EU, ",'from_prometheus':true,'lease_seconds':240");
+    until(1500);
+    is(1, RESOLVED);
+    prometheus_fires("db", "b", EU);
+    prometheus_fires("shop", "a", EU);
+    is(2, SILENCED);
+    is(3, SILENCED);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -197,6 +211,7 @@ int main(void)
         SOURCE_TEST(an_alert_that_nobody_repeats_expires),
         SOURCE_TEST(what_a_returned_source_does_not_repeat_is_offered_and_stays_open),
         SOURCE_TEST(a_source_s_services_are_those_of_30_days_under_their_current_names),
+        SOURCE_TEST(a_held_place_has_not_recovered_because_its_alerts_have_expired),
     };
 
     return cmocka_run_group_tests(tests, nullptr, nullptr);

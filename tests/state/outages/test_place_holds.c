@@ -420,22 +420,6 @@ CASE(revoking_its_credential_ends_it)
     state_is(REVOKED);
 }
 
-CASE(expired_alerts_are_no_recovery)
-{
-    declared();
-    raise_at("web", "web", EU);
-    for (char name[] = "a"; *name < 'e'; ++*name) {
-        add_service(name, "sam", ",'idle_timeout':'600s'");
-        raise_at(name, name, EU);
-    }
-    until(60);
-    HOLD("chris", "'region=eu'");
-    until(1500);
-    is(2, RESOLVED);
-    is(raise_at("a", "again", EU), SILENCED);
-    is(raise_at("shop", "new", EU), SILENCED);
-}
-
 CASE(only_the_same_matchers_of_a_current_hold_are_the_same_hold)
 {
     held();
@@ -504,7 +488,6 @@ int main(void)
         PLACE_TEST(the_links_of_a_page_and_a_notice_hold_and_release),
         PLACE_TEST(a_private_incident_holds_without_being_named),
         PLACE_TEST(revoking_its_credential_ends_it),
-        PLACE_TEST(expired_alerts_are_no_recovery),
         PLACE_TEST(only_the_same_matchers_of_a_current_hold_are_the_same_hold),
         PLACE_TEST(after_a_merge_it_ends_with_the_other_incident),
         PLACE_TEST(the_commander_s_page_lasts_while_any_of_its_holds_does),
