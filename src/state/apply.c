@@ -37,6 +37,7 @@
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/savepoint.h"
+#include "state/core/db/undo.h"
 #include "state/core/skips.h"
 #include "state/core/resources/things.h"
 #include "state/customers/affected.h"
@@ -147,6 +148,7 @@ enum { BY_NODE = -1 };
 #define COMMANDS WF_METHODS(WRITE, MAKE, NO_COMMAND, NO_COMMAND, NO_COMMAND, NODE)
 
 // The rules take their own message type: one trampoline each.
+#define KEEPS(what, rule) (op->undo->may_keep = true, rule)
 #define X(name_, member_, method_, role_, rule_)                                                   \
     static void run_##member_(struct wf_op *op)                                                    \
     {                                                                                              \
@@ -154,6 +156,7 @@ enum { BY_NODE = -1 };
     }
 COMMANDS
 #undef X
+#undef KEEPS
 
 struct rule {
     const char *method;
@@ -253,10 +256,8 @@ static void send_pages(struct wf_op *op, uint64_t seq)
         wf_held_review_soon(op);
 }
 
-static void run(struct wf_op *op)
+static void run_rule(struct wf_op *op)
 {
-    uint64_t seq = op->s->meta.last_seq;
-
     if (wf_need_allowance(op)) {
         wf_shift_report_prepare(op);
         wf_run_with_privacy(op, op->spooled ? run_spooled : run_with_quorum);
@@ -268,11 +269,53 @@ static void run(struct wf_op *op)
         wf_silenced_answer(op);
     }
     wf_near_tell(op);
+}
+
+// Acts on what the command has recorded after that event.
+static void follow_up(struct wf_op *op, uint64_t seq)
+{
     send_pages(op, seq);
     if (op->s->meta.last_seq != seq && (op->s->contested || op->s->due_changed))
         wf_roles_heard(op, wf_incident_number(wf_target_of(request_of(op))));
-    WF_ASSERT(op->result.code == WF_OK || op->s->meta.last_seq == seq || op->s->db.broken ||
-              op->cmd->request_case == WF__COMMAND__REQUEST_OIDC_SESSION); // may demote the user
+}
+
+// Before schema 10, a refused command kept its rows, unless it was one of these. If it had also recorded an
+// event, the release aborted, so no result exists that this version would have to match.
+static bool is_taken_back(const struct wf_op *op)
+{
+    if (wf_has_schema(op, WF_SCHEMA_10) || op->s->meta.last_seq != op->undo->state.meta.last_seq)
+        return true;
+    switch (op->cmd->request_case) {
+    case WF__COMMAND__REQUEST_APPLY_CHANGES:
+    case WF__COMMAND__REQUEST_CONFIRM_CONTACTS:
+    case WF__COMMAND__REQUEST_DECLARE_RESTRICTED:
+    case WF__COMMAND__REQUEST_INVITE_USER:
+    case WF__COMMAND__REQUEST_REVOKE_ROLE:
+    case WF__COMMAND__REQUEST_SCIM:
+        return true;
+    case WF__COMMAND__REQUEST_ANSWER:
+        return op->cmd->answer->hold != NULL;
+    default:
+        return wf_hides_request(op);
+    }
+}
+
+static void run(struct wf_op *op)
+{
+    uint64_t seq = op->s->meta.last_seq;
+    struct wf_undo undo;
+
+    // A change set is often refused midway, and may be too large to apply twice.
+    wf_undo_begin(op, &undo,
+                  op->dry || op->cmd->request_case == WF__COMMAND__REQUEST_APPLY_CHANGES);
+    run_rule(op);
+    if (wf_fits(op))
+        follow_up(op, seq);
+    if (op->s->after_rule)
+        op->s->after_rule(op);
+    wf_undo_end(op, !wf_fits(op) && is_taken_back(op));
+    if (!wf_fits(op) && !op->s->must_repeat)
+        follow_up(op, seq); // for what the refusal has kept
 }
 
 // Like run(), and nothing of it is kept but the answer.
@@ -287,7 +330,9 @@ static void run_dry(struct wf_op *op)
 void wf_apply_part(struct wf_op *op)
 {
     const struct rule *rule = find_rule(op->cmd);
+    struct wf_undo undo;
 
+    wf_undo_begin(op, &undo, false);
     if (may_ask(op, rule)) {
         if (op->impacts)
             wf_shift_report_prepare(op);
@@ -295,6 +340,9 @@ void wf_apply_part(struct wf_op *op)
     }
     wf_near_tell(op);
     op->newly_near = false;
+    if (op->s->after_rule)
+        op->s->after_rule(op);
+    wf_undo_end_part(op);
 }
 
 // --- results ------------------------------------------------------------------------------------

@@ -6,6 +6,8 @@
 //   the opinion of the node that accepted it does not count.
 // - Only nodes make the commands of nodes (tick, genesis, member, refusals, token use), and nodes
 //   make no others. INGEST may do nothing here.
+// - A refused command changes nothing (state/core/db/undo.h), except for the audit log, the caller's
+//   quotas, and what its row in state/core/methods.h names.
 // - A request with dry_run is carried out and answered like any other, and then undone completely:
 //   no event, no remembered request id. A refusal for lack of permission is still recorded in the
 //   audit.
@@ -21,7 +23,8 @@
 // does.
 int wf_apply_command(struct wf_state *s, struct wf_bytes command, uint64_t via, struct wf_err *err);
 
-// Runs the rule of op->cmd as a part of another command, if that one's caller may.
+// Runs the rule of op->cmd as a part of another command, if that one's caller may. From schema 10, a
+// refused part changes nothing.
 void wf_apply_part(struct wf_op *op);
 
 // Call when the time of this batch is before that of the previous one: see wf_cluster_set_back().

@@ -21,10 +21,12 @@
 #include "state/core/machine.h"
 #include "state/core/queries/reader.h"
 #include "state/core/db/schema.h"
+#include "state/core/db/undo.h"
 #include "state/core/skips.h"
 #include "state/chat/messages/chat.h"
 #include "state/alert_rules/holds.h"
 #include "state/services/memo.h"
+#include "state/degraded/alone.h"
 #include "state/degraded/covers.h"
 #include "state/drills/drill.h"
 #include "state/registry.h"
@@ -311,6 +313,8 @@ static int apply_all(struct wf_state *s, const struct wf_state_batch *b, struct 
     int rc = WF_OK;
 
     for (unsigned i = 0; i < n && rc == WF_OK; i++) {
+        if (s->must_repeat)
+            return WF_OK;
         rc = wf_apply_command(s, b->commands[i], b->via ? b->via[i] : 0, err);
         s->ends[i] = s->results.len;
         if (b->commands_done)
@@ -348,6 +352,49 @@ static void take_time(struct wf_state *s, wf_unix_ms time)
         wf_apply_set_back(s, before);
 }
 
+// Begins the entry's transaction, and applies its commands.
+static int apply_pass(struct wf_state *s, const struct wf_state_batch *b, struct wf_bytes *results,
+                      struct wf_err *err)
+{
+    wf_buf_reset(&s->results);
+    wf_db_run(&s->db, "BEGIN IMMEDIATE", "");
+    s->meta.applied = b->index;
+    s->meta.term = b->term;
+    s->people = 0;
+    s->must_repeat = false;
+    take_time(s, b->time);
+    s->trace = b->trace;
+    int rc = apply_all(s, b, results, err);
+    s->trace = NULL;
+    return rc;
+}
+
+// Applies the entry without savepoints, and again with them if a refusal needs one: see state/core/db/undo.h.
+static int apply_entry(struct wf_state *s, const struct wf_state_batch *b, struct wf_bytes *results,
+                       struct wf_err *err)
+{
+    const uint64_t next_provisional = s->alone ? s->alone->next : 0;
+    const size_t receipts = s->alone ? s->alone->n_sent : 0;
+    struct wf_saved_state before;
+
+    wf_state_save(s, &before);
+    s->first_pass = true;
+    int rc = apply_pass(s, b, results, err);
+    s->first_pass = false;
+    if (rc != WF_OK || !s->must_repeat)
+        return rc;
+    wf_db_run(&s->db, "ROLLBACK", "");
+    if (s->db.broken)
+        return wf_db_fault(&s->db, err);
+    wf_state_restore(s, &before);
+    s->due_changed = true;
+    if (s->alone) {
+        s->alone->next = next_provisional;
+        s->alone->n_sent = receipts;
+    }
+    return apply_pass(s, b, results, err);
+}
+
 int wf_state_apply(struct wf_state *s, const struct wf_state_batch *b, struct wf_bytes *results,
                    struct wf_err *err)
 {
@@ -357,18 +404,10 @@ int wf_state_apply(struct wf_state *s, const struct wf_state_batch *b, struct wf
     if (s->db.broken)       // a read since the last entry met a page that the disk has damaged
         return wf_db_fault(&s->db, err);
     const uint64_t seq = s->meta.last_seq;
-    wf_buf_reset(&s->results);
     int rc = make_room(s, b->n, err);
     if (rc != WF_OK)
         return rc;
-    wf_db_run(&s->db, "BEGIN IMMEDIATE", "");
-    s->meta.applied = b->index;
-    s->meta.term = b->term;
-    s->people = 0;
-    take_time(s, b->time);
-    s->trace = b->trace;
-    rc = apply_all(s, b, results, err);
-    s->trace = NULL;
+    rc = apply_entry(s, b, results, err);
     if (rc == WF_OK) {
         roll_digest(s, b->commands, results, b->n);
         rc = check_digest(s, b->digest, err);

@@ -20,6 +20,7 @@
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/savepoint.h"
+#include "state/core/db/undo.h"
 #include "state/core/db/schema.h"
 #include "state/login.h"
 #include "state/contact_methods/contacts.h"
@@ -28,16 +29,6 @@
 #include "state/policies/risks.h"
 
 enum { HOUR_MS = 3600000, DAY_MS = 24 * HOUR_MS };
-
-// Ends a wf_apply_try(). True if the changes are kept.
-static bool keep_unless_refused(struct wf_op *op, const struct wf_meta *before)
-{
-    if (wf_fits(op))
-        wf_apply_keep(op);
-    else
-        wf_apply_take_back(op, before);
-    return wf_fits(op);
-}
 
 void wf_login_by_oidc(struct wf_op *op, const Wf__OidcSessionCommand *c)
 {
@@ -57,10 +48,15 @@ void wf_login_by_oidc(struct wf_op *op, const Wf__OidcSessionCommand *c)
         wf_groups_check_loss(op, o, &login); // its changes stay although the login is refused
     struct wf_meta before = wf_apply_try(op);
     wf_login_begin_oidc(op, &login);
-    if (keep_unless_refused(op, &before))
+    if (wf_fits(op)) {
+        wf_apply_keep(op);
         wf_oidc_link(op, c, match);
+    } else {
+        wf_apply_take_back(op, &before);
+    }
     if (current)
         wf_sent_groups_record(op, o, &login);
+    wf_undo_keep(op);
 }
 
 // --- emails -------------------------------------------------------------------------------------
@@ -264,11 +260,8 @@ void wf_user_invite(struct wf_op *op, const Wf__InviteUserCommand *c)
                      WF_USER_INVITATION_SECONDS_MAX, &life);
     if (*r->email)
         wf_need_login_email(op, r->name, r->email);
-    if (!wf_fits(op))
-        return;
-    struct wf_meta before = wf_apply_try(op);
-    invite(op, c, life);
-    keep_unless_refused(op, &before);
+    if (wf_fits(op))
+        invite(op, c, life);
 }
 
 // --- proposed contact methods -------------------------------------------------------------------
@@ -344,7 +337,6 @@ void wf_contacts_confirm(struct wf_op *op, const Wf__ConfirmContactsRequest *r)
         return;
     Wf__ConfirmContactsResponse *answer =
         WF_ANSWER(op, Wf__ConfirmContactsResponse, wf__confirm_contacts_response__init);
-    struct wf_meta before = wf_apply_try(op);
     for (size_t i = 0; i < r->n_contacts && wf_fits(op); i++) {
         Wf__Contact *c = find_address(proposed->contacts, proposed->n_contacts, r->contacts[i]);
         if (!c)
@@ -354,7 +346,7 @@ void wf_contacts_confirm(struct wf_op *op, const Wf__ConfirmContactsRequest *r)
         else if (!has_address(op, c) && wf_contact_add_confirmed(op, c))
             answer->contacts = wf_arena_grow(op->arena, answer->contacts, answer->n_contacts++, c);
     }
-    if (!keep_unless_refused(op, &before))
+    if (!wf_fits(op))
         return;
     wf_db_run(&op->s->db, "DELETE FROM proposed_contacts WHERE user = ?", "s", user);
     if (answer->n_contacts < proposed->n_contacts)

@@ -632,11 +632,10 @@ static void offboard(struct handover *h, const Wf__RevokeRoleRequest *r)
     (h->automatic ? notify_team_owners : notify_successors)(h);
 }
 
-// Without `transfers`, it only removes the user. A refusal undoes everything.
+// Without `transfers`, it only removes the user.
 static void carry_out(struct handover *h, const Wf__RevokeRoleRequest *r, bool transfers)
 {
     struct wf_op *op = h->op;
-    struct wf_meta before = wf_apply_try(op);
 
     if (wf_has_schema(op, WF_SCHEMA_4))
         wf_unsubscribe_user(op, h->leaver, &h->report);
@@ -644,10 +643,6 @@ static void carry_out(struct handover *h, const Wf__RevokeRoleRequest *r, bool t
         offboard(h, r);
     else if (wf_fits(op))
         remove_user(h, r);
-    if (wf_fits(op))
-        wf_apply_keep(op);
-    else
-        wf_apply_take_back(op, &before);
 }
 
 void wf_user_remove(struct wf_op *op, const Wf__RevokeRoleRequest *r)
@@ -713,8 +708,12 @@ Wf__RevokeRoleResponse *wf_offboard_to_team_owners(struct wf_op *op, const char 
     }
     if (part.impacts)
         wf_shift_report_prepare(&part);
+    struct wf_meta before = wf_apply_try(&part);
     carry_out(&h, &r, true);
-    if (!wf_fits(&part)) { // the leaver goes all the same, and the operators get every duty
+    if (wf_fits(&part)) {
+        wf_apply_keep(&part);
+    } else { // the leaver goes all the same, and the operators get every duty
+        wf_apply_take_back(&part, &before);
         wf__result__init(&part.result);
         wf__error_detail__init(&part.detail);
         wf__revoke_role_response__init(&h.report);

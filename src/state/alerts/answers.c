@@ -9,7 +9,6 @@
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
-#include "state/core/db/savepoint.h"
 #include "state/core/due.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
@@ -255,17 +254,12 @@ static Wf__HoldAlertsResponse *name_cause(struct wf_op *op, Wf__Page *p, const W
     const Wf__PagedPerson *reader = m ? wf_alert_person(m, by->name) : NULL;
     bool given_away =
         wf_has_schema(op, WF_SCHEMA_10) && p->alerts <= 1 && reader && reader->relieved;
-    struct wf_meta before = wf_apply_try(op);
 
     if (p->kind == WF__PAGE_KIND__ALERT && !given_away)
         answer_all(op, p, by, WF__ANSWER__ACKNOWLEDGE, &(uint32_t){0});
     op->contact = wf_contact_id(op->arena, (int64_t)p->contact); // the naming rests on it
     Wf__HoldAlertsResponse *held = wf_outage_hold(op, member, r);
     op->contact = NULL;
-    if (held)
-        wf_apply_keep(op);
-    else
-        wf_apply_take_back(op, &before);
     return held;
 }
 

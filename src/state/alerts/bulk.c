@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits/alerts.h"
+#include "state/core/db/undo.h"
 #include "state/core/refuse.h"
 #include "state/alerts/alert_requests.h"
 #include "state/alerts/move.h"
@@ -42,7 +43,7 @@ static void update_one(struct wf_op *op, const Wf__BulkUpdateAlertsRequest *r, c
     }
 }
 
-// Moves the refusal out of the command's result. A rule that refuses has changed nothing.
+// Moves the refusal out of the command's result.
 static Wf__BulkFailure *take_failure(struct wf_op *op, const char *id, const Wf__Result *before)
 {
     Wf__BulkFailure *f = WF_NEW(op->arena, Wf__BulkFailure, wf__bulk_failure__init);
@@ -80,7 +81,10 @@ void wf_alerts_bulk_update(struct wf_op *op, const Wf__BulkUpdateAlertsRequest *
         const Wf__Result before = op->result;
         if (is_skipped(r, i))
             continue;
+        struct wf_undo undo;
+        wf_undo_begin(op, &undo, false);
         update_one(op, r, r->alert_ids[i]);
+        wf_undo_end_part(op);
         if (wf_fits(op))
             out->updated[out->n_updated++] = r->alert_ids[i];
         else if (out->n_updated == 0 && (op->result.code == WF_INVALID_ARGUMENT ||

@@ -17,7 +17,6 @@
 #include "state/core/hooks.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
-#include "state/core/db/savepoint.h"
 #include "state/core/resources/things.h"
 #include "state/core/resources/update.h"
 #include "state/members/settings.h"
@@ -632,7 +631,6 @@ static uint32_t apply_set(struct set *s, const Wf__ApplyChangesRequest *r)
 
     if (r->n_batch == 0)
         go_round(s, OPEN, compare, true);
-    struct wf_meta before = wf_apply_try(op);
     if (r->n_batch == 0)
         change_all(s);
     else
@@ -642,20 +640,12 @@ static uint32_t apply_set(struct set *s, const Wf__ApplyChangesRequest *r)
         (r->n_batch == 0 || (r->last_batch && applied == r->n_batch)))
         wf_listed_users_finish(op, s->last_admin, s->response);
     work_out_shifts(s);
-    if (wf_fits(op)) {
-        wf_apply_keep(op);
-    } else {
-        wf_apply_take_back(op, &before);
-        op->pages = false;
-    }
     return applied;
 }
 
-// The copy is discarded, so it needs neither a savepoint nor shifts.
+// The copy is discarded, so it needs no shifts.
 static void plan_set(struct set *s, struct wf_change_order *plan)
 {
-    uint64_t seq = s->op->s->meta.last_seq;
-
     plan->order = wf_arena_calloc(plan->arena, s->n + 1, sizeof *plan->order);
     if (is_admin(s->op)) // who can apply it in batches
         s->most = INT64_MAX;
@@ -664,8 +654,6 @@ static void plan_set(struct set *s, struct wf_change_order *plan)
     if (s->deletes_users && wf_fits(s->op))
         wf_listed_users_finish(s->op, s->last_admin, s->response);
     s->op->pages = false;
-    if (!wf_fits(s->op)) // a refused command has no events
-        s->op->s->meta.last_seq = seq;
 }
 
 void wf_changes_apply(struct wf_op *op, const Wf__ApplyChangesRequest *r)

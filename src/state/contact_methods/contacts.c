@@ -12,6 +12,7 @@
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
 #include "state/auth/identifiers.h"
+#include "state/core/db/undo.h"
 #include "state/core/due.h"
 #include "state/core/methods.h"
 #include "state/core/near.h"
@@ -632,6 +633,7 @@ static bool need_code(struct wf_op *op, const Wf__Contact *c, const char *code)
                   number))
         return true;
     wf_db_run(db, "UPDATE contacts SET misses = misses + 1 WHERE id = ?", "i", number);
+    wf_undo_keep(op);
     return wf_refuse_field(op, WF_WHY_WRONG_CODE, "code", 0,
                            "this is not the code that was sent to %s", c->id);
 }

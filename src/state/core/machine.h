@@ -2,8 +2,8 @@
 // Internals of the state machine: the writer and the command that it applies. Only src/state
 // includes this.
 //
-// A rule is a function of (op, request). It first checks everything and refuses (state/core/refuse.h)
-// before it has changed anything. Then it changes tables, appends events and sets op->response.
+// A rule is a function of (op, request). It changes tables, appends events and sets op->response, or
+// it refuses (state/core/refuse.h). A refusal takes back the rule's changes (state/core/db/undo.h).
 // Failures of SQLite are kept in s->db and checked before the batch is committed, so rules need not
 // check them.
 #ifndef WF_STATE_MACHINE_H
@@ -78,6 +78,8 @@ struct wf_memo {
     struct wf_memo_entry *slots[WF_MEMO_SLOTS];
 };
 
+struct wf_op;
+
 struct wf_state {
     const struct wf_hooks *hooks; // state/core/hooks.h
     struct wf_db db;
@@ -130,6 +132,8 @@ struct wf_state {
     void *busy_ctx;
     void (*trace)(const Wf__SkippedWork *work); // see struct wf_state_batch
     struct wf_skip_frame *traced;               // the innermost work (state/core/skips.h)
+    bool first_pass, must_repeat;               // of the entry: see state/core/db/undo.h
+    void (*after_rule)(struct wf_op *op);       // may still refuse; NULL except in a test
     struct wf_caller callers[WF_CALLERS];
     char *dir;            // NULL: in memory
     _Atomic bool damaged; // see wf_state_damaged()
@@ -148,6 +152,7 @@ struct wf_op {
     wf_unix_ms time;
     uint64_t via; // the member through which the command came
     const Wf__Command *cmd;
+    struct wf_undo *undo;           // state/core/db/undo.h; NULL outside a rule
     const Wf__SpoolItem *spooled;   // that is being merged, or NULL
     Wf__NoQuorumPost *no_quorum;    // marks its events: see state/incident/spooled_post.h
     Wf__Actor self;                 // the caller, as in the state at this index

@@ -17,6 +17,9 @@
 //       answered by a function of the front's own, which asks the node itself where it must
 //   NODE(COMMAND, command, rule)
 //       what nodes put in the log by themselves
+// A refused command changes nothing. Where a refusal must record something, the rule is written as
+//   KEEPS(what the refusal records, rule)
+//       and calls wf_undo_keep() after it has written that
 // The Create, Update, Delete, Get and List methods of resources follow from proto/kinds.h.
 #ifndef WF_STATE_METHODS_H
 #define WF_STATE_METHODS_H
@@ -120,7 +123,7 @@
     WRITE(Support, MarkSupportTickets, RESPONDER, MARK_SUPPORT_TICKETS, mark_support_tickets, wf_support_mark) \
     READ(Support, ListSupportTickets, VIEWER, NULL, wf_query_support_tickets) \
     LOOK(Support, GetSupportReply, VIEWER, wf_get_support_reply, NO_QUERY) \
-    NODE(HELPDESK, helpdesk, wf_support_helpdesk) \
+    NODE(HELPDESK, helpdesk, KEEPS("the key's quota", wf_support_helpdesk)) \
     MAKE(PrimaryPager, SetPrimaryPagerSecret, ADMIN, SET_PRIMARY_PAGER_SECRET, set_primary_pager_secret, wf_primary_secret_set, wf_set_primary_pager_secret) \
     READ(PrimaryPager, ListTakeovers, VIEWER, NULL, wf_query_takeovers) \
     NODE(PRIMARY_EVENT, primary_event, wf_primary_event) \
@@ -199,7 +202,7 @@
     READ(Session, GetOidc, ADMIN, NULL, wf_query_oidc) \
     MAKE(Session, SetOidc, ADMIN, SET_OIDC, set_oidc, wf_oidc_set, wf_set_oidc) \
     NODE(OPEN_SESSION, open_session, wf_login_open) \
-    NODE(OIDC_SESSION, oidc_session, wf_login_by_oidc) \
+    NODE(OIDC_SESSION, oidc_session, KEEPS("a demotion and the groups sent", wf_login_by_oidc)) \
     NODE(OIDC_CHECK, oidc_check, wf_oidc_check) \
     LOOK(Scim, GetScim, ADMIN, wf_get_scim, wf_query_scim) \
     MAKE(Scim, CreateScimToken, ADMIN, CREATE_SCIM_TOKEN, create_scim_token, wf_scim_token_create, wf_create_scim_token) \
@@ -309,7 +312,7 @@
     NODE(CHAT_MEMBERS, chat_members, wf_chat_matches_update) \
     WRITE(Vital, PushVital, RESPONDER, PUSH_VITAL, push_vital, wf_vital_push) \
     MAKE(Contact, CreateContact, VIEWER, CREATE_CONTACT, create_contact, wf_contact_create, wf_create_contact) \
-    WRITE(Contact, VerifyContact, VIEWER, VERIFY_CONTACT, verify_contact, wf_contact_verify) \
+    WRITE(Contact, VerifyContact, VIEWER, VERIFY_CONTACT, verify_contact, KEEPS("the count of wrong codes", wf_contact_verify)) \
     WRITE(Contact, UpdateContact, RESPONDER, UPDATE_CONTACT, update_contact, wf_contact_update) \
     WRITE(Contact, DeleteContact, VIEWER, DELETE_CONTACT, delete_contact, wf_contact_delete) \
     WRITE(Contact, TestContact, RESPONDER, TEST_CONTACT, test_contact, wf_contact_test) \
@@ -335,7 +338,7 @@
     WRITE(Alert, AddAlertNote, RESPONDER, ADD_ALERT_NOTE, add_alert_note, wf_alert_note_add) \
     READ(Alert, ListAlertNotes, VIEWER, NULL, wf_query_alert_notes) \
     READ(Alert, ListAlertOccurrences, VIEWER, NULL, wf_query_occurrences) \
-    NODE(ALERT_EDIT, alert_edit, wf_alert_edit) \
+    NODE(ALERT_EDIT, alert_edit, KEEPS("the key's quota", wf_alert_edit)) \
     WRITE(Alert, AttachAlert, RESPONDER, ATTACH_ALERT, attach_alert, wf_muster_attach) \
     WRITE(Alert, CallCommander, RESPONDER, CALL_COMMANDER, call_commander, wf_commanders_call) \
     WRITE(Alert, ResolveAlert, RESPONDER, RESOLVE_ALERT, resolve_alert, wf_alert_resolve) \
@@ -344,11 +347,11 @@
     LOOK(Alert, ProveAlert, VIEWER, wf_read_as_of_now, wf_query_proof) \
     READ(Alert, MatchAlerts, VIEWER, NULL, wf_query_match_preview) \
     LOOK(Alert, SimulateAlert, VIEWER, wf_read_as_of_now, wf_query_simulation) \
-    NODE(INTAKE, intake, wf_routing_key_intake) \
+    NODE(INTAKE, intake, KEEPS("the key's quota", wf_routing_key_intake)) \
     NODE(OUTCOME, outcome, wf_outbox_outcome) \
     NODE(ANSWER, answer, wf_answer_page) \
     NODE(BUTTON, button, wf_answer_button) \
-    NODE(CHAT, chat, wf_chat_obey) \
+    NODE(CHAT, chat, KEEPS("the chat's request ID", wf_chat_obey)) \
     NODE(REPLY, reply, wf_answer_sms) \
     NODE(HOTLINE_REPORT, hotline_report, wf_hotline_report) \
     READ(Hotline, ListHotlineCalls, VIEWER, NULL, wf_query_hotline_calls) \

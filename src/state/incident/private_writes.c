@@ -10,7 +10,6 @@
 #include "proto/time.h"
 #include "state/core/db/marks.h"
 #include "state/core/db/rows.h"
-#include "state/core/db/savepoint.h"
 #include "state/core/events/events.h"
 #include "state/core/private_texts.h"
 #include "state/core/refuse.h"
@@ -195,15 +194,13 @@ static void run_hidden(struct wf_op *op, void (*rule)(struct wf_op *op))
                                                  : "notes and sitreps");
         return;
     }
-    if (!need_no_blind_overwrite(op))
-        return;
-    struct wf_meta before = wf_apply_try(op);
-    if (wf_hide_request(op, request_of(op->cmd)))
+    if (need_no_blind_overwrite(op) && wf_hide_request(op, request_of(op->cmd)))
         rule(op);
-    if (wf_fits(op))
-        wf_apply_keep(op);
-    else
-        wf_apply_take_back(op, &before);
+}
+
+bool wf_hides_request(const struct wf_op *op)
+{
+    return op->private_incident != 0 && treatment_of(op->cmd) == HIDE;
 }
 
 // --- pages --------------------------------------------------------------------------------------

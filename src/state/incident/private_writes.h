@@ -14,9 +14,10 @@ void wf_run_with_privacy(struct wf_op *op, void (*rule)(struct wf_op *op));
 // shares its owner's IDs, and a retry would confirm a guessed text.
 bool wf_need_no_assistant_in_private(struct wf_op *op);
 
-// Replaces the request's texts with placeholders of op->private_incident. False after refusing. Call it
-// within wf_apply_try().
+// Replaces the request's texts with placeholders of op->private_incident. False after refusing.
 bool wf_hide_request(struct wf_op *op, ProtobufCMessage *request);
+// True if wf_run_with_privacy() does that for the command.
+bool wf_hides_request(const struct wf_op *op);
 
 // Refuses a private incident other than op->private_incident (PRIVATE_INCIDENT).
 bool wf_need_not_private(struct wf_op *op, const char *field, uint64_t incident);

@@ -3,7 +3,6 @@
 
 #include "proto/names.h"
 #include "state/core/db/rows.h"
-#include "state/core/db/savepoint.h"
 #include "state/core/due.h"
 #include "state/core/events/audit.h"
 #include "state/core/events/event_rewrite.h"
@@ -38,7 +37,6 @@ void wf_incident_declare_restricted(struct wf_op *op, const Wf__DeclareRestricte
 
     if (!need_declaration(op, c))
         return;
-    struct wf_meta before = wf_apply_try(op);
     wf_db_run(db, "INSERT INTO restricted_incidents VALUES(?, ?, ?, 0)", "iib", (int64_t)incident,
               (int64_t)c->visibility, c->salt.data, c->salt.len);
     if (c->visibility == WF__INCIDENT_VISIBILITY__PRIVATE) {
@@ -49,10 +47,6 @@ void wf_incident_declare_restricted(struct wf_op *op, const Wf__DeclareRestricte
     }
     if (wf_fits(op))
         wf_incident_declare(op, c->request); // its response has the same fields
-    if (wf_fits(op))
-        wf_apply_keep(op);
-    else
-        wf_apply_take_back(op, &before);
 }
 
 // Recipients get this event as the declaration.

@@ -9,6 +9,7 @@
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
+#include "state/core/db/undo.h"
 #include "state/core/db/batch.h"
 #include "state/core/due.h"
 #include "state/core/near.h"
@@ -494,6 +495,7 @@ void wf_routing_key_charge(struct wf_op *op, struct wf_routing_key *key, int64_t
               op->time, key->written, key->number);
     if (!key->spent && key->written >= WF_KEY_DAY_BYTES)
         wf_due_by(op, WF_DUE_SPENT, wf_due_id(op, key->number), op->time);
+    wf_undo_keep(op);
 }
 
 void wf_routing_key_intake(struct wf_op *op, const Wf__IntakeCommand *c)

@@ -10,7 +10,6 @@
 #include "state/auth/principal.h"
 #include "state/auth/session_terms.h"
 #include "state/core/db/rows.h"
-#include "state/core/db/savepoint.h"
 #include "state/core/db/schema.h"
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
@@ -121,13 +120,8 @@ void wf_scim_apply(struct wf_op *op, const Wf__ScimCommand *c)
     if (!wf_need_message(op, "user", c->group ? (const void *)c->group : c->user))
         return;
     act_for_provider(op);
-    struct wf_meta before = wf_apply_try(op);
     wf_db_run(&op->s->db, "UPDATE scim_token SET changed_at = ? WHERE id = 1", "i", op->time);
     (c->group ? wf_scim_change_group : wf_scim_change_user)(op, c);
-    if (wf_fits(op))
-        wf_apply_keep(op);
-    else
-        wf_apply_take_back(op, &before);
     op->response = NULL; // of the rules that it has used
     op->self = node;
 }

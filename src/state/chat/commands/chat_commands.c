@@ -8,6 +8,7 @@
 #include "state/chat/commands/chat_help.h"
 #include "state/chat/commands/chat_verbs.h"
 #include "state/chat/commands/chat_visitors.h"
+#include "state/core/db/undo.h"
 #include "state/core/refuse.h"
 #include "state/core/resources/things.h"
 #include "state/incident/acting.h"
@@ -49,14 +50,17 @@ static void carry_out(struct wf_typed *t)
 }
 
 // A form that was not accepted stays open, and may be submitted again as it is.
-static void obey_once(struct wf_typed *t, const Wf__Contact *contact)
+static void obey_once(struct wf_typed *t, const Wf__Contact *contact, bool newly_matched)
 {
     const Wf__ChatCommand *c = t->command;
     int64_t number = wf_contact_number(contact->id);
     // Every visit to the Home tab has the same ID.
     bool repeatable = wf_has_schema(t->op, WF_SCHEMA_9) && strcmp(c->text, "home") == 0;
 
-    if (!repeatable && wf_answer_came_before(t->op, number, c->id))
+    bool came_before = !repeatable && wf_answer_came_before(t->op, number, c->id);
+    if (!c->from_form && !newly_matched) // the ID belongs to the match, which a refusal takes back
+        wf_undo_keep(t->op);
+    if (came_before)
         wf_typed_say(t, "%s",
                      c->from_form ? "You have already submitted this form."
                                   : "Nothing was done: this command has had its answer");
@@ -82,6 +86,7 @@ void wf_chat_obey(struct wf_op *op, const Wf__ChatCommand *c)
         wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NO_PROVIDER, "%s takes no commands", p->name);
         return;
     }
+    uint64_t seq = op->s->meta.last_seq;
     wf_chat_match_sender(op, p->name, c->sender);
     const Wf__Contact *contact = wf_contact_at(op, p->channel, c->member);
     if (contact && contact->disabled)
@@ -96,7 +101,7 @@ void wf_chat_obey(struct wf_op *op, const Wf__ChatCommand *c)
     if (!t.own_channel)
         t.channel = wf_chat_incident(op, p->channel, c->channel_id, c->channel_name);
     if (contact)
-        obey_once(&t, contact);
+        obey_once(&t, contact, op->s->meta.last_seq != seq);
     else
         wf_chat_serve_visitor(&t, p);
     t.reply->stale =

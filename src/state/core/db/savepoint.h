@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Savepoints, with which a rule can undo a part of its own changes.
+// Savepoints, with which a rule can try something, and go on after undoing it. A refusal needs none (undo.h).
 #ifndef WF_STATE_SAVEPOINT_H
 #define WF_STATE_SAVEPOINT_H
 

@@ -96,7 +96,7 @@ uint64_t wf_event_append(struct wf_op *op, uint64_t incident, Wf__Event *e)
     Google__Protobuf__Timestamp at;
     char id[WF_ID_SIZE];
 
-    WF_ASSERT(op->result.code == WF_OK && e->what_case != 0 && e->hash.len == 0);
+    WF_ASSERT(e->what_case != 0 && e->hash.len == 0);
     WF_ASSERT(incident <= op->s->meta.incidents || op->s->alone);
     wf_timestamp_init(&at, op->time);
     e->seq = ++op->s->meta.last_seq;
