@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "late_refusal.h"
 #include "mark_formats.h"
 #include "prepared_state.h"
 #include "state/core/machine.h"
@@ -155,6 +156,7 @@ int world_apply(struct world *w, const void *command, size_t len)
 {
     struct wf_bytes c = {command, len}, r;
 
+    check_late_refusal(w->s, c, w->now);
     if (world_batch(w, &c, 1, &r) != WF_OK)
         fail_msg("%s", w->err.msg);
     drop_result(w);

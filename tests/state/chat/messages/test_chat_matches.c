@@ -2,8 +2,10 @@
 // Slack members who are matched to users by email address, and viewers in a chat.
 #include "paging_rig.h"
 
+#include <glib.h>
 #include <string.h>
 
+#include "late_refusal.h"
 #include "state/core/machine.h"
 #include "state/chat/messages/chat_matches.h"
 
@@ -182,6 +184,35 @@ static void a_viewer_can_add_only_a_chat_account_and_only_reads(void **state)
     assert_int_equal(type("Uv", "declare all is lost", ""), WF_PERMISSION_DENIED);
 }
 
+// The command brings a member who has joined since the last listing.
+static void refuse_first_command(int schema, const char *email, const char *text, int code)
+{
+    g_autofree char *sender = g_strdup_printf(",'sender':" MEMBER("UN", "%s"), email);
+    int newest = world_schema;
+
+    world_schema = schema;
+    rig_open_in_memory();
+    world_schema = newest;
+    setup();
+    ok("ada", "set_login_email", "'user':'vic','email':'vic@example.org'");
+    g_auto(GStrv) before = state_contents(rig.w.s);
+    assert_int_equal(type("UN", text, sender), code);
+    g_autofree char *changes = state_changes(rig.w.s, before);
+    assert_string_equal(changes, code == WF_PERMISSION_DENIED ? "audit meta " : "");
+    assert_int_equal(type("UN", "status", sender), WF_OK);
+    assert_int_equal(recorded("is matched"), 1);
+    rig_discard();
+}
+
+static void a_refused_first_command_takes_its_match_back(void **state)
+{
+    (void)state;
+    for (int schema = WF_SCHEMA_9; schema <= WF_SCHEMA_VERSION; schema++) {
+        refuse_first_command(schema, "sam@example.org", "ack ALT-99", WF_NOT_FOUND);
+        refuse_first_command(schema, "vic@example.org", "declare Down", WF_PERMISSION_DENIED);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -193,6 +224,7 @@ int main(void)
         PAGING_TEST(an_address_that_a_restricted_token_has_added_matches_nobody),
         PAGING_TEST(of_two_members_only_the_one_with_the_login_address_is_matched),
         PAGING_TEST(a_viewer_can_add_only_a_chat_account_and_only_reads),
+        cmocka_unit_test(a_refused_first_command_takes_its_match_back),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
