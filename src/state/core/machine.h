@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Internals of the state machine: the writer and the command that it applies. Only src/state
-// includes this.
+// and src/query include this.
 //
 // A rule is a function of (op, request). It changes tables, appends events and sets op->response, or
 // it refuses (state/core/refuse.h). A refusal takes back the rule's changes (state/core/db/undo.h).

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Internals of a reader. Only src/state includes this.
+// Internals of a reader. Only src/state and src/query include this.
 #ifndef WF_STATE_READER_H
 #define WF_STATE_READER_H
 
