@@ -18,6 +18,7 @@ enum {
     EXAMPLES_MAX = 3,
     BEHIND_MAX = 10,
     SOURCES_NAMED = 3,
+    CLOSING_MS = 10000, // clients resolve an incident's alerts just after the incident
 };
 
 // A service, with the alerts that stand for it.
@@ -289,7 +290,7 @@ static Wf__OutageSummary *summarize(struct wf_sampler *sampler, struct wf_state_
         now = MAX(now, wf_reader_now(r));
     struct summary s = {.db = db,
                         .a = a,
-                        .at = inc->resolved_at ? ended : now,
+                        .at = inc->resolved_at ? MIN(now, ended + CLOSING_MS) : now,
                         .out = WF_NEW(a, Wf__OutageSummary, wf__outage_summary__init)};
     s.states = wf_outage_states_at(sampler, &members, &gaps, s.at);
     s.out->ended_at = inc->resolved_at;

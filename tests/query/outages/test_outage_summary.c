@@ -172,6 +172,19 @@ CASE(a_resolved_incident_keeps_the_groups_of_its_end)
                         "Prometheus eu-west-1 had been silent for 10 min. 1 alert was stale");
 }
 
+CASE(alerts_that_are_resolved_together_with_the_incident_have_recovered)
+{
+    company();
+    prometheus_fires("db", "a", EU);
+    declare_from(1);
+    until(600);
+    ok("sam", "change_incident_state", "'incident_id':'INC-1','to':'INCIDENT_STATE_RESOLVED'");
+    until(602);
+    act("sam", "resolve", 1);
+    until(2000);
+    groups_are("| db |");
+}
+
 CASE(a_merged_incident_brings_its_alerts)
 {
     company();
@@ -341,6 +354,7 @@ int main(void)
         SOURCE_TEST(a_dead_source_shows_without_a_hold),
         SOURCE_TEST(a_source_elsewhere_does_not_concern_the_incident),
         SOURCE_TEST(a_resolved_incident_keeps_the_groups_of_its_end),
+        SOURCE_TEST(alerts_that_are_resolved_together_with_the_incident_have_recovered),
         SOURCE_TEST(a_merged_incident_brings_its_alerts),
         SOURCE_TEST(a_held_place_also_shows_what_pages_anyway),
         SOURCE_TEST(a_held_place_shows_what_ended_before_the_hold),
