@@ -31,7 +31,7 @@ size_t wf_item_bytes(const struct wf_backlog_item *i)
 }
 
 // Returns the key of the sum, and what the item adds to it.
-static struct sum share_of(enum wf_tally which, const struct wf_backlog_item *i)
+static struct sum share_of(enum wf_tally_kind which, const struct wf_backlog_item *i)
 {
     enum wf_item_kind kind = wf_item_kind_of(i);
     size_t bytes = wf_item_bytes(i), paging = kind < WF_ITEM_POST && !i->ousted ? bytes : 0;
@@ -92,7 +92,7 @@ void wf_tallies_free(struct wf_tallies *t)
 
 void wf_tallies_add(struct wf_tallies *t, struct wf_backlog_item *i)
 {
-    for (enum wf_tally which = 0; which < WF_TALLIES; which++) {
+    for (enum wf_tally_kind which = 0; which < WF_TALLIES; which++) {
         struct sum share = share_of(which, i);
         if (share.value == 0)
             continue;
@@ -112,7 +112,7 @@ void wf_tallies_add(struct wf_tallies *t, struct wf_backlog_item *i)
 
 void wf_tallies_remove(struct wf_tallies *t, struct wf_backlog_item *i)
 {
-    for (enum wf_tally which = 0; which < WF_TALLIES; which++) {
+    for (enum wf_tally_kind which = 0; which < WF_TALLIES; which++) {
         struct sum share = share_of(which, i);
         struct sum *sum = share.value > 0 ? g_hash_table_lookup(t->sums, &share) : NULL;
         if (sum && (sum->value -= share.value) == 0)
@@ -128,7 +128,8 @@ void wf_tallies_remove(struct wf_tallies *t, struct wf_backlog_item *i)
         g_hash_table_remove(t->newest, &i->subject);
 }
 
-size_t wf_tally(const struct wf_tallies *t, enum wf_tally which, const struct wf_backlog_item *like)
+size_t wf_tally(const struct wf_tallies *t, enum wf_tally_kind which,
+                const struct wf_backlog_item *like)
 {
     struct sum share = share_of(which, like);
     const struct sum *sum = g_hash_table_lookup(t->sums, &share);

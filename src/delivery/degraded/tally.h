@@ -8,7 +8,7 @@
 
 // Each sum is over the items that resemble a given item in some way. "Paging bytes" leave out posts, receipts and
 // ousted items. "On its side" means the node's own items if the given item is its own, and otherwise the rest.
-enum wf_tally {
+enum wf_tally_kind {
     WF_TALLY_SOURCE,       // paging bytes on its side, with its sender and answerer
     WF_TALLY_MAKER,        // paging bytes on its side, with its maker, in the reserve
     WF_TALLY_RELAYED,      // paging bytes of its kind from other nodes
@@ -32,7 +32,7 @@ void wf_tallies_free(struct wf_tallies *t);
 void wf_tallies_add(struct wf_tallies *t, struct wf_backlog_item *i);
 void wf_tallies_remove(struct wf_tallies *t, struct wf_backlog_item *i);
 
-size_t wf_tally(const struct wf_tallies *t, enum wf_tally which,
+size_t wf_tally(const struct wf_tallies *t, enum wf_tally_kind which,
                 const struct wf_backlog_item *like);
 // Returns the newest item with that subject, or NULL. Its field `earlier` leads to the others.
 struct wf_backlog_item *wf_tallies_newest(const struct wf_tallies *t, uint64_t subject);
