@@ -189,7 +189,7 @@ CASE(a_held_place_has_not_recovered_because_its_alerts_have_expired)
 {
     company();
     ok("chris", "declare_incident", "'title':'eu is down'");
-    ok("chris", "hold_place", "'incident_id':'INC-1','matchers':['region=eu']");
+    ok("chris", "hold_place", "'incident_id':'INC-1','matchers':['region=eu-west-1']");
     send_item("db", "TRIGGER", "a", EU, ",'from_prometheus':true,'lease_seconds':240");
     until(1500);
     is(1, RESOLVED);
