@@ -41,11 +41,12 @@ static const struct {
     {WF__ALERT_KIND__SITREP_DUE, "A sitrep is due for {id}"},
     {WF__ALERT_KIND__HOLD_ENDING, "{?number}{other_id} has held {text} for a day. Its alerts page "
                                   "at {ends_at:clock}, unless you release it and hold it again"},
-    {WF__ALERT_KIND__HOLD_ENDING, "Are you still working on {other_id}? Without an answer, the "
-                                  "alerts of {text} page their teams at {ends_at:clock}"},
+    {WF__ALERT_KIND__HOLD_ENDING, "{text} pages its teams at {ends_at:clock}, unless you confirm "
+                                  "that you are still working on {other_id}"},
     {WF__ALERT_KIND__MAINTENANCE_CAUSE,
-     "Is the maintenance of {other_id:service} ({text}) the cause of the alerts in {detail}? "
-     "Without an answer, their teams are paged"},
+     "Is your work the cause of the alerts in {detail}? {other_id:service} is in maintenance "
+     "({text}). If so, they wait for up to two hours. Without an answer, their teams are paged in "
+     "ten minutes"},
     {WF__ALERT_KIND__OUTAGE_RETURNED,
      "The status page shows an outage< of {text}> again: a server that was cut off posted to {id}. "
      "If the outage ended with {other_id}, merge {id} into {other_id}"},

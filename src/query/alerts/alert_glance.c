@@ -9,7 +9,7 @@
 #include "state/alerts/alert_scan.h"
 
 // Field numbers of Alert, Signal and Label.
-enum { ALERT_SERVICE = 2, ALERT_SIGNAL = 3, ALERT_STATE = 4, ALERT_URGENCY = 5 };
+enum { ALERT_SERVICE = 2, ALERT_SIGNAL = 3, ALERT_STATE = 4, ALERT_URGENCY = 5, ALERT_KIND = 1360 };
 enum { SIGNAL_KEY = 1, SIGNAL_SUMMARY = 2, SIGNAL_SEVERITY = 3, SIGNAL_LABELS = 8 };
 enum { LABEL_NAME = 1, LABEL_VALUE = 2, LABEL_MORE_VALUES = 3 };
 
@@ -83,8 +83,10 @@ static struct wf_alert_glance glance(const uint8_t *doc, size_t length, bool wit
     enum { LOW_URGENCY_RANK = 10 };
     struct wf_wire w = wf_wire_of(doc, length);
     struct wf_alert_glance g = {.scope = UINT64_C(14695981039346656037)};
+    bool has_service = false;
 
     for (struct wf_wire_field f; wf_wire_next(&w, &f) && f.number <= ALERT_URGENCY;) {
+        has_service |= f.number == ALERT_SERVICE;
         if (f.number == ALERT_SERVICE && with_service)
             g.scope = wf_hash_field(g.scope, &f);
         else if (f.number == ALERT_SIGNAL)
@@ -94,6 +96,8 @@ static struct wf_alert_glance glance(const uint8_t *doc, size_t length, bool wit
         else if (f.number == ALERT_URGENCY && f.value == WF__URGENCY__LOW)
             g.rank += LOW_URGENCY_RANK;
     }
+    if (!has_service) // as in wf_waiting_rank()
+        g.rank += wf_packed_field(doc, length, ALERT_KIND).value == WF__ALERT_KIND__SITREP_DUE;
     return g;
 }
 

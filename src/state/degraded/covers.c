@@ -302,11 +302,12 @@ static void add_alert(struct wf_op *op, const Wf__Page *p, int64_t alert, wf_uni
         wf_steps_follow_spooled_page(op, &a, p->user, made);
     }
     const Wf__PagedPerson *person = wf_alert_person(a.m, p->user);
-    wf_db_run(
-        &op->s->db, "INSERT OR IGNORE INTO " WF_TOLD_ROW " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?4)",
-        "iiiiisi", a.number, (int64_t)p->number, (int64_t)p->contact, made,
-        (int64_t)(person && person->rules_done_at),
-        wf_has_schema(op, WF_SCHEMA_5) ? wf_lane_or_owner(op, &a) : a.owner, wf_waiting_rank(a.m));
+    wf_db_run(&op->s->db,
+              "INSERT OR IGNORE INTO " WF_TOLD_ROW " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?4)",
+              "iiiiisi", a.number, (int64_t)p->number, (int64_t)p->contact, made,
+              (int64_t)(person && person->rules_done_at),
+              wf_has_schema(op, WF_SCHEMA_5) ? wf_lane_or_owner(op, &a) : a.owner,
+              wf_waiting_rank(op, a.m));
     if (sqlite3_changes(op->s->db.conn) > 0)
         wf_needless_page_note(op, p, &a, made);
     wf_arena_back(op->arena, here);

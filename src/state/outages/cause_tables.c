@@ -545,7 +545,7 @@ static void count_symptom(struct wf_op *op, const struct wf_alert *a, int64_t wa
     }
     if (is == 0)
         return;
-    wf_symptom_count_begin(op, a, is);
+    wf_symptom_count_begin(op, a, is, was != 0);
     if (was == 0)
         wf_symptom_news_stopped(op, a, is);
     wf_symptom_news_look(op, is);

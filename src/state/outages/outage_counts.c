@@ -41,8 +41,23 @@ unsigned wf_alerting_beside(struct wf_db *db, const Wf__Alert *m, wf_unix_ms now
 
 // --- symptoms -----------------------------------------------------------------------------------
 
-void wf_symptom_count_begin(struct wf_op *op, const struct wf_alert *a, int64_t cause)
+// An alert that waits again for the same cause counts once. taken_over: it has waited for another one meanwhile.
+static void take_back_end(struct wf_db *db, const struct wf_alert *a, int64_t cause,
+                          bool taken_over)
 {
+    wf_db_run(db,
+              "UPDATE symptom_counts SET released = released - (released > 0 AND (NOT ?4 OR"
+              " elsewhere = 0)), elsewhere = elsewhere - (elsewhere > 0 AND (?4 OR released = 0))"
+              " WHERE cause = ?1 AND service = ?2 AND EXISTS(SELECT 1 FROM symptoms"
+              " WHERE alert = ?3 AND cause = ?1 AND ended_at <> 0)",
+              "isii", cause, a->m->service, a->number, (int64_t)taken_over);
+}
+
+void wf_symptom_count_begin(struct wf_op *op, const struct wf_alert *a, int64_t cause,
+                            bool taken_over)
+{
+    if (wf_has_schema(op, WF_SCHEMA_10))
+        take_back_end(&op->s->db, a, cause, taken_over);
     wf_db_run(&op->s->db,
               "INSERT INTO symptom_counts(cause, service, team, waiting, recovered, released,"
               " elsewhere, unreported) VALUES(?1, ?2, ?3, 1, 0, 0, 0, ?4) ON CONFLICT DO UPDATE"

@@ -16,7 +16,8 @@ void wf_alerting_note(struct wf_op *op, const struct wf_alert *a);
 unsigned wf_alerting_beside(struct wf_db *db, const Wf__Alert *m, wf_unix_ms now);
 
 // The alert begins or stops waiting for the cause. service is the name under which it has waited.
-void wf_symptom_count_begin(struct wf_op *op, const struct wf_alert *a, int64_t cause);
+void wf_symptom_count_begin(struct wf_op *op, const struct wf_alert *a, int64_t cause,
+                            bool taken_over);
 void wf_symptom_count_end(struct wf_op *op, const struct wf_alert *a, int64_t cause,
                           const char *service);
 

@@ -58,6 +58,25 @@ size_t wf_place_holds_of(struct wf_db *db, uint64_t incident, bool current, int6
         out, max);
 }
 
+static wf_unix_ms kept_until(const struct wf_cause *cause, wf_unix_ms active_at)
+{
+    return MIN(cause->began_at + WF_SYMPTOM_MAX_MS,
+               active_at + WF_CAUSE_ANSWERED_MS + WF_CAUSE_WOKEN_MS);
+}
+
+wf_unix_ms wf_place_hold_until(struct wf_db *db, struct wf_arena *a, const struct wf_cause *cause)
+{
+    const Wf__Incident *inc = cause->phase == WF_CAUSE_ANSWERED
+                                  ? wf_incident_read(db, a, (uint64_t)cause->incident, false)
+                                  : NULL;
+
+    if (!inc || *inc->duplicate_of)
+        return cause->until;
+    if (inc->resolved_at)
+        return wf_timestamp_ms(inc->resolved_at) + WF_CAUSE_GRACE_MS;
+    return MAX(cause->until, kept_until(cause, wf_timestamp_ms(inc->commander_active_at)));
+}
+
 // --- which alerts wait --------------------------------------------------------------------------
 
 bool wf_place_hold_matches(struct wf_case *c, const Wf__PlaceHold *hold)
@@ -298,7 +317,7 @@ static wf_unix_ms follow_commander(struct wf_op *op, const Wf__Incident *inc,
     cause->active_at =
         MAX(cause->active_at, MIN(op->time, wf_timestamp_ms(inc->commander_active_at)));
     cause->until = wf_may_hold(op, inc->commander, WF__INCIDENT_ROLE__COMMANDER)
-                       ? MIN(last, cause->active_at + WF_CAUSE_ANSWERED_MS + WF_CAUSE_WOKEN_MS)
+                       ? kept_until(cause, cause->active_at)
                        : MIN(cause->until, op->time);
     cause->expected = cause->until;
     cause->phase = cause->until > op->time ? WF_CAUSE_ANSWERED : WF_CAUSE_IDLE;

@@ -29,6 +29,8 @@ bool wf_place_hold_read(struct wf_db *db, struct wf_arena *a, int64_t cause,
 // `current`, only those that hold alerts now or may do so again. Before schema 10 there are none.
 size_t wf_place_holds_of(struct wf_db *db, uint64_t incident, bool current, int64_t *out,
                          size_t max);
+// Returns when the hold's alerts page. It includes what its incident has just done, which the hold's timer has yet to store.
+wf_unix_ms wf_place_hold_until(struct wf_db *db, struct wf_arena *a, const struct wf_cause *cause);
 
 // True if the hold's matchers fit the alert.
 bool wf_place_hold_matches(struct wf_case *c, const Wf__PlaceHold *hold);

@@ -16,6 +16,7 @@
 #include "state/outages/place_holds.h"
 #include "state/outages/symptom_posts.h"
 #include "state/outbox/outbox.h"
+#include "state/outbox/waiting.h"
 #include "state/policies/policy.h"
 #include "state/services/memo.h"
 #include "state/services/service.h"
@@ -337,8 +338,10 @@ static void tell_reader(const struct news *n, const char *user)
         stopped ? wf_quiet_contact(op, user) : wf_silent_contact_with_provider(op, user);
     if (!c)
         return;
+    bool stands_down =
+        stopped && !(wf_has_schema(op, WF_SCHEMA_10) && wf_waiting_needs(n->db, user));
     struct wf_notice notice = {
-        .kind = stopped ? WF__NOTICE_KIND__ALERTS_STOPPED : WF__NOTICE_KIND__ALERTS_HELD,
+        .kind = stands_down ? WF__NOTICE_KIND__ALERTS_STOPPED : WF__NOTICE_KIND__ALERTS_HELD,
         .text = wf_arena_printf(op->arena, "Your alerts wait for %s", n->cause.id),
         .facts = {.user = n->cause.worker,
                   .id = n->cause.id,
@@ -347,8 +350,8 @@ static void tell_reader(const struct news *n, const char *user)
                   .detail = wf_service_list(n->db, op->arena, h.services, h.n_services),
                   .number = h.alerts}};
     if (problems) {
-        notice.kind =
-            stopped ? WF__NOTICE_KIND__PLACE_ALERTS_STOPPED : WF__NOTICE_KIND__PLACE_ALERTS_HELD;
+        notice.kind = stands_down ? WF__NOTICE_KIND__PLACE_ALERTS_STOPPED
+                                  : WF__NOTICE_KIND__PLACE_ALERTS_HELD;
         notice.facts.text = n->cause.service;
         notice.facts.detail = problems;
     } else if (n->cause.ended) {

@@ -142,7 +142,7 @@ Wf__PlaceHold *wf_place_hold_of(struct wf_db *db, struct wf_arena *a, int64_t ca
     if (!wf_place_hold_read(db, a, cause, &hold))
         return NULL;
     if (wf_cause_read(db, a, cause, &row) && row.until > now) {
-        hold.m->pages_at = wf_arena_time(a, row.until);
+        hold.m->pages_at = wf_arena_time(a, wf_place_hold_until(db, a, &row));
         hold.m->waiting = wf_symptom_counts(db, a, cause);
         hold.m->recovering = wf_place_recovery_at(db, a, cause, now).most;
     }

@@ -51,9 +51,25 @@ static enum passing passing_if_low(struct wf_op *op, int64_t contact)
     return low_goes_last(op, wf_memo_contact(op, wf_due_id(op, contact))) ? GOES_LAST : STAYS;
 }
 
-int64_t wf_waiting_rank(const Wf__Alert *m)
+int64_t wf_waiting_rank(struct wf_op *op, const Wf__Alert *m)
 {
-    return (int64_t)m->signal->severity + (m->urgency == WF__URGENCY__LOW ? LOW : 0);
+    // People learn to ignore this reminder, so it must not be the heading of a page with more in it.
+    bool is_routine = m->kind == WF__ALERT_KIND__SITREP_DUE && wf_has_schema(op, WF_SCHEMA_10);
+
+    return (int64_t)m->signal->severity + is_routine + (m->urgency == WF__URGENCY__LOW ? LOW : 0);
+}
+
+bool wf_waiting_needs(struct wf_db *db, const char *user)
+{
+    enum { PAGES_READ = 50 };
+
+    return wf_db_int(
+        db, 0,
+        "SELECT 1 FROM contacts c WHERE user = ?1 AND (EXISTS(SELECT 1 FROM waiting"
+        " WHERE contact = c.id AND kind = 1 AND rank < ?2) OR EXISTS(SELECT 1 FROM told"
+        " INDEXED BY told_live WHERE live AND rank < ?2 AND page IN (SELECT id FROM pages"
+        " WHERE contact = c.id AND kind = 1 ORDER BY id DESC LIMIT ?3)))",
+        "sii", user, (int64_t)LOW, (int64_t)PAGES_READ);
 }
 
 static void look(struct wf_op *op, int64_t contact)
@@ -100,8 +116,8 @@ static void add_before_schema_4(struct wf_op *op, int64_t contact, Wf__PageKind 
     wf_db_run(&op->s->db,
               "INSERT INTO waiting VALUES(?1, ?2, ?8, ?3, ?4, ?5, ?6, ?6, ?7)"
               " ON CONFLICT DO UPDATE SET rank = ?5, since = ?6, text = ?7, may_pass = ?8",
-              "iisiiisi", contact, (int64_t)kind, owner, a->number, wf_waiting_rank(a->m), meant,
-              text, (int64_t)may_pass);
+              "iisiiisi", contact, (int64_t)kind, owner, a->number, wf_waiting_rank(op, a->m),
+              meant, text, (int64_t)may_pass);
 }
 
 // ends_at is the new deadline of a row that is waiting already.
@@ -129,7 +145,7 @@ static void add(struct wf_op *op, int64_t contact, Wf__PageKind kind, const stru
     if (wf_has_schema(op, WF_SCHEMA_4))
         wf_db_insert(&op->s->db, wf_has_schema(op, WF_SCHEMA_9) ? &row : &row_before_schema_9,
                      contact, (int64_t)kind, (int64_t)may_pass, owner, a->number,
-                     wf_waiting_rank(a->m), meant, meant, text, deadline);
+                     wf_waiting_rank(op, a->m), meant, meant, text, deadline);
     else
         add_before_schema_4(op, contact, kind, may_pass, owner, a, text, meant);
     if (!joins)

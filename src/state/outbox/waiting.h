@@ -49,7 +49,9 @@ void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page);
 void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c);
 
 // Returns an alert's place among those of a page: the least is the worst.
-int64_t wf_waiting_rank(const Wf__Alert *m);
+int64_t wf_waiting_rank(struct wf_op *op, const Wf__Alert *m);
+// True if an urgent alert is paging the user, and has no answer.
+bool wf_waiting_needs(struct wf_db *db, const char *user);
 
 // Does what wf_waiting_drop() and wf_waiting_update() have left to a tick.
 void wf_waiting_catch_up(struct wf_op *op, const char *alert);

@@ -124,9 +124,10 @@ void wf_postmortem_draft_timeline(struct wf_op *op, Wf__Postmortem *p, bool firs
     pick_changes(op, p, incident, after);
     pick_all(op, p,
              wf_db_query(db,
-                         "SELECT seq FROM events WHERE incident = ? AND seq > ? AND kind = ?"
+                         "SELECT seq FROM events WHERE incident = ? AND seq > ? AND kind IN (?, ?)"
                          " ORDER BY seq",
-                         "iii", incident, after, (int64_t)WF__EVENT__WHAT_SITREP));
+                         "iiii", incident, after, (int64_t)WF__EVENT__WHAT_SITREP,
+                         (int64_t)WF__EVENT__WHAT_PLACE_HOLD));
     pick_all(op, p,
              wf_db_query(db, "SELECT n FROM marks WHERE kind = ? AND name = ? ORDER BY n", "is",
                          (int64_t)WF_MARK_DATED_NOTE, p->incident_id));

@@ -3,6 +3,10 @@
 #include "place_rig.h"
 #include "thief.h"
 
+#include "state/outages/cause_ids.h"
+#include "state/outages/outage_counts.h"
+#include "state/outbox/waiting.h"
+
 #define HOLD(who, matchers)                                                                        \
     ask(who, "hold_place", "'incident_id':'INC-1','matchers':[" matchers "]")
 #define state_is(wanted)                                                                           \
@@ -459,6 +463,53 @@ CASE(the_commander_s_page_lasts_while_any_of_its_holds_does)
     is(3, RESOLVED);
 }
 
+CASE(nobody_is_stood_down_while_another_alert_pages_them)
+{
+    declared();
+    with_notices();
+    raise_at("web", "eu", EU);
+    raise_at("shop", "eu", EU);
+    until(100);
+    raise_at("web", "us", US);
+    until(200);
+    HOLD("chris", "'region=eu'");
+    until(300);
+    assert_int_equal(told("ricardo", "stand down"), 205);
+    assert_int_equal(told("tia", "stand down"), NEVER);
+    assert_int_equal(told("tia", "is not paging you"), 205);
+}
+
+CASE(an_alert_that_waits_again_counts_once)
+{
+    held();
+    until(2500);
+    act_in_incident("chris");
+    until(2600);
+    const struct wf_symptom_sum sum = wf_symptom_sum(&rig.w.s->db, WF_PLACE_CAUSE + 1, NULL);
+    assert_true(sum.waiting == 1 && sum.released == 0 && sum.elsewhere == 0);
+}
+
+CASE(its_end_is_shown_before_its_timer_has_run)
+{
+    held();
+    until(1000);
+    act_in_incident("chris");
+    assert_int_equal(seconds_of(outage_of("INC-1")->place_holds[0]->pages_at), 3400);
+    change(&rig.w, "chris", WF__INCIDENT_STATE__RESOLVED);
+    assert_int_equal(seconds_of(outage_of("INC-1")->place_holds[0]->pages_at), 1600);
+}
+
+CASE(a_due_sitrep_does_not_hide_the_commander_s_page)
+{
+    held();
+    until(1900);
+    Wf__Alert sitrep = *alert(last_alert());
+    struct wf_op op = {.s = rig.w.s};
+    int64_t hold_rank = wf_waiting_rank(&op, &sitrep);
+    sitrep.kind = WF__ALERT_KIND__SITREP_DUE;
+    assert_true(hold_rank < wf_waiting_rank(&op, &sitrep));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -491,6 +542,10 @@ int main(void)
         PLACE_TEST(only_the_same_matchers_of_a_current_hold_are_the_same_hold),
         PLACE_TEST(after_a_merge_it_ends_with_the_other_incident),
         PLACE_TEST(the_commander_s_page_lasts_while_any_of_its_holds_does),
+        PLACE_TEST(nobody_is_stood_down_while_another_alert_pages_them),
+        PLACE_TEST(an_alert_that_waits_again_counts_once),
+        PLACE_TEST(its_end_is_shown_before_its_timer_has_run),
+        PLACE_TEST(a_due_sitrep_does_not_hide_the_commander_s_page),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
