@@ -231,6 +231,9 @@ int wf_link_act_on_outage(struct wf_visit *v, struct wf_page_link link, const Wf
     d = bundle ? wf_state_delivery_of(v->api->reader, bundle) : d;
     if (names && d->alert && wf_link_page_was_given_away(d))
         return wf_fail(err, WF_ABORTED, "this alert was given to somebody else");
+    if (strcmp(word, WF_LINK_UNDO) == 0 && v->api->o.port->board->schema < WF_SCHEMA_10)
+        return wf_fail(err, WF_FAILED_PRECONDITION,
+                       "undoing must wait until the cluster is upgraded: page the teams instead");
     if (!d->alert && v->api->o.port->board->schema < WF_SCHEMA_10)
         return wf_fail(err, WF_FAILED_PRECONDITION,
                        "the cluster is being upgraded: use the console for that");
