@@ -626,7 +626,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"PlaceHold", "id", .text = WF_TEXT_NAME},
     {"PlaceHold", "incident_id", .text = WF_TEXT_NAME},
     {"PlaceHold", "matchers", .text = WF_TEXT_SETTING},
-    {"PlaceHold", "place", .text = WF_TEXT_NAME},
+    {"PlaceHold", "place", .text = WF_TEXT_SETTING},
     {"PlaceHold", "released_by", .text = WF_TEXT_NAME},
 
     {"Policy", "display_name", .text = WF_TEXT_PROSE, .traits = WF_IMPORTED},

@@ -311,6 +311,17 @@ struct row {
     int64_t alert;
 };
 
+// A hold of a place that has ended is history.
+static bool is_in_use(struct wf_sweep_batch *b, const struct column *c, const struct row *row)
+{
+    const Wf__PlaceHold *hold =
+        c->type == &wf__place_hold__descriptor
+            ? wf_arena_unpack(b->arena, c->type, row->len, (const uint8_t *)row->value)
+            : NULL;
+
+    return c->treatment == LIVE && !(hold && hold->ended_at);
+}
+
 static bool edit_document(struct wf_sweep_batch *b, const ProtobufCMessageDescriptor *type,
                           enum wf_text_class least, struct row *row)
 {
@@ -386,7 +397,7 @@ static bool edit_row(struct wf_sweep_batch *b, const struct column *c, sqlite3_s
     if (c->treatment == RESOURCE)
         return edit_resource(b, sqlite3_column_int(q, FIRST_KEY), row);
     if (c->type)
-        return edit_document(b, c->type, c->treatment == LIVE ? WF_TEXT_PROSE : WF_TEXT_SETTING,
+        return edit_document(b, c->type, is_in_use(b, c, row) ? WF_TEXT_PROSE : WF_TEXT_SETTING,
                              row);
     b->redactor.name = own ? b->sweep->user : WF_REDACTED;
     b->redactor.record = own ? WF_RECORD_OWN : WF_RECORD_OTHER;

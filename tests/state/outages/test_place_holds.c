@@ -510,6 +510,27 @@ CASE(a_due_sitrep_does_not_hide_the_commander_s_page)
     assert_true(hold_rank < wf_waiting_rank(&op, &sitrep));
 }
 
+CASE(the_place_of_an_ended_hold_can_be_redacted)
+{
+    declared();
+    HOLD("chris", "'cluster=big-customer'");
+    ok("chris", "release_place", "'incident_id':'INC-1'");
+    ok("chris", "add_note", "'incident_id':'INC-1','text':'big-customer'");
+    Wf__GetRedactableTextRequest q = WF__GET_REDACTABLE_TEXT_REQUEST__INIT;
+    q.seq = rig.w.s->meta.last_seq;
+    const Wf__GetRedactableTextResponse *r = query(&rig.w, &q.base);
+    size_t i = 0;
+    while (strcmp(r->fields[i]->text, "big-customer") != 0)
+        assert_true(++i < r->n_fields);
+    ok("ada", "redact_text",
+       "'seq':%d,'everywhere':true,'selections':[{'path':'%s','checksum':%u,'length':12}]",
+       (int)q.seq, r->fields[i]->path, r->fields[i]->checksum);
+    until(100);
+    const Wf__PlaceHold *hold = outage_of("INC-1")->place_holds[0];
+    assert_true(!strstr(hold->place, "big-customer") && !strstr(hold->matchers[0], "big-customer"));
+    assert_int_equal(recorded("big-customer"), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -546,6 +567,7 @@ int main(void)
         PLACE_TEST(an_alert_that_waits_again_counts_once),
         PLACE_TEST(its_end_is_shown_before_its_timer_has_run),
         PLACE_TEST(a_due_sitrep_does_not_hide_the_commander_s_page),
+        PLACE_TEST(the_place_of_an_ended_hold_can_be_redacted),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
