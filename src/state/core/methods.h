@@ -347,7 +347,7 @@
     LOOK(Alert, ProveAlert, VIEWER, wf_read_as_of_now, wf_query_proof) \
     READ(Alert, MatchAlerts, VIEWER, NULL, wf_query_match_preview) \
     LOOK(Alert, SimulateAlert, VIEWER, wf_read_as_of_now, wf_query_simulation) \
-    NODE(INTAKE, intake, KEEPS("the key's quota", wf_routing_key_intake)) \
+    NODE(INTAKE, intake, KEEPS("the key's quota, and pings of a deleted heartbeat", wf_routing_key_intake)) \
     NODE(OUTCOME, outcome, wf_outbox_outcome) \
     NODE(ANSWER, answer, wf_answer_page) \
     NODE(BUTTON, button, wf_answer_button) \

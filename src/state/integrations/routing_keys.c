@@ -306,6 +306,7 @@ static bool need_items(struct wf_op *op, const Wf__Service *to, const Wf__Intake
             return false;
         if (is_ping(item) && !heartbeat_of(op, service, key)) {
             wf_streak_add(op, WF_STREAK_HEARTBEAT, key, 1);
+            wf_undo_keep(op);
             return wf_refuse(
                 op, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME,
                 "service %s has no heartbeat \"%s\": create it with watchfire heartbeat "
