@@ -475,7 +475,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"Maintenance", "groups", .text = WF_TEXT_NAME, .paging = WF_PAGING_NONE},
     {"Maintenance", "hours", .paging = WF_PAGING_ANNOUNCED},
     {"Maintenance", "include_open_alerts", .paging = WF_PAGING_ANNOUNCED},
-    {"Maintenance", "manager", .text = WF_TEXT_NAME, .paging = WF_PAGING_UNANNOUNCED, .not_drawn = PERMISSION},
+    {"Maintenance", "manager", .text = WF_TEXT_NAME, .paging = WF_PAGING_UNANNOUNCED},
     {"Maintenance", "monthly", .text = WF_TEXT_NAME, .paging = WF_PAGING_ANNOUNCED},
     {"Maintenance", "name", .text = WF_TEXT_NAME, .example = "db-upgrade"},
     {"Maintenance", "services", .text = WF_TEXT_NAME, .paging = WF_PAGING_ANNOUNCED},

@@ -244,8 +244,8 @@ static void release_place(void)
     if (generator.incidents == 0)
         return;
     if (below(2))
-        TELL("%s calls IncidentService/ReleasePlace {'incidentId':'$i%d'}", user,
-             generator.incidents);
+        TELL("%s calls IncidentService/ReleasePlace {'incidentId':'$i%d'%s}", user,
+             generator.incidents, generator.incidents % 2 ? "" : ",'matchers':['region=eu']");
     else
         TELL("%s calls AlertService/ReleaseAlerts {'behind':'$i%d','services':['%s']}", user,
              generator.incidents, one_of(SERVICES));

@@ -108,7 +108,8 @@ void places_note_call(const ProtobufCMessage *request, const ProtobufCMessage *r
         note_hold(held->hold);
     for (const GList *at = all; at; at = at->next) {
         struct hold *h = at->data;
-        if (release && g_str_equal(release->incident_id, h->incident))
+        if (release && g_str_equal(release->incident_id, h->incident) &&
+            (release->n_matchers == 0 || g_str_has_suffix(release->matchers[0], h->region)))
             h->released_at = MIN(h->released_at, seen.now);
         if (changed && changed->incident->resolved_at &&
             g_str_equal(changed->incident->id, h->incident))
