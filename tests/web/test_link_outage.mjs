@@ -186,7 +186,7 @@ await withServer(async (server) => {
   });
   await trigger('vault', 'Vault is sealed', 'ap-south-1');
   const sealed = await trigger('queue', 'Workers cannot read their secrets', 'ap-south-1');
-  const question = await takeLink(hook, 'gus', 'Is the maintenance');
+  const question = await takeLink(hook, 'gus', 'Is your work the cause');
   await inspect(question, 'maintenance');
   await sees(page, 'It is my work');
   await plain.goto(question);

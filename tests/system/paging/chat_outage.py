@@ -113,7 +113,7 @@ def planned_work() -> None:
     c.call("MaintenanceService/UpdateMaintenance", maintenance=dict(name="upgrade", manager="di"), updateMask="manager")
     trigger("vault", "Vault is sealed", "ap-south-1")
     symptom = trigger("report", "Reports fail", "ap-south-1")
-    question = slack.message(di, "Is the maintenance", button="It is my work")
+    question = slack.message(di, "Is your work the cause", button="It is my work")
     shows(question.content, "report")
     shows(slack.press(di, question, "Not my work: page them").text, "their teams are paged")
     wait_until(symptom, "TRIGGERED")
