@@ -12,7 +12,7 @@ from typing import Any
 
 import nemesis
 import net
-from harness import lib, pages
+from harness import lib, pages, waiting
 from registry import scenario
 from world import World
 
@@ -94,7 +94,7 @@ class Company:
             answer = json.loads(lib.answer_to(cluster, self.w.leader(), cluster.user(COMMANDER), method, **request)
                                 or '{"code": "unavailable"}')
             return answer.get("code") not in ("unavailable", "deadline_exceeded") and [answer]
-        answer = lib.wait_for(method, attempt, pages.PATIENCE_S)[0]
+        answer = waiting.wait_for(method, attempt, pages.PATIENCE_S)[0]
         self.w.expect("code" not in answer, f"{method}: {answer}")
         return answer
 
@@ -191,7 +191,8 @@ def region_returns(c: Company, incident: str) -> None:
     c.pass_until(END_MINUTE + 20)
 
 
-@scenario("lost-region", rows=[52], nodes=3, topology="flat:20:3", seconds=240, prepare=shared_clock)
+@scenario("lost-region", rows=[52], nodes=3, topology="flat:20:3",  # type: ignore[misc]
+          seconds=240, prepare=shared_clock)
 def lost_region(w: World) -> None:
     """A region with 24 of 60 services fails for four hours, with its Prometheus and the leader. The commander holds
     the region at minute 10, and acts every 20 minutes."""

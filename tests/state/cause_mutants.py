@@ -22,7 +22,8 @@ import random_mutants as base
 SOURCES = ["outages/causes", "outages/cause_tables", "outages/outage_requests", "outages/place_holds",
            "outages/place_requests", "outages/planned_causes", "escalation/ack_hold"]
 TESTS = [("test_state", "state/outages", name)
-         for name in ["causes", "named_causes", "cause_timing", "cause_details", "places", "place_holds", "planned_causes"]]
+         for name in ["causes", "named_causes", "cause_timing", "cause_details",
+                      "places", "place_holds", "planned_causes"]]
 TESTS += [("test_state", "state/outages", "cause_forecasts"),
           ("test_state", "state/outages", "symptom_news"), ("test_degraded", "delivery/degraded", "causes"),
           ("test_query", "query/outages", "silent_sources")]

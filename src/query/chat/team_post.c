@@ -25,7 +25,7 @@ static const char *plural(unsigned n)
 static const char *ending_of(struct wf_db *db, struct wf_arena *a,
                              const struct wf_cause_facts *cause)
 {
-    if (cause->place_hold)
+    if (!cause->alert)
         return wf_arena_printf(a, "the hold of %s has ended", cause->service);
     if (*cause->alert->merged_into)
         return wf_arena_printf(a, "%s was merged into %s", cause->title, cause->alert->merged_into);

@@ -235,7 +235,7 @@ static void add_rows(struct wf_db *db, struct wf_arena *a, const Wf__Alert *caus
                         rows, by_labels};
     const Wf__Service *service =
         cause ? (void *)wf_thing_find(db, a, &wf_kind_service, cause->service) : NULL;
-    struct wf_cause proposed;
+    struct wf_cause proposed = {};
 
     if (wf_schema_version(db) < WF_SCHEMA_9)
         return;

@@ -228,7 +228,7 @@ static const char *why_it_ended(const struct page *p, const struct wait *w, cons
                    ? wf_arena_printf(p->a, ". %s then got worse.", it)
                    : ", until somebody asked for this page.";
     }
-    if (w->cause.place_hold)
+    if (!cause)
         return why_the_hold_ended(p, w, it);
     if (*cause->merged_into)
         return wf_arena_printf(p->a, ", which was merged into %s.", cause->merged_into);

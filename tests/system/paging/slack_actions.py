@@ -55,7 +55,8 @@ def menu():
     preview = slack.choose(bob, card, MENU, "This is the cause")
     shows(preview.text, "Waits: web, ALT-.*queue is long")
     check("hunter2secret" not in preview.text, "the list shows a password")
-    shows(slack.press(bob, preview.message, alert + " is the cause: hold 1 alert").text, "The alerts of web wait while somebody works on")
+    shows(slack.press(bob, preview.message, alert + " is the cause: hold 1 alert").text,
+          "The alerts of web wait while somebody works on")
     slack.command(bob, "release behind " + alert)
 
     step("a silence shows no password, and can be ended")
