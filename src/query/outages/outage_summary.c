@@ -279,9 +279,10 @@ static Wf__OutageSummary *summarize(struct wf_sampler *sampler, struct wf_state_
     wf_unix_ms ended = wf_timestamp_ms(inc->resolved_at), began = wf_timestamp_ms(inc->declared_at);
     const struct wf_outage_members members =
         wf_outage_members_of(sampler, inc, inc->resolved_at ? ended : INT64_MAX);
-    wf_unix_ms now = wf_db_int(db, 0, "SELECT time FROM meta", "");
+    wf_unix_ms now = wf_db_int(db, 0, "SELECT time FROM meta", ""), closed = ended;
     for (size_t i = 0; i < members.n; i++) {
         const struct wf_sourced_alert *m = &members.alerts[i]->source;
+        closed = m->resolved_at <= ended + CLOSING_MS ? MAX(closed, m->resolved_at) : closed;
         began = MIN(began, m->triggered_at);
         now = MAX(now, MAX(m->triggered_at, m->resolved_at)); // the time may have been set back
     }
@@ -290,7 +291,7 @@ static Wf__OutageSummary *summarize(struct wf_sampler *sampler, struct wf_state_
         now = MAX(now, wf_reader_now(r));
     struct summary s = {.db = db,
                         .a = a,
-                        .at = inc->resolved_at ? MIN(now, ended + CLOSING_MS) : now,
+                        .at = inc->resolved_at ? closed : now,
                         .out = WF_NEW(a, Wf__OutageSummary, wf__outage_summary__init)};
     s.states = wf_outage_states_at(sampler, &members, &gaps, s.at);
     s.out->ended_at = inc->resolved_at;
