@@ -77,13 +77,14 @@ def recover(page):
     return list(new.values())
 
 
-def finish_recovery(page):
-    def reminder():
-        findings = json.loads(fra.shell("watchfire doctor --json", "", range(10)))["findings"]
-        return next((f.get("alertId") for f in findings if f["code"] == "RECOVERY_UNCHECKED"), None)
+def alert_of(machine, code):
+    findings = json.loads(machine.shell("watchfire doctor --json", "", range(10)))["findings"]
+    return next((f.get("alertId") for f in findings if f["code"] == code), None)
 
+
+def finish_recovery(page):
     check("without iad-1, syd-1" in problems(fra, "RECOVERY_UNCHECKED"), "the doctor does not list the recovery")
-    page.values["ALT-42"] = wait_for("the reminder's alert", reminder, 300, 3)
+    page.values["ALT-42"] = wait_for("the reminder's alert", lambda: alert_of(fra, "RECOVERY_UNCHECKED"), 300, 3)
     for command in page.section("Finish the recovery"):
         late_or_unwell = (0, 8) if "page prove" in command or "doctor" in command else (0,)
         page.run(fra, command, codes=late_or_unwell)
@@ -105,6 +106,10 @@ def restore(page):
         page.run(ams, command)
     check("During the pause" in page.run(ams, "alert list"), "the backups end before the recovery")
     page.run(ams, "doctor", codes=(0, 8))
+    page.values["ALERT"] = wait_for("the question", lambda: alert_of(ams, "SUPPRESSIONS_RESTORED"), 300, 3)
+    page.values["NAME"] = "quiet"
+    for command in "accept-problem", "maintenance end", "silence delete":
+        page.run(ams, command)
     ams.stop()
     page.run(ams, "watchfired serve")
     ams.stop()
@@ -121,6 +126,9 @@ def main():
     lose_two_regions(page)
     step("the main path")
     others = recover(page)
+
+    for kind in "maintenance", "silence":
+        fra.cli(kind, "create", "quiet", "--service", "mail", "--until", "3h")
 
     step("backups reach the bucket without the ten minutes' watch")
     now = status(fra)
