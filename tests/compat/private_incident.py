@@ -66,6 +66,8 @@ def writes(word):
         ("ada", "UpdateVendorTicket", dict(ticket=ticket | texts("closed", "state", "url"))),
         ("ada", "AddTask", texts("task", "title")),
         ("ada", "UpdateTask", dict(task=dict(number=1, owner="bob"))),
+        ("ada", "HoldPlace", dict(matchers=["region=eu"])),  # every user may see the matchers
+        ("ada", "ReleasePlace", {}),
         ("ada", "CorrectEvent", texts("correction", "text")),
     ]
 

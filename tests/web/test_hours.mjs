@@ -241,7 +241,7 @@ async function repeatMonthly(server, page) {
   const next = await page.getByRole('region', { name: 'Window' }).locator('b').innerText();
   await press('Cancel');
   await formSteps(page).confirm('Cancel this window');
-  await page.getByText(next).first().waitFor({ state: 'detached' });
+  await page.getByText(next, { exact: true }).first().waitFor({ state: 'detached' });
   await sees(page, 'Every Sat');
 }
 

@@ -14,7 +14,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 function copyCheckout(copy) {
   fs.cpSync(`${root}/src/web`, `${copy}/src/web`, { recursive: true });
   fs.cpSync(`${root}/proto`, `${copy}/proto`, { recursive: true });
-  for (const path of ['.build', 'src/proto']) fs.symlinkSync(`${root}/${path}`, `${copy}/${path}`);
+  for (const path of ['.build', 'deploy', 'src/proto']) fs.symlinkSync(`${root}/${path}`, `${copy}/${path}`);
   return `${copy}/src/web`;
 }
 
