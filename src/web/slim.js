@@ -45,7 +45,10 @@ const named = !sources ? { has: () => true } : new Set(readdirSync(sources, { re
 rewrite(/^ {2}rpc (\w)(\w+)\([^;{]*(;|\{[^}]*\})\n/gm, (_, rpc, first, rest) => (named.has(first.toLowerCase() + rest) ? rpc : ''));
 // The console only reads these messages, and every first load has them. Fields that no source names go, too.
 const isNamed = (field) => named.has(field.replace(/_(\w)/g, (_, letter) => letter.toUpperCase()));
-rewrite(/^message (?:Event|PagerRecord|Alert|PagedPerson|GetClusterStatusResponse|Member|Symptom|PlaceHold|Outage(?:Summary|Group|Service)|SilentSource|\w+Alerts?Response) \{[^]*?^\}\n/gm, (_, type) =>
+const READ_ONLY = `Event PagerRecord StateChanged SiteChanged ConfigChanged RedactionPin Alert AlertDifferences PagedPerson ExpectedPage NotificationCount
+  TeamPage Symptom PlaceHold Outage(?:Summary|Group|Service) SilentSource Prompt CommandLoop TimelineLine Member
+  Get(?:ClusterStatus|Overview|Brief)Response \\w+Alerts?Response`.split(/\s+/);
+rewrite(new RegExp(`^message (?:${READ_ONLY.join('|')}) \\{[^]*?^\\}\\n`, 'gm'), (_, type) =>
   type.replace(/^ {2}\w[\w. ]* (\w+) = \d+;\n/gm, (line, field) => (isNamed(field) ? line : '')));
 // The console only reads events, so an enum of log.proto that no source names can be a number.
 for (const { kind, name } of typesOf('log'))
