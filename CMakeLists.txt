@@ -89,8 +89,9 @@ if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
 endif()
 add_compile_definitions(_GNU_SOURCE WF_VERSION="${PROJECT_VERSION}")
 if(CMAKE_BUILD_TYPE STREQUAL "Release" OR CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo")
-  # The parts of -fhardened. Clang and clang-tidy do not know that flag.
-  add_compile_options(-fstack-protector-strong -fstack-clash-protection -ftrivial-auto-var-init=zero)
+  # The parts of -fhardened. Clang and clang-tidy do not know that flag. -ftrivial-auto-var-init=zero is left out,
+  # because clearing the large buffers on the stack slows bench_alerts.
+  add_compile_options(-fstack-protector-strong -fstack-clash-protection)
   if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
     add_compile_options(-fcf-protection=full)
   endif()
