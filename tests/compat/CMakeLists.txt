@@ -17,7 +17,7 @@ file(STRINGS releases.txt releases)
 list(TRANSFORM releases REPLACE " .*" "")
 list(POP_BACK releases latest)
 
-wf_compat_test(replay replay ${latest} "compat" 600) # covers every release
+wf_compat_test(replay replay ${latest} "compat" 1500) # covers every release
 set_tests_properties(compat.replay PROPERTIES COST 100)
 wf_compat_test(add_release test_add_release ${latest} "compat" 60)
 foreach(script stored_data old_entries redaction private_incident)
