@@ -379,6 +379,9 @@
     X(STILL_USED, "FAILED_PRECONDITION", \
       "another resource depends on it, or the service has open alerts", \
       "change or resolve those first") \
+    X(CREDENTIALS_NEEDED, "FAILED_PRECONDITION", \
+      "the change could disclose a probe's credentials, and the probe runs no checks without them", \
+      "give the secret header again, or allow the deletion with `delete_credentials` and then set new credentials") \
     X(UNKNOWN_ALERT, "NOT_FOUND", \
       "there is no such alert or page", \
       "`watchfire alert list`") \

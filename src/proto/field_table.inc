@@ -61,6 +61,7 @@ const struct wf_field_row wf_field_rows[] = {
 
     {"Action", "change", .traits = WF_SET_BY_CLUSTER},
     {"Action", "closed_at", .traits = WF_SET_BY_CLUSTER},
+    {"Action", "due_date", .text = WF_TEXT_NAME, .traits = WF_SET_BY_CLUSTER},
     {"Action", "incident_id", .text = WF_TEXT_NAME},
     {"Action", "overdue", .traits = WF_SET_BY_CLUSTER},
     {"Action", "owner", .text = WF_TEXT_NAME},
@@ -69,6 +70,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"Action", "ticket", .traits = WF_SET_BY_CLUSTER},
     {"Action", "title", .text = WF_TEXT_PROSE},
 
+    {"ActionTicket", "assignee_problem", .text = WF_TEXT_PROSE, .traits = WF_NOT_SELECTABLE},
     {"ActionTicket", "key", .text = WF_TEXT_NAME},
     {"ActionTicket", "problem", .text = WF_TEXT_PROSE, .traits = WF_NOT_SELECTABLE},
     {"ActionTicket", "status", .text = WF_TEXT_NAME},
@@ -323,7 +325,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"Heartbeat", "cron", .text = WF_TEXT_NAME, .paging = WF_PAGING_ANNOUNCED, .traits = WF_IMPORTED},
     {"Heartbeat", "display_name", .text = WF_TEXT_PROSE},
     {"Heartbeat", "every", .paging = WF_PAGING_ANNOUNCED, .traits = WF_IMPORTED},
-    {"Heartbeat", "grace", .paging = WF_PAGING_ANNOUNCED},
+    {"Heartbeat", "grace", .paging = WF_PAGING_ANNOUNCED, .initial = "3600s"},
     {"Heartbeat", "labels", .text = WF_TEXT_SETTING, .paging = WF_PAGING_ANNOUNCED},
     {"Heartbeat", "manager", .text = WF_TEXT_NAME, .paging = WF_PAGING_UNANNOUNCED},
     {"Heartbeat", "name", .text = WF_TEXT_NAME, .example = "nightly-backup"},
@@ -566,6 +568,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"OutboundResult", "incident_id", .text = WF_TEXT_NAME},
     {"OutboundResult", "recipient", .text = WF_TEXT_NAME},
 
+    {"OutboundStatus", "renamed_to", .text = WF_TEXT_NAME},
     {"OutboundStatus", "secret_headers", .text = WF_TEXT_UNSTORED},
 
     {"Override", "declined_by", .text = WF_TEXT_NAME, .traits = WF_SET_BY_CLUSTER},
@@ -634,7 +637,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"Policy", "name", .text = WF_TEXT_NAME, .example = "runtime"},
     {"Policy", "owner_team", .text = WF_TEXT_NAME, .paging = WF_PAGING_UNANNOUNCED, .traits = WF_IMPORTED,
      .not_drawn = PERMISSION},
-    {"Policy", "repeats", .paging = WF_PAGING_ANNOUNCED, .traits = WF_IMPORTED},
+    {"Policy", "repeats", .paging = WF_PAGING_ANNOUNCED, .traits = WF_IMPORTED, .initial = "2"},
     {"Policy", "steps", .paging = WF_PAGING_ANNOUNCED, .traits = WF_IMPORTED},
 
     {"PolicyStep", "managers_of", .text = WF_TEXT_NAME},
@@ -688,7 +691,7 @@ const struct wf_field_row wf_field_rows[] = {
      .traits = WF_LOSES_SECRETS | WF_NAME_BEFORE_SCHEMA_4},
     {"Probe", "canary", .paging = WF_PAGING_ANNOUNCED},
     {"Probe", "display_name", .text = WF_TEXT_PROSE},
-    {"Probe", "down_after", .paging = WF_PAGING_ANNOUNCED},
+    {"Probe", "down_after", .paging = WF_PAGING_ANNOUNCED, .initial = "30s"},
     {"Probe", "down_from", .paging = WF_PAGING_ANNOUNCED},
     {"Probe", "every", .paging = WF_PAGING_ANNOUNCED},
     {"Probe", "expect", .text = WF_TEXT_SETTING, .paging = WF_PAGING_ANNOUNCED},
@@ -711,7 +714,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"Probe", "paused", .paging = WF_PAGING_ANNOUNCED},
     {"Probe", "proxy", .text = WF_TEXT_SETTING, .address = WF_ADDRESS_HOST_AS_TYPED, .paging = WF_PAGING_ANNOUNCED,
      .traits = WF_LOSES_SECRETS},
-    {"Probe", "redirects", .paging = WF_PAGING_ANNOUNCED},
+    {"Probe", "redirects", .paging = WF_PAGING_ANNOUNCED, .initial = "5"},
     {"Probe", "regions", .text = WF_TEXT_NAME, .paging = WF_PAGING_ANNOUNCED},
     {"Probe", "send", .text = WF_TEXT_SETTING, .paging = WF_PAGING_ANNOUNCED, .traits = WF_LOSES_SECRETS},
     {"Probe", "service", .text = WF_TEXT_NAME, .paging = WF_PAGING_ANNOUNCED},
@@ -852,6 +855,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"RoutingKey", "last_used_at", .traits = WF_TERRAFORM_HIDDEN},
     // `apply` finds keys by name.
     {"RoutingKey", "name", .text = WF_TEXT_PROSE, .traits = WF_LOOKUP_KEY},
+    {"RoutingKey", "scope_added", .traits = WF_SET_BY_CLUSTER},
     {"RoutingKey", "scopes", .text = WF_TEXT_NAME},
     {"RoutingKey", "service", .text = WF_TEXT_NAME, .traits = WF_TERRAFORM_REQUIRED | WF_TERRAFORM_PARENT},
     {"RoutingKey", "type", .text = WF_TEXT_NAME},
@@ -877,6 +881,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"Schedule", "layers", .traits = WF_IMPORTED},
     {"Schedule", "manager", .text = WF_TEXT_NAME, .not_drawn = PERMISSION},
     {"Schedule", "name", .text = WF_TEXT_NAME, .example = "ops-primary"},
+    {"Schedule", "notices", .initial = "true"},
     {"Schedule", "owner_team", .text = WF_TEXT_NAME, .traits = WF_IMPORTED, .not_drawn = PERMISSION},
     {"Schedule", "temporary", .traits = WF_IMPORTED},
     {"Schedule", "time_zone", .text = WF_TEXT_NAME, .traits = WF_IMPORTED},
@@ -1096,6 +1101,7 @@ const struct wf_field_row wf_field_rows[] = {
 
     {"Tracker", "account", .text = WF_TEXT_SETTING},
     {"Tracker", "api_url", .text = WF_TEXT_SETTING, .address = WF_ADDRESS_HOST, .traits = WF_LOSES_SECRETS},
+    {"Tracker", "assignees", .text = WF_TEXT_SETTING},
     {"Tracker", "display_name", .text = WF_TEXT_PROSE},
     {"Tracker", "dropped_as", .text = WF_TEXT_SETTING},
     {"Tracker", "extra_fields", .text = WF_TEXT_SETTING},

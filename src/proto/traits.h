@@ -80,6 +80,9 @@ struct wf_field_row {
     unsigned traits;
     const char *not_drawn; // why the random company test (tests/api/company) never sets the field
     const char *example;   // the value in example requests
+    // What the console, the CLI, files and Terraform give a new resource that omits the field: a number, "true", or
+    // seconds such as "30s". The API does not apply it. See config/code/defaults.h.
+    const char *initial;
 };
 
 // The table, for the tests that check it. Both arrays end with an empty row.

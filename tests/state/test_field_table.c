@@ -185,7 +185,7 @@ static const char *fault_of(const struct wf_field_row *row, const ProtobufCMessa
                             g_hash_table_contains(stored, m);
 
     if (!row->text && !row->address && !row->paging && !row->traits && !row->not_drawn &&
-        !row->example)
+        !row->example && !row->initial)
         return "it has no property. Remove the row";
     if (row->text && !needs_text(m, f) && !unstored_message)
         return "it is not a string field of a stored message. Remove .text";

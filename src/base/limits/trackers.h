@@ -8,6 +8,7 @@
 #define WF_TRACKER_DETAIL_MAX   400         // of a tracker's reason, which may list several fields
 #define WF_TRACKER_EVERY_S      120         // twelve repositories fit in one GitHub token's quota
 #define WF_TRACKER_EVERY_MAX_S  3600
+#define WF_TRACKER_USERS_MAX    200 // in assignees, so that a tracker fits in one command
 #define WF_TRACKER_REQUEST_MS   20000
 #define WF_TRACKER_PAUSE_MS     2000 // after a failure; doubles with each one
 #define WF_TRACKER_PAUSE_MAX_MS 900000

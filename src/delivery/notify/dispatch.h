@@ -47,6 +47,7 @@ struct wf_dispatch_end {
     struct wf_bytes body;          // the beginning of an HTTP answer, or of an SMTP error
     bool timed_out;                // the failure took seconds to show
     unsigned retry_after_seconds;  // at most WF_RETRY_AFTER_MAX_S
+    unsigned quota_reset_seconds;  // the same, from GitHub's headers; 0: requests are left
     bool at_recipient;             // the SMTP error is the reply to RCPT TO
     struct wf_quote_filter filter; // the dispatch's
     bool stopped;                  // by stop_when_connected; there is a failure too

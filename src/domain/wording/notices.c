@@ -19,6 +19,7 @@ struct form {
 #define POSTMORTEM(shown)       LINK(shown, "/i/{id}/review")
 #define CUSTOMERS(shown)        LINK(shown, "/i/{id}?tab=customers"), .heading = "{text}"
 #define INCIDENT                "Incident", "{id}"
+#define DUE_DATE                "<{detail}><{!detail}{ends_at:day}>"
 #define RESPONDED                                                                                  \
     "You had a role in this incident, were asked to join it, or responded to one of its alerts."
 #define WHO "<{user:user}><{user_label}>"
@@ -311,10 +312,16 @@ static const struct form notices[] = {
            CUSTOMERS("Open the tickets"),
            .facts = {{INCIDENT}, {"Unanswered tickets", "{number}"}}),
     NOTICE(ACTION_ASSIGNED, "Action item",
-           .text = WHO " assigned you an action item of {id}, due {ends_at:day}: {text}",
+           .text = WHO " assigned you an action item of {id}, due " DUE_DATE ": {text}",
            .subject = "Action item for you: {text}", .heading = "{text}",
            .lead = WHO " assigned you this action item.", POSTMORTEM("Open the post-mortem"),
-           .sender = WHO, .facts = {{INCIDENT}, {"Due", "{ends_at:day}"}}),
+           .sender = WHO, .facts = {{INCIDENT}, {"Due", DUE_DATE}}),
+    NOTICE(TICKET_REFUSED, "Action item",
+           .text = "Your action item of {id} has no ticket yet: {text}. Reason: {detail}",
+           .subject = "No ticket yet for your action item: {text}", .heading = "{text}",
+           .lead = "The ticket of this action item opens when an admin has fixed the problem.",
+           POSTMORTEM("Open the post-mortem"),
+           .facts = {{INCIDENT}, {"Issue tracker", "{other_id}"}, {"Problem", "{detail}"}}),
     NOTICE(ACTION_OVERDUE, "Reminder", .text = "Your action item of {id} is overdue: {text}",
            .subject = "Overdue action item: {text}", .heading = "{text}",
            .lead = "Your action item is overdue. If it is done, mark it as done.",

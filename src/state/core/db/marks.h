@@ -131,6 +131,8 @@
       "it; 1 if its incident has left it; the last incident for which that was announced") \
     X(ADDED_COMPONENT, 2042, "<incident>", "<hex>", ALL, "1 if the component with that hash was added to the incident " \
       "after its last status post") \
+    X(EARLIER_POSTS, 2043, "", "|<number>", ALL, "the last bulletin before the status page was created; 1 if that " \
+      "story was maintenance that had not ended") \
     X(IMPORTED, 2300, "<source>", "<resource>", NONE, "the fingerprint of what an import has stored") \
     X(RESENT, 2301, "<number>", "|bulletin", ALL, "that event's enum wf_resent; the bulletin which that bulletin " \
       "repeats under the same key") \

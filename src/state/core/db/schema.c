@@ -720,5 +720,9 @@ wf_migration_step wf_schema_steps[WF_SCHEMA_VERSION] = {
         " PRIMARY KEY(service, key, environment, region, datacenter, dc, cluster, zone,"
         " availability_zone)) STRICT, WITHOUT ROWID",
         "CREATE INDEX source_services_since ON source_services(last_at)",
+        // state/probes/secret_headers.h. Either plain or sealed is empty.
+        "CREATE TABLE probe_headers(probe TEXT NOT NULL, slot TEXT NOT NULL, plain TEXT NOT NULL,"
+        " sealed BLOB NOT NULL, PRIMARY KEY(probe, slot)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX probe_headers_plain ON probe_headers(probe, slot) WHERE plain <> ''",
     },
 };
