@@ -4,7 +4,7 @@
 //
 //   Kind, Kinds, kind, KIND  its name in messages, list methods, ConfigChanged and enums
 //   role        the least role that creates, updates and deletes it
-//   generic     the methods that need no row in state/core/methods.h: ALL, WRITES or NONE
+//   generic     the methods that need no row in state/core/method_table.h: ALL, WRITES or NONE
 //   noun, path  what users call it, and where the console shows it
 //   capacity    how many a cluster holds
 //   belongs_to  the fields that attach it to a service or team, whose owners can then remove it
@@ -26,11 +26,11 @@
     X(Team, Teams, team, TEAM, RESPONDER, ALL, "team", "/teams", WF_TEAMS_MAX, "", NO_SECRETS, NO_GRANT, PROSE, __VA_ARGS__) \
     X(HolidayCalendar, HolidayCalendars, holiday_calendar, HOLIDAY_CALENDAR, RESPONDER, ALL, "holiday calendar", "/holidays", WF_THINGS_MAX, "teams", NO_SECRETS, NO_GRANT, PROSE, __VA_ARGS__) \
     X(Policy, Policies, policy, POLICY, RESPONDER, ALL, "escalation policy", "/policies", WF_POLICIES_MAX, "", NO_SECRETS, NO_GRANT, PROSE, __VA_ARGS__) \
-    X(Service, Services, service, SERVICE, RESPONDER, ALL, "service", "/services", WF_SERVICES_MAX, "", NO_SECRETS, NO_GRANT, PROSE, __VA_ARGS__) \
+    X(Service, Services, service, SERVICE, RESPONDER, WRITES, "service", "/services", WF_SERVICES_MAX, "", NO_SECRETS, NO_GRANT, PROSE, __VA_ARGS__) \
     X(Checklist, Checklists, checklist, CHECKLIST, ADMIN, ALL, "checklist", "/checklists", WF_THINGS_MAX, "", NO_SECRETS, NO_GRANT, PROSE, __VA_ARGS__) \
     X(Heartbeat, Heartbeats, heartbeat, HEARTBEAT, RESPONDER, ALL, "heartbeat", "/heartbeats", WF_HEARTBEATS_MAX, "service", NO_SECRETS, GRANT("heartbeat", "GOES ON"), KEEPS_NAME, __VA_ARGS__) \
     X(Mailbox, Mailboxes, mailbox, MAILBOX, ADMIN, ALL, "mailbox", "/mailboxes", WF_THINGS_MAX, "", SECRETS(mailboxes), GRANT("mailbox", "GOES ON"), PROSE, __VA_ARGS__) \
-    X(Silence, Silences, silence, SILENCE, RESPONDER, ALL, "silence", "/silences", WF_THINGS_MAX, "service", NO_SECRETS, GRANT("silence", "GOES ON"), PROSE, __VA_ARGS__) \
+    X(Silence, Silences, silence, SILENCE, RESPONDER, NONE, "silence", "/silences", WF_THINGS_MAX, "service", NO_SECRETS, GRANT("silence", "GOES ON"), PROSE, __VA_ARGS__) \
     X(Route, Routes, route, ROUTE, RESPONDER, ALL, "route", "/routes", WF_ALL_ROUTES_MAX, "service to_service", NO_SECRETS, NO_GRANT, PROSE, __VA_ARGS__) \
     X(Runbook, Runbooks, runbook, RUNBOOK, RESPONDER, WRITES, "runbook", "/runbooks", WF_RUNBOOKS_MAX, "service", NO_SECRETS, NO_GRANT, PROSE, __VA_ARGS__) \
     X(Vital, Vitals, vital, VITAL, RESPONDER, ALL, "health metric", "/health-metrics", WF_THINGS_MAX, "service probes", NO_SECRETS, GRANT("vital", "GOES ON"), PROSE, __VA_ARGS__) \

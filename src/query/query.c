@@ -19,6 +19,7 @@
 #include "state/auth/revoked.h"
 #include "state/auth/sessions.h"
 #include "state/auth/tokens.h"
+#include "state/core/method_table.h"
 #include "state/core/resources/display_names.h"
 #include "state/core/events/events.h"
 #include "state/core/queries/list_search.h"
@@ -470,7 +471,7 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
 #define GENERIC(r, typed, out, err)  query_resource(r, request, out, err)
 #define NO_QUERY(r, typed, out, err) no_query(request, err)
 #define NO_READ(...)
-#define READ(service, method, least, in_api, query)                                                \
+#define READ(service, method, least, traits, in_api, query)                                        \
     if (strcmp(name, #method "Request") == 0)                                                      \
         return query(r, (const Wf__##method##Request *)request, out, err);
 

@@ -26,13 +26,14 @@
 #include "state/auth/users.h"
 #include "state/change_sets/changes.h"
 #include "state/chat/commands/chat_commands.h"
+#include "state/chat/commands/link_commands.h"
 #include "state/cluster/cluster.h"
 #include "state/cluster/requests.h"
 #include "state/core/allowance.h"
 #include "state/core/events/audit.h"
 #include "state/core/compaction_marks.h"
 #include "state/core/due.h"
-#include "state/core/methods.h"
+#include "state/core/method_table.h"
 #include "state/core/near.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
@@ -139,11 +140,11 @@ enum { BY_NODE = -1 };
 
 // What the table of methods has of commands: X(command's name, its member of the oneof, its method,
 // the least role, its rule).
-#define WRITE(service, method, least, name, member, rule)                                          \
+#define WRITE(service, method, least, traits, name, member, rule)                                  \
     X(name, member, WF_METHOD_PATH(service, method), WF__ROLE__##least, rule)
-#define MAKE(service, method, least, name, member, rule, handler)                                  \
+#define MAKE(service, method, least, traits, name, member, rule, handler)                          \
     X(name, member, WF_METHOD_PATH(service, method), WF__ROLE__##least, rule)
-#define NODE(name, member, rule) X(name, member, "node/" #member, BY_NODE, rule)
+#define NODE(name, member, traits, rule) X(name, member, "node/" #member, BY_NODE, rule)
 #define NO_COMMAND(...)
 #define COMMANDS WF_METHODS(WRITE, MAKE, NO_COMMAND, NO_COMMAND, NO_COMMAND, NODE)
 
@@ -220,7 +221,8 @@ static bool may_ask(struct wf_op *op, const struct rule *rule)
                          op->actor->name);
     if (!wf_need_certificate(op))
         return false;
-    return wf_check_call(op->who, rule->method, least_role(op, rule), &why) == WF_OK ||
+    return (wf_check_credential(op->who, (int)op->cmd->request_case, &why) == WF_OK &&
+            wf_check_call(op->who, rule->method, least_role(op, rule), &why) == WF_OK) ||
            wf_refuse_err(op, &why);
 }
 

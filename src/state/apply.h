@@ -7,7 +7,7 @@
 // - Only nodes make the commands of nodes (tick, genesis, member, refusals, token use), and nodes
 //   make no others. INGEST may do nothing here.
 // - A refused command changes nothing (state/core/db/undo.h), except for the audit log, the caller's
-//   quotas, and what its row in state/core/methods.h names.
+//   quotas, and what its row in state/core/method_table.h names.
 // - A request with dry_run is carried out and answered like any other, and then undone completely:
 //   no event, no remembered request id. A refusal for lack of permission is still recorded in the
 //   audit.

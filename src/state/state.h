@@ -249,7 +249,7 @@ bool wf_state_reader_pinned(const struct wf_state_reader *r);
 
 // Answers a read request such as GetIncidentRequest. *response belongs to the reader and stays until
 // its next call. The caller sets the `read` field, and the caller's name in an overview. Handles
-// every READ method of state/core/methods.h, GetOverview, GetOnCall and GetShifts (with their times). Does
+// every READ method of state/core/method_table.h, GetOverview, GetOnCall and GetShifts (with their times). Does
 // not check permissions.
 int wf_state_query(struct wf_state_reader *r, const ProtobufCMessage *request,
                    ProtobufCMessage **response, struct wf_err *err);
@@ -313,13 +313,16 @@ struct wf_principal {
     char share
         [64]; // whose share of a node's queues it uses: lesser tokens have one apart from their owner
     char display_name[121];
-    int kind;           // watchfire.v1.ActorKind
-    int role;           // watchfire.v1.Role; UNSPECIFIED: no role in the cluster
-    char token_id[24];  // "" if they showed a certificate
-    bool session;       // the token is a browser's session
-    bool provisional;   // the session was opened without a quorum (state/accounts/provisional.h)
-    bool lesser;        // the token has fewer rights than its owner
-    bool auditor;       // has User.auditor, which a token with a lower role than its owner lacks
+    int kind;          // watchfire.v1.ActorKind
+    int role;          // watchfire.v1.Role; UNSPECIFIED: no role in the cluster
+    char token_id[24]; // "" if they showed a certificate
+    bool session;      // the token is a browser's session
+    bool provisional;  // the session was opened without a quorum (state/accounts/provisional.h)
+    bool lesser;       // the token has fewer rights than its owner
+    bool auditor;      // has User.auditor, which a token with a lower role than its owner lacks
+    bool held;         // deactivated, but keeps their duties; only with a credential below
+    uint32_t
+        credential; // the enum wf_method_trait of a chat, link or reply; 0: a token, session or certificate
     char scopes[8][32]; // services; n_scopes 0: all
     int n_scopes;
     wf_unix_ms last_used;  // last use of the token; 0: never

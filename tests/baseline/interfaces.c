@@ -12,6 +12,7 @@
 #include "cli/core/exit.h"
 #include "daemon/runtime/config.h"
 #include "daemon/runtime/exit.h"
+#include "state/core/method_table.h"
 #include "state/core/methods.h"
 
 static const char *or_empty(const char *s)

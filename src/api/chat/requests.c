@@ -144,6 +144,7 @@ static int add_answer(struct wf_visit *v, const struct wf_chat_input *in, const 
     Wf__ButtonCommand button = WF__BUTTON_COMMAND__INIT;
     answer.page = button.page = d->page->number;
     answer.answer = button.answer = in->answer;
+    answer.credential = WF__PAGE_CREDENTIAL__REPLY;
     if (!d->page->post)
         return strcmp(d->address, in->command.member) == 0
                    ? wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, &answer, 1, err)

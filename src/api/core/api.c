@@ -206,9 +206,7 @@ static int vouch(struct wf_api *api, const struct wf_rule *rule, const ProtobufC
     }
     // A parked cluster never catches up, nor does a node that has crashed without a quorum. So
     // skipping and retrying are decided like a stale read.
-    bool repairs = strcmp(rule->path, WF_METHOD_PATH(Cluster, GetSkipStatus)) == 0 ||
-                   strcmp(rule->path, WF_METHOD_PATH(Cluster, SkipWork)) == 0 ||
-                   strcmp(rule->path, WF_METHOD_PATH(Debug, RetryWork)) == 0;
+    bool repairs = wf_method_is(rule->path, WF_TRAIT_REPAIRS);
     if (api->current || (!view.fell_back && (repairs || wf_read_at_once(api, request))) ||
         wf_spools_call(api, rule->command_case, NULL) ||
         wf_spools_post(api, rule->command_case, request) ||

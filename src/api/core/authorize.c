@@ -269,8 +269,7 @@ int wf_identify(struct wf_api *api, const struct wf_credential *shown,
 static int permit_node(const struct wf_rule *rule, const struct wf_principal *who,
                        struct wf_err *err)
 {
-    if (strcmp(rule->path, WF_METHOD_PATH(Cluster, GetClusterStatus)) == 0 ||
-        rule->role == WF__ROLE__UNSPECIFIED)
+    if (wf_method_is(rule->path, WF_TRAIT_SERVER))
         return WF_OK;
     return wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_NODE,
                           "%s is a server, and its certificate can only read the cluster's status: "

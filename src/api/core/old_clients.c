@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/core/old_clients.h"
 
-#include <glib.h>
-
 #include "api/core/context.h"
 #include "api/core/write.h"
 #include "state/core/methods.h"
@@ -14,24 +12,10 @@ bool wf_client_is_too_old(const struct wf_api *api, struct wf_call *call)
     return schema != 0 && schema < WF_SCHEMA_SUPPORTED && schema < api->o.port->board->schema;
 }
 
-static bool is_needed_for_alerts(const struct wf_rule *rule)
-{
-    static const char *const others[] = {
-        WF_METHOD_PATH(Incident, DeclareIncident),
-        WF_METHOD_PATH(Incident, DeclareRestrictedIncident),
-        WF_METHOD_PATH(Vital, PushVital),
-        WF_METHOD_PATH(Access, WhoAmI),
-        WF_METHOD_PATH(Cluster, GetClusterStatus),
-        NULL,
-    };
-
-    return wf_rule_is_of(rule, "AlertService") || g_strv_contains(others, rule->path);
-}
-
 int wf_permit_client(const struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
                      struct wf_err *err)
 {
-    if (!wf_client_is_too_old(api, call) || is_needed_for_alerts(rule))
+    if (!wf_client_is_too_old(api, call) || wf_method_is(rule->path, WF_TRAIT_OLD_CLIENT))
         return WF_OK;
     return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_CLIENT_TOO_OLD,
                           "this client is too old for the cluster, and can only send and answer "

@@ -206,26 +206,13 @@ const struct wf_expired_use *wf_refusals_take_expired(struct wf_refusals *r)
 static void count_expired_token(struct wf_api *api, const struct wf_principal *who,
                                 struct wf_call *call)
 {
-    static const struct {
-        const char *path;
-        bool would_page;
-    } senders[] = {
-        {WF_METHOD_PATH(Alert, TriggerAlert), true},
-        {WF_METHOD_PATH(Alert, CallPeople), true},
-        {WF_METHOD_PATH(Alert, CallCommander), true},
-        {WF_METHOD_PATH(Incident, DeclareIncident), true},
-        {WF_METHOD_PATH(Incident, DeclareRestrictedIncident), true},
-        {WF_METHOD_PATH(Alert, ResolveAlert), false},
-        {WF_METHOD_PATH(Vital, PushVital), false},
-    };
     const char *path = wf_call_method(call)->path;
     if (who->session || wf_call_metadata(call, WF_INTERACTIVE_HEADER))
         return;
     // A token that could never send an alert must not be able to wake the operators.
-    for (size_t i = 0; i < sizeof senders / sizeof *senders; i++)
-        if (strcmp(path, senders[i].path) == 0 &&
-            wf_check_call(who, path, WF__ROLE__RESPONDER, NULL) == WF_OK)
-            keep_expired_use(api->refusals, who->token_id, senders[i].would_page);
+    if (wf_method_is(path, WF_TRAIT_RAISES | WF_TRAIT_MONITORS) &&
+        wf_check_call(who, path, WF__ROLE__RESPONDER, NULL) == WF_OK)
+        keep_expired_use(api->refusals, who->token_id, wf_method_is(path, WF_TRAIT_RAISES));
 }
 
 void wf_refused_call(struct wf_api *api, const struct wf_principal *who, struct wf_call *call,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// How the api answers each method of state/core/methods.h. Any thread.
+// How the api answers each method of state/core/method_table.h. Any thread.
 #ifndef WF_API_RULE_H
 #define WF_API_RULE_H
 

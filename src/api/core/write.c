@@ -33,6 +33,7 @@
 #include "state/core/db/schema.h"
 #include "query/wording/descriptions.h"
 #include "state/cluster/requests.h"
+#include "state/core/methods.h"
 
 typedef Wf__Result result;
 
@@ -369,39 +370,6 @@ int wf_call_client_schema(struct wf_call *call)
                : 0;
 }
 
-// True if the command can end somebody's access. GrantRole lowers a role, too, and a new secret
-// ends the old one.
-static bool takes_access_away(int command_case)
-{
-    switch (command_case) {
-    case WF__COMMAND__REQUEST_REVOKE_TOKEN:
-    case WF__COMMAND__REQUEST_REVOKE_ROLE:
-    case WF__COMMAND__REQUEST_GRANT_ROLE:
-    case WF__COMMAND__REQUEST_SET_COMMAND_ROLE:
-    case WF__COMMAND__REQUEST_REVOKE_CERTIFICATE:
-    case WF__COMMAND__REQUEST_REVOKE_SESSIONS:
-    case WF__COMMAND__REQUEST_LOG_OUT:
-    case WF__COMMAND__REQUEST_SET_OIDC:
-    case WF__COMMAND__REQUEST_CREATE_SCIM_TOKEN:
-    case WF__COMMAND__REQUEST_DISABLE_SCIM:
-    case WF__COMMAND__REQUEST_SET_PROVIDER_SECRET:
-    case WF__COMMAND__REQUEST_DELETE_ROUTING_KEY:
-    case WF__COMMAND__REQUEST_DELETE_CONTACT:
-    case WF__COMMAND__REQUEST_REVOKE_CALENDAR:
-    case WF__COMMAND__REQUEST_REMOVE_INCIDENT_MEMBER:
-        return true;
-    default:
-        return false;
-    }
-}
-
-// True if the command lets the state reuse its space. Only admins may send these.
-static bool frees_space(int command_case)
-{
-    return command_case == WF__COMMAND__REQUEST_SET_RETENTION ||
-           command_case == WF__COMMAND__REQUEST_SET_EVENT_ARCHIVE;
-}
-
 // True if the command is written even while disks are short. An admin's revocation needs no share
 // of the reserve, so that a thief cannot use it up (decision 0138).
 static bool may_use_reserve(struct wf_api *api, const struct wf_rule *rule,
@@ -409,11 +377,11 @@ static bool may_use_reserve(struct wf_api *api, const struct wf_rule *rule,
 {
     enum { KEPT_BESIDE = 512 }; // a revocation is tiny: count its record, event and result, too
     bool alert = rule->command_case == WF__COMMAND__REQUEST_TRIGGER_ALERT;
-    if (takes_access_away(rule->command_case))
+    if (wf_command_is(rule->command_case, WF_TRAIT_REVOKES))
         return who->role == WF__ROLE__ADMIN ||
                wf_visits_reserve(api->visits, WF_RESERVE_REVOCATIONS, g_str_hash(who->share),
                                  bytes + KEPT_BESIDE);
-    if (frees_space(rule->command_case))
+    if (wf_command_is(rule->command_case, WF_TRAIT_FREES_SPACE))
         return who->role == WF__ROLE__ADMIN;
     return wf_rule_is_of(rule, "ClusterService") ||
            (wf_rule_is_of(rule, "AlertService") &&
@@ -515,7 +483,8 @@ static int check_spool_order(const struct wf_api *api, const struct wf_rule *rul
                              struct wf_err *err)
 {
     if (!api->o.spool || !wf_gasp_merges_first(api->o.gasp) ||
-        wf_spool_takes(api, rule->command_case) || takes_access_away(rule->command_case) ||
+        wf_spool_takes(api, rule->command_case) ||
+        wf_command_is(rule->command_case, WF_TRAIT_REVOKES) ||
         wf_rule_is_of(rule, "ClusterService"))
         return WF_OK;
     if (wf_quorum_is_lost(api))

@@ -256,6 +256,7 @@ static int begin_key(struct wf_visit *v, struct wf_err *err)
         return WF_OK;
     v->note = done;
     answer.page = wf_page_token_number(v->parts[0]);
+    answer.credential = WF__PAGE_CREDENTIAL__REPLY;
     return wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, &answer, 1, err);
 }
 

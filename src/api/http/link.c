@@ -7,6 +7,7 @@
 #include "api/core/vitals.h"
 #include "api/core/zones.h"
 #include "api/http/link_audience.h"
+#include "api/http/link_commands.h"
 #include "api/http/link_maintenance.h"
 #include "api/http/link_outage.h"
 #include "api/http/other_servers.h"
@@ -59,10 +60,10 @@ static int expired(struct wf_err *err)
 }
 
 // A link ends with its person's access.
-static int check_person(struct wf_api *api, const char *user, struct wf_err *err)
+static int check_person(struct wf_api *api, const char *user, bool *held, struct wf_err *err)
 {
     bool may_answer;
-    int rc = wf_state_may_answer(api->reader, user, &may_answer, err);
+    int rc = wf_state_may_answer(api->reader, user, &may_answer, held, err);
     return rc != WF_OK || may_answer ? rc : expired(err);
 }
 
@@ -78,7 +79,7 @@ static int look_up(struct wf_visit *v, struct wf_page_link *link, const Wf__Deli
         return expired(err);
     uint64_t call = (*out)->page->call_page;
     link->page = (*out)->page->number;
-    rc = check_person(v->api, wf_arena_text(v->arena, (*out)->page->user), err);
+    rc = check_person(v->api, wf_arena_text(v->arena, (*out)->page->user), &link->held, err);
     if (rc != WF_OK)
         return rc;
     link->personal = wf_link_is_personal(v->api, v->arena, link->page);
@@ -130,16 +131,25 @@ static int need_writable(struct wf_visit *v, struct wf_page_link link, struct wf
     return WF_OK;
 }
 
+static Wf__AnswerCommand command_of(struct wf_page_link link)
+{
+    Wf__AnswerCommand c = WF__ANSWER_COMMAND__INIT;
+
+    c.page = link.page;
+    c.credential =
+        link.personal ? WF__PAGE_CREDENTIAL__PERSONAL_LINK : WF__PAGE_CREDENTIAL__SHARED_LINK;
+    return c;
+}
+
 static int add_note(struct wf_visit *v, struct wf_page_link link, const Wf__Delivery *d,
                     struct wf_err *err)
 {
-    Wf__AnswerCommand c = WF__ANSWER_COMMAND__INIT;
+    Wf__AnswerCommand c = command_of(link);
     const char *id = param(v, wf_buf_cstr(&v->http->body), WF_LINK_ALERT);
     int rc = need_writable(v, link, err);
 
     if (rc != WF_OK)
         return rc;
-    c.page = link.page;
     c.note = note_of(v);
     c.note_alert = *id ? (uint64_t)wf_id_number("ALT-", id) : d->page->alert;
     if (!*c.note)
@@ -168,13 +178,12 @@ static int read_snooze(struct wf_visit *v, struct wf_page_link link, Wf__AnswerC
 
 static int begin(struct wf_visit *v, struct wf_err *err)
 {
-    Wf__AnswerCommand c = WF__ANSWER_COMMAND__INIT;
     const Wf__Delivery *d = NULL;
     struct wf_page_link link = {0};
     int rc = look_up(v, &link, &d, err);
     if (rc != WF_OK || !acts(v))
         return rc;
-    c.page = link.page;
+    Wf__AnswerCommand c = command_of(link);
     const char *word = word_of(v);
     if (wf_link_is_about_maintenance(d))
         return wf_link_maintenance_extend(v, d, link.personal, word, err);
@@ -182,6 +191,10 @@ static int begin(struct wf_visit *v, struct wf_err *err)
         return wf_link_act_on_outage(v, link, d, word, err);
     if (strcmp(word, WF_LINK_NOTE) == 0)
         return add_note(v, link, d, err);
+    if (wf_link_is_command(word))
+        return (rc = need_writable(v, link, err)) == WF_OK
+                   ? wf_link_add_command(v, link, d, word, err)
+                   : rc;
     c.call_commander = strcmp(word, WF_LINK_COMMANDER) == 0;
     if (c.call_commander && d->commander_callable && !d->page->paged_commander)
         return wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, &c, 1, err);
@@ -203,8 +216,10 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     if (d->page->kind != WF__PAGE_KIND__ALERT || !d->alert)
         return WF_OK;
     // The notification's own button, and a page that was loaded earlier, still offer these.
-    if ((c.answer == WF__ANSWER__ACKNOWLEDGE || c.answer == WF__ANSWER__SNOOZE) &&
-        strcmp(word, WF_LINK_TAKE_BACK) != 0 && wf_link_page_was_given_away(d))
+    c.take_back = wf_link_page_was_given_away(d);
+    if (c.take_back && strcmp(word, WF_LINK_TAKE_BACK) == 0 && !*d->alert->acknowledged_by)
+        return wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, &c, 1, err);
+    if (c.take_back)
         return wf_fail(err, WF_ABORTED, "this alert was given to somebody else");
     if (!(d->page->answers & (1u << c.answer | 1u << WF__ANSWER__RESOLVE)))
         return wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, &c, 1, err);
@@ -310,8 +325,9 @@ static void set_notice(struct wf_visit *v, const struct wf_err *err, struct wf_l
     } else if (!v->current && !*said) {
         view->notice =
             "This server cannot reach the rest of its cluster. What it shows may be old.";
-    } else if (!wf_link_page_answer(word) || !view->delivery->alert ||
-               !wf_link_page_confirms(view->delivery, wf_link_page_answer(word))) {
+    } else if (!wf_link_command_shows_itself(word) &&
+               (!wf_link_page_answer(word) || !view->delivery->alert ||
+                !wf_link_page_confirms(view->delivery, wf_link_page_answer(word)))) {
         view->notice = said;
         view->warning = strstr(said, "NOBODY") || strstr(said, "NOT") || strstr(said, "Nothing");
     } else {
@@ -349,8 +365,11 @@ static void complete_view(struct wf_visit *v, struct wf_page_link link, const st
     view->console = console_url(v);
     view->no_quorum = v->spooled || !v->current;
     view->may_write = need_writable(v, link, &why) == WF_OK;
-    view->may_hold = view->may_write && !view->no_quorum;
-    view->may_release = view->may_write && (upgraded || (view->may_hold && view->delivery->alert));
+    view->only_answers = link.held;
+    view->may_hold = view->may_write && !link.held && !view->no_quorum;
+    view->may_command = view->may_write && upgraded && !view->no_quorum;
+    view->may_release =
+        view->may_write && !link.held && (upgraded || (view->may_hold && view->delivery->alert));
     if (err && strcmp(word, WF_LINK_NOTE) == 0)
         view->draft = note_of(v);
     set_notice(v, err, view);
@@ -368,6 +387,8 @@ static void put_alert_page(struct wf_visit *v, const struct wf_link_view *view, 
         wf_link_sitrep_page(out, view);
     else if (asks_for(v, WF_LINK_NOTES) && view->briefing.n_own_notes > 0)
         wf_link_notes_page(out, view);
+    else if (view->form)
+        wf_link_form_page(out, view);
     else if (asks_for(v, WF_LINK_OUTAGE))
         wf_link_outage_page(out, view);
     else if (asks_for(v, WF_LINK_CAUSE) || proposes || view->ticks)
@@ -417,6 +438,10 @@ static int put_page(struct wf_visit *v, const struct wf_err *err)
     complete_view(v, link, err, &view);
     if (!view.warning && redirect(v))
         return 303;
+    if (!notice && view.may_command && !link.held &&
+        wf_link_offer_commands(v, acts(v) ? "" : param(v, v->head.query, WF_LINK_FORM), &view,
+                               &why) != WF_OK)
+        return put_failure(v, &why);
     if (notice)
         wf_link_notice_page(&v->api->scratch, &view);
     else

@@ -71,6 +71,7 @@ int wf_link_maintenance_extend(struct wf_visit *v, const Wf__Delivery *d, bool p
     if (!g_ascii_string_to_unsigned(minutes, 10, 1, MINUTES_MAX, &n, NULL))
         return wf_fail(err, WF_INVALID_ARGUMENT, "'do' must be 1 to %d minutes", MINUTES_MAX);
     c.page = d->page->number;
+    c.credential = WF__PAGE_CREDENTIAL__PERSONAL_LINK;
     c.extend_minutes = (uint32_t)n;
     // A second tap changes nothing, and stays out of the log.
     return look(v, d).extendable ? wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, &c, 1, err) : WF_OK;

@@ -248,6 +248,7 @@ int wf_link_act_on_outage(struct wf_visit *v, struct wf_page_link link, const Wf
     if (rc != WF_OK)
         return rc;
     a.command.page = link.page;
+    a.command.credential = WF__PAGE_CREDENTIAL__PERSONAL_LINK;
     if (button_of(word)->fill(&a))
         return wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, &a.command, 1, err);
     v->note = "Nothing was done: the alerts have changed since this page was loaded.";

@@ -27,6 +27,7 @@ static void store_key(struct wf_api *api, struct wf_sip_event *event)
     Wf__AnswerCommand answer = WF__ANSWER_COMMAND__INIT;
     Wf__Signer signer = WF__SIGNER__INIT;
     answer.page = event->page;
+    answer.credential = WF__PAGE_CREDENTIAL__REPLY;
     answer.stop = strcmp(event->key, "stop") == 0;
     answer.answer = strcmp(event->key, "acknowledge") == 0 ? WF__ANSWER__ACKNOWLEDGE
                     : strcmp(event->key, "escalate") == 0  ? WF__ANSWER__ESCALATE

@@ -117,6 +117,7 @@ static void propose(struct wf_telegram_bot *bot, const struct wf_telegram_update
     struct press p = {.bot = bot};
     answer.page = button.page = wf_page_token_number(u->token);
     answer.answer = button.answer = u->answer;
+    answer.credential = WF__PAGE_CREDENTIAL__REPLY;
     button.member = u->user;
     button.id = u->query;
     signer.provider = bot->provider;

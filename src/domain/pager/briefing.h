@@ -51,6 +51,9 @@ struct wf_briefing {
     struct wf_handover_actor mover;      // to its present service
     struct wf_handover_actor reassigner; // to the people who have it
 
+    // The open offer that the page is about, or NULL. It needs a personal link, and an incident that is not private.
+    const Wf__RoleAssignment *offer;
+
     struct wf_link_outage outage; // empty unless the link is personal
 
     Wf__Severity severity; // of the incident that the link's button would declare

@@ -343,6 +343,10 @@ static const struct form notices[] = {
            .subject = "The post-mortem of {id} is due", .heading = "{text}",
            .lead = "The post-mortem of {id} is assigned to you, and not published.",
            POSTMORTEM("Write the post-mortem")),
+    NOTICE(RESPONSE_AFTER_HANDOVER, "Reassigned",
+           .text = "Your acknowledgement does not count: {id} was given to "
+                   "<{to_users:user}><{!to_users}others>. You can take it back in the console.",
+           .subject = "{id} was given to others", LINK("Open the alert", "/alerts/{id}")),
     NOTICE(SPOOLED_RESPONSE_REJECTED, "Warning",
            .text = "Your {detail} at {starts_at:clock} does NOT count: it was sent without a "
                    "quorum and rejected later. Do it again",

@@ -50,7 +50,7 @@ void wf_link_put_button(struct link_page *p, const char *word, const char *class
 
 static bool may_page_commander(const struct link_page *p)
 {
-    return (can_respond(p) || p->page->reminder) && !p->resolved &&
+    return (can_respond(p) || p->page->reminder) && !p->resolved && !p->v->only_answers &&
            p->v->delivery->commander_callable && !p->page->paged_commander;
 }
 
@@ -106,8 +106,24 @@ static const Google__Protobuf__Timestamp *deadline_of(const struct link_page *p)
     return NULL;
 }
 
-// Nobody gets or keeps a role by a link (state/responders/summons.h), so the main button leads to
-// the incident.
+// True if the link can accept or decline the offer that its page is about.
+static bool takes_offer(const struct link_page *p)
+{
+    return p->v->briefing.offer && p->v->may_command;
+}
+
+static void put_offer_buttons(struct link_page *p)
+{
+    const char *role = p->alert->worded_from->detail;
+
+    open_button(p, "accept", "go huge");
+    put(p, *role ? "Accept: " : "Take command of ", *role ? role : p->v->briefing.incident->id,
+        NAME, "</button><div class=\"row\">");
+    open_button(p, "decline", "");
+    wf_buf_puts(p->out, "Decline</button></div>");
+}
+
+// Every other duty is done on the incident's screen.
 static void put_duty_buttons(struct link_page *p)
 {
     Wf__AlertKind kind = p->alert->kind;
@@ -121,13 +137,17 @@ static void put_duty_buttons(struct link_page *p)
                                     &p->v->clock, wf_timestamp_ms(deadline));
         wf_buf_puts(p->out, end);
     }
+    if (takes_offer(p)) {
+        put_offer_buttons(p);
+        return;
+    }
     open_console_link(p, "go huge");
     wf_buf_printf(p->out, "%s</a>",
-                  kind == WF__ALERT_KIND__HANDOFF          ? "Review handoff"
-                  : kind == WF__ALERT_KIND__TAKEOVER       ? "Review takeover"
-                  : kind == WF__ALERT_KIND__SITREP_DUE     ? "Post sitrep"
-                  : kind == WF__ALERT_KIND__UPDATE_OVERDUE ? "Post status update"
-                                                           : "Open incident");
+                  kind == WF__ALERT_KIND__HANDOFF && deadline ? "Review the offer"
+                  : kind == WF__ALERT_KIND__TAKEOVER          ? "Review takeover"
+                  : kind == WF__ALERT_KIND__SITREP_DUE        ? "Post sitrep"
+                  : kind == WF__ALERT_KIND__UPDATE_OVERDUE    ? "Post status update"
+                                                              : "Open incident");
     if (p->waiting)
         wf_link_put_button(p, "ack", "plain", "Acknowledge, to stop the paging");
 }
@@ -280,13 +300,24 @@ void wf_link_put_dock(struct link_page *p)
     wf_buf_puts(p->out, "</form>\n");
 }
 
+// The link may have acknowledged the alert before it was moved or reassigned.
+static void put_take_back(struct link_page *p)
+{
+    if (!is_unused(p, WF_LINK_TAKE_BACK) && !p->you->relieved)
+        return;
+    open_button(p, WF_LINK_TAKE_BACK, "compact");
+    wf_buf_puts(p->out, "Take it back</button>");
+}
+
 void wf_link_put_other_buttons(struct link_page *p)
 {
     bool joins = is_to_join(p);
 
     if (wf_link_reader_handed_over(p) && can_respond(p) &&
         p->alert->state != WF__ALERT_STATE__ACKNOWLEDGED)
-        wf_link_put_button(p, WF_LINK_TAKE_BACK, "compact", "Take it back");
+        put_take_back(p);
+    if (takes_offer(p) && can_respond(p) && p->waiting)
+        wf_link_put_button(p, "ack", "compact", "Stop paging, and decide later");
     if (can_respond(p) && may_page_commander(p)) {
         open_button(p, WF_LINK_COMMANDER, "compact");
         wf_buf_puts(p->out, "Page a commander</button>\n");
@@ -295,7 +326,7 @@ void wf_link_put_other_buttons(struct link_page *p)
         wf_link_put_button(p, "snooze", "compact", "Join later");
         wf_link_put_button(p, "escalate", "compact", "Decline");
     }
-    if ((joins && p->b->incident) || (p->task == DUTY && can_respond(p)))
+    if ((joins && p->b->incident) || (p->task == DUTY && can_respond(p) && !takes_offer(p)))
         return;
     open_console_link(p, "compact plain end");
     wf_buf_puts(p->out, "Open in console");

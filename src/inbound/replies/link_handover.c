@@ -131,8 +131,8 @@ void wf_link_put_note_form(struct link_page *p)
 {
     const char *draft = p->v->draft ? p->v->draft : "";
 
-    if (!p->v->may_write || p->task != ALERTS || p->page->kind != WF__PAGE_KIND__ALERT ||
-        (p->v->no_quorum && !*draft))
+    if (!p->v->may_write || p->v->only_answers || p->task != ALERTS ||
+        p->page->kind != WF__PAGE_KIND__ALERT || (p->v->no_quorum && !*draft))
         return;
     g_autofree char *summary =
         g_strconcat("Add a note", p->many ? " to " : "", p->many ? p->alert->id : "", NULL);

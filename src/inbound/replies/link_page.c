@@ -380,6 +380,7 @@ static void put_actions(struct link_page *p)
              !(p->v->briefing.incident && p->v->briefing.incident->resolved_at))
         put_link(p, p->v->briefing.call_url ? p->v->briefing.call_url : s->url, ADDRESS,
                  "Join the call");
+    wf_link_put_commands(p);
     wf_link_put_other_buttons(p);
     wf_buf_puts(p->out, "</div>\n");
     if (commander && (!d->commander_callable || p->page->paged_commander) &&
@@ -473,7 +474,7 @@ static void put_page_that_fits(struct link_page *p)
 }
 
 // The pages of a link. All but the first have one list.
-enum page_kind { WHOLE_ALERT, ONLY_OUTAGE, ONLY_CAUSE };
+enum page_kind { WHOLE_ALERT, ONLY_OUTAGE, ONLY_CAUSE, ONLY_FORM };
 
 static void put_list_page(struct link_page *p, enum page_kind kind)
 {
@@ -484,6 +485,8 @@ static void put_list_page(struct link_page *p, enum page_kind kind)
         p->alert->id, NAME, "</small></div>\n");
     if (kind == ONLY_CAUSE) {
         wf_link_put_cause_form(p);
+    } else if (kind == ONLY_FORM) {
+        wf_link_put_command_form(p);
     } else {
         wf_buf_puts(p->out, "<h1>The outage</h1>\n");
         wf_link_put_whole_outage(p);
@@ -536,8 +539,9 @@ static void write_page(struct wf_buf *out, const struct wf_link_view *v, enum pa
                 (p.task == ALERTS
                      ? d->alert->state != WF__ALERT_STATE__ACKNOWLEDGED || (p.you && p.you->needed)
                      : !p.you || !p.you->answer);
-    if (kind == ONLY_CAUSE ? wf_link_asks_for_cause(&p)
-                           : kind == ONLY_OUTAGE && wf_link_has_outage(&p))
+    if (kind == ONLY_CAUSE  ? wf_link_asks_for_cause(&p)
+        : kind == ONLY_FORM ? wf_link_may_pass_on(&p)
+                            : kind == ONLY_OUTAGE && wf_link_has_outage(&p))
         put_list_page_that_fits(&p, kind);
     else
         put_page_that_fits(&p);
@@ -559,4 +563,9 @@ void wf_link_outage_page(struct wf_buf *out, const struct wf_link_view *v)
 void wf_link_cause_page(struct wf_buf *out, const struct wf_link_view *v)
 {
     write_page(out, v, ONLY_CAUSE);
+}
+
+void wf_link_form_page(struct wf_buf *out, const struct wf_link_view *v)
+{
+    write_page(out, v, ONLY_FORM);
 }

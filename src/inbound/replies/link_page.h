@@ -7,8 +7,11 @@
 
 #include "domain/pager/beside.h"
 #include "domain/pager/briefing.h"
+#include "domain/pager/delivery/chat_form.h"
 #include "html/standalone/reader_clock.h"
 #include "watchfire/internal/v1/pager.pb-c.h"
+
+enum { WF_LINK_COMMANDS = 4 };
 
 struct wf_link_view {
     const Wf__Delivery *delivery; // must have an alert, except for wf_link_notice_page()
@@ -25,8 +28,15 @@ struct wf_link_view {
     bool
         may_write; // the link is personal, and the cluster takes its notes and the length of its snooze
     bool may_hold, may_release; // the link is personal, and this server can carry that out now
-    const char *undo_cause;     // the tap has named this cause, or NULL
-    const char *undo_hold;      // the tap has begun this place hold, or NULL
+    bool may_command;           // likewise, for the commands that come from chat's table
+    bool only_answers;          // the reader is deactivated, and keeps their duties
+    struct wf_chat_option commands[WF_LINK_COMMANDS]; // for an alert: their words and labels
+    size_t n_commands;
+    const struct wf_chat_form
+        *form; // of the command that the reader has opened, with its options; or NULL
+    const char *form_word;
+    const char *undo_cause; // the tap has named this cause, or NULL
+    const char *undo_hold;  // the tap has begun this place hold, or NULL
     const char *
         *ticks; // the alerts that the reader has ticked as symptoms; NULL: the server chooses
     size_t n_ticks;
@@ -46,6 +56,10 @@ void wf_link_cause_page(struct wf_buf *out, const struct wf_link_view *v);
 #define WF_LINK_CAUSE "cause" // its query string; "cause=ALT-9" proposes another alert
 // Returns the value of WF_LINK_COUNTED for a button that has counted the rows of these alerts.
 const char *wf_link_selection_mark(struct wf_arena *a, const char *const *ids, size_t n);
+
+// Appends the page with v->form, or the ordinary page if the reader no longer has the alert.
+void wf_link_form_page(struct wf_buf *out, const struct wf_link_view *v);
+#define WF_LINK_FORM "form" // "form=reassign" in the query string
 
 // Appends the page of a notice for which wf_notice_has_outage_link() is true. Of v->beside, it needs only the reader.
 void wf_link_notice_page(struct wf_buf *out, const struct wf_link_view *v);

@@ -94,6 +94,14 @@ const char *wf_link_handover_of(const struct link_page *p, const Wf__PagedPerson
 void wf_link_put_note_form(struct link_page *p);
 void wf_link_put_snooze_form(struct link_page *p);
 
+// --- link_commands.c ---
+
+// True if the reader has the alert, and can give it to others. The last function requires that.
+bool wf_link_may_pass_on(const struct link_page *p);
+// Appends a button for each of the view's commands, which opens its form.
+void wf_link_put_commands(struct link_page *p);
+void wf_link_put_command_form(struct link_page *p);
+
 // --- link_outage.c ---
 
 // The parts of an alert's page, from top to bottom. The head is one short card, so that the facts stay in sight.

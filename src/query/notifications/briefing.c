@@ -22,6 +22,7 @@
 #include "state/outbox/outbox.h"
 #include "state/alerts/alert_notes.h"
 #include "query/outages/link_outage.h"
+#include "state/responders/summons.h"
 
 static bool is_suspended(struct wf_state_reader *r, uint64_t link)
 {
@@ -178,6 +179,7 @@ int wf_state_briefing(struct wf_state_reader *r, struct wf_page_link link, const
                                 .severity = wf_suggested_severity(subject)};
     if (inc && !out->needs_login)
         add_incident(r, d->alert, inc, out);
+    out->offer = wf_offered_role(a, d->alert, out->incident, d->page->user);
     if (out->incident)
         out->n_tasks = wf_assigned_tasks_in(r->db, a, inc, d->page->user, &out->tasks);
     if (subject && d->service)

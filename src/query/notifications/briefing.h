@@ -17,6 +17,7 @@ struct wf_state_reader;
 struct wf_page_link {
     uint64_t page;        // the number of the page that carried the link
     bool personal;        // see wf_link_is_personal()
+    bool held;            // its person is deactivated, and can only answer pages
     const char *cause_id; // an alert that the reader proposes as the cause; may be NULL
 };
 

@@ -6,6 +6,7 @@
 #include "state/auth/access.h"
 #include "state/core/hooks.h"
 #include "state/core/incident_ids.h"
+#include "state/core/methods.h"
 #include "state/core/private_texts.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
@@ -430,6 +431,14 @@ bool wf_need_live_alert(struct wf_op *op, const char *id, struct wf_alert *a)
                                     "%s is a call, and this needs an alert of a service", id));
 }
 
+// An answer from a page or a card shows that a test alert has arrived.
+static bool give_answer(struct wf_op *op, struct wf_alert *a, Wf__Answer what, int64_t snooze_ms)
+{
+    if ((op->who->credential & ~WF_TRAIT_CHAT) != 0)
+        a->m->test_arrived = a->m->signal->test;
+    return op->answer_counted = wf_alert_answer(op, a, op->actor, what, snooze_ms);
+}
+
 // Returns the alert after the caller's answer, or NULL after refusing.
 static Wf__Alert *answer(struct wf_op *op, const char *id, Wf__Answer what, int64_t snooze_ms)
 {
@@ -443,7 +452,7 @@ static Wf__Alert *answer(struct wf_op *op, const char *id, Wf__Answer what, int6
                   "%s is a call, and only a person answers one", id);
         return NULL;
     }
-    if (wf_alert_answer(op, &a, op->actor, what, snooze_ms))
+    if (give_answer(op, &a, what, snooze_ms))
         wf_quiet_put(op, &a, op->actor, NULL);
     return a.m;
 }
@@ -504,6 +513,6 @@ void wf_alert_resolve(struct wf_op *op, const Wf__ResolveAlertRequest *r)
         return;
     if (a.m->state != WF__ALERT_STATE__RESOLVED)
         a.m->no_action = r->no_action;
-    wf_alert_answer(op, &a, op->actor, WF__ANSWER__RESOLVE, 0);
+    give_answer(op, &a, WF__ANSWER__RESOLVE, 0);
     WF_ANSWER(op, Wf__ResolveAlertResponse, wf__resolve_alert_response__init)->alert = a.m;
 }

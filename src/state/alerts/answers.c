@@ -3,10 +3,13 @@
 
 #include <string.h>
 
+#include "base/limits/alerts.h"
 #include "base/limits/state.h"
 #include "domain/pager/delivery/reply.h"
 #include "domain/pager/delivery/way.h"
+#include "proto/fields.h"
 #include "proto/time.h"
+#include "state/alerts/former_holder.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
 #include "state/core/due.h"
@@ -14,23 +17,17 @@
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
 #include "state/incident/incident.h"
+#include "state/outbox/answered.h"
 #include "state/responders/command_handover.h"
-#include "state/responders/commanders.h"
 #include "state/escalation/escalation.h"
 #include "state/alerts/ledger.h"
-#include "state/alerts/link_notes.h"
-#include "state/outages/outage_requests.h"
 #include "state/escalation/person_state.h"
-#include "state/outages/place_requests.h"
 #include "state/alerts/quiet.h"
-#include "state/outbox/call_link.h"
 #include "state/chat/messages/chat_matches.h"
 #include "state/contact_methods/contacts.h"
-#include "state/maintenance/maintenance_ending.h"
 #include "state/notices/notices.h"
 #include "state/outbox/outbox.h"
 #include "state/outbox/slices.h"
-#include "state/outages/symptom_news.h"
 #include "state/integrations/late.h"
 #include "state/services/restriction.h"
 #include "state/services/service.h"
@@ -42,8 +39,7 @@ static const char *const done_words[] = {[WF__ANSWER__ACKNOWLEDGE] = "acknowledg
                                          [WF__ANSWER__ESCALATE] = "passed on",
                                          [WF__ANSWER__SNOOZE] = "snoozed"};
 
-// Returns the user as an actor; NULL: they may not act on alerts.
-static const Wf__Actor *actor_of(struct wf_op *op, const char *user)
+const Wf__Actor *wf_answering_actor(struct wf_op *op, const char *user)
 {
     Wf__Actor *by = WF_NEW(op->arena, Wf__Actor, wf__actor__init);
     struct wf_user_row u;
@@ -78,6 +74,11 @@ static bool need_no_leak(struct wf_op *op, const Wf__Page *p, wf_unix_ms at)
     return !provider || wf_refuse_provider(op, provider);
 }
 
+bool wf_need_no_leak(struct wf_op *op, const Wf__Page *p)
+{
+    return need_no_leak(op, p, made_at(op, p));
+}
+
 bool wf_page_may_escalate(const Wf__Alert *m, const char *user)
 {
     const Wf__PagedPerson *p = wf_alert_person(m, user);
@@ -85,40 +86,112 @@ bool wf_page_may_escalate(const Wf__Alert *m, const char *user)
     return strcmp(m->acknowledged_by, user) == 0 || (p && p->rules_done_at);
 }
 
+// Returns the alert as the request has left it, or NULL after refusing.
+static const Wf__Alert *ask(struct wf_op *op, const char *id, const struct wf_answerer *by,
+                            Wf__Answer answer, const Wf__Page *page)
+{
+    Wf__AcknowledgeAlertRequest ack = WF__ACKNOWLEDGE_ALERT_REQUEST__INIT;
+    Wf__ResolveAlertRequest resolve = WF__RESOLVE_ALERT_REQUEST__INIT;
+    Wf__EscalateAlertRequest escalate = WF__ESCALATE_ALERT_REQUEST__INIT;
+    Wf__SnoozeAlertRequest snooze = WF__SNOOZE_ALERT_REQUEST__INIT;
+    Google__Protobuf__Duration duration;
+    const struct {
+        Wf__Command__RequestCase which;
+        const void *request;
+    } requests[] = {[WF__ANSWER__ACKNOWLEDGE] = {WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT, &ack},
+                    [WF__ANSWER__RESOLVE] = {WF__COMMAND__REQUEST_RESOLVE_ALERT, &resolve},
+                    [WF__ANSWER__ESCALATE] = {WF__COMMAND__REQUEST_ESCALATE_ALERT, &escalate},
+                    [WF__ANSWER__SNOOZE] = {WF__COMMAND__REQUEST_SNOOZE_ALERT, &snooze}};
+
+    ack.alert_id = resolve.alert_id = escalate.alert_id = snooze.alert_id = id;
+    resolve.no_action = page && page->no_action;
+    if (page && page->snooze_seconds > 0) {
+        wf_duration_init(&duration, page->snooze_seconds * INT64_C(1000));
+        snooze.duration = &duration;
+    }
+    const ProtobufCMessage *done =
+        wf_ask_for_contact(op, by, requests[answer].which, requests[answer].request);
+    return done ? (const Wf__Alert *)wf_field_message(done, "alert") : NULL;
+}
+
+// Before schema 10, an answer was no request.
+static bool answer_directly_v9(struct wf_op *op, struct wf_alert *a, const struct wf_answerer *by,
+                               Wf__Answer answer, const Wf__Page *page)
+{
+    a->m->no_action = page && page->no_action;
+    a->m->test_arrived = a->m->signal->test;
+    if (!wf_alert_answer(op, a, by->actor, answer, page ? page->snooze_seconds * INT64_C(1000) : 0))
+        return false;
+    wf_quiet_put(op, a, by->actor, by->contact->id);
+    return true;
+}
+
+// True if that has changed the alert. It may refuse.
+static bool answer_alert(struct wf_op *op, struct wf_alert *a, const struct wf_answerer *by,
+                         Wf__Answer answer, const Wf__Page *page)
+{
+    const Wf__Alert *after = NULL;
+
+    if (answer == WF__ANSWER__ESCALATE && a->service &&
+        !wf_page_may_escalate(a->m, by->actor->name))
+        return false;
+    if (!wf_has_schema(op, WF_SCHEMA_10)) {
+        after = answer_directly_v9(op, a, by, answer, page) ? a->m : NULL;
+    } else if (a->m->state == WF__ALERT_STATE__RESOLVED) {
+        wf_answered_note(op, by->actor->name);
+    } else {
+        after = ask(op, a->m->id, by, answer, page);
+        after = op->answer_counted ? after : NULL;
+    }
+    if (after)
+        wf_commander_offer(op, after); // now, so that the link's next page has it
+    return after != NULL;
+}
+
 // With left, an alert that was reassigned to others is only counted there. page has the answer's details, and may be
-// NULL.
-static bool answer_one(struct wf_op *op, int64_t alert, const Wf__Actor *by, int64_t contact,
+// NULL. A refusal leaves only this alert as it is.
+static bool answer_one(struct wf_op *op, int64_t alert, const struct wf_answerer *by,
                        Wf__Answer answer, const Wf__Page *page, uint32_t *left)
 {
     struct wf_arena_mark mark = wf_arena_here(op->arena);
+    const Wf__Result result = op->result;
+    const Wf__ErrorDetail detail = op->detail;
     struct wf_alert a;
     bool there = wf_alert_load(op, alert, &a);
-    const Wf__PagedPerson *p = there && left ? wf_alert_person(a.m, by->name) : NULL;
+    const Wf__PagedPerson *p = there && left ? wf_alert_person(a.m, by->actor->name) : NULL;
 
-    wf_spooled_heed(op, by->name, alert);
+    wf_spooled_heed(op, by->actor->name, alert);
     if (p && p->relieved) {
         ++*left;
         there = false;
     }
-    if (there) {
-        a.m->no_action = page && page->no_action;
-        a.m->test_arrived = a.m->signal->test;
-    }
-    bool changed =
-        there &&
-        (answer != WF__ANSWER__ESCALATE || !a.service || wf_page_may_escalate(a.m, by->name)) &&
-        wf_alert_answer(op, &a, by, answer, page ? page->snooze_seconds * INT64_C(1000) : 0);
-
-    if (changed) {
-        wf_quiet_put(op, &a, by, wf_contact_id(op->arena, contact));
-        wf_commander_offer(op, a.m); // now, so that the link's next page has it
-    }
+    bool changed = there && answer_alert(op, &a, by, answer, page);
+    op->result = result;
+    op->detail = detail;
     wf_arena_back(op->arena, mark);
     return changed;
 }
 
+// Returns the alert if it has gone from the person to others, or NULL.
+static const Wf__Alert *given_away(struct wf_op *op, int64_t alert, const struct wf_answerer *by)
+{
+    const Wf__Alert *m =
+        wf_has_schema(op, WF_SCHEMA_10) ? wf_alert_read(&op->s->db, op->arena, alert) : NULL;
+
+    if (!wf_is_former_holder(op, m, by->actor->name))
+        return NULL;
+    wf_spooled_heed(op, by->actor->name, alert);
+    return m;
+}
+
+const Wf__Alert *wf_page_given_away(struct wf_op *op, const Wf__Page *p,
+                                    const struct wf_answerer *by)
+{
+    return p->alerts <= 1 ? given_away(op, (int64_t)p->alert, by) : NULL;
+}
+
 // Gives the page's answer to its next alerts. True if that changed one, or more are to come.
-static bool answer_some(struct wf_op *op, Wf__Page *p, const Wf__Actor *by, uint32_t *left)
+static bool answer_some(struct wf_op *op, Wf__Page *p, const struct wf_answerer *by, uint32_t *left)
 {
     struct wf_db *db = &op->s->db;
     Wf__Answer answer = p->answering;
@@ -134,9 +207,8 @@ static bool answer_some(struct wf_op *op, Wf__Page *p, const Wf__Actor *by, uint
     size_t done = 0;
 
     while (done < n && (done == 0 || op->s->people < WF_ENTRY_PEOPLE))
-        changed = answer_one(op, alerts[done++], by, (int64_t)p->contact, answer, p,
-                             p->alerts > 1 ? left : NULL) ||
-                  changed;
+        changed =
+            answer_one(op, alerts[done++], by, answer, p, p->alerts > 1 ? left : NULL) || changed;
     bool more = done < n || n == WF_DUE_STEP;
     p->answering = more ? answer : WF__ANSWER__UNSPECIFIED;
     p->answered_up_to = more ? (uint64_t)alerts[done - 1] : 0;
@@ -150,16 +222,17 @@ void wf_answer_fall_due(struct wf_op *op, const char *page)
 {
     Wf__Page *p = wf_outbox_read(&op->s->db, op->arena, wf_due_number(page));
     const Wf__Contact *c = p ? wf_contact_read(&op->s->db, op->arena, (int64_t)p->contact) : NULL;
-    const Wf__Actor *by = c ? actor_of(op, p->user) : NULL;
+    const Wf__Actor *by = c ? wf_answering_actor(op, p->user) : NULL;
 
+    // The credential has been checked with the first alerts, and a link can give every answer.
     if (by && p->answering && !wf_orphaned(&op->s->db, c->id) && !leak_of(op, p, made_at(op, p)))
-        answer_some(op, p, by, &(uint32_t){0});
+        answer_some(op, p, &(struct wf_answerer){c, WF_TRAIT_LINK, by}, &(uint32_t){0});
 }
 
-static bool answer_all(struct wf_op *op, Wf__Page *p, const Wf__Actor *by, Wf__Answer answer,
-                       uint32_t *left)
+bool wf_answer_all(struct wf_op *op, Wf__Page *p, const struct wf_answerer *by, Wf__Answer answer,
+                   uint32_t *left)
 {
-    wf_spooled_heed(op, by->name, p->alerts > 1 ? 0 : (int64_t)p->alert);
+    wf_spooled_heed(op, by->actor->name, p->alerts > 1 ? 0 : (int64_t)p->alert);
     if (op->spooled && p->alerts > 1)
         op->s->heeded.page = p->alias != 0 ? p->alias : p->number;
     if (p->answers & (1u << answer | 1u << WF__ANSWER__RESOLVE))
@@ -231,134 +304,18 @@ static const char *tell(struct wf_op *op, int64_t alert, uint32_t n, Wf__Answer 
         op->arena, "%s is NOT acknowledged. This page has had its answer: use a newer one", m->id);
 }
 
-// Answers a page, and returns what to say.
-static const char *answer_and_tell(struct wf_op *op, Wf__Page *p, const Wf__Actor *by,
-                                   Wf__Answer answer, bool *changed)
+const char *wf_answer_and_tell(struct wf_op *op, Wf__Page *p, const struct wf_answerer *by,
+                               Wf__Answer answer, bool *changed)
 {
     uint32_t left = 0;
 
-    *changed = answer_all(op, p, by, answer, &left);
+    *changed = wf_answer_all(op, p, by, answer, &left);
     if (left > 0 && !*changed)
         return "Nothing was done: these alerts are reassigned, or have had their answer";
     if (left > 0)
         return wf_arena_printf(op->arena, "The alerts are %s, except what was reassigned",
                                done_words[answer]);
     return tell(op, (int64_t)p->alert, p->alerts, answer, *changed);
-}
-
-// Whoever names a cause from their page also acknowledges it, unless its alert has gone to somebody else.
-static Wf__HoldAlertsResponse *name_cause(struct wf_op *op, Wf__Page *p, const Wf__Actor *by,
-                                          const Wf__Actor *member, const Wf__HoldAlertsRequest *r)
-{
-    const Wf__Alert *m = wf_alert_read(&op->s->db, op->arena, (int64_t)p->alert);
-    const Wf__PagedPerson *reader = m ? wf_alert_person(m, by->name) : NULL;
-    bool given_away =
-        wf_has_schema(op, WF_SCHEMA_10) && p->alerts <= 1 && reader && reader->relieved;
-
-    if (p->kind == WF__PAGE_KIND__ALERT && !given_away)
-        answer_all(op, p, by, WF__ANSWER__ACKNOWLEDGE, &(uint32_t){0});
-    op->contact = wf_contact_id(op->arena, (int64_t)p->contact); // the naming rests on it
-    Wf__HoldAlertsResponse *held = wf_outage_hold(op, member, r);
-    op->contact = NULL;
-    return held;
-}
-
-// Sets the result, unless it refuses.
-static void act_on_outage(struct wf_op *op, Wf__Page *p, const Wf__Actor *by,
-                          const Wf__AnswerCommand *c, Wf__AnswerResult *out)
-{
-    bool has_places = wf_has_schema(op, WF_SCHEMA_10);
-    Wf__Actor member = *by;
-
-    member.role = WF__ROLE__RESPONDER; // a link has no admin's rights
-    if (op->spooled && !(has_places && (c->release || c->release_place))) {
-        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_A_CAUSE,
-                  "this needs a quorum: acknowledge or escalate the alerts instead");
-        return;
-    }
-    wf_spooled_heed(op, by->name, 0);
-    if (c->release) {
-        out->text = wf_outage_release_words(op, wf_outage_release(op, &member, c->release));
-    } else if (c->release_place) {
-        out->released_places = wf_place_release(op, &member, c->release_place);
-    } else if (c->hold_place) {
-        op->contact = wf_contact_id(op->arena, (int64_t)p->contact); // the hold rests on it
-        out->held_place = wf_place_hold(op, &member, c->hold_place);
-        op->contact = NULL;
-    } else {
-        Wf__HoldAlertsResponse *held = name_cause(op, p, by, &member, c->hold);
-        out->text = wf_outage_hold_words(op, held);
-        out->held_alerts = has_places ? held : NULL;
-    }
-}
-
-// From schema 10, the quiet messages about an outage have links too.
-static bool acts_on_outage(const struct wf_op *op, const Wf__Page *p, const Wf__AnswerCommand *c)
-{
-    return (c->hold || c->release || c->hold_place || c->release_place) &&
-           (p->kind == WF__PAGE_KIND__ALERT ||
-            (wf_has_schema(op, WF_SCHEMA_10) && wf_is_outage_notice(p->notice_kind)));
-}
-
-void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
-{
-    struct wf_db *db = &op->s->db;
-    Wf__Page *p = wf_outbox_read(db, op->arena, (int64_t)c->page);
-    Wf__Contact *contact = p ? wf_contact_read(db, op->arena, (int64_t)p->contact) : NULL;
-    const Wf__Actor *by = contact && (!contact->disabled || c->stop) ? actor_of(op, p->user) : NULL;
-    const char *text = "There is nothing to answer";
-
-    if (!p) {
-        wf_refuse(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT, "there is no such page");
-        return;
-    }
-    if (!by || wf_outbox_answerable(db, p) <= wf_when(op)) {
-        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_PAGE_EXPIRED,
-                  "this page cannot be answered any more: use a newer one, or watchfire alert");
-        return;
-    }
-    if (!wf_need_range(op, "answer", c->answer,
-                       !c->extend_minutes && !c->stop && !c->call_commander && !c->take_command &&
-                           !c->hold && !c->release && !c->hold_place && !c->release_place &&
-                           !*c->note,
-                       WF__ANSWER__SNOOZE) ||
-        !wf_need_range(op, "snooze_seconds", c->snooze_seconds, 0, WF_ACK_MAX_S) ||
-        !need_no_leak(op, p, made_at(op, p)) || (!c->stop && !wf_need_trusted_contact(op, contact)))
-        return;
-    p = wf_page_behind_link(db, op->arena, p);
-    if (c->stop) {
-        wf_contact_switch(op, contact, true);
-        text = "This contact is not paged any more";
-    } else if (c->extend_minutes) {
-        if (!(text = wf_maintenance_ending_extend(op, p, by, c->extend_minutes)))
-            return;
-    } else if (c->call_commander) {
-        const Wf__Alert *call =
-            wf_commander_call(op, wf_alert_id(op->arena, (int64_t)p->alert), by);
-        if (!call)
-            return;
-        wf_link_paged_commander(op, p);
-        wf_spooled_heed(op, by->name, 0);
-        text = wf_arena_printf(op->arena, "%s is called as incident commander",
-                               wf_display_name(op, call->people[0]->user));
-    } else if (c->take_command && p->kind == WF__PAGE_KIND__ALERT) {
-        wf_commander_take_command(op, (int64_t)p->alert, contact);
-        if (!wf_fits(op))
-            return;
-        text = "";
-    } else if (acts_on_outage(op, p, c)) {
-        act_on_outage(op, p, by, c, WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init));
-        return;
-    } else if (*c->note && p->kind == WF__PAGE_KIND__ALERT) {
-        if (!(text = wf_link_note_add(op, p, by, c)))
-            return;
-    } else if (p->kind == WF__PAGE_KIND__ALERT) {
-        if (c->answer == WF__ANSWER__SNOOZE)
-            p->snooze_seconds = c->snooze_seconds;
-        p->no_action = c->no_action && c->answer == WF__ANSWER__RESOLVE;
-        text = answer_and_tell(op, p, by, c->answer, &(bool){false});
-    }
-    WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init)->text = text;
 }
 
 // Records an answer that gets no reply of ours and does not count, and tells its person. A private
@@ -383,17 +340,21 @@ static void tell_of_orphan(struct wf_op *op, const char *user, const char *answe
 void wf_answer_tap(struct wf_op *op, Wf__Page *p)
 {
     struct wf_db *db = &op->s->db;
-    const Wf__Actor *by = actor_of(op, p->user);
+    const Wf__Actor *by = wf_answering_actor(op, p->user);
     const Wf__Contact *c = wf_contact_read(db, op->arena, (int64_t)p->contact);
 
     if (!by || p->kind != WF__PAGE_KIND__ALERT || wf_outbox_answerable(db, p) <= op->time || !c)
         return;
+    const struct wf_answerer person = {c, WF_TRAIT_REPLY, by};
+    const Wf__Alert *gone = NULL;
     if (wf_orphaned(db, c->id) || leak_of(op, p, made_at(op, p)))
         tell_of_orphan(
             op, p->user,
             wf_arena_printf(op->arena, "tap on %s", wf_alert_id(op->arena, (int64_t)p->alert)));
-    else
-        answer_all(op, p, by, WF__ANSWER__ACKNOWLEDGE, &(uint32_t){0});
+    else if (!(gone = wf_page_given_away(op, p, &person)))
+        wf_answer_all(op, p, &person, WF__ANSWER__ACKNOWLEDGE, &(uint32_t){0});
+    if (gone && !op->spooled)
+        wf_former_holder_tell(op, gone, p->user);
 }
 
 bool wf_answer_came_before(struct wf_op *op, int64_t contact, const char *id)
@@ -412,15 +373,29 @@ bool wf_answer_came_before(struct wf_op *op, int64_t contact, const char *id)
     return before;
 }
 
-// Everybody in a channel can press its buttons. As for chat commands, the admin role does not count there.
-static bool may_press(struct wf_op *op, int64_t alert, const Wf__Actor *by, Wf__Answer answer)
+// Before schema 10, a button checked a team's restriction itself.
+static bool may_press_v9(struct wf_op *op, int64_t alert, const Wf__Actor *by, Wf__Answer answer)
 {
     Wf__Actor member = *by;
     struct wf_alert a;
 
     member.role = WF__ROLE__RESPONDER;
-    return answer != WF__ANSWER__RESOLVE || !wf_alert_load(op, alert, &a) ||
-           wf_need_unrestricted(op, &a, &member, "resolve");
+    return wf_has_schema(op, WF_SCHEMA_10) || answer != WF__ANSWER__RESOLVE ||
+           !wf_alert_load(op, alert, &a) || wf_need_unrestricted(op, &a, &member, "resolve");
+}
+
+// Returns what to say, unless it refuses.
+static const char *press(struct wf_op *op, int64_t alert, const struct wf_answerer *by,
+                         Wf__Answer answer)
+{
+    const Wf__Alert *gone = given_away(op, alert, by);
+    struct wf_alert a;
+
+    if (gone)
+        return wf_former_holder_reply(op, gone);
+    wf_spooled_heed(op, by->actor->name, alert);
+    return tell(op, alert, 1, answer,
+                wf_alert_load(op, alert, &a) && answer_alert(op, &a, by, answer, NULL));
 }
 
 void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
@@ -439,23 +414,24 @@ void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
     if (p->n_attempts > 0)
         wf_chat_match_sender(op, p->attempts[p->n_attempts - 1]->provider, c->sender);
     const Wf__Contact *contact = wf_contact_at(op, p->channel, c->member);
-    const Wf__Actor *by = contact && !contact->disabled ? actor_of(op, contact->user) : NULL;
+    const Wf__Actor *by =
+        contact && !contact->disabled ? wf_answering_actor(op, contact->user) : NULL;
     // Slack signs each press. Mattermost's proof is the token in the message.
     if (!need_no_leak(op, p, p->channel == WF__CHANNEL__SLACK ? op->time : made_at(op, p)) ||
         (by && (!wf_need_trusted_contact(op, contact) ||
-                !may_press(op, (int64_t)p->alert, by, c->answer))))
+                !may_press_v9(op, (int64_t)p->alert, by, c->answer))))
         return;
     if (by && wf_answer_came_before(op, wf_contact_number(contact->id), c->id)) {
         text = "Nothing was done: this press has had its answer";
     } else if (by) {
-        bool changed = answer_one(op, (int64_t)p->alert, by, wf_contact_number(contact->id),
-                                  c->answer, NULL, NULL);
-        text = tell(op, (int64_t)p->alert, 1, c->answer, changed);
+        text = press(op, (int64_t)p->alert, &(struct wf_answerer){contact, WF_TRAIT_BUTTON, by},
+                     c->answer);
     } else if (wf_has_schema(op, WF_SCHEMA_9)) {
         text = wf_arena_printf(op->arena, "Nothing was done: %s",
                                wf_chat_why_unknown(op, p->channel, c->member, c->sender));
     }
-    WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init)->text = text;
+    if (wf_fits(op))
+        WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init)->text = text;
 }
 
 // --- SMS ----------------------------------------------------------------------------------------
@@ -494,9 +470,11 @@ static Wf__Page *page_meant(struct wf_op *op, int64_t contact, int64_t code)
 
 // Carries out a reply, and returns what to say. "close 4" means ALT-4 if that was sent to
 // this phone, else the code 4.
-static const char *obey(struct wf_op *op, int64_t contact, const Wf__Actor *by,
-                        struct wf_sms_reply r, bool *changed)
+static const char *obey(struct wf_op *op, const struct wf_answerer *by, struct wf_sms_reply r,
+                        bool *changed)
 {
+    int64_t contact = wf_contact_number(by->contact->id);
+    const Wf__Alert *gone;
     Wf__Page *p = r.named ? NULL : page_meant(op, contact, r.number);
 
     if (r.number == 0 && wf_said(op) != wf_when(op) &&
@@ -508,12 +486,16 @@ static const char *obey(struct wf_op *op, int64_t contact, const Wf__Actor *by,
     if (!r.code &&
         wf_db_int(&op->s->db, 0, "SELECT 1 FROM told WHERE alert = ?1 AND contact = ?2 AND at > ?3",
                   "iii", r.number, contact, (int64_t)(op->time - WF_ANSWER_MS))) {
-        *changed = answer_one(op, r.number, by, contact, r.answer, NULL, NULL);
+        if ((gone = given_away(op, r.number, by)))
+            return wf_former_holder_reply(op, gone);
+        *changed = answer_one(op, r.number, by, r.answer, NULL, NULL);
         return tell(op, r.number, 1, r.answer, *changed);
     }
     if (!p)
         return "Nothing was done: no such alert was sent to this phone in the last day";
-    return answer_and_tell(op, p, by, r.answer, changed);
+    gone = wf_page_given_away(op, p, by);
+    return gone ? wf_former_holder_reply(op, gone)
+                : wf_answer_and_tell(op, p, by, r.answer, changed);
 }
 
 // Counts an SMS that has changed no alert. False if it is one too many to reply to.
@@ -549,7 +531,7 @@ void wf_answer_sms(struct wf_op *op, const Wf__ReplyCommand *cmd)
         provider->channel != WF__CHANNEL__SMS || provider->disabled)
         return;
     int64_t contact = wf_contact_number(c->id);
-    const Wf__Actor *by = actor_of(op, c->user);
+    const Wf__Actor *by = wf_answering_actor(op, c->user);
     if (wf_answer_came_before(op, contact, cmd->id))
         return;
     if (c->disabled && wf_has_schema(op, WF_SCHEMA_3) && wf_reply_is_yes(cmd->text))
@@ -573,7 +555,7 @@ void wf_answer_sms(struct wf_op *op, const Wf__ReplyCommand *cmd)
         text = "Nothing was done: your reply was delayed, and may refer to an older page. Send it "
                "again";
     else if (r.kind == WF_REPLY_ANSWER)
-        text = obey(op, contact, by, r, &changed);
+        text = obey(op, &(struct wf_answerer){c, WF_TRAIT_REPLY, by}, r, &changed);
     if (op->spooled && !(op->s->alone && op->s->alone->replies))
         return;
     if (changed || may_idle(op, contact))

@@ -5,15 +5,30 @@
 //   contact, enabled, and may act on alerts. A page takes each answer once, for WF_ANSWER_MS.
 // - It counts for all alerts of the page: some at once, the others with the next ticks.
 //   Of several alerts, those that were reassigned to others are left out.
+// - From schema 10, each alert's answer is an ordinary request, and a former holder's changes nothing.
 // - "I can't" does not undo what somebody else has acknowledged meanwhile.
 // - An SMS from an unknown number gets no reply. Nor do SMS that change nothing, after
 //   WF_IDLE_REPLIES_MAX of them.
 #ifndef WF_STATE_ANSWERS_H
 #define WF_STATE_ANSWERS_H
 
-#include "state/core/machine.h"
+#include "state/contact_methods/contact_requests.h"
 
-void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c);
+// Returns the user as an actor; NULL: they may not answer pages.
+const Wf__Actor *wf_answering_actor(struct wf_op *op, const char *user);
+// Refuses a page that a provider may have shown to somebody who is revoked.
+bool wf_need_no_leak(struct wf_op *op, const Wf__Page *p);
+// Returns the page's only alert if that has gone from the person to others (state/alerts/former_holder.h), or NULL.
+const Wf__Alert *wf_page_given_away(struct wf_op *op, const Wf__Page *p,
+                                    const struct wf_answerer *by);
+
+// Answers a page. True if that has changed an alert, or more are to come. Adds the reassigned alerts to *left.
+bool wf_answer_all(struct wf_op *op, Wf__Page *p, const struct wf_answerer *by, Wf__Answer answer,
+                   uint32_t *left);
+// The same, but returns what to say.
+const char *wf_answer_and_tell(struct wf_op *op, Wf__Page *p, const struct wf_answerer *by,
+                               Wf__Answer answer, bool *changed);
+
 void wf_answer_sms(struct wf_op *op, const Wf__ReplyCommand *c);
 void wf_answer_fall_due(struct wf_op *op, const char *page);
 

@@ -7,9 +7,8 @@
 #include "state/core/db/rows.h"
 #include "state/core/refuse.h"
 #include "state/alerts/alerts.h"
-#include "state/alerts/alert_notes.h"
 
-static bool is_about(struct wf_op *op, const Wf__Page *page, int64_t alert)
+bool wf_page_is_about(struct wf_op *op, const Wf__Page *page, int64_t alert)
 {
     return (int64_t)page->alert == alert ||
            wf_db_int(&op->s->db, 0, "SELECT 1 FROM told WHERE page = ? AND alert = ?", "ii",
@@ -27,8 +26,8 @@ static bool repeats_last_note(struct wf_op *op, int64_t alert, const char *autho
     return last && strcmp(last->author, author) == 0 && strcmp(last->text, text) == 0;
 }
 
-const char *wf_link_note_add(struct wf_op *op, const Wf__Page *page, const Wf__Actor *by,
-                             const Wf__AnswerCommand *c)
+const char *wf_link_note_request(struct wf_op *op, const Wf__Page *page, const Wf__AnswerCommand *c,
+                                 Wf__AddAlertNoteRequest *r)
 {
     int64_t number = (int64_t)c->note_alert;
     struct wf_alert a;
@@ -38,17 +37,14 @@ const char *wf_link_note_add(struct wf_op *op, const Wf__Page *page, const Wf__A
                   "a note needs a quorum: send it again when the cluster is back");
         return NULL;
     }
-    if (!is_about(op, page, number) || !wf_alert_load(op, number, &a)) {
+    if (!wf_page_is_about(op, page, number) || !wf_alert_load(op, number, &a)) {
         wf_refuse(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT,
                   "this page is not about that alert: add the note in the console");
         return NULL;
     }
     if (!wf_need_text(op, "note", c->note, 1, WF_BODY_MAX))
         return NULL;
-    if (!repeats_last_note(op, number, by->name, c->note)) {
-        if (!wf_need_note_room(op, &a))
-            return NULL;
-        wf_alert_note_store(op, &a, by, "", c->note);
-    }
+    r->alert_id = a.m->id;
+    r->text = repeats_last_note(op, number, page->user, c->note) ? "" : c->note;
     return wf_arena_printf(op->arena, "Your note was added to %s", a.m->id);
 }

@@ -5,9 +5,12 @@
 
 #include "state/core/machine.h"
 
-// by is the page's person, whose right to answer it has been checked. Returns what to say, or NULL after refusing.
-// Sending the same text twice in a row adds one note, because people tap twice.
-const char *wf_link_note_add(struct wf_op *op, const Wf__Page *page, const Wf__Actor *by,
-                             const Wf__AnswerCommand *c);
+// True if that is one of the page's alerts.
+bool wf_page_is_about(struct wf_op *op, const Wf__Page *page, int64_t alert);
+
+// Fills in the request, and returns what to say once it is carried out; NULL after refusing. The request gets no text
+// if the person has just sent the same note, because people tap twice.
+const char *wf_link_note_request(struct wf_op *op, const Wf__Page *page, const Wf__AnswerCommand *c,
+                                 Wf__AddAlertNoteRequest *r);
 
 #endif

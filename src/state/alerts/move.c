@@ -25,9 +25,9 @@
 #include "state/services/service.h"
 #include "state/services/service_names.h"
 
-static bool can_page(struct wf_op *op, const Wf__Service *s)
+bool wf_can_take_alerts(struct wf_db *db, struct wf_arena *a, const Wf__Service *s)
 {
-    return !s->shadow && wf_policy_of(&op->s->db, op->arena, s)->n_steps > 0;
+    return !s->shadow && wf_policy_of(db, a, s)->n_steps > 0;
 }
 
 // by is NULL if nobody moves this alert by hand.
@@ -184,7 +184,7 @@ bool wf_alert_move_along(struct wf_op *op, struct wf_alert *a, const Wf__Alert *
         wf_may_be_decoy(op, leader))
         return false;
     const Wf__Service *to = wf_memo_service(op, leader->service);
-    if (!to || !can_page(op, to) || !has_room(op, a, to, NULL))
+    if (!to || !wf_can_take_alerts(&op->s->db, op->arena, to) || !has_room(op, a, to, NULL))
         return false;
     a->m->moved_by = leader->moved_by;
     a->m->moved_group = leader->moved_group;
@@ -198,7 +198,7 @@ static bool need_movable(struct wf_op *op, const struct wf_alert *a, const Wf__S
         return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_CHANGEABLE,
                          "%s is about Watchfire itself, and cannot be moved: reassign it instead",
                          a->m->id);
-    if (!can_page(op, to))
+    if (!wf_can_take_alerts(&op->s->db, op->arena, to))
         return wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_NOBODY_TO_PAGE, "service", 0,
                             "%s was not moved, because %s %s and would page nobody: choose another "
                             "service, or reassign the alert",

@@ -26,4 +26,7 @@ static inline bool wf_move_keeps_paging(const struct wf_op *op, const Wf__Alert 
 // Adds who has moved the alert, if anybody has, to the reasons of a step's people.
 void wf_move_mark_reasons(struct wf_arena *a, const Wf__Alert *m, struct wf_chosen *c);
 
+// True if the service would page for an alert that is moved to it.
+bool wf_can_take_alerts(struct wf_db *db, struct wf_arena *a, const Wf__Service *s);
+
 #endif

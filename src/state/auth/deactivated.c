@@ -32,10 +32,12 @@ bool wf_address_is_deactivated(struct wf_db *db, struct wf_arena *a, const char 
            !is_shared_with_active_user(db, address);
 }
 
-int wf_state_may_answer(struct wf_state_reader *r, const char *user, bool *out, struct wf_err *err)
+int wf_state_may_answer(struct wf_state_reader *r, const char *user, bool *out, bool *held,
+                        struct wf_err *err)
 {
     struct wf_user_row u;
 
     *out = wf_user_find(r->db, user, &u) && wf_role_suffices(u.role, WF__ROLE__RESPONDER);
+    *held = u.held;
     return wf_reader_finish(r, WF_OK, err);
 }

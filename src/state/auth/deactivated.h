@@ -11,6 +11,8 @@
 bool wf_address_is_deactivated(struct wf_db *db, struct wf_arena *a, const char *address);
 
 // Sets *out if the user may answer pages, which a deactivated user may while they keep their duties.
-int wf_state_may_answer(struct wf_state_reader *r, const char *user, bool *out, struct wf_err *err);
+// *held: they are deactivated, and can do nothing else.
+int wf_state_may_answer(struct wf_state_reader *r, const char *user, bool *out, bool *held,
+                        struct wf_err *err);
 
 #endif

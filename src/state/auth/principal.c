@@ -206,7 +206,8 @@ bool wf_need_caller(struct wf_op *op)
     return true;
 }
 
-Wf__Command *wf_act_for_contact(struct wf_op *op, const Wf__Contact *contact, bool answers_page)
+Wf__Command *wf_act_for_contact(struct wf_op *op, const Wf__Contact *contact, uint32_t credential,
+                                bool answers_page)
 {
     Wf__Command *cmd = wf_arena_alloc(op->arena, sizeof *cmd);
 
@@ -223,10 +224,12 @@ Wf__Command *wf_act_for_contact(struct wf_op *op, const Wf__Contact *contact, bo
     struct wf_principal *who = wf_arena_alloc(op->arena, sizeof *who);
     *who = *op->who;
     who->role = who->role == WF__ROLE__ADMIN ? WF__ROLE__COMMANDER : who->role;
+    who->credential = wf_has_schema(op, WF_SCHEMA_10) ? credential : 0;
     struct wf_user_row u;
     if (who->role == WF__ROLE__UNSPECIFIED && wf_user_find(&op->s->db, who->name, &u) &&
         u.deactivated) {
         who->role = answers_page ? u.role : WF__ROLE__UNSPECIFIED;
+        who->held = who->credential != 0;
         if (who->role == WF__ROLE__UNSPECIFIED) {
             wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_NO_ROLE,
                       "your account is deactivated%s: ask an admin",

@@ -23,9 +23,10 @@ bool wf_need_caller(struct wf_op *op);
 // Makes who the caller for the rest of the command. who must last that long.
 void wf_act_as(struct wf_op *op, const struct wf_principal *who);
 
-// Makes the contact's user the caller, without admin rights. Returns op->cmd, which is now a copy that can be given
-// another request. NULL after refusing. A deactivated user who keeps their duties is refused unless the command
-// answers a page.
-Wf__Command *wf_act_for_contact(struct wf_op *op, const Wf__Contact *contact, bool answers_page);
+// Makes the contact's user the caller, without admin rights. credential is the enum wf_method_trait of the way in which they
+// act. Returns op->cmd, which is now a copy that can be given another request. NULL after refusing. A deactivated user
+// who keeps their duties is refused unless the command may answer a page; the table of methods then decides.
+Wf__Command *wf_act_for_contact(struct wf_op *op, const Wf__Contact *contact, uint32_t credential,
+                                bool answers_page);
 
 #endif

@@ -6,6 +6,7 @@
 
 #include "base/limits/state.h"
 #include "base/text/span.h"
+#include "state/core/methods.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 
@@ -45,22 +46,9 @@ struct wf_user_row wf_allowance_of_lesser(struct wf_db *db, const char *owner, i
     return u;
 }
 
-static bool ends_something(int command_case)
-{
-    const ProtobufCFieldDescriptor *f =
-        protobuf_c_message_descriptor_get_field(&wf__command__descriptor, (unsigned)command_case);
-
-    return command_case == WF__COMMAND__REQUEST_REVOKE_TOKEN ||
-           command_case == WF__COMMAND__REQUEST_REVOKE_SESSIONS ||
-           command_case == WF__COMMAND__REQUEST_LOG_OUT ||
-           command_case == WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT ||
-           command_case == WF__COMMAND__REQUEST_RESOLVE_ALERT ||
-           (f && strncmp(f->name, "delete_", 7) == 0);
-}
-
 int64_t wf_allowance_grace(int command_case)
 {
-    return ends_something(command_case) ? GRACE : 0;
+    return wf_command_is(command_case, WF_TRAIT_ENDS) ? GRACE : 0;
 }
 
 int wf_check_allowance(const struct wf_principal *who, int command_case, wf_unix_ms now,

@@ -159,10 +159,11 @@ struct wf_op {
     const Wf__Actor *actor;         // points to self
     const struct wf_principal *who; // the caller with scopes and token
     const char *display;            // the actor's name for announcements
-    const char *contact;            // the chat account in which the caller has typed this, or NULL
+    const char *contact;            // the contact method by which the caller acts, or NULL
     const char *within;             // path of the message being checked, such as "team."; or ""
     bool dry;                       // a dry run: see wf_apply_command()
     bool by_admin;                  // an admin acts for somebody else: see wf_as_admin()
+    bool answer_counted;            // an acknowledgement or other answer has changed its alert
     bool pages;                     // a contact has become due: see wf_due_settle_pages()
     unsigned work;                  // done so far, counted in things that were due
     size_t spent;                   // bytes of its events: see state/core/allowance.h

@@ -5,43 +5,7 @@
 #include <string.h>
 
 #include "proto/fields.h"
-#include "state/core/methods.h"
-
-static const char *const reads[] = {
-    WF_METHOD_PATH(Access, WhoAmI),
-    WF_METHOD_PATH(Alert, ListAlertNotes),
-    WF_METHOD_PATH(Alert, ListAlertOccurrences),
-    WF_METHOD_PATH(Alert, ListAlerts),
-    WF_METHOD_PATH(Alert, ProveAlert),
-    WF_METHOD_PATH(Change, ListChanges),
-    WF_METHOD_PATH(Doctor, Diagnose),
-    WF_METHOD_PATH(Incident, GetBrief),
-    WF_METHOD_PATH(Incident, ListIncidents),
-    WF_METHOD_PATH(Log, ListEvents),
-    WF_METHOD_PATH(Log, SearchEvents),
-    WF_METHOD_PATH(Policy, PreviewPolicy),
-    WF_METHOD_PATH(Report, GetOnCallHours),
-    WF_METHOD_PATH(Report, GetPagerReport),
-    WF_METHOD_PATH(Runbook, GetAlertRunbook),
-    WF_METHOD_PATH(Schedule, GetOnCall),
-    WF_METHOD_PATH(Service, ListServices),
-    NULL,
-};
-
-// Commands are checked against this list when they are applied, so a change needs a schema version.
-static const char *const writes[] = {
-    WF_METHOD_PATH(Alert, AcknowledgeAlert),
-    WF_METHOD_PATH(Alert, AddAlertNote),
-    WF_METHOD_PATH(Incident, AddNote),
-    NULL,
-};
-
-static bool contains(const char *const *paths, const char *path)
-{
-    while (*paths && strcmp(*paths, path) != 0)
-        paths++;
-    return *paths != NULL;
-}
+#include "state/core/method_table.h"
 
 bool wf_is_mcp_scope(const char *scope)
 {
@@ -50,8 +14,8 @@ bool wf_is_mcp_scope(const char *scope)
 
 bool wf_mcp_scope_covers(const char *scope, const char *path)
 {
-    return (wf_is_mcp_scope(scope) && contains(reads, path)) ||
-           (strcmp(scope, WF_SCOPE_MCP_WRITE) == 0 && contains(writes, path));
+    return (wf_is_mcp_scope(scope) && wf_method_is(path, WF_TRAIT_MCP_READ)) ||
+           (strcmp(scope, WF_SCOPE_MCP_WRITE) == 0 && wf_method_is(path, WF_TRAIT_MCP_WRITE));
 }
 
 static bool covers(const struct wf_principal *who, const char *path)

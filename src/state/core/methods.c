@@ -65,40 +65,11 @@ static bool in_scope(const struct wf_principal *who, const char *path)
     return false;
 }
 
-// A list of what is allowed, so that a new method is refused. Admins' reads include secrets and the audit log.
-static bool is_for_provisional_sessions(const char *path, int least)
-{
-#define READS(service, method, ...) WF_METHOD_PATH(service, method),
-#define NONE(...)
-#define ALERT(method)    WF_METHOD_PATH(Alert, method)
-#define INCIDENT(method) WF_METHOD_PATH(Incident, method)
-    // clang-format off
-    static const char *const paths[] = {
-        WF_METHODS(NONE, NONE, READS, READS, NONE, NONE)
-        WF_METHOD_PATH(Access, WhoAmI), WF_METHOD_PATH(Cluster, GetClusterStatus),
-        WF_METHOD_PATH(Service, ListIntegrationTypes), WF_METHOD_PATH(Provider, ListProviderKinds),
-        WF_METHOD_PATH(Session, LogOut),
-        ALERT(AcknowledgeAlert), ALERT(SnoozeAlert), ALERT(EscalateAlert), ALERT(ResolveAlert),
-        ALERT(TriggerAlert), ALERT(CallPeople), ALERT(CallCommander), ALERT(AttachAlert),
-        INCIDENT(DeclareIncident), INCIDENT(AddNote), INCIDENT(PostSitrep),
-        INCIDENT(ChangeIncidentState), INCIDENT(UpdateIncident), INCIDENT(OfferRole),
-        INCIDENT(AcceptRole), INCIDENT(DeclineRole), INCIDENT(WithdrawOffer), INCIDENT(ClaimRole),
-        INCIDENT(RefuseClaim),
-        WF_METHOD_PATH(Status, CheckStatusDraft), WF_METHOD_PATH(Status, PostStatus)};
-    // clang-format on
-
-    for (size_t i = 0; least != WF__ROLE__ADMIN && i < sizeof paths / sizeof *paths; i++)
-        if (strcmp(paths[i], path) == 0)
-            return true;
-    return false;
-}
-
 static int check_role_or_auditor(const struct wf_principal *who, const char *path, int least,
                                  struct wf_err *err)
 {
     if (wf_role_suffices(who->role, least) || !wf_role_suffices(who->role, WF__ROLE__VIEWER) ||
-        (strcmp(path, WF_METHOD_PATH(Access, ListAuditEntries)) != 0 &&
-         strcmp(path, WF_METHOD_PATH(Access, GetEvidence)) != 0))
+        !wf_method_is(path, WF_TRAIT_AUDITOR))
         return wf_check_role(who->name, who->role, least, err);
     if (who->auditor)
         return WF_OK;
@@ -121,9 +92,23 @@ int wf_check_call(const struct wf_principal *who, const char *path, int least, s
     if (rc == WF_OK && who->n_scopes > 0 && !in_scope(who, path))
         rc = wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_OUT_OF_SCOPE,
                             "token %s is not for this service", who->token_id);
-    if (rc == WF_OK && who->provisional && !is_for_provisional_sessions(path, least))
+    if (rc == WF_OK && who->provisional && !wf_method_is(path, WF_TRAIT_PROVISIONAL))
         rc = wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_PROVISIONAL_SESSION,
                             "you logged in without a quorum, so you can only read, respond, page "
                             "and post: log in again when the quorum is back");
     return rc;
+}
+
+int wf_check_credential(const struct wf_principal *who, int command_case, struct wf_err *err)
+{
+    if (who->held && !wf_command_is(command_case, WF_TRAIT_HELD))
+        return wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_NO_ROLE,
+                              "your account is deactivated, so you can only answer pages: ask an "
+                              "admin");
+    if (who->credential == 0 || wf_command_is(command_case, who->credential))
+        return WF_OK;
+    return wf_fail_reason(
+        err, WF_PERMISSION_DENIED, WF_WHY_OUT_OF_SCOPE, "%s: log in to the console for that",
+        who->credential == WF_TRAIT_SHARED_LINK ? "this link was posted in a shared channel"
+                                                : "this needs a login");
 }

@@ -11,6 +11,7 @@
 #include "state/core/events/audit.h"
 #include "state/core/due.h"
 #include "state/core/hooks.h"
+#include "state/core/methods.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 
@@ -80,19 +81,8 @@ static Wf__SkippedWork alert_work(struct wf_op *op, const Wf__IntakeCommand *c, 
 // The cluster cannot work without these. The timers of a tick and the items of a spool can be skipped.
 static bool is_essential(const Wf__Command *c)
 {
-    switch (c->request_case) {
-    case WF__COMMAND__REQUEST__NOT_SET:
-    case WF__COMMAND__REQUEST_GENESIS:
-    case WF__COMMAND__REQUEST_MIGRATE:
-    case WF__COMMAND__REQUEST_MEMBERS:
-    case WF__COMMAND__REQUEST_TICK:
-    case WF__COMMAND__REQUEST_SPOOL:
-    case WF__COMMAND__REQUEST_SKIP:
-    case WF__COMMAND__REQUEST_UNSKIP_WORK:
-        return true;
-    default:
-        return false;
-    }
+    return c->request_case == WF__COMMAND__REQUEST__NOT_SET ||
+           wf_command_is((int)c->request_case, WF_TRAIT_ESSENTIAL);
 }
 
 // Returns a description of the command and all its repeats, and sets what they have in common. NULL if

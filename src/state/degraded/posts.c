@@ -11,6 +11,7 @@
 #include "state/core/hooks.h"
 #include "state/core/incident_ids.h"
 #include "state/core/db/rows.h"
+#include "state/core/methods.h"
 #include "state/incident/acting.h"
 #include "state/incident/incident.h"
 #include "state/incident/spooled_post.h"
@@ -25,10 +26,7 @@
 
 bool wf_is_post(int request_case)
 {
-    return request_case == WF__COMMAND__REQUEST_DECLARE_INCIDENT ||
-           request_case == WF__COMMAND__REQUEST_ADD_NOTE ||
-           request_case == WF__COMMAND__REQUEST_POST_SITREP ||
-           request_case == WF__COMMAND__REQUEST_POST_STATUS || wf_is_command_change(request_case);
+    return wf_command_is(request_case, WF_TRAIT_POST) || wf_is_command_change(request_case);
 }
 
 bool wf_is_post_at(int request_case, int schema)

@@ -14,6 +14,7 @@
 #include "proto/time.h"
 #include "proto/validate.h"
 #include "state/core/hooks.h"
+#include "state/core/methods.h"
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
@@ -45,30 +46,7 @@
 
 bool wf_spooled_takes(int request_case)
 {
-    switch (request_case) {
-    case WF__COMMAND__REQUEST_INTAKE:
-    case WF__COMMAND__REQUEST_SIGNAL:
-    case WF__COMMAND__REQUEST_MAILBOX:
-    case WF__COMMAND__REQUEST_TRIGGER_ALERT:
-    case WF__COMMAND__REQUEST_CALL_PEOPLE:
-    case WF__COMMAND__REQUEST_CALL_COMMANDER:
-    case WF__COMMAND__REQUEST_HOTLINE_REPORT:
-    case WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT:
-    case WF__COMMAND__REQUEST_SNOOZE_ALERT:
-    case WF__COMMAND__REQUEST_ESCALATE_ALERT:
-    case WF__COMMAND__REQUEST_RESOLVE_ALERT:
-    case WF__COMMAND__REQUEST_ANSWER:
-    case WF__COMMAND__REQUEST_BUTTON:
-    case WF__COMMAND__REQUEST_REPLY:
-    case WF__COMMAND__REQUEST_OUTCOME:
-    case WF__COMMAND__REQUEST_DISTRESS:
-    case WF__COMMAND__REQUEST_CHAT:
-    case WF__COMMAND__REQUEST_RELEASE_ALERTS:
-    case WF__COMMAND__REQUEST_RELEASE_PLACE:
-        return true;
-    default:
-        return false;
-    }
+    return wf_command_is(request_case, WF_TRAIT_SPOOLED);
 }
 
 bool wf_spooled_takes_at(int request_case, int schema)

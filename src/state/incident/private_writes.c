@@ -11,6 +11,7 @@
 #include "state/core/db/marks.h"
 #include "state/core/db/rows.h"
 #include "state/core/events/events.h"
+#include "state/core/methods.h"
 #include "state/core/private_texts.h"
 #include "state/core/refuse.h"
 #include "state/core/resources/update.h"
@@ -28,54 +29,9 @@ enum { TEXTS_MAX = 1024 }; // in one request: several times those of a whole inc
 // Begins the note that takes the text of a page.
 #define PAGE_NOTE_PREFIX "Paged responders: "
 
-enum treatment {
-    UNSUPPORTED,
-    HIDE,
-    PAGE,   // the page gets no text, which becomes a note instead
-    PUBLIC, // the text is meant for customers, or for everybody whose alerts wait
-};
-
-static enum treatment treatment_of(const Wf__Command *c)
+static bool has_trait(const Wf__Command *c, uint32_t traits)
 {
-    switch (c->request_case) {
-    case WF__COMMAND__REQUEST_CHANGE_INCIDENT_STATE:
-    case WF__COMMAND__REQUEST_UPDATE_INCIDENT:
-    case WF__COMMAND__REQUEST_OFFER_ROLE:
-    case WF__COMMAND__REQUEST_ACCEPT_ROLE:
-    case WF__COMMAND__REQUEST_DECLINE_ROLE:
-    case WF__COMMAND__REQUEST_WITHDRAW_OFFER:
-    case WF__COMMAND__REQUEST_CLAIM_ROLE:
-    case WF__COMMAND__REQUEST_REFUSE_CLAIM:
-    case WF__COMMAND__REQUEST_RELEASE_ROLE:
-    case WF__COMMAND__REQUEST_ROTATE_COMMAND:
-    case WF__COMMAND__REQUEST_ANSWER_PROMPT:
-    case WF__COMMAND__REQUEST_SET_LOOP:
-    case WF__COMMAND__REQUEST_POST_SITREP:
-    case WF__COMMAND__REQUEST_AMEND_SITREP:
-    case WF__COMMAND__REQUEST_ADD_NOTE:
-    case WF__COMMAND__REQUEST_ADD_LINK:
-    case WF__COMMAND__REQUEST_ADD_VENDOR_TICKET:
-    case WF__COMMAND__REQUEST_UPDATE_VENDOR_TICKET:
-    case WF__COMMAND__REQUEST_UPDATE_IMPACT:
-    case WF__COMMAND__REQUEST_ADD_TASK:
-    case WF__COMMAND__REQUEST_UPDATE_TASK:
-    case WF__COMMAND__REQUEST_CORRECT_EVENT:
-    case WF__COMMAND__REQUEST_ATTACH_ALERT:
-    case WF__COMMAND__REQUEST_REMOVE_INCIDENT_MEMBER:
-    case WF__COMMAND__REQUEST_DISCLOSE_INCIDENT:
-        return HIDE;
-    case WF__COMMAND__REQUEST_CALL_PEOPLE:
-    case WF__COMMAND__REQUEST_TRIGGER_ALERT:
-        return PAGE;
-    case WF__COMMAND__REQUEST_POST_STATUS:
-    case WF__COMMAND__REQUEST_EDIT_STATUS_POST:
-    case WF__COMMAND__REQUEST_WITHDRAW_STATUS_POST:
-    case WF__COMMAND__REQUEST_HOLD_PLACE:
-    case WF__COMMAND__REQUEST_RELEASE_PLACE:
-        return PUBLIC;
-    default:
-        return UNSUPPORTED;
-    }
+    return wf_command_is((int)c->request_case, traits);
 }
 
 static ProtobufCMessage *request_of(const Wf__Command *c)
@@ -95,7 +51,9 @@ static uint64_t incident_of(const Wf__Command *c)
 
 static uint64_t supported_incident_of(const Wf__Command *c)
 {
-    return treatment_of(c) == UNSUPPORTED ? 0 : incident_of(c);
+    return has_trait(c, WF_TRAIT_PRIVATE_HIDDEN | WF_TRAIT_PRIVATE_PAGE | WF_TRAIT_PRIVATE_PUBLIC)
+               ? incident_of(c)
+               : 0;
 }
 
 uint64_t wf_private_incident_of(struct wf_db *db, const Wf__Command *c)
@@ -200,7 +158,7 @@ static void run_hidden(struct wf_op *op, void (*rule)(struct wf_op *op))
 
 bool wf_hides_request(const struct wf_op *op)
 {
-    return op->private_incident != 0 && treatment_of(op->cmd) == HIDE;
+    return op->private_incident != 0 && has_trait(op->cmd, WF_TRAIT_PRIVATE_HIDDEN);
 }
 
 // --- pages --------------------------------------------------------------------------------------
@@ -243,7 +201,7 @@ static wf_unix_ms time_declared(struct wf_db *db, struct wf_arena *a, uint64_t i
 
 Wf__PrivatePage *wf_private_page_split(struct wf_db *db, struct wf_arena *a, const Wf__Command *c)
 {
-    uint64_t incident = treatment_of(c) == PAGE ? wf_private_incident_of(db, c) : 0;
+    uint64_t incident = has_trait(c, WF_TRAIT_PRIVATE_PAGE) ? wf_private_incident_of(db, c) : 0;
 
     if (incident == 0)
         return NULL;
@@ -256,7 +214,8 @@ Wf__PrivatePage *wf_private_page_split(struct wf_db *db, struct wf_arena *a, con
 // Returns the message that was split from a spooled page, or NULL.
 static const Wf__PrivatePage *spooled_message(const struct wf_op *op)
 {
-    return op->spooled && treatment_of(op->cmd) == PAGE ? op->spooled->private_page : NULL;
+    return op->spooled && has_trait(op->cmd, WF_TRAIT_PRIVATE_PAGE) ? op->spooled->private_page
+                                                                    : NULL;
 }
 
 // An alert that is triggered again keeps the note of its first page.
@@ -329,9 +288,9 @@ void wf_run_with_privacy(struct wf_op *op, void (*rule)(struct wf_op *op))
     wf_private_salt_digest(op);
     if (wf_check_incident_member(&op->s->db, op->private_incident, op->who, &why) != WF_OK)
         wf_refuse_err(op, &why);
-    else if (treatment_of(op->cmd) == PUBLIC)
+    else if (has_trait(op->cmd, WF_TRAIT_PRIVATE_PUBLIC))
         rule(op);
-    else if (treatment_of(op->cmd) == PAGE)
+    else if (has_trait(op->cmd, WF_TRAIT_PRIVATE_PAGE))
         run_page(op, rule);
     else
         run_hidden(op, rule);

@@ -10,7 +10,6 @@
 #include "state/core/resources/display_names.h"
 #include "state/core/resources/ownership.h"
 #include "state/notices/notices.h"
-#include "state/maintenance/maintenance_adjust.h"
 #include "state/maintenance/maintenance_holds.h"
 
 enum {
@@ -79,12 +78,9 @@ void wf_maintenance_ending_fall_due(struct wf_op *op, const char *name)
         wf_due_set(op, WF_DUE_MAINTENANCE_ENDING, name, again);
 }
 
-const char *wf_maintenance_ending_extend(struct wf_op *op, const Wf__Page *p, const Wf__Actor *by,
-                                         uint32_t minutes)
+const char *wf_maintenance_ending_request(struct wf_op *op, const Wf__Page *p, uint32_t minutes,
+                                          Wf__AdjustMaintenanceRequest *r)
 {
-    Wf__AdjustMaintenanceRequest r = WF__ADJUST_MAINTENANCE_REQUEST__INIT;
-    const Wf__Actor *caller = op->actor;
-    const char *display = op->display;
     struct wf_window w;
 
     if (op->spooled || p->notice_kind != WF__NOTICE_KIND__MAINTENANCE_ENDING || !p->facts) {
@@ -99,14 +95,9 @@ const char *wf_maintenance_ending_extend(struct wf_op *op, const Wf__Page *p, co
     const Wf__Maintenance *m = wf_maintenance_find(&op->s->db, op->arena, p->facts->id);
     if (!wf_window_running(&op->s->db, op->arena, m, ends - 1, &w) || w.ends != ends)
         return "Nothing was done: the maintenance has changed since this message";
-    r.name = m->name;
-    r.action = WF__MAINTENANCE_ACTION__EXTEND;
-    r.window = wf_arena_time(op->arena, ends - 1);
-    r.ends_at = wf_arena_time(op->arena, MAX(ends, op->time) + minutes * INT64_C(60000));
-    op->actor = by;
-    op->display = wf_display_name(op, by->name);
-    wf_maintenance_adjust(op, &r);
-    op->actor = caller;
-    op->display = display;
-    return wf_fits(op) ? "The maintenance is extended" : NULL;
+    r->name = m->name;
+    r->action = WF__MAINTENANCE_ACTION__EXTEND;
+    r->window = wf_arena_time(op->arena, ends - 1);
+    r->ends_at = wf_arena_time(op->arena, MAX(ends, op->time) + minutes * INT64_C(60000));
+    return "The maintenance is extended";
 }

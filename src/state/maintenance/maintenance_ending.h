@@ -11,9 +11,9 @@ void wf_maintenance_ending_watch(struct wf_op *op, const char *name, wf_unix_ms 
 // The timer WF_DUE_MAINTENANCE_ENDING.
 void wf_maintenance_ending_fall_due(struct wf_op *op, const char *name);
 
-// Extends the window that the notice p is about, unless its end has changed since. Returns what to say, or NULL after
-// refusing.
-const char *wf_maintenance_ending_extend(struct wf_op *op, const Wf__Page *p, const Wf__Actor *by,
-                                         uint32_t minutes);
+// Fills in the request that extends the window of the notice p, unless its end has changed since. Returns what to say
+// once that is carried out, or NULL after refusing.
+const char *wf_maintenance_ending_request(struct wf_op *op, const Wf__Page *p, uint32_t minutes,
+                                          Wf__AdjustMaintenanceRequest *r);
 
 #endif

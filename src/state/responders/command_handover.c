@@ -162,7 +162,7 @@ static const char *why_no_command(struct wf_op *op, const Wf__Alert *request,
     return NULL;
 }
 
-void wf_commander_take_command(struct wf_op *op, int64_t request, const Wf__Contact *contact)
+void wf_commander_take_command(struct wf_op *op, int64_t request, const struct wf_answerer *by)
 {
     const Wf__Alert *m = wf_alert_read(&op->s->db, op->arena, request);
     const Wf__Alert *subject = m ? wf_commander_subject(&op->s->db, op->arena, m) : NULL;
@@ -171,12 +171,12 @@ void wf_commander_take_command(struct wf_op *op, int64_t request, const Wf__Cont
     bool is_open = m && !m->resolved_at && (subject || wf_is_for_incident_commander(m));
     const char *why = op->spooled ? "a link cannot take command without a quorum"
                       : !is_open  ? "this is not an open request for a commander"
-                                  : why_no_command(op, m, subject, contact->user);
+                                  : why_no_command(op, m, subject, by->contact->user);
     if (why) {
         wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_PAGE_EXPIRED, "%s: use the console", why);
         return;
     }
-    if (!(cmd = wf_act_for_contact(op, contact, true)))
+    if (!(cmd = wf_act_for_contact(op, by->contact, by->credential, true)))
         return;
     const Wf__Incident *inc = incident_of(op, m);
     if (inc || !subject) {

@@ -10,7 +10,7 @@
 #ifndef WF_STATE_PAGING_ALERTS_COMMAND_HANDOVER_H
 #define WF_STATE_PAGING_ALERTS_COMMAND_HANDOVER_H
 
-#include "state/core/machine.h"
+#include "state/contact_methods/contact_requests.h"
 
 // True if m requests a commander for an incident, and not for an alert.
 static inline bool wf_is_for_incident_commander(const Wf__Alert *m)
@@ -33,6 +33,6 @@ bool wf_commander_offer_ended(struct wf_op *op, const Wf__Alert *request, const 
 bool wf_commander_has_declared(struct wf_op *op, const Wf__Alert *request, const char *user);
 
 // For a link: declares the incident, or accepts the offer of its command, as the contact's user. May refuse.
-void wf_commander_take_command(struct wf_op *op, int64_t request, const Wf__Contact *contact);
+void wf_commander_take_command(struct wf_op *op, int64_t request, const struct wf_answerer *by);
 
 #endif

@@ -308,3 +308,20 @@ void wf_summons_fall_due(struct wf_op *op, const char *id)
     }
     wf_due_set(op, WF_DUE_SUMMONS, id, c.due);
 }
+
+const Wf__RoleAssignment *wf_offered_role(struct wf_arena *a, const Wf__Alert *call,
+                                          const Wf__Incident *inc, const char *user)
+{
+    if (!call || !inc || call->kind != WF__ALERT_KIND__HANDOFF || call->resolved_at ||
+        !call->worded_from)
+        return NULL;
+    for (size_t i = 0; i < inc->n_roles; i++) {
+        const Wf__RoleAssignment *r = inc->roles[i];
+        const char *label =
+            r->role == WF__INCIDENT_ROLE__COMMANDER ? "" : wf_role_label(a, (int)r->role, r->group);
+        if (r->offer && strcmp(r->offer->to, user) == 0 &&
+            strcmp(label, call->worded_from->detail) == 0)
+            return r;
+    }
+    return NULL;
+}

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "config/code/diff.h"
+#include "proto/kinds.h"
 #include "proto/traits.h"
 #include "state/core/methods.h"
 

@@ -402,7 +402,7 @@ static void held_users_get_and_answer_pages_without_access(void **state)
     ok(NULL, "answer", "'page':%u,'answer':1", got("10800 sam SMS ALT-2")->page);
     assert_string_equal(alert(2)->acknowledged_by, "sam");
     bool may_answer = false;
-    assert_int_equal(wf_state_may_answer(rig.w.r, "sam", &may_answer, NULL), WF_OK);
+    assert_int_equal(wf_state_may_answer(rig.w.r, "sam", &may_answer, &(bool){false}, NULL), WF_OK);
     assert_true(may_answer);
     assert_int_equal(chat("sam", "resolve ALT-2"), WF_OK);
     assert_int_equal(alert(2)->state, WF__ALERT_STATE__RESOLVED);

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "state/alerts/alerts.h"
+#include "state/alerts/former_holder.h"
 #include "state/auth/grants.h"
 #include "state/auth/principal.h"
 #include "state/chat/commands/chat_help.h"
@@ -33,6 +35,22 @@ static bool may_be_served(struct wf_op *op, const Wf__Provider *p, const Wf__Cha
            (!contact || wf_need_trusted_contact(op, contact));
 }
 
+// A message keeps its buttons and its menu after its alert has gone to others. Typing the command is a choice.
+static bool is_former_holders_press(struct wf_typed *t)
+{
+    struct wf_op *op = t->op;
+
+    if (!t->command->pressed || !wf_verb_answers_page(t->command->text, op->s->schema))
+        return false;
+    const Wf__Alert *m = wf_alert_read(&op->s->db, op->arena, wf_alert_number(wf_typed_peek(t)));
+    if (!wf_is_former_holder(op, m, op->actor->name))
+        return false;
+    wf_typed_say(t, "Nothing was done: %s.", wf_who_has_alert(op, m));
+    wf_typed_say(t, "To do it anyway, type: %s %s", t->verb->name, m->id);
+    t->reply->rejected = true;
+    return true;
+}
+
 static void carry_out(struct wf_typed *t)
 {
     if (wf_accepted_post(t->op) && t->op->spooled->post->change) { // its words may mean another now
@@ -46,7 +64,8 @@ static void carry_out(struct wf_typed *t)
     if (t->verb->needs_quorum && wf_has_schema(t->op, WF_SCHEMA_9) && !wf_typed_need_quorum(t))
         return;
     wf_typed_word(t);
-    t->verb->run(t);
+    if (!is_former_holders_press(t))
+        t->verb->run(t);
 }
 
 // A form that was not accepted stays open, and may be submitted again as it is.
@@ -64,7 +83,7 @@ static void obey_once(struct wf_typed *t, const Wf__Contact *contact, bool newly
         wf_typed_say(t, "%s",
                      c->from_form ? "You have already submitted this form."
                                   : "Nothing was done: this command has had its answer");
-    else if ((t->cmd = wf_act_for_contact(t->op, contact,
+    else if ((t->cmd = wf_act_for_contact(t->op, contact, WF_TRAIT_CHAT,
                                           wf_verb_answers_page(c->text, t->op->s->schema))))
         carry_out(t);
     if (c->from_form && (!wf_fits(t->op) || t->reply->rejected))

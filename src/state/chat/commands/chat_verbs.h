@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The table of chat commands. A row serves the typed command, its help, its entry in an alert's menu, and its form.
+// The table of chat commands. A row serves the typed command, its help, its entry in an alert's menu, its form, and
+// its button on a page's personal link.
 // The look-ups are pure, for any thread.
 #ifndef WF_STATE_CHAT_VERBS_H
 #define WF_STATE_CHAT_VERBS_H
@@ -15,6 +16,13 @@ enum wf_verb_access {
 
 // The part of the help that lists a command.
 enum wf_verb_topic { WF_VERB_UNLISTED, WF_VERB_ALERTS, WF_VERB_SHIFTS, WF_VERB_INCIDENTS };
+
+// What the command is about when a personal link runs it.
+enum wf_verb_link {
+    WF_VERB_NOT_ON_LINK,
+    WF_VERB_LINK_ALERT, // one of the page's alerts; the link shows the row's label and form
+    WF_VERB_LINK_OFFER, // the role that the page offers
+};
 
 struct wf_verb {
     const char *name;
@@ -33,6 +41,7 @@ struct wf_verb {
     const char *label;
     // False if the menu omits the entry for this open alert. NULL: it never does.
     bool (*applies)(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m);
+    enum wf_verb_link on_link;
 };
 
 // Returns NULL after the last row.

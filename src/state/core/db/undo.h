@@ -27,7 +27,7 @@ void wf_state_restore(struct wf_state *s, const struct wf_saved_state *saved);
 struct wf_undo {
     struct wf_undo *outer;
     bool has_savepoint;
-    bool may_keep; // the command's row in state/core/methods.h has KEEPS
+    bool may_keep; // the command's row in state/core/method_table.h has KEEPS
     struct wf_saved_state state;
     int64_t changed_rows;
     uint64_t result_seq;

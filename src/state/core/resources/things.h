@@ -19,6 +19,7 @@
 #ifndef WF_STATE_THINGS_H
 #define WF_STATE_THINGS_H
 
+#include "proto/kinds.h"
 #include "state/core/machine.h"
 #include "state/core/methods.h"
 
