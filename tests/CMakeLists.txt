@@ -117,6 +117,8 @@ add_test(NAME api.storm_starved COMMAND ${yielding} $<TARGET_FILE:front_storm> -
 add_test(NAME api.storm_starved_often COMMAND ${yielding} $<TARGET_FILE:front_storm> --seed 71 --seeds 10 --starve 40)
 set_tests_properties(api.storm api.storm_starved api.storm_starved_often PROPERTIES LABELS "unit;threads" TIMEOUT 300)
 
+set_property(SOURCE api/services/test_rights.c APPEND PROPERTY
+  COMPILE_DEFINITIONS WF_RIGHTS="${PROJECT_SOURCE_DIR}/docs/spec/rights.md")
 target_compile_definitions(test_chaos PRIVATE
   WF_HISTORIES="${CMAKE_CURRENT_SOURCE_DIR}/chaos/histories")
 target_compile_definitions(test_state_image PRIVATE
@@ -223,10 +225,11 @@ add_test(NAME lint.runbooks COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/runbooks.py
 add_test(NAME lint.marks COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/marks.py)
 add_test(NAME lint.person_state COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/person_state.py)
 add_test(NAME lint.spec COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/spec.py)
+add_test(NAME lint.rights COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/rights.py)
 add_test(NAME lint.versions COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/versions.py)
 add_test(NAME lint.workflows COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/workflows.sh)
 set_tests_properties(lint.new_files lint.linters lint.links lint.marks lint.runbooks lint.spec lint.versions
-  lint.workflows PROPERTIES LABELS lint
+  lint.rights lint.workflows PROPERTIES LABELS lint
   ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
 set_tests_properties(lint.format lint.new_files lint.workflows PROPERTIES SKIP_RETURN_CODE 77)
 

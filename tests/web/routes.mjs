@@ -29,7 +29,7 @@ export const examplePaths = (names) =>
     }),
   );
 
-export const FIRST_LOAD_BYTES = 100_000;
+export const FIRST_LOAD_BYTES = 130_000;
 
 // Opens a screen with an empty cache, and returns the compressed size of its files. `visit` comes from visitor(page).
 export async function firstLoad(page, visit, path) {

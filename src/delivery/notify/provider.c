@@ -6,6 +6,7 @@
 #include "base/text/utf8.h"
 #include "delivery/notify/error_text.h"
 #include "delivery/notify/provider_internal.h"
+#include "domain/pager/alert_kind.h"
 #include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/mail_address.h"
 
@@ -116,6 +117,8 @@ const char *wf_letter_body_without_links(const struct wf_letter *l)
 
 const char *wf_letter_duty_url(const struct wf_letter *l)
 {
+    if (wf_alert_is_offer(l->delivery->alert) && *l->words.link)
+        return l->words.link;
     return l->console_url ? wf_arena_printf(l->arena, "%s/i/%s", l->console_url,
                                             l->delivery->alert->incident_id)
                           : l->words.link;

@@ -43,9 +43,17 @@ static inline bool wf_alert_is_incident_duty(const Wf__Alert *m)
            m->kind == WF__ALERT_KIND__OUTAGE_RETURNED || wf_alert_is_deadline(m);
 }
 
-// The label of the button that leads to the incident.
+// True if the alert offers a role, which its personal link can accept or decline.
+static inline bool wf_alert_is_offer(const Wf__Alert *m)
+{
+    return m->kind == WF__ALERT_KIND__HANDOFF && m->worded_from && *m->worded_from->user;
+}
+
+// The label of the button that leads to the incident, or to the link of an offer.
 static inline const char *wf_alert_duty_label(const Wf__Alert *m)
 {
+    if (wf_alert_is_offer(m) && *m->worded_from->detail)
+        return "Review the offer";
     return m->kind == WF__ALERT_KIND__HANDOFF          ? "Review handoff"
            : m->kind == WF__ALERT_KIND__TAKEOVER       ? "Review takeover"
            : m->kind == WF__ALERT_KIND__SITREP_DUE     ? "Post sitrep"

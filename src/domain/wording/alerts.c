@@ -252,7 +252,7 @@ void wf_describe_alert(struct wf_audience *to, Wf__Alert *m)
     bool server_fault =
         m->kind == WF__ALERT_KIND__REGION_LOST && m->worded_from && !*m->worded_from->detail;
     m->kind_label = label_of(server_fault ? WF__ALERT_KIND__SELF_MONITORING : m->kind);
-    if (m->kind == WF__ALERT_KIND__HANDOFF && m->worded_from && *m->worded_from->detail)
+    if (wf_alert_is_offer(m) && *m->worded_from->detail)
         m->kind_label = "Role offer";
     if (may_be_cut_off(m))
         m->details_description = "A server that is cut off but still runs may be paging by itself, "

@@ -143,11 +143,8 @@ static void put_duty_buttons(struct link_page *p)
     }
     open_console_link(p, "go huge");
     wf_buf_printf(p->out, "%s</a>",
-                  kind == WF__ALERT_KIND__HANDOFF && deadline ? "Review the offer"
-                  : kind == WF__ALERT_KIND__TAKEOVER          ? "Review takeover"
-                  : kind == WF__ALERT_KIND__SITREP_DUE        ? "Post sitrep"
-                  : kind == WF__ALERT_KIND__UPDATE_OVERDUE    ? "Post status update"
-                                                              : "Open incident");
+                  wf_alert_is_offer(p->alert) && !deadline ? "Open the incident"
+                                                           : wf_alert_duty_label(p->alert));
     if (p->waiting)
         wf_link_put_button(p, "ack", "plain", "Acknowledge, to stop the paging");
 }

@@ -5,6 +5,7 @@
 
 #include "base/limits/alerts.h"
 #include "base/limits/state.h"
+#include "proto/kinds.h"
 #include "state/auth/access.h"
 #include "state/auth/leaving.h"
 #include "state/auth/tokens.h"

@@ -5,6 +5,7 @@
 #include <sys/param.h>
 
 #include "base/limits/state.h"
+#include "domain/pager/alert_kind.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/due.h"
@@ -312,8 +313,7 @@ void wf_summons_fall_due(struct wf_op *op, const char *id)
 const Wf__RoleAssignment *wf_offered_role(struct wf_arena *a, const Wf__Alert *call,
                                           const Wf__Incident *inc, const char *user)
 {
-    if (!call || !inc || call->kind != WF__ALERT_KIND__HANDOFF || call->resolved_at ||
-        !call->worded_from)
+    if (!call || !inc || !wf_alert_is_offer(call) || call->resolved_at)
         return NULL;
     for (size_t i = 0; i < inc->n_roles; i++) {
         const Wf__RoleAssignment *r = inc->roles[i];

@@ -353,6 +353,8 @@ static void check_link_of(struct world *w, const struct recipient *to)
     }
     expect_text(to, "You acknowledged", true);
     expect_text(to, "Add a note", to->personal);
+    expect_text(to, "Reassign…", to->personal);
+    assert_int_equal(visit(w, "", "do=reassign"), to->personal ? 400 : 403);
     assert_int_equal(visit(w, "", "do=note&text=Restarted"), to->personal ? 200 : 403);
     outside_call(w, "AlertService/AddAlertNote", "{'alertId':'ALT-2','text':'Rolled back'}");
     visit(w, "?notes", NULL);

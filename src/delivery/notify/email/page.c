@@ -112,6 +112,9 @@ static void choose_buttons(const struct wf_letter *l, struct wf_email *e)
         e->button =
             (struct wf_email_link){*m->service ? "Open the alert" : "Open the request", link};
         e->note = "No login needed.";
+    } else if (wf_alert_is_offer(m) && !several) {
+        e->button = (struct wf_email_link){wf_alert_duty_label(m), link};
+        e->note = "You accept or decline on the next page.";
     } else if (wf_alert_is_incident_duty(m) && !several && wf_email_has(e->button.url)) {
         e->other = (struct wf_email_link){"Only stop the paging", link};
     } else if (wf_alert_question(m) && !several) {
