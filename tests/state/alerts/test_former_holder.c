@@ -49,7 +49,7 @@ CASE(no_answer_by_link_or_key_counts_until_the_alert_is_taken_back)
     give_to_tia();
     for (int answer = WF__ANSWER__ACKNOWLEDGE; answer <= WF__ANSWER__SNOOZE; answer++) {
         ok(NULL, "answer", "'page':%u,'answer':%d", page, answer);
-        assert_non_null(strstr(answered(), "Nothing was done: ALT-1 is now with Tia"));
+        assert_non_null(strstr(answered(), "Nothing was done: ALT-1 is now with tia"));
     }
     ok(NULL, "answer", "'page':%u,'hold':{'behind':'ALT-1'}", page);
     assert_int_not_equal(ask(NULL, "answer", "'page':%u," TO_TIA, page), WF_OK);
@@ -67,7 +67,7 @@ CASE(an_sms_reply_names_who_has_the_alert)
     for (size_t i = 0; i < sizeof replies / sizeof *replies; i++)
         sms_from("sam", replies[i]);
     until(600);
-    assert_true(drain("ALT-1 is now with Tia") > 0);
+    assert_true(drain("ALT-1 is now with tia") > 0);
     assert_untouched();
 }
 
@@ -86,7 +86,7 @@ CASE(a_tap_in_an_app_gets_a_quiet_message)
     give_to_tia();
     ok(NULL, "outcome", "'page':%u,'attempt':1,'outcome':'OUTCOME_DELIVERED'", page);
     until(70);
-    assert_int_equal(drain("ALT-1 is now with Tia"), 1);
+    assert_int_equal(drain("ALT-1 is now with tia"), 1);
     assert_untouched();
 }
 
@@ -94,7 +94,7 @@ CASE(in_chat_only_a_typed_command_takes_it_back)
 {
     static const char *const presses[] = {"ack", "resolve", "escalate", "snooze"};
 
-    connect_slack(",'chat':'#pages'");
+    connect_slack(",'chat_channel':'#pages'");
     contact("sam", "SLACK", "");
     contact("tia", "NTFY", "");
     steps(STEP("sam", 3600));
@@ -106,11 +106,11 @@ CASE(in_chat_only_a_typed_command_takes_it_back)
         ok(NULL, "chat",
            "'provider':'slack','member':'Us','id':'%zu','pressed':true,'text':'%s ALT-1'", i,
            presses[i]);
-        assert_non_null(strstr(answered(), "ALT-1 is now with Tia"));
+        assert_non_null(strstr(answered(), "ALT-1 is now with tia"));
     }
     for (int answer = WF__ANSWER__ACKNOWLEDGE; answer <= WF__ANSWER__RESOLVE; answer++) {
         ok(NULL, "button", "'page':%u,'answer':%d,'member':'Us'", card, answer);
-        assert_non_null(strstr(answered(), "ALT-1 is now with Tia"));
+        assert_non_null(strstr(answered(), "ALT-1 is now with tia"));
     }
     assert_untouched();
     ok(NULL, "chat", "'provider':'slack','member':'Us','id':'typed','text':'ack ALT-1'");
