@@ -83,10 +83,11 @@ CASE(a_tap_in_an_app_gets_a_quiet_message)
     ok("ada", "create_provider", "'provider':{'name':'po','channel':'CHANNEL_PUSHOVER'}");
     rig.outcome = awaits_tap;
     unsigned page = page_sam("PUSHOVER", "sam PUSHOVER ALT-1");
+    ok("sam", "update_contact", "'contact':{'id':'con-1'},'update_mask':'noUpdates'");
     give_to_tia();
     ok(NULL, "outcome", "'page':%u,'attempt':1,'outcome':'OUTCOME_DELIVERED'", page);
     until(70);
-    assert_int_equal(drain("ALT-1 is now with tia"), 1);
+    assert_int_equal(drain("ALT-1 was given to tia"), 1);
     assert_untouched();
 }
 
