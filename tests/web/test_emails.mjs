@@ -167,7 +167,7 @@ async function test(server) {
     'handoff',
     'blake',
     /^Handoff/,
-    /\/i\/INC-1$/,
+    /\/a\//,
     /Dana Nováková asks Blake Turner to take command/,
   );
   assert.doesNotMatch(handoff.html, /Critical/);

@@ -98,6 +98,33 @@ async function addCommander(server, hook, phone, room) {
   assert.equal((await requests()).length, 1);
 }
 
+async function passOnByLink(server, hook, phone) {
+  await server.call('ricardo', 'AlertService/TriggerAlert', { service: 'shop', signal: { summary: 'Carts are lost' } });
+  await phone.goto(await takeLink(hook, 'ada', 'Carts are lost'));
+  await tap(phone, 'Acknowledge');
+  await look(phone, 'handover-commands');
+  await phone.getByRole('link', { name: 'Move to another service' }).click();
+  await phone.getByLabel('Service').selectOption('Postgres');
+  await look(phone, 'handover-move');
+  await tap(phone, 'Move');
+  await sees(phone, 'It is now with Cy Okafor');
+  await tap(phone, 'Take it back');
+  await sees(phone, 'You acknowledged');
+  await phone.getByRole('link', { name: 'Reassign' }).click();
+  await phone.getByLabel('To a person').selectOption('Bo Chen');
+  await look(phone, 'handover-reassign');
+  await tap(phone, 'Reassign');
+  await sees(phone, 'It is now with Bo Chen');
+  await takeLink(hook, 'bo', 'Carts are lost');
+
+  await server.call('cora', 'IncidentService/OfferRole', { incidentId: 'INC-1', role: 'INCIDENT_ROLE_SCRIBE', to: 'ada' });
+  await phone.goto(await takeLink(hook, 'ada', 'Scribe'));
+  await look(phone, 'handover-role-offer');
+  await tap(phone, 'Accept: Scribe');
+  await sees(phone, 'You now have the role Scribe of INC-1.');
+  await look(phone, 'handover-role-accepted');
+}
+
 await withServer(async (server) => {
   const hook = await receiver();
   await setUp(server, hook);
@@ -106,4 +133,6 @@ await withServer(async (server) => {
   const room = await handOver(server, hook, phone);
   step('a commander who is added to an incident takes command from one page');
   await addCommander(server, hook, phone, room);
+  step('a link moves, takes back and reassigns an alert, and accepts a role');
+  await passOnByLink(server, hook, phone);
 });

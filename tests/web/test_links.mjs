@@ -130,7 +130,7 @@ await withServer(async (server) => {
   for (const text of ['Handoff', 'to take command of INC-1', 'The offer expires at']) await sees(page, text);
   assert.equal(await page.getByText(/Critical|Escalate|Resolve/).count(), 0);
   await check('link-handoff');
-  await page.getByRole('link', { name: 'Review handoff' }).click();
+  await page.getByRole('link', { name: 'Open in console' }).click();
   await sees(page, 'Log in to open this page');
   await check('login-email');
   await page.getByLabel('Work email').fill('nobody@example.org');

@@ -144,7 +144,7 @@ await withServer(async (server) => {
   const tomasz = await server.stranger({ viewport: SMALL_PHONE });
   await tomasz.goto(await linkOf('tomasz', 'take command'));
   await sees(tomasz, 'Failing over the ledger');
-  await needsNoScrolling(tomasz, control(tomasz, 'Review handoff', 'link'));
+  await needsNoScrolling(tomasz, control(tomasz, 'Take command of INC-1'));
   await look(tomasz, 'woken-handoff');
 
   step('everybody but the commander who resolves it is told the end, quietly');

@@ -44,15 +44,11 @@ static const char *list_of(struct wf_op *op, const char *const *names, size_t n)
                : text;
 }
 
-bool wf_outage_need_commander(struct wf_op *op, const Wf__Actor *by, const Wf__Incident *inc,
-                              const char *doing)
+bool wf_outage_need_commander(struct wf_op *op, const Wf__Incident *inc, const char *doing)
 {
-    bool named = strcmp(inc->commander, by->name) == 0;
-
-    if (by == op->actor ? wf_commands(op, inc)
-                        : named && wf_may_hold(op, by->name, WF__INCIDENT_ROLE__COMMANDER))
+    if (wf_commands(op, inc))
         return true;
-    return (by != op->actor || wf_need_command_access(op, inc)) &&
+    return wf_need_command_access(op, inc) &&
            wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_COMMANDER, inc->commander,
                             inc->command_epoch,
                             "only the commander of %s can %s: ask %s, or take over", inc->id, doing,
@@ -253,7 +249,7 @@ static Wf__HoldAlertsResponse *keep_waiting(struct wf_op *op, const Wf__Actor *b
                      a->m->id);
         return NULL;
     }
-    if (!wf_outage_need_commander(op, by, inc, "keep alerts waiting"))
+    if (!wf_outage_need_commander(op, inc, "keep alerts waiting"))
         return NULL;
     Wf__HoldAlertsResponse *out =
         WF_NEW(op->arena, Wf__HoldAlertsResponse, wf__hold_alerts_response__init);

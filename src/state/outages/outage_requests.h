@@ -16,8 +16,7 @@ const char *wf_outage_hold_words(struct wf_op *op, const Wf__HoldAlertsResponse 
 const char *wf_outage_release_words(struct wf_op *op, const Wf__ReleaseAlertsResponse *r);
 
 // Checks that the person commands the incident. An admin does not count. doing: "hold a place".
-bool wf_outage_need_commander(struct wf_op *op, const Wf__Actor *by, const Wf__Incident *inc,
-                              const char *doing);
+bool wf_outage_need_commander(struct wf_op *op, const Wf__Incident *inc, const char *doing);
 // Adds an alert to a response's list of skipped alerts, unless that is full.
 void wf_outage_skip(struct wf_arena *a, Wf__SkippedAlert ***list, size_t *n, const Wf__Alert *m,
                     const char *reason);

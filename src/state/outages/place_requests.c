@@ -158,9 +158,9 @@ static bool need_room(struct wf_op *op, const Wf__Incident *inc, struct wf_place
                         WF_PLACE_HOLDS_MAX);
 }
 
-Wf__HoldPlaceResponse *wf_place_hold(struct wf_op *op, const Wf__Actor *by,
-                                     const Wf__HoldPlaceRequest *r)
+void wf_incident_hold_place(struct wf_op *op, const Wf__HoldPlaceRequest *r)
 {
+    const Wf__Actor *by = op->actor;
     const Wf__Incident *inc = wf_incident_load(op, r->incident_id);
     Wf__PlaceHold *m = WF_NEW(op->arena, Wf__PlaceHold, wf__place_hold__init);
     struct wf_place_hold hold = {.m = m,
@@ -170,13 +170,13 @@ Wf__HoldPlaceResponse *wf_place_hold(struct wf_op *op, const Wf__Actor *by,
 
     if (!inc || !wf_need_real(op, inc, "hold alerts") || !wf_need_open(op, inc, "hold a place") ||
         !wf_need_epoch(op, inc, r->command_epoch) ||
-        !wf_outage_need_commander(op, by, inc, "hold a place"))
-        return NULL;
+        !wf_outage_need_commander(op, inc, "hold a place"))
+        return;
     m->matchers = r->matchers;
     m->n_matchers = r->n_matchers;
     if (!need_matchers(op, &m->matchers, &m->n_matchers) || !need_place(op, m) ||
         !need_room(op, inc, &hold))
-        return NULL;
+        return;
     if (hold.cause == 0) {
         m->incident_id = inc->id;
         m->held_by = by->name;
@@ -185,22 +185,13 @@ Wf__HoldPlaceResponse *wf_place_hold(struct wf_op *op, const Wf__Actor *by,
         wf_place_hold_begin(op, by, &hold);
     }
     wf_activity_note(op, wf_incident_number(inc->id), by);
-    return survey(op, &hold);
-}
-
-void wf_incident_hold_place(struct wf_op *op, const Wf__HoldPlaceRequest *r)
-{
-    Wf__HoldPlaceResponse *answer = wf_place_hold(op, op->actor, r);
-
-    if (answer)
-        op->response = &answer->base;
+    op->response = &survey(op, &hold)->base;
 }
 
 // --- releasing ----------------------------------------------------------------------------------
 
 // Like escalating, this only pages, so it needs no role in the incident.
-Wf__ReleasePlaceResponse *wf_place_release(struct wf_op *op, const Wf__Actor *by,
-                                           const Wf__ReleasePlaceRequest *r)
+void wf_incident_release_place(struct wf_op *op, const Wf__ReleasePlaceRequest *r)
 {
     struct wf_db *db = &op->s->db;
     const Wf__Incident *inc = wf_incident_load(op, r->incident_id);
@@ -210,7 +201,7 @@ Wf__ReleasePlaceResponse *wf_place_release(struct wf_op *op, const Wf__Actor *by
     int64_t all[WF_PLACE_HOLDS_READ];
 
     if (!inc || !need_matchers(op, &matchers, &n_matchers))
-        return NULL;
+        return;
     Wf__ReleasePlaceResponse *out =
         WF_NEW(op->arena, Wf__ReleasePlaceResponse, wf__release_place_response__init);
     inc = wf_incident_survivor(db, op->arena, inc);
@@ -221,16 +212,8 @@ Wf__ReleasePlaceResponse *wf_place_release(struct wf_op *op, const Wf__Actor *by
             !has_matchers(hold.m, matchers, n_matchers))
             continue;
         out->alerts += wf_symptom_sum(db, hold.cause, NULL).waiting;
-        wf_place_hold_release(op, by, &hold);
+        wf_place_hold_release(op, op->actor, &hold);
         out->holds = wf_arena_grow(op->arena, out->holds, out->n_holds++, hold.m);
     }
-    return out;
-}
-
-void wf_incident_release_place(struct wf_op *op, const Wf__ReleasePlaceRequest *r)
-{
-    Wf__ReleasePlaceResponse *answer = wf_place_release(op, op->actor, r);
-
-    if (answer)
-        op->response = &answer->base;
+    op->response = &out->base;
 }

@@ -5,12 +5,6 @@
 
 #include "state/core/machine.h"
 
-// Each carries out the request for that person, and returns the response; NULL after refusing.
-Wf__HoldPlaceResponse *wf_place_hold(struct wf_op *op, const Wf__Actor *by,
-                                     const Wf__HoldPlaceRequest *r);
-Wf__ReleasePlaceResponse *wf_place_release(struct wf_op *op, const Wf__Actor *by,
-                                           const Wf__ReleasePlaceRequest *r);
-
 void wf_incident_hold_place(struct wf_op *op, const Wf__HoldPlaceRequest *r);
 void wf_incident_release_place(struct wf_op *op, const Wf__ReleasePlaceRequest *r);
 
