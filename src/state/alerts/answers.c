@@ -166,8 +166,10 @@ static bool answer_one(struct wf_op *op, int64_t alert, const struct wf_answerer
         there = false;
     }
     bool changed = there && answer_alert(op, &a, by, answer, page);
-    op->result = result;
-    op->detail = detail;
+    if (op->result.code != result.code) {
+        op->result = result;
+        op->detail = detail;
+    }
     wf_arena_back(op->arena, mark);
     return changed;
 }
