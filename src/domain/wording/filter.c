@@ -10,19 +10,15 @@
 #include "base/text/unescape.h"
 #include "base/text/words.h"
 #include "domain/pager/match/labels.h"
+#include "domain/wording/email_addresses.h"
+#include "domain/wording/filter_chars.h"
 #include "domain/wording/sensitive_names.h"
-
-#define DIGITS "0123456789"
-#define BLANKS " \t\r\n"
-#define QUOTES "\"'`"
 
 enum {
     DECODINGS = 2,
     KNOWN_MAX = 512, // bounds the work. Further values are still hidden beside their names
     KNOWN_MIN = 6,   // shorter values occur by chance
-    NAME_MAX_READ = 128,
     USERINFO_MAX = 2048,
-    WORD_SIZE = 24,
 };
 
 enum byte_mark { IN_URL = 1, HIDE = 2, DROP = 4, KEEP = 8 };
@@ -52,66 +48,6 @@ struct span {
 };
 
 // --- characters and words -----------------------------------------------------------------------
-
-static bool is_one_of(char c, const char *set)
-{
-    return c && strchr(set, c);
-}
-
-static bool is_alnum(char c)
-{
-    return isalnum((unsigned char)c);
-}
-
-static bool is_word_character(char c)
-{
-    return is_alnum(c) || c == '-' || c == '_';
-}
-
-static bool is_name_character(char c)
-{
-    return is_word_character(c) || c == '.';
-}
-
-static size_t count_of(const char *s, size_t n, int (*is)(int))
-{
-    size_t count = 0;
-
-    for (size_t i = 0; i < n; i++)
-        count += is((unsigned char)s[i]) != 0;
-    return count;
-}
-
-static bool is_plain_word(const char *s, size_t n)
-{
-    return count_of(s, n, isalpha) == n;
-}
-
-static bool is_among(const char *s, size_t n, const char *words)
-{
-    char word[WORD_SIZE];
-
-    if (n == 0 || n >= sizeof word)
-        return false;
-    *(char *)mempcpy(word, s, n) = '\0';
-    return wf_word_among(word, words) > 0;
-}
-
-// True if the text begins with "name=" or "name:". The name may have quotes.
-static bool begins_pair(const char *s)
-{
-    size_t n = 0;
-
-    s += is_one_of(*s, QUOTES);
-    while (n < NAME_MAX_READ && is_name_character(s[n]))
-        n++;
-    return n > 0 && is_one_of(s[n + is_one_of(s[n], QUOTES)], "=:");
-}
-
-static bool is_cut_here(const char *s)
-{
-    return strncmp(s, "...", strlen("...")) == 0 || strncmp(s, "…", strlen("…")) == 0;
-}
 
 // Returns the byte before that position. The text begins after a line break.
 static char before(const struct scan *t, size_t at)
@@ -315,6 +251,16 @@ static void scan_bare_userinfo(struct scan *t)
                 user = p + 1;
         }
     }
+}
+
+// The domain stays, because it may be what has failed.
+static void scan_email_addresses(struct scan *t)
+{
+    const struct wf_filter *f = t->filter;
+
+    for (struct wf_found_address a = {0}; wf_next_email_address(t->s, &a);)
+        if (f->is_outsider(f->context, wf_arena_copy(f->arena, t->s + a.from, a.to - a.from)))
+            mark(t, a.from, a.at, HIDE);
 }
 
 // --- values after their names -------------------------------------------------------------------
@@ -678,6 +624,8 @@ static void scan_all(struct scan *t, const char *text)
         scan_formats(t);
         if (!t->learner)
             scan_known(t);
+        if (!t->learner && t->filter->is_outsider)
+            scan_email_addresses(t);
     }
 }
 
@@ -712,6 +660,11 @@ static const char *apply(const struct wf_filter *f, const char *text, bool link)
 const char *wf_filter_text(const struct wf_filter *f, const char *text)
 {
     return apply(f, text, false);
+}
+
+const char *wf_text_without_secrets(struct wf_arena *a, const char *text)
+{
+    return apply(&(struct wf_filter){.arena = a}, text, false);
 }
 
 const char *wf_filter_link(const struct wf_filter *f, const char *url)

@@ -13,9 +13,13 @@
 
 #define WF_HIDDEN "[hidden]"
 
-// Set the arena, and leave the rest zero.
+// Set the arena, and perhaps is_outsider and its context. Leave the rest zero.
 struct wf_filter {
     struct wf_arena *arena;
+    // True if the local part of that email address is to be hidden. It must not allocate in the arena.
+    // NULL: an address is hidden only as the value of a personal name.
+    bool (*is_outsider)(void *context, const char *address);
+    void *context;
     struct wf_known_value **known;
     size_t n_known;
     const char **kept;
@@ -30,7 +34,9 @@ void wf_filter_keep(struct wf_filter *f, const char *text);
 
 // Returns the text with WF_HIDDEN for each sensitive value, or text itself if it has none.
 const char *wf_filter_text(const struct wf_filter *f, const char *text);
-// The same for a URL that must remain one: it loses its credentials and sensitive parameters.
+// The same with a filter that has learned nothing, and that leaves email addresses.
+const char *wf_text_without_secrets(struct wf_arena *a, const char *text);
+// Like wf_filter_text(), for a URL that must remain one: it loses its credentials and sensitive parameters.
 const char *wf_filter_link(const struct wf_filter *f, const char *url);
 
 #endif

@@ -9,6 +9,7 @@
 #include "proto/arena.h"
 #include "proto/fields.h"
 #include "proto/traits.h"
+#include "query/wording/own_addresses.h"
 #include "state/core/db/marks.h"
 #include "state/core/db/rows.h"
 #include "state/core/queries/reader.h"
@@ -167,13 +168,18 @@ static void hide(const struct pass *p, ProtobufCMessage *m)
 
 void *wf_state_filtered(struct wf_state_reader *r, struct wf_arena *a, const ProtobufCMessage *m)
 {
-    struct pass p = {.db = r->db, .a = a, .filter = {.arena = a}};
+    struct wf_own_addresses own = {.db = r->db};
+    struct pass p = {
+        .db = r->db,
+        .a = a,
+        .filter = {.arena = a, .is_outsider = wf_address_is_outsiders, .context = &own}};
     ProtobufCMessage *copy = m ? wf_arena_clone(a, m) : NULL;
 
     if (copy) {
         learn(&p, copy);
         hide(&p, copy);
     }
+    wf_own_addresses_free(&own);
     return copy;
 }
 

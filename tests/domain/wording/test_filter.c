@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "check.h"
+#include "domain/wording/email_addresses.h"
 #include "domain/wording/sensitive_names.h"
 #include "proto/arena.h"
 
@@ -246,6 +247,57 @@ static void learned_values_are_hidden_without_their_names(void **state)
                         "https://g/?q=hidden&v=1");
 }
 
+static bool is_outsider(void *, const char *address)
+{
+    return !wf_domain_is_within(strchr(address, '@') + 1, "acme.example") &&
+           strcmp(address, "ada@gmail.com") != 0;
+}
+
+static void outsiders_addresses_lose_their_local_part(void **state)
+{
+    static const char *const rows[][2] = {
+        {"Reset failed for maria.lopez@shop.example.", "Reset failed for [hidden]@shop.example."},
+        {"550 <o'brien+x@shop.co.uk>: full", "550 <[hidden]@shop.co.uk>: full"},
+        {"jo@shop.example: mailbox is full", "[hidden]@shop.example: mailbox is full"},
+        {"to=jo@163.com,'li@o2.co.uk'", "to=[hidden]@163.com,'[hidden]@o2.co.uk'"},
+        {"ada@gmail.com, bo@gmail.com", "ada@gmail.com, [hidden]@gmail.com"},
+        {"jo@notacme.example", "[hidden]@notacme.example"},
+        {"josé.núñez@café.example", "[hidden]@café.example"},
+        {"用户jo@shop.example失败", "用户[hidden]@shop.example失败"},
+        {"for%20jo%2Bx%40shop.example", "for%20[hidden]%40shop.example"},
+        {"\\u003cjo@shop.example\\u003e", "\\u003c[hidden]@shop.example\\u003e"},
+        {"GET /users/jo@shop.example/orders", "GET /users/[hidden]@shop.example/orders"},
+        {"mailto:jo@shop.example", "mailto:[hidden]@shop.example"},
+        {"Failed for maria.lopez@sho…", "Failed for [hidden]@sho…"},
+    };
+
+    (void)state;
+    filter.is_outsider = is_outsider;
+    expect(wf_filter_text, rows, COUNT(rows));
+    assert_string_equal(wf_filter_link(&filter, "https://g/?q=for%20jo%40shop.example&v=1"),
+                        "https://g/?q=for%20hidden%40shop.example&v=1");
+}
+
+static void own_addresses_and_names_of_machines_stay(void **state)
+{
+    static const char *const rows[][2] = {
+        {"Ada@ACME.example, ups@mail.acme.example, for%20ada%40acme.example"},
+        {"rabbit@mq-1 rabbit@mq.vendor.example app@web-3.vendor.example app@10.0.0.7 app@db"},
+        {"app@ip-10-0-0-1.ec2.internal app@web.shop.svc.cluster.local app@db.eu.rds.amazonaws.com"},
+        {"git@host:repo git@github.com:acme/web.git ci@git.vendor.example:web.git"},
+        {"backup@nas.vendor.example:/srv and backup@nas.vendor.example:2222."},
+        {"getty@tty1.service postgresql@16-main.service Starting wg-quick@office.service..."},
+        {"image@sha256:ab12 image@sha256:ab... ghcr.io/acme/web@sha256:ab12"},
+        {"pkg@1.2.3 @acme/pkg@1.0.0-rc.final pkg@v2.1.x pkg@latest actions/checkout@v4 web@2027.1"},
+        {"ci@shop-1.iam.gserviceaccount.com aes256-gcm@openssh.com logo@2x.png"},
+        {"noreply@vendor.example @ada:matrix.example @all https://blog.example/@jo.lopez a @ b.cd"},
+    };
+
+    (void)state;
+    filter.is_outsider = is_outsider;
+    expect(wf_filter_text, rows, COUNT(rows));
+}
+
 static void a_kept_link_stays_whole(void **state)
 {
     const char *call = "https://meet.example/j/1?pwd=pear-42";
@@ -372,6 +424,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(ordinary_text_stays, begin, end),
         cmocka_unit_test_setup_teardown(links_lose_credentials_and_still_work, begin, end),
         cmocka_unit_test_setup_teardown(learned_values_are_hidden_without_their_names, begin, end),
+        cmocka_unit_test_setup_teardown(outsiders_addresses_lose_their_local_part, begin, end),
+        cmocka_unit_test_setup_teardown(own_addresses_and_names_of_machines_stay, begin, end),
         cmocka_unit_test_setup_teardown(a_kept_link_stays_whole, begin, end),
         cmocka_unit_test_setup_teardown(random_secrets_never_pass, begin, end),
     };

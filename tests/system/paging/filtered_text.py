@@ -75,6 +75,15 @@ def summary_only():
     check("10.0.0.7" not in text and "web-0" not in text, text)
 
 
+def email_addresses():
+    step("an outsider's address loses its local part")
+    c.wf("user email ada ada@acme.example")
+    trigger(3, "No mail for maria@shop.example", {}, details="Ask ops@acme.example about rabbit@mq-1.shop.example")
+    clean("push", c.take("topic3").fields, "[hidden]@shop.example", "ops@acme.example about rabbit@mq-1.shop.example")
+    clean("SMS", c.take(addresses(3)["sms"]).fields, "No mail for")
+    check("maria@shop.example" in c.take("user3@example.org").text, "the email lacks the address")
+
+
 def without_quorum():
     step("without a quorum")
     c.rest()
@@ -85,6 +94,8 @@ def without_quorum():
     c.wf("alert trigger web 'Export refused quince-43' --details password=quince-43")
     clean("the page", slack.message(ada, "Export refused").fields, "Export refused [hidden]")
     clean("status", slack.command(ada, "status").response, "Export refused [hidden]")
+    c.wf("alert trigger web 'Bounce from maria@shop.example to ops@acme.example'")
+    clean("addresses", slack.message(ada, "Bounce from").fields, "[hidden]@shop.example to ops@acme.example")
 
 
 with SlackCluster() as c:
@@ -100,5 +111,6 @@ with SlackCluster() as c:
     c.wf("policy create web --step 'ada 1h'")
     c.wf("service create web --policy web")
     chat(pages())
+    email_addresses()
     summary_only()
     without_quorum()
