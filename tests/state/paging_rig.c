@@ -57,6 +57,8 @@ static int apply(const char *who, const char *command, const char *body)
     ((Wf__Command *)m)->said_ms = rig.said;
     ((Wf__Command *)m)->waited_ms = rig.waited;
     ((Wf__Command *)m)->queued_ms = rig.queued;
+    ((Wf__Command *)m)->change_reason = rig.change_reason ?: "";
+    rig.change_reason = NULL;
     rig.said = rig.waited = rig.queued = 0;
     size_t len = protobuf_c_message_pack(m, packed);
     int code = rig.elsewhere ? rig.elsewhere((struct wf_bytes){packed, len})

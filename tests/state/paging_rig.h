@@ -35,6 +35,7 @@ struct rig {
     const struct message *sending;             // the message whose outcome is asked for
     const char *outcome_fields;                // more JSON for each failed outcome, or NULL
     const char *request_id;                    // of the next command, which is then remembered
+    const char *change_reason;                 // of the next command
     wf_unix_ms said;                           // of the next command
     uint32_t waited, queued;                   // likewise
     int (*elsewhere)(struct wf_bytes command); // takes the next command in place of the state

@@ -6,6 +6,7 @@
 
 #include "base/text/utf8.h"
 #include "base/version.h"
+#include "domain/wording/filter.h"
 #include "watchfire/internal/v1/command.pb-c.h"
 
 static bool is_one_line(const char *text)
@@ -33,9 +34,13 @@ int wf_call_change_reason(struct wf_call *call, const struct wf_rule *rule, int 
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_NOT_ONE_LINE,
                               "the header Watchfire-Reason must be one line of percent-encoded "
                               "UTF-8: write %%25 for a percent sign");
-    if (g_strlcpy(out, reason, WF_CHANGE_REASON_MAX + 1) > WF_CHANGE_REASON_MAX)
+    if (strlen(reason) > WF_CHANGE_REASON_MAX)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
                               "the header Watchfire-Reason has %zu bytes, but can have at most %d",
                               strlen(reason), WF_CHANGE_REASON_MAX);
+    struct wf_arena a;
+    wf_arena_init_sure(&a);
+    wf_utf8_copy(out, WF_CHANGE_REASON_MAX + 1, wf_text_without_secrets(&a, reason));
+    wf_arena_free(&a);
     return WF_OK;
 }

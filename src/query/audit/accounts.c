@@ -9,12 +9,11 @@
 struct wf_access_edge wf_access_edge_of(struct wf_audit_history *h, const struct wf_past_change *c,
                                         const char *how)
 {
-    return (struct wf_access_edge){
-        .at = wf_timestamp_ms(c->entry->at),
-        .seq = c->entry->seq,
-        .by = wf_arena_text(h->arena, wf_audit_history_author(c)),
-        .reason = wf_arena_text(h->arena, c->event ? c->event->change_reason : ""),
-        .how = how};
+    return (struct wf_access_edge){.at = wf_timestamp_ms(c->entry->at),
+                                   .seq = c->entry->seq,
+                                   .by = wf_arena_text(h->arena, wf_audit_history_author(c)),
+                                   .reason = wf_arena_text(h->arena, wf_audit_history_reason(h, c)),
+                                   .how = how};
 }
 
 struct wf_access_span *wf_access_span_begin(struct wf_audit_history *h,

@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "base/limits/api.h"
 #include "base/limits/state.h"
+#include "domain/wording/filter.h"
 #include "domain/wording/value_text.h"
 #include "proto/time.h"
 #include "query/audit/before_after.h"
@@ -73,8 +74,9 @@ static void add_row(struct wf_sheet *s, const struct wf_past_change *c)
                  details, before, after, e->reason, author,
                  wf_audit_history_display_name(h, author, e->seq),
                  e->actor->role ? wf_enum_words(a, &wf__role__descriptor, (int)e->actor->role) : "",
-                 credential, e->target, method && method > e->method ? method + 1 : e->method,
-                 result_of(a, e), wf_sheet_number(s, e->seq));
+                 credential, wf_text_without_secrets(a, e->target),
+                 method && method > e->method ? method + 1 : e->method, result_of(a, e),
+                 wf_sheet_number(s, e->seq));
 }
 
 // --- the audit log ---
@@ -133,6 +135,16 @@ static struct wf_past_change read_entry(struct wf_audit_history *h, int64_t id)
     return c;
 }
 
+// Returns the entry for a response, in the reader's arena.
+static Wf__AuditEntry *shown_entry(struct wf_audit_history *h, const struct wf_past_change *c)
+{
+    Wf__AuditEntry shown = *c->entry;
+
+    shown.message = wf_audit_history_without_secrets(h, c, shown.message);
+    shown.target = wf_text_without_secrets(&h->scratch, shown.target);
+    return wf_arena_clone(h->arena, &shown.base);
+}
+
 static int list_entries(struct wf_audit_history *h, const Wf__ListAuditEntriesRequest *req,
                         struct wf_page *page, Wf__ListAuditEntriesResponse *answer,
                         struct wf_err *err)
@@ -151,7 +163,7 @@ static int list_entries(struct wf_audit_history *h, const Wf__ListAuditEntriesRe
         if (req->csv)
             add_row(&sheet, &c);
         else
-            answer->entries[answer->n_entries++] = wf_arena_clone(h->arena, &c.entry->base);
+            answer->entries[answer->n_entries++] = shown_entry(h, &c);
         wf_audit_history_discard(h, mark);
     }
     answer->next_page_token = wf_page_next(page, h->arena);

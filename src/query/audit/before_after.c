@@ -255,9 +255,10 @@ void wf_audit_history_explain(struct wf_audit_history *h, const struct wf_past_c
     if (e)
         wf_describe_event(&h->audience.to, e);
     wf_describe_audit_entry(&h->audience.to, c->entry, e);
+    c->entry->description = wf_audit_history_without_secrets(h, c, c->entry->description);
     if (!e || !h->indexed)
         return;
-    c->entry->reason = e->change_reason;
+    c->entry->reason = wf_audit_history_reason(h, c);
     if (e->what_case == WF__EVENT__WHAT_CONFIG && e->config->thing_case != 0)
         explain_resource(h, c);
     else if (wf_access_in(e, WF__ACCESS_OBJECT__USER))

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "domain/wording/filter.h"
 #include "state/core/db/schema.h"
 #include "state/core/events/audit.h"
 #include "state/core/events/events.h"
@@ -116,6 +117,23 @@ const char *wf_audit_history_credential(struct wf_audit_history *h, const struct
          strncmp(mark, "[scim", strlen("[scim")) != 0))
         return "";
     return wf_arena_copy(&h->scratch, mark + 1, strcspn(mark + 1, "]"));
+}
+
+const char *wf_audit_history_without_secrets(struct wf_audit_history *h,
+                                             const struct wf_past_change *c, const char *text)
+{
+    struct wf_arena *a = &h->scratch;
+    const char *mark = *wf_audit_history_credential(h, c) ? strrchr(text, '[') : NULL;
+
+    if (!mark || mark == text)
+        return wf_text_without_secrets(a, text);
+    const char *sentence = wf_arena_copy(a, text, (size_t)(mark - 1 - text));
+    return wf_arena_printf(a, "%s %s", wf_text_without_secrets(a, sentence), mark);
+}
+
+const char *wf_audit_history_reason(struct wf_audit_history *h, const struct wf_past_change *c)
+{
+    return c->event ? wf_text_without_secrets(&h->scratch, c->event->change_reason) : "";
 }
 
 const char *wf_audit_history_display_name(struct wf_audit_history *h, const char *user,

@@ -53,6 +53,11 @@ const Wf__ConfigChanged *wf_config_in(const Wf__Event *e, Wf__ConfigChanged__Thi
 const char *wf_audit_history_author(const struct wf_past_change *c);
 // Returns the ID of the token or session with which the change was made, or "".
 const char *wf_audit_history_credential(struct wf_audit_history *h, const struct wf_past_change *c);
+// Returns the entry's message or description without secrets. The credential at its end stays.
+const char *wf_audit_history_without_secrets(struct wf_audit_history *h,
+                                             const struct wf_past_change *c, const char *text);
+// Returns the reason that the caller has given, without secrets, or "". Releases before 0.9.0 stored it unfiltered.
+const char *wf_audit_history_reason(struct wf_audit_history *h, const struct wf_past_change *c);
 // Returns the display name of whoever had the user name at that event, in the scratch arena. "" if there is none, or
 // the user was erased.
 const char *wf_audit_history_display_name(struct wf_audit_history *h, const char *user,

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "domain/wording/value_text.h"
+#include "domain/wording/filter.h"
 #include "proto/names.h"
 #include "query/audit/accounts.h"
 #include "query/audit/tables.h"
@@ -96,7 +97,7 @@ static void add_token(struct wf_sheet *s, const struct wf_past_change *c,
             continue;
         bool lasts = span.until.at > wf_reader_now(h->reader) && span.until.seq == 0;
         if (wf_sheet_covers(s, span.from.at, span.until.at))
-            WF_SHEET_ADD(s, created->name, t.name, t.owner,
+            WF_SHEET_ADD(s, created->name, wf_text_without_secrets(&h->scratch, t.name), t.owner,
                          wf_enum_words(&h->scratch, &wf__role__descriptor, (int)created->role),
                          record->scopes, wf_sheet_time(s, span.from.at), span.from.by,
                          wf_audit_history_credential(h, c), wf_sheet_number(s, span.from.seq),

@@ -5,6 +5,7 @@
 #include <sys/param.h>
 
 #include "base/limits/delivery.h"
+#include "domain/wording/filter.h"
 #include "domain/wording/team_pages.h"
 #include "proto/fields.h"
 #include "proto/time.h"
@@ -55,6 +56,13 @@ static void describe_timeline_line(struct walk *w, Wf__TimelineLine *line)
         line->actor_name = line->actor;
 }
 
+// The audit log has described the entry in UTC. Describing it again would bring a hidden secret back.
+static void describe_audit_entry(struct walk *w, Wf__AuditEntry *entry)
+{
+    if (!strstr(entry->description, WF_HIDDEN) && !strstr(entry->message, WF_HIDDEN))
+        wf_describe_audit_entry(w->to, entry, described_event(w, entry->seq));
+}
+
 // Only incidents have long texts, in which the reader needs to be shown the passage.
 static void describe_hit(struct walk *w, Wf__SearchHit *hit)
 {
@@ -76,7 +84,6 @@ static void describe_person(struct walk *w, Wf__PagedPerson *person)
 static bool describe_own(struct walk *w, ProtobufCMessage *m)
 {
     const ProtobufCMessageDescriptor *type = m->descriptor;
-    Wf__AuditEntry *entry = (void *)m;
     Wf__Contact *contact = (void *)m;
 
     if (type == &wf__event__descriptor)
@@ -86,7 +93,7 @@ static bool describe_own(struct walk *w, ProtobufCMessage *m)
     else if (type == &wf__proof_line__descriptor)
         describe_proof_line(w, (Wf__ProofLine *)m);
     else if (type == &wf__audit_entry__descriptor)
-        wf_describe_audit_entry(w->to, entry, described_event(w, entry->seq));
+        describe_audit_entry(w, (Wf__AuditEntry *)m);
     else if (type == &wf__timeline_line__descriptor)
         describe_timeline_line(w, (Wf__TimelineLine *)m);
     else if (type == &wf__paged_person__descriptor)

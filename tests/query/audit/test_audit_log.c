@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/text/date.h"
+#include "query/wording/descriptions.h"
 #include "state/core/methods.h"
 
 #define HASH(first) "'" first "QEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE='"
@@ -153,12 +154,36 @@ static void a_period_has_each_entry_once(void **state)
     assert_string_equal(targets, "fexdc");
 }
 
+static void secrets_are_hidden_in_every_text(void **)
+{
+    Wf__ListAuditEntriesRequest r = WF__LIST_AUDIT_ENTRIES_REQUEST__INIT;
+
+    ok("ada", "create_token", "'secret_hash':" HASH("B") ",'request':{'name':'token=quince-41'}");
+    rig.w.token = 1;
+    rig.change_reason = "Rotate postgres://app:quince-42@db"; // as 0.8.0 stored it
+    ok("ada", "create_routing_key",
+       "'service':'web','name':'password=quince-43','secret_hash':" HASH("C"));
+    r.page_size = 2;
+    Wf__ListAuditEntriesResponse *page = (void *)(uintptr_t)query(&rig.w, &r.base);
+    wf_state_describe(rig.w.r, NULL, &page->base, (struct wf_time_zone){0});
+    const Wf__AuditEntry *e = page->entries[0];
+    assert_true(strstr(e->description, "password=[hidden]") && strstr(e->description, " [tok-1]"));
+    assert_non_null(strstr(page->entries[1]->message, "token=[hidden]"));
+    assert_string_equal(e->reason, "Rotate postgres://[hidden]@db");
+
+    r.page_size = 0;
+    r.csv = true;
+    const char *csv = ((const Wf__ListAuditEntriesResponse *)query(&rig.w, &r.base))->csv;
+    assert_true(strstr(csv, "tok-1") && !strstr(csv, "quince"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(only_an_admin_makes_an_auditor),
         cmocka_unit_test(changes_from_before_the_upgrade_have_their_values),
         PAGING_TEST(a_renaming_is_not_blamed_on_the_next_editor),
+        PAGING_TEST(secrets_are_hidden_in_every_text),
         PAGING_TEST(a_period_has_each_entry_once),
     };
 

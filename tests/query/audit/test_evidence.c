@@ -274,9 +274,21 @@ static void long_tables_come_in_pages(void **state)
     rig_discard();
 }
 
+static void names_and_reasons_have_no_secrets(void **)
+{
+    ok("ada", "create_token", "'secret_hash':" HASH("B") ",'request':{'name':'token=quince-41'}");
+    rig.change_reason = "HR-17 password=quince-42"; // as 0.8.0 stored it
+    ok("ada", "grant_role", "'name':'noor','role':'ROLE_VIEWER'");
+    until(1);
+    assert_non_null(strstr(table("tokens", "name", 0, 1), "token=[hidden]"));
+    assert_non_null(strstr(table("roles", "granted_reason", 0, 1), "HR-17 password=[hidden]"));
+    assert_null(strstr(table("changes", "description reason target", 0, 1), "quince"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        PAGING_TEST(names_and_reasons_have_no_secrets),
         PAGING_TEST(tokens_end_without_events),
         cmocka_unit_test(tokens_from_before_the_upgrade_are_not_left_out),
         cmocka_unit_test(a_teams_history_continues_across_the_upgrade),

@@ -185,6 +185,8 @@ def who_changed_this():
     check("removed two escalation steps" in listed and "Reason: 0c1d2e3 Add the search team" in listed, listed)
     check("at most 1000" in run("ci", "apply", server.home / "pager.yaml", "--reason", "x" * 1001).stderr,
           "a long reason is not explained")
+    cli("ada", "team", "create", "vault", WATCHFIRE_REASON="Rotate password=quince-42")
+    check("quince" not in cli("ada", "log", "show", "--json"), "a reason's secret is in the event log")
 
 
 def were_incidents_reviewed():
