@@ -115,7 +115,13 @@ async function test(server) {
   await cli(`site create status ${site} --group Payments --mail mail-relay --display`, 'Acme status');
   await cli('subscriber add ann@example.org');
   await call('StakeholderService/CreateStakeholder', {
-    stakeholder: { name: 'all-staff', displayName: 'All staff', emails: ['staff@example.org'], timeZone: 'Asia/Tokyo' },
+    stakeholder: {
+      name: 'all-staff',
+      displayName: 'All staff',
+      emails: ['staff@example.org'],
+      timeZone: 'Asia/Tokyo',
+      internalPostmortems: true,
+    },
   });
   const incidentId = 'INC-1',
     title = 'Card payments are failing in Europe';

@@ -9,7 +9,7 @@ await withServer(async (server) => {
   const click = (name) => page.getByRole('button', { name }).filter({ visible: true }).last().click();
   const create = (name, more) =>
     call('StakeholderService/CreateStakeholder', { stakeholder: { name, emails: [`${name}@example.org`], ...more } });
-  await create('staff');
+  await create('staff', { internalPostmortems: true });
   await create('partner', { noLinks: true, noInternalPostmortems: true });
   const incidentId = 'INC-1';
   await call('IncidentService/DeclareIncident', { title: 'Checkout is failing', severity: 'SEVERITY_SEV1' });
@@ -35,8 +35,12 @@ await withServer(async (server) => {
   await click(/^Save/);
   await until('the opt-in', async () => {
     const { stakeholder } = await call('StakeholderService/GetStakeholder', { name: 'partner' });
-    return stakeholder.noLinks && !stakeholder.noInternalPostmortems;
+    return stakeholder.noLinks && stakeholder.internalPostmortems && !stakeholder.noInternalPostmortems;
   });
+
+  step('a new stakeholder gets no internal post-mortems');
+  await page.goto('/stakeholders/new');
+  assert.equal(await page.getByLabel('Send internal post-mortems').isChecked(), false);
 
   step('a waiver is shown, and can be removed');
   const checks = [{ point: 'docs', owner: 'ricardo', evidence: 'In the wiki' }];

@@ -27,7 +27,7 @@ await withServer(async (server) => {
   const contact = await cli('contact', 'add', 'email', 'chris@example.org', '--user', 'chris', '-q');
   await cli('contact', 'verify', contact, await mail.take('chris@example.org', /\b\d{6}\b/));
   await cli('site', 'create', 'status', 'https://status.example.org', '--group', 'Payments');
-  await cli('stakeholder', 'create', 'company', '--email', 'staff@example.org');
+  await cli('stakeholder', 'create', 'company', '--email', 'staff@example.org', '--internal-postmortems');
   await server.cli('blake', 'incident', 'declare', 'Card payments fail');
   await server.call('blake', 'IncidentService/AddNote', { incidentId: 'INC-1', text: 'Rolled back **deploy 4812**' });
   await server.cli('blake', ...'sitrep post 1 --broken Cards --impact Some --doing Rollback --who Blake'.split(' '));

@@ -23,7 +23,7 @@ await withCluster(async (cluster) => {
   await cluster.call('ricardo', 'ProviderService/CreateProvider', { provider: mail.provider });
   await cli('site', 'create', 'status', 'https://status.example.org', '--group', 'API', '--mail', 'mail');
   await cli('subscriber', 'add', 'customer@example.org');
-  await cli('stakeholder', 'create', 'company', '--email', 'staff@example.org');
+  await cli('stakeholder', 'create', 'company', '--email', 'staff@example.org', '--internal-postmortems');
   await cli('incident', 'declare', 'The database is gone', '--group', 'API');
   await cli('status', 'post', '1', 'issue', 'Requests are failing.');
   await cli('incident', 'resolve', '1');

@@ -63,7 +63,13 @@ await withServer(async (server) => {
   }
   await server.apply(SETUP);
   await admin('StakeholderService/CreateStakeholder', {
-    stakeholder: { name: 'all-staff', displayName: 'All staff', emails: [STAFF], timeZone: 'Asia/Tokyo' },
+    stakeholder: {
+      name: 'all-staff',
+      displayName: 'All staff',
+      emails: [STAFF],
+      timeZone: 'Asia/Tokyo',
+      internalPostmortems: true,
+    },
   });
   const statusUrl = server.url.replace(/\/\/[^:]+/, '//status.localhost');
   await server.cli('ricardo', 'site', 'create', 'status', statusUrl, '--display', 'Acme status', '--group', 'Shop');

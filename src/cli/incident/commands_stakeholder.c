@@ -19,8 +19,10 @@
              "time zone of the times in updates: \"Europe/Prague\" (UTC)"),                        \
         FLAG("no-links", 0, "stakeholder.no_links", BOOL,                                          \
              "send no links that work without a login, and end those already sent"),               \
+        FLAG("internal-postmortems", 0, "stakeholder.internal_postmortems", BOOL,                  \
+             "also send the internal version of a post-mortem"),                                   \
         FLAG("no-internal-postmortems", 0, "stakeholder.no_internal_postmortems", BOOL,            \
-             "send only the public version of a post-mortem"),                                     \
+             "send only the public version of a post-mortem (the default)"),                       \
         FLAG("customer-updates", 0, "stakeholder.customer_updates", BOOL,                          \
              "also send each status update for customers, ready to be passed on"),                 \
         PERSON_OWNER_FLAGS("stakeholder"),                                                         \
@@ -54,9 +56,7 @@ static const struct wf_cli_command commands[] = {
          PARAMS(KEY_ARG("NAME", "stakeholder.name", STRING, "the stakeholder's name"), SETTINGS,
                 OFF_FLAG("links", "stakeholder.no_links", "send links that work without a login"),
                 OFF_FLAG("no-customer-updates", "stakeholder.customer_updates",
-                         "stop sending the status updates for customers"),
-                OFF_FLAG("internal-postmortems", "stakeholder.no_internal_postmortems",
-                         "send the internal version of a post-mortem"))},
+                         "stop sending the status updates for customers"))},
     {.noun = "stakeholder",
      .verb = "recipients",
      .summary = "Show who receives an incident's updates",

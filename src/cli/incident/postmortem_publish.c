@@ -52,8 +52,13 @@ static void print_recipients(struct wf_cli *cli, const Wf__PublishPostmortemResp
                     &err) == WF_CLIENT_OK) {
         const Wf__GetRecipientsResponse *all = (const void *)response;
         if (print_group(cli, all, internal, false, heading) == 0)
-            print_line(cli, "", "No stakeholder gets the text.");
-        print_group(cli, all, internal, true, "Internal post-mortems are turned off for:");
+            print_line(cli, "",
+                       internal ? "No stakeholder gets the internal text."
+                                : "No stakeholder gets the text.");
+        if (print_group(cli, all, internal, true, "Internal post-mortems are turned off for:") > 0)
+            print_line(cli, "",
+                       "They get only the public version. To opt in: watchfire stakeholder update "
+                       "NAME --internal-postmortems");
     } else {
         g_autofree char *line = g_strdup_printf(
             "the incident's stakeholders, who could not be listed: %s", err.message);

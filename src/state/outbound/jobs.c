@@ -14,6 +14,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
 #include "state/outbound/filter.h"
+#include "state/outbound/stakeholder.h"
 #include "state/outbound/update_link.h"
 #include "state/alerts/alerts.h"
 #include "state/providers/provider.h"
@@ -99,6 +100,9 @@ static void read_stakeholder(struct wf_db *db, struct wf_arena *a, const char *p
 {
     job->stakeholder = (void *)wf_thing_find(db, a, &wf_kind_stakeholder, job->row.of.name);
     read_names(db, a, job);
+    if (job->stakeholder) // read_event() has made the event for this job alone
+        wf_stakeholder_choose_version(db, job->stakeholder,
+                                      (Wf__Event *)(uintptr_t)job->about.event);
     if (job->stakeholder && job->about.incident && job->about.event->seq == job->row.seq)
         job->link_holder = wf_update_link_holder(db, a, job->stakeholder, job->row.seq);
     job->provider = (void *)wf_thing_find(db, a, &wf_kind_provider, provider);

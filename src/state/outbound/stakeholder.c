@@ -60,7 +60,7 @@ static void check_chat(struct wf_op *op, const Wf__Stakeholder *s)
 
 static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
-    const Wf__Stakeholder *s = (Wf__Stakeholder *)thing;
+    Wf__Stakeholder *s = (Wf__Stakeholder *)thing;
 
     if (!wf_need_all_scopes(op, "a stakeholder"))
         return;
@@ -78,12 +78,32 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     wf_need_names(op, "services", s->services, s->n_services);
     check_chat(op, s);
     wf_need_hours(op, "time_zone", NULL, 0, s->time_zone);
+    wf_opt_in_check(op, s);
 }
 
 static bool is_internal_postmortem(const Wf__Event *e)
 {
     return e->what_case == WF__EVENT__WHAT_POSTMORTEM &&
            e->postmortem->stakeholders_get == WF__POSTMORTEM_VERSION__INTERNAL;
+}
+
+// The event of a publication has only the versions that were published.
+static bool is_only_internal(const Wf__Event *e)
+{
+    return is_internal_postmortem(e) && !*e->postmortem->postmortem->public_what_happened;
+}
+
+void wf_stakeholder_choose_version(struct wf_db *db, const Wf__Stakeholder *s, Wf__Event *e)
+{
+    if (is_internal_postmortem(e) && !is_only_internal(e) &&
+        !wf_stakeholder_gets(db, s, WF_SHARED_POSTMORTEMS))
+        e->postmortem->stakeholders_get = WF__POSTMORTEM_VERSION__PUBLIC;
+}
+
+// Returns the test for the events that only a stakeholder with internal post-mortems is sent.
+static typeof(&is_only_internal) internal_events(struct wf_op *op)
+{
+    return wf_has_schema(op, WF_SCHEMA_10) ? is_only_internal : is_internal_postmortem;
 }
 
 static bool is_customer_update(const Wf__Event *e)
@@ -110,8 +130,9 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     // A new stakeholder can have the name and the number of a deleted one.
     if (!before || s->disabled || s->no_links)
         wf_update_links_end(op, s->name);
-    if (s->no_internal_postmortems && !old->no_internal_postmortems)
-        wf_outbound_discard_events(op, subscription(s), is_internal_postmortem);
+    if ((s->no_internal_postmortems && !old->no_internal_postmortems) ||
+        (old->internal_postmortems && !s->internal_postmortems))
+        wf_outbound_discard_events(op, subscription(s), internal_events(op));
     if (old->customer_updates && !s->customer_updates)
         wf_outbound_discard_events(op, subscription(s), is_customer_update);
     bool new_recipient = strcmp(old->chat_provider, s->chat_provider) != 0 ||
@@ -203,7 +224,7 @@ void wf_stakeholder_offer(struct wf_op *op, const char *name, const Wf__Event *e
             enqueue(op, s, e->seq);
         return;
     }
-    if (is_internal_postmortem(e) && !wf_stakeholder_gets(&op->s->db, s, WF_SHARED_POSTMORTEMS))
+    if (internal_events(op)(e) && !wf_stakeholder_gets(&op->s->db, s, WF_SHARED_POSTMORTEMS))
         return;
     if (wf_filter_follow(op, subscription(s), e, inc) || e->what_case != WF__EVENT__WHAT_UPDATED ||
         wf_update_resent(&op->s->db, e->seq) == WF_RESENT_AS_NEWS)

@@ -20,4 +20,8 @@ bool wf_stakeholder_wants(struct wf_db *db, const Wf__Stakeholder *s, const Wf__
 // The same, except for an incident that ended before the stakeholder heard of it.
 bool wf_stakeholder_follows(struct wf_db *db, const Wf__Stakeholder *s, const Wf__Incident *inc);
 
+// Turns the publication of both versions of a post-mortem into that of the public version, unless the stakeholder
+// gets internal post-mortems. Changes only e, which was read for this stakeholder's delivery.
+void wf_stakeholder_choose_version(struct wf_db *db, const Wf__Stakeholder *s, Wf__Event *e);
+
 #endif

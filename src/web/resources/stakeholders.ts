@@ -33,10 +33,12 @@ const api = crud<Stakeholder, typeof StakeholderService>(
 );
 
 // A setting that needs an opt-in is shown as off. Turning it on puts it into the update's mask, which opts in.
+// Until the upgrade from 0.8.0 is finished, a stakeholder gets internal post-mortems without their setting.
 async function load(name: string) {
   const stakeholder = await api.get(name);
   stakeholder.noLinks ||= !!stakeholder.condition?.linksNeedOptIn;
-  stakeholder.noInternalPostmortems ||= !!stakeholder.condition?.internalPostmortemsNeedOptIn;
+  stakeholder.internalPostmortems =
+    !stakeholder.noInternalPostmortems && !stakeholder.condition?.internalPostmortemsNeedOptIn;
   return stakeholder;
 }
 
@@ -104,10 +106,9 @@ export default screen<Stakeholder>({
     },
     {
       kind: 'toggle',
-      key: 'noInternalPostmortems',
-      inverted: true,
+      key: 'internalPostmortems',
       label: 'Send internal post-mortems',
-      hint: 'Turn this off for recipients outside your organization. They still get the public version.',
+      hint: 'Turn this on only for recipients inside your organization. Everybody gets the public version.',
     },
     ownerField,
     enabledField,

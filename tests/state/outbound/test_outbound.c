@@ -213,7 +213,7 @@ static void stakeholders_get_each_version_of_the_postmortem_once(void **state)
 {
     (void)state;
     assert_int_equal(WEBHOOK(""), WF_OK);
-    STAKEHOLDER("leads", ",'min_severity':1");
+    STAKEHOLDER("leads", ",'min_severity':1,'internal_postmortems':true");
     DECLARE(1);
     UPDATE("severity", "3");
     RESOLVE();
@@ -233,7 +233,7 @@ static void stakeholders_get_each_version_of_the_postmortem_once(void **state)
 static void a_postmortem_can_be_published_without_notifying(void **state)
 {
     (void)state;
-    STAKEHOLDER("all", "");
+    STAKEHOLDER("all", ",'internal_postmortems':true");
     DECLARE(3);
     RESOLVE();
     delivers(WF_LANE_EMAIL, 1, "incident.declared incident.resolved");
@@ -339,7 +339,7 @@ static void opting_out_does_not_replace_the_opt_in(void **state)
 static void opting_out_withdraws_a_queued_internal_postmortem(void **state)
 {
     (void)state;
-    STAKEHOLDER("partner", "");
+    STAKEHOLDER("partner", ",'internal_postmortems':true");
     run_incident();
     ok("ricardo", "publish_postmortem", "'incident_id':'INC-1','version':1");
     ok("ricardo", "declare_incident", "'title':'Again','severity':3");
@@ -348,6 +348,52 @@ static void opting_out_withdraws_a_queued_internal_postmortem(void **state)
        "'stakeholder':{'name':'partner','no_internal_postmortems':true}");
     finish_page(); // a recipient has one page at a time
     delivers(WF_LANE_EMAIL, 3, "incident.declared");
+}
+
+#define INTERNAL_AGAIN ",'version':1,'notify':1"
+#define SET(field, value, mask)                                                                    \
+    ask("sam", "update_stakeholder",                                                               \
+        "'stakeholder':{'name':'partner','" field "':" value "},'update_mask':'" mask "'")
+
+static void internal_postmortems_need_an_opt_in(void **)
+{
+    STAKEHOLDER("partner", "");
+    run_incident();
+    assert_int_equal(published(2, INTERNAL_AGAIN), 0);
+    assert_int_equal(SET("no_internal_postmortems", "true", "noInternalPostmortems"), WF_OK);
+    assert_int_equal(SET("no_internal_postmortems", "false", "noInternalPostmortems"), WF_OK);
+    assert_int_equal(published(3, INTERNAL_AGAIN), 0);
+
+    assert_int_equal(SET("no_internal_postmortems", "true", "noInternalPostmortems"), WF_OK);
+    assert_int_equal(SET("internal_postmortems", "true", "internalPostmortems"), WF_OK);
+    assert_int_equal(published(4, INTERNAL_AGAIN), WF__POSTMORTEM_VERSION__INTERNAL);
+    assert_int_equal(SET("no_internal_postmortems", "true", "noInternalPostmortems"), WF_OK);
+    assert_int_equal(published(5, INTERNAL_AGAIN), 0);
+
+    ask("sam", "create_stakeholder",
+        "'stakeholder':{'name':'both','emails':['a@example.com'],'internal_postmortems':true,"
+        "'no_internal_postmortems':true}");
+    refused(&rig.w, "OUT_OF_RANGE", "both on and off");
+}
+
+static void an_existing_stakeholder_needs_the_opt_in_too(void **)
+{
+    ok(NULL, "migrate", "'schema':9");
+    STAKEHOLDER("partner", "");
+    run_incident();
+    assert_int_equal(published(2, INTERNAL_AGAIN), WF__POSTMORTEM_VERSION__INTERNAL);
+    ok(NULL, "migrate", "'schema':10");
+    assert_int_equal(published(3, INTERNAL_AGAIN), 0);
+}
+
+static void without_the_opt_in_both_versions_arrive_as_the_public_one(void **)
+{
+    STAKEHOLDER("partner", "");
+    run_incident();
+    assert_int_equal(published(2, ",'on_status_site':true"), WF__POSTMORTEM_VERSION__PUBLIC);
+    assert_int_equal(SET("internal_postmortems", "true", "internalPostmortems"), WF_OK);
+    assert_int_equal(published(3, ",'on_status_site':true,'notify':1"),
+                     WF__POSTMORTEM_VERSION__INTERNAL);
 }
 
 static void an_address_in_many_subscriptions_gets_one_email(void **state)
@@ -410,6 +456,10 @@ int main(void)
                                         open_at_schema_3, close_rig),
         cmocka_unit_test_setup_teardown(a_stakeholder_keeps_what_it_had_at_schema_4,
                                         open_at_schema_3, close_rig),
+        cmocka_unit_test_setup_teardown(an_existing_stakeholder_needs_the_opt_in_too,
+                                        open_at_schema_3, close_rig),
+        TEST(internal_postmortems_need_an_opt_in),
+        TEST(without_the_opt_in_both_versions_arrive_as_the_public_one),
         TEST(invalid_webhooks_are_refused),
         TEST(secrets_do_not_follow_to_another_origin),
         TEST(filters_select_alerts_and_event_types),

@@ -47,7 +47,7 @@ def stakeholders():
     step("a stakeholder that has opted out gets no link")
     c.provider("email", "email")
     cli.ok(*"stakeholder create partner --email partner@example.org --no-links --no-internal-postmortems".split())
-    cli.ok(*"stakeholder create staff --email staff@example.org".split())
+    cli.ok(*"stakeholder create staff --email staff@example.org --internal-postmortems".split())
     for command in ("declare", "Checkout fails"), ("confirm", "1"), ("resolve", "1"):
         cli.ok("incident", *command)
         check("/u/" in c.take("staff@example.org").text, "the staff has no link")
