@@ -22,7 +22,8 @@ struct form {
 #define DUE_DATE                "<{detail}><{!detail}{ends_at:day}>"
 #define RESPONDED                                                                                  \
     "You had a role in this incident, were asked to join it, or responded to one of its alerts."
-#define WHO "<{user:user}><{user_label}>"
+#define UNEXPECTED "If you did not expect this, tell an admin at once."
+#define WHO        "<{user:user}><{user_label}>"
 
 // Parts of the messages about shifts.
 #define SCHEDULES    "{id:schedule}< and {other_id:schedule}>< and {other_number} other schedules>"
@@ -510,6 +511,14 @@ static const struct form notices[] = {
            .heading = "Your client certificate expires soon", .lead = REPLACE_CERTIFICATE,
            LINK("Read how to replace it", "/docs/runbooks/expiring-credentials.md"),
            .why = "You get this once, because the certificate is in use.", .facts = {EXPIRY_FACTS}),
+    NOTICE(LOGIN_ADDRESS_CHANGED, "Warning",
+           .text = WHO " <changed your login email address to {text}><{!text}removed your login "
+                       "email address>. " UNEXPECTED,
+           .subject = "Your Watchfire login address was <{?text}changed><{!text}removed>",
+           .heading = WHO " <{?text}changed><{!text}removed> your login email address",
+           .lead = "<{?text}Whoever reads the new mailbox can log in as you. >" UNEXPECTED, PROFILE,
+           .why = "You get this at your former address, and at your quiet contact methods.",
+           .facts = {{"User", "{id}"}, {"Before", "{detail}"}, {"Now", "{text}"}}),
     NOTICE(PROBLEM_SUPPRESSED, "Warning",
            .text = WHO " has {detail} the self-monitoring alert {id}<: {text}>",
            .subject = WHO " has {detail} a self-monitoring alert",

@@ -5,6 +5,7 @@
 
 #include "base/limits/state.h"
 #include "state/accounts/deactivation.h"
+#include "state/accounts/login_change.h"
 #include "state/auth/access.h"
 #include "state/auth/former_users.h"
 #include "state/auth/grants.h"
@@ -223,7 +224,7 @@ static void invite(struct wf_op *op, const Wf__InviteUserCommand *c, int64_t lif
     if (!wf_may_choose_login_email(op, r->name, r->email))
         return;
     if (*r->email)
-        wf_login_email_store(op, r->name, r->email);
+        wf_login_email_change(op, r->name, r->email);
     struct wf_login_email email = wf_login_email_of(db, op->arena, r->name);
     struct wf_new_token link = {.secret_hash = &c->secret_hash,
                                 .owner = r->name,

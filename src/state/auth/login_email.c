@@ -94,35 +94,3 @@ void wf_login_email_store(struct wf_op *op, const char *user, const char *addres
                                    .what = wf_arena_printf(op->arena, "login email of %s", user),
                                    .owner = user});
 }
-
-static bool may_set(struct wf_op *op, const char *user, const char *address)
-{
-    if (op->actor->role == WF__ROLE__ADMIN)
-        return wf_need_all_scopes(op, "a login email address") &&
-               wf_may_choose_login_email(op, user, address);
-    if (!wf_is(op, user))
-        return wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_NOT_OWNER,
-                         "only an admin can change another user's login email address");
-    if (*op->who->token_id && !wf_caller_is_personal(op))
-        return wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW,
-                         "a token or a restricted session cannot change your login email address: "
-                         "log in to the console again, or ask an admin");
-    return !*address ||
-           wf_db_int(&op->s->db, 0,
-                     "SELECT 1 FROM contacts WHERE user = ? AND channel = ? AND code = 0"
-                     " AND address = ? COLLATE NOCASE",
-                     "sis", user, (int64_t)WF__CHANNEL__EMAIL, address) ||
-           wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_VERIFIED, "email", 0,
-                        "verify this address as a contact method first, or ask an admin to set it");
-}
-
-void wf_login_email_set(struct wf_op *op, const Wf__SetLoginEmailRequest *r)
-{
-    const char *user = *r->user ? r->user : op->actor->name;
-
-    if (!may_set(op, user, r->email) || !wf_need_person(op, "user", user) ||
-        (*r->email && !wf_need_login_email(op, user, r->email)))
-        return;
-    wf_login_email_store(op, user, r->email);
-    (void)WF_ANSWER(op, Wf__SetLoginEmailResponse, wf__set_login_email_response__init);
-}

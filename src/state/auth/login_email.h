@@ -20,8 +20,7 @@ bool wf_need_login_email(struct wf_op *op, const char *user, const char *address
 // Checks that a temporary credential does not set the address of an admin.
 bool wf_may_choose_login_email(struct wf_op *op, const char *user, const char *address);
 // Stores a checked address, or removes the address for "". Unused links to the old one stop working.
+// It tells nobody: for an account that stays open, call wf_login_email_change().
 void wf_login_email_store(struct wf_op *op, const char *user, const char *address);
-
-void wf_login_email_set(struct wf_op *op, const Wf__SetLoginEmailRequest *r);
 
 #endif

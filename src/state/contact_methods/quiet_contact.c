@@ -58,11 +58,17 @@ const Wf__Contact *wf_quiet_contact(struct wf_op *op, const char *user)
     return first_after(op, user, NULL);
 }
 
-const Wf__Contact *wf_silent_contact(struct wf_op *op, const char *user)
+const Wf__Contact *wf_next_silent_contact(struct wf_op *op, const char *user,
+                                          const Wf__Contact *after)
 {
-    const Wf__Contact *c = wf_quiet_contact(op, user);
+    const Wf__Contact *c = first_after(op, user, after);
 
     return c && quietness(c) > WF_LOW_UNFIT ? c : NULL;
+}
+
+const Wf__Contact *wf_silent_contact(struct wf_op *op, const char *user)
+{
+    return wf_next_silent_contact(op, user, NULL);
 }
 
 const Wf__Contact *wf_silent_contact_with_provider(struct wf_op *op, const char *user)
@@ -78,9 +84,8 @@ const Wf__Contact *wf_silent_contact_with_provider(struct wf_op *op, const char 
 const Wf__Contact *wf_next_quiet_contact(struct wf_op *op, const Wf__Page *failed)
 {
     const Wf__Contact *tried = wf_contact_read(&op->s->db, op->arena, (int64_t)failed->contact);
-    const Wf__Contact *next = first_after(op, failed->user, tried);
 
-    return next && quietness(next) > WF_LOW_UNFIT ? next : NULL;
+    return wf_next_silent_contact(op, failed->user, tried);
 }
 
 const Wf__Contact *wf_matched_contact(struct wf_op *op, const char *user)

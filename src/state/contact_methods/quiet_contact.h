@@ -11,6 +11,9 @@
 const Wf__Contact *wf_quiet_contact(struct wf_op *op, const char *user);
 // The same, but NULL instead of a method that would ring.
 const Wf__Contact *wf_silent_contact(struct wf_op *op, const char *user);
+// Returns the next such method behind `after`, or the first if that is NULL.
+const Wf__Contact *wf_next_silent_contact(struct wf_op *op, const char *user,
+                                          const Wf__Contact *after);
 // Like wf_silent_contact(), but also NULL if no enabled provider sends on that method's channel.
 const Wf__Contact *wf_silent_contact_with_provider(struct wf_op *op, const char *user);
 // Returns the method that gets the message after that page has failed, or NULL. It is never one that would ring.

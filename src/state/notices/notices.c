@@ -112,7 +112,8 @@ bool wf_notice_is_lasting(Wf__NoticeKind kind)
 {
     return kind == WF__NOTICE_KIND__INVITATION || kind == WF__NOTICE_KIND__OWN_SHIFT_UNREACHABLE ||
            kind == WF__NOTICE_KIND__SHIFT_UNREACHABLE || kind == WF__NOTICE_KIND__TOKEN_EXPIRING ||
-           kind == WF__NOTICE_KIND__CERTIFICATE_EXPIRING;
+           kind == WF__NOTICE_KIND__CERTIFICATE_EXPIRING ||
+           kind == WF__NOTICE_KIND__LOGIN_ADDRESS_CHANGED;
 }
 
 bool wf_notice_is_answer(const struct wf_op *op, Wf__NoticeKind kind)

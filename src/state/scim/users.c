@@ -10,6 +10,7 @@
 #include "base/text/name.h"
 #include "base/text/words.h"
 #include "state/accounts/deactivation.h"
+#include "state/accounts/login_change.h"
 #include "state/auth/access.h"
 #include "state/auth/former_users.h"
 #include "state/auth/groups.h"
@@ -174,7 +175,7 @@ static void set_login_email(struct wf_op *op, const char *user, const char *addr
     struct wf_op trial = *op;
 
     if (wf_need_login_email(&trial, user, address))
-        wf_login_email_store(op, user, address);
+        wf_login_email_change(op, user, address);
 }
 
 static bool create_account(struct wf_op *op, const struct wf_scim_row *row, const char *name)

@@ -145,6 +145,7 @@ static void other_links_verify_no_address(void **state)
     log_in(invite("ada", "'name':'noor'"));
     int link = invite_by_email("ada", "'name':'noor'");
     ok("ada", "set_login_email", "'user':'noor','email':'other@example.org'");
+    assert_non_null(strstr(next_message()->line, "changed your login email address"));
     assert_false(opens(link));
     log_in(invite_by_email("ada", "'name':'vic','email':'viewer@example.org'"));
     assert_int_equal(COUNT("contacts"), 0);
@@ -270,6 +271,7 @@ static void emailed_links_are_limited(void **state)
     assert_false(opens(late));
     assert_true(link = request_link("noor@example.org"));
     ok("ada", "set_login_email", "'user':'noor','email':'new@example.org'");
+    assert_non_null(strstr(next_message()->line, "changed your login email address"));
     assert_false(opens(link) || request_link("noor@example.org"));
     ok("ada", "set_oidc", "'oidc':{" OIDC ",'no_email_login':true}");
     assert_false(request_link("new@example.org"));
@@ -294,6 +296,7 @@ static void users_choose_only_their_own_verified_login_address(void **state)
             ask(WITH(token("ada", ",'scopes':['AccountService']")), "set_login_email", email));
     int stolen = session("sam", "");
     ok(WITH(stolen), "set_login_email", email);
+    assert_non_null(strstr(next_message()->line, "changed your login email address"));
     int by_email = log_in(request_link("sam@example.org"));
     ok("sam", "revoke_sessions", "'id':'tok-%d'", stolen);
     assert_false(works(by_email) || request_link("sam@example.org"));
