@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "query/incident/brief.h"
 
+#include <string.h>
+
 #include "base/limits/state.h"
 #include "query/outages/outage_summary.h"
 #include "query/outages/shared_place.h"
@@ -18,7 +20,11 @@
 #include "state/outages/symptoms.h"
 #include "query/incident/alert_timeline.h"
 
-enum { TIMELINE_LINES = 20 };
+enum {
+    TIMELINE_LINES = 20,
+    TIMELINE_EVENTS =
+        200, // read for those lines, because repeated edits of the post-mortem have one line
+};
 
 static void tickets(struct wf_db *db, struct wf_arena *a, int64_t incident, Wf__GetBriefResponse *b)
 {
@@ -47,21 +53,32 @@ static void links(struct wf_db *db, struct wf_arena *a, int64_t incident, Wf__Ge
     wf_db_done(q);
 }
 
+// The console saves a post-mortem while it is typed.
+static bool is_repeated_edit(const Wf__Event *e, const Wf__Event *next)
+{
+    return e->what_case == WF__EVENT__WHAT_POSTMORTEM && strcmp(e->text, next->text) == 0;
+}
+
 static void timeline(struct wf_db *db, struct wf_arena *a, int64_t incident,
                      Wf__GetBriefResponse *b)
 {
     Wf__Event *events[TIMELINE_LINES + 1]; // one more, to find out whether there are more
-    size_t n = 0;
+    size_t n = 0, read = 0;
     sqlite3_stmt *q =
         wf_db_query(db, "SELECT seq FROM events WHERE incident = ? ORDER BY seq DESC LIMIT ?", "ii",
-                    incident, (int64_t)TIMELINE_LINES + 1);
+                    incident, (int64_t)TIMELINE_EVENTS);
 
-    while (wf_db_next(db, q))
-        if ((events[n] = wf_event_read(db, a, (uint64_t)sqlite3_column_int64(q, 0))))
-            n++;
-
-    b->timeline_cut = n > TIMELINE_LINES;
-    n = b->timeline_cut ? TIMELINE_LINES : n;
+    for (; n <= TIMELINE_LINES && wf_db_next(db, q); read++) {
+        struct wf_arena_mark mark = wf_arena_here(a);
+        Wf__Event *e = wf_event_read(db, a, (uint64_t)sqlite3_column_int64(q, 0));
+        if (e && !(n > 0 && is_repeated_edit(e, events[n - 1])))
+            events[n++] = e;
+        else
+            wf_arena_back(a, mark);
+    }
+    wf_db_done(q);
+    b->timeline_cut = n > TIMELINE_LINES || read == TIMELINE_EVENTS;
+    n = n > TIMELINE_LINES ? TIMELINE_LINES : n;
     b->timeline = wf_arena_alloc(a, n * sizeof(void *));
     while (n-- > 0) // oldest first
         b->timeline[b->n_timeline++] = wf_event_timeline_line(a, events[n]);

@@ -1,4 +1,4 @@
-<!-- The fields of one version. A part is saved when its field is left. -->
+<!-- The fields of one version. A part is saved while it is typed, and when its field is left. -->
 <script lang="ts">
   import Problem from '../../parts/Problem.svelte';
   import Conflicts from './Conflicts.svelte';
@@ -64,7 +64,7 @@
   </div>
   <footer>
     <span class="grow">
-      Markdown is supported. Each part is saved when you leave its field, and merged with your colleagues’ changes.
+      Markdown is supported. Your text is saved as you type, and merged with your colleagues’ changes.
     </span>
     {#if copies.length}<button class="compact" onclick={copy}>Copy the internal text</button>{/if}
   </footer>

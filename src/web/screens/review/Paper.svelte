@@ -48,7 +48,7 @@
   // The editor opens by itself for the owner of an unfinished draft, and for text that this browser has kept.
   let editing = $derived.by(() => {
     void isPublic;
-    return untrack(() => me.responds && (unsaved || (due && missing.length > 0 && postmortem.owner === me.name)));
+    return untrack(() => me.responds && (unsaved || parts.some(texts.kept) || (due && missing.length > 0 && postmortem.owner === me.name)));
   });
 
   let asked = $state.raw<Questionnaire>(), publishing = $state.raw<Postmortem>();

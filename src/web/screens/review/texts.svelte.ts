@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-// A post-mortem's parts as the reader sees them. This browser keeps what was typed until the cluster has it.
+// A post-mortem's parts as the reader sees them. What is typed is saved after a pause, and this browser
+// keeps it until the cluster has it.
 // A save names the revision on which it is based. If the cluster refuses that, the newer text is merged in first.
 import { untrack } from 'svelte';
+import { on } from 'svelte/events';
 import { PostmortemService, type Postmortem } from '$proto/postmortem_pb';
 import { client, explain, passing, reasonOf, visible } from '../../api/client';
 import { listen } from '../../api/live';
-import { draft } from '../../parts/draft.svelte';
-import { me } from '../../shell/who.svelte';
 import { merge, type Choice, type Conflict } from './merge';
 import { partsOf, publicTitle, storedText, type Part } from './parts';
+import { tabDraft } from './tabDraft.svelte';
 
 type ByField<T> = Partial<Record<Part['field'], T>>;
 export type Texts = ReturnType<typeof textsOf>;
@@ -21,20 +22,37 @@ interface Typed {
 }
 
 const TRIES = 10;
+// Each save is an entry in the history, with the part's whole text. So typing is saved after a pause, but with a gap
+// between two saves, and after the longest wait also without a pause.
+const PAUSE_MS = 2000,
+  GAP_MS = 10_000,
+  LONGEST_WAIT_MS = 30_000;
 const allParts = [...partsOf(false), ...partsOf(true)];
 
 // Call it while a component is created.
 export function textsOf(read: () => Postmortem) {
   const { incidentId } = read();
   const service = client(PostmortemService);
-  const { fields: typed } = draft(`review ${incidentId}`, {} as ByField<Typed>);
+  const {
+    fields: typed,
+    adopt,
+    isKept,
+  } = tabDraft<Part['field'], Typed>(
+    `review ${incidentId}`,
+    (fields) => void save(...allParts.filter(({ field }) => fields.includes(field))),
+    saveAll,
+  );
   const errors = $state<ByField<string>>({});
   const conflicts = $state<ByField<Conflict[]>>({});
   let answered = $state.raw<Postmortem>(); // a save is answered before the post-mortem is read again
   let queue = Promise.resolve();
+  let timer: ReturnType<typeof setTimeout> | undefined,
+    typingSince = 0,
+    autosavedAt = -Infinity;
 
   const latest = () => (answered && answered.revision > read().revision ? answered : read());
   const stored = (part: Part) => storedText(latest(), part);
+  const unsaved = (part: Part) => !!typed[part.field] && typed[part.field]?.text !== stored(part);
   const discard = ({ field }: Part) => {
     delete typed[field];
     delete errors[field];
@@ -107,17 +125,40 @@ export function textsOf(read: () => Postmortem) {
   }
 
   function save(...parts: Part[]): Promise<void> {
-    for (const part of parts) queue = queue.then(() => send(part));
+    for (const part of parts) queue = queue.then(() => send(part)).then(adopt);
     return queue;
   }
 
-  // Saves what a reload or a lost connection has left.
-  $effect(() => {
-    untrack(() => me.responds && void save(...allParts));
-    return listen(
-      (event) => void (!event && save(...allParts.filter(({ field }) => typed[field]?.sent || errors[field]))),
-    );
-  });
+  function saveAll(): Promise<void> {
+    clearTimeout(timer);
+    timer = undefined;
+    return save(...allParts.filter(({ field }) => typed[field]));
+  }
+
+  function saveSoon() {
+    const now = performance.now();
+    if (!timer) typingSince = now;
+    const due = Math.min(Math.max(now + PAUSE_MS, autosavedAt + GAP_MS), typingSince + LONGEST_WAIT_MS);
+    clearTimeout(timer);
+    timer = setTimeout(() => {
+      autosavedAt = performance.now();
+      void saveAll();
+    }, due - now);
+  }
+
+  // Saves what a lost connection has left.
+  $effect(() =>
+    listen((event) => void (!event && save(...allParts.filter(({ field }) => typed[field]?.sent || errors[field])))),
+  );
+
+  // A colleague could publish without text that only this browser has. A phone gives no warning, but hides the page first.
+  $effect(() => on(document, 'visibilitychange', () => document.hidden && void saveAll()));
+  $effect(() =>
+    on(window, 'beforeunload', (event) => {
+      if (allParts.some(unsaved)) event.preventDefault();
+      void saveAll();
+    }),
+  );
 
   return {
     latest,
@@ -125,12 +166,14 @@ export function textsOf(read: () => Postmortem) {
     save,
     conflicts: ({ field }: Part) => conflicts[field] ?? [],
     text: (part: Part) => typed[part.field]?.text ?? stored(part),
-    unsaved: (part: Part) => !!typed[part.field] && typed[part.field]?.text !== stored(part),
+    unsaved,
+    kept: ({ field }: Part) => isKept(field),
     error: ({ field }: Part) => errors[field],
     type(part: Part, text: string) {
       const mine = typed[part.field];
       if (mine) mine.text = text;
       else typed[part.field] = { text, over: stored(part) };
+      saveSoon();
     },
     resolve(part: Part, choice: Choice): Promise<void> {
       const mine = typed[part.field];

@@ -26,6 +26,9 @@ function eventOf({ noQuorum, actor, what }: PendingPost): Event {
   return event;
 }
 
+// The editor saves while somebody types, so of a run of equal edits only the last is shown.
+const isRepeatedEdit = (event: Event, next?: Event) => event.what.case === 'postmortem' && event.text === next?.text;
+
 // Oldest first. While earlier events are not loaded, the lines of that time are left out too.
 // A line that is still in a server's spool has no seq.
 export function rowsOf(
@@ -35,7 +38,8 @@ export function rowsOf(
 ): Row[] {
   const shown = loaded ? lines.filter(({ seq }) => !cut || !seq || seq > (events.at(0)?.seq ?? 0n)) : [];
   const unmerged = pending.filter((post) => !events.some(({ noQuorum }) => noQuorum?.id === post.noQuorum?.id));
-  return [...events, ...shown, ...unmerged.map(eventOf)].sort(
+  const distinct = events.filter((event, i) => !isRepeatedEdit(event, events.at(i + 1)));
+  return [...distinct, ...shown, ...unmerged.map(eventOf)].sort(
     (a, b) => happenedAt(a) - happenedAt(b) || Number(a.seq - b.seq),
   );
 }
