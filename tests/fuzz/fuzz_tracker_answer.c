@@ -56,8 +56,13 @@ static void run(Wf__TrackerType type, enum kind kind, const uint8_t *data, size_
 {
     Wf__Tracker tracker = WF__TRACKER__INIT;
     Wf__Action action = WF__ACTION__INIT;
-    struct wf_ticket_job job = {
-        .action = &action, .incident_title = "", .owner = "", .team = "", .marker = "wf0123"};
+    struct wf_ticket_job job = {.action = &action,
+                                .incident_title = "",
+                                .owner = "Ada",
+                                .team = "",
+                                .emails = {"ada@example.com"},
+                                .state = WF__ACTION_STATE__DROPPED,
+                                .marker = "wf0123"};
     struct wf_arena arena;
     struct wf_err err;
 
@@ -66,12 +71,13 @@ static void run(Wf__TrackerType type, enum kind kind, const uint8_t *data, size_
     tracker.url = "https://tracker.example";
     tracker.project = wf_tracker_is_github(&tracker) ? "example/shop" : "OPS";
     action.title = "Fix it";
-    action.state = WF__ACTION_STATE__DROPPED;
+    action.owner = "ada";
+    action.state = kind == CHANGE ? WF__ACTION_STATE__DROPPED : WF__ACTION_STATE__OPEN;
     action.due_at = wf_arena_time(&arena, 1800000000000);
     job.row = (struct wf_ticket_row){
         .stage = kind == CHANGE ? WF_TICKET_LINKED : WF_TICKET_TO_CREATE,
         .remote = wf_tracker_is_github(&tracker) ? "example/shop#1" : "10001",
-        .push = WF_PUSH_STATE | WF_PUSH_TITLE,
+        .push = WF_PUSH_STATE | WF_PUSH_CONTENT,
         .attempted_at = 1800000000000};
     struct wf_tracker_exchange x = {.arena = &arena,
                                     .tracker = &tracker,
@@ -82,6 +88,7 @@ static void run(Wf__TrackerType type, enum kind kind, const uint8_t *data, size_
     struct wf_bytes packed = wf_arena_pack(&arena, &x.report.base);
     WF_ASSERT(x.report.outcome != WF__TRACKER_OUTCOME__UNSPECIFIED);
     WF_ASSERT(kind == TEST || !strstr(x.report.detail, TOKEN));
+    WF_ASSERT(!strstr(x.report.assignee_problem, TOKEN));
     WF_ASSERT(x.report.outcome != WF__TRACKER_OUTCOME__TICKET ||
               wf_ticket_is_key(&tracker, x.report.key));
     WF_ASSERT(wf_proto_check(x.report.base.descriptor, packed.data, packed.len, WF_COMMAND_MAX,

@@ -4,7 +4,10 @@ makes a client open a second ticket or lose one:
 
 - Jira's search answers from an index that lags, and a wrong token is an anonymous caller who sees nothing.
 - Jira refuses fields that are not on a screen, and a transition that the workflow lacks.
-- GitHub drops labels silently, lists pull requests among the issues, and redirects to a transferred issue.
+- Jira shows translated names of issue types, which a creation does not accept. Its search for users matches the
+  beginning of an address. Cloud hides addresses, and Data Center answers 401 to a caller who may not assign.
+- GitHub drops labels and assignees silently, lists pull requests among the issues, and redirects to a transferred issue
+  and to a renamed repository.
 
 A request that the reference does not allow is refused, and also noted in `violations`.
 """
@@ -36,6 +39,8 @@ class Ticket:
     labels: list = dataclasses.field(default_factory=list)
     status: str = "open"
     resolution: object = None
+    assignee: object = None
+    due: object = None
     by_watchfire: bool = False
     deleted: bool = False
     pull_request: bool = False
@@ -46,13 +51,15 @@ class Ticket:
 
 class Tracker(HttpMock):
     """Tests may set `token`, `fail` (a function of the request that returns a Response or None), and `after_create`,
-    which runs between storing a ticket and answering, and may return another answer."""
+    which runs between storing a ticket and answering, and may return another answer. `users` has the email address of
+    each account that can be assigned, and `may_assign` is the token's permission for that."""
     prefix = ""
 
     def __init__(self):
         self.lock = threading.RLock()
         self.tickets, self.numbers, self.violations = [], {}, []
         self.token, self.fail, self.after_create = TOKEN, lambda request: None, lambda: None
+        self.users, self.may_assign = {}, True
         super().__init__(self.answer)
 
     def handle_error(self, *args):
@@ -121,6 +128,9 @@ class Jira(Tracker):
     def __init__(self):
         self.index = None  # the tickets that the search knows; None: all
         self.required = {}  # more fields that the create screen requires: ID and name
+        self.optional = {"description", "labels", "duedate"}  # the other fields of the create and edit screens
+        self.offered = {}  # the names that a field allows
+        self.type_name = "Task"  # as the project shows it
         self.transitions = {"11": "open", "21": "In Progress", "31": "Done"}
         super().__init__()
 
@@ -145,7 +155,8 @@ class Jira(Tracker):
     def routes(self):
         return [("GET", "/myself", self.myself), ("GET", r"/project/(\w+)", self.get_project),
                 ("GET", r"/issue/createmeta/(\w+)/issuetypes/(\d+)", self.create_screen),
-                ("POST", "/issue", self.create),
+                ("POST", "/issue", self.create), ("GET", "/user/assignable/search", self.find_users),
+                ("PUT", r"/issue/([\w-]+)/assignee", self.assign),
                 ("GET", r"/issue/([\w-]+)", self.get), ("PUT", r"/issue/([\w-]+)", self.edit),
                 ("GET", r"/issue/([\w-]+)/transitions", self.list_transitions),
                 ("POST", r"/issue/([\w-]+)/transitions", self.transition)]
@@ -156,12 +167,35 @@ class Jira(Tracker):
     def get_project(self, request, key):
         if key != self.project or not self.knows(request):
             return Response(404, self.error(f"No project could be found with key '{key}'."))
-        return Response(200, {"key": key, "issueTypes": [{"id": "1", "name": "Bug"}, {"id": "3", "name": "Task"}]})
+        types = [{"id": "1", "name": "Bug"}, {"id": "3", "name": self.type_name}]
+        return Response(200, {"key": key, "issueTypes": types})
 
     def create_screen(self, request, key, issue_type):
         fields = [dict(fieldId=id, name=name, required=True, hasDefaultValue=False)
                   for id, name in {"summary": "Summary", "project": "Project", **self.required}.items()]
-        return Response(200, {self.screen_list: fields})
+        fields += [dict(fieldId=id, name=id.title(), required=False, hasDefaultValue=False)
+                   for id in sorted(self.optional - set(self.required))]
+        for field in fields:
+            if field["fieldId"] in self.offered:
+                field["allowedValues"] = [{"name": name} for name in self.offered[field["fieldId"]]]
+        start = int(request.query.get("startAt", ["0"])[0])  # a server may return fewer than maxResults
+        return Response(200, {self.screen_list: fields[start:start + 3], "startAt": start, "total": len(fields)})
+
+    def find_users(self, request):
+        self.need(set(request.query) == {"issueKey", self.user_query}, "wrong parameters for users")
+        self.need_ticket(request, request.query["issueKey"][0])
+        wanted = request.query[self.user_query][0].lower()
+        return Response(200, [self.user(account) for account, email in self.users.items() if email.startswith(wanted)])
+
+    def assign(self, request, name):
+        ticket, body = self.need_ticket(request, name), request.json()
+        self.need(list(body) == [self.account_field], "the user is named by the wrong field")
+        if not self.may_assign:
+            raise Refusal(self.no_permission, self.error("You do not have permission to assign issues."))
+        if (account := body[self.account_field]) is not None and account not in self.users:
+            raise Refusal(400, {"errorMessages": [], "errors": {"assignee": "User cannot be assigned issues."}})
+        ticket.assignee = account
+        return Response(204)
 
     def find(self, request, name):
         ticket = next((t for t in self.tickets if str(t.id) == name), None)
@@ -188,28 +222,38 @@ class Jira(Tracker):
     def check_summary(self, summary):
         self.need(isinstance(summary, str) and 0 < len(summary) <= 255 and "\n" not in summary, "bad summary")
 
+    def check_screen(self, fields, required):
+        screen = {"project", "issuetype", "summary", *self.optional, *self.required}
+        errors = {id: f"{name} is required." for id, name in required.items() if id not in fields}
+        errors |= {id: f"Field '{id}' cannot be set. It is not on the appropriate screen, or unknown."
+                   for id in fields if id not in screen}
+        errors |= {id: "The value is not valid." for id, names in self.offered.items()
+                   if any(value["name"] not in names for value in fields.get(id, []))}
+        if fields.get("issuetype", {"id": "3"}) not in ({"id": "3"}, {"name": "Task"}):
+            errors["issuetype"] = "The issue type selected is invalid."
+        if errors:
+            raise Refusal(400, {"errorMessages": [], "errors": errors})
+        self.need(re.fullmatch(r"\d{4}-\d\d-\d\d", fields.get("duedate", "2027-01-20")), "bad due date")
+
     def create(self, request):
         fields = request.json()["fields"]
         if not self.knows(request):
             raise Refusal(401, self.error("You do not have permission to create issues in this project."))
-        screen = {"project", "issuetype", "summary", "description", "labels", *self.required}
-        errors = {id: f"{name} is required." for id, name in self.required.items() if id not in fields}
-        errors |= {id: f"Field '{id}' cannot be set. It is not on the appropriate screen, or unknown."
-                   for id in fields if id not in screen}
-        if errors:
-            raise Refusal(400, {"errorMessages": [], "errors": errors})
-        self.need(fields["project"] == {"key": self.project} and fields["issuetype"] == {"name": "Task"}, "bad project")
+        self.check_screen(fields, self.required)
+        self.need(fields["project"] == {"key": self.project}, "bad project")
         self.need(not any(" " in label for label in fields.get("labels", [])), "a label has a space")
         self.check_summary(fields["summary"])
         self.text(fields["description"])
-        ticket = self.add(fields["summary"], fields["description"], labels=fields.get("labels", []), by_watchfire=True)
+        ticket = self.add(fields["summary"], fields["description"], labels=fields.get("labels", []),
+                          due=fields.get("duedate"), by_watchfire=True)
         return Response(201, {"id": str(ticket.id), "key": self.key(ticket), "self": self.url})
 
     def edit(self, request, name):
         ticket, fields = self.need_ticket(request, name), request.json()["fields"]
-        self.need(list(fields) == ["summary"], "it changes more than the summary")
-        self.check_summary(fields["summary"])
-        ticket.title = fields["summary"]
+        self.need(set(fields) <= {"summary", "duedate"}, "it changes more than the summary and the due date")
+        self.check_screen(fields, {})
+        self.check_summary(fields.get("summary", ticket.title))
+        ticket.title, ticket.due = fields.get("summary", ticket.title), fields.get("duedate", ticket.due)
         return Response(204)
 
     def list_transitions(self, request, name):
@@ -248,6 +292,10 @@ class Jira(Tracker):
 
 class JiraCloud(Jira):
     type, prefix, screen_list = "jira-cloud", "/rest/api/3", "fields"
+    user_query, account_field, no_permission = "query", "accountId", 403
+
+    def user(self, account):
+        return {"accountId": account, "accountType": "atlassian", "active": True}
 
     def knows(self, request):
         return request.headers.get("Authorization") == "Basic " + base64.b64encode(
@@ -281,6 +329,10 @@ class JiraCloud(Jira):
 
 class JiraDataCenter(Jira):
     type, prefix, screen_list = "jira-data-center", "/jira/rest/api/2", "values"
+    user_query, account_field, no_permission = "username", "name", 401
+
+    def user(self, account):
+        return {"name": account, "emailAddress": self.users[account], "active": True}
 
     def knows(self, request):
         return request.headers.get("Authorization") == "Bearer " + self.token
@@ -297,6 +349,14 @@ class JiraDataCenter(Jira):
 
 class GitHub(Tracker):
     type, prefix, project = "github", "/api/v3", "example/shop"
+    private, may_write, former_name = True, True, None
+
+    def rename(self, name):
+        with self.lock:
+            for ticket in self.tickets:
+                ticket.project = name if ticket.project == self.project else ticket.project
+            self.numbers[name] = self.numbers.get(self.project, 0)
+            self.former_name, self.project = self.project, name
 
     def key(self, ticket):
         return f"{ticket.project}#{ticket.number}"
@@ -316,27 +376,53 @@ class GitHub(Tracker):
     def route(self, request):
         if request.headers.get("Authorization") != "Bearer " + self.token:
             raise Refusal(401, self.error("Bad credentials"))
+        if match := re.fullmatch(f"{self.prefix}/repos/{self.former_name}(/.*)?", request.path):
+            url = f"{self.url}{self.prefix}/repositories/7{match[1] or ''}"
+            status = 301 if request.method == "GET" else 307
+            raise Refusal(status, {"message": "Moved Permanently", "url": url}, {"Location": url})
+        if request.method != "GET" and not self.may_write:
+            raise Refusal(403, self.error("Resource not accessible by personal access token"))
         return super().route(request)
 
     def routes(self):
-        repository = r"/repos/([\w.-]+/[\w.-]+)"
+        repository = r"/(?:repos/([\w.-]+/[\w.-]+)|repositories/7)"
         return [("GET", repository, self.get_repository), ("GET", repository + "/issues", self.list),
                 ("POST", repository + "/issues", self.create), ("GET", repository + r"/issues/(\d+)", self.get),
                 ("PATCH", repository + r"/issues/(\d+)", self.edit),
-                ("GET", r"/repositories/\d+/issues/(\d+)", self.get_moved)]
+                ("GET", r"/repositories/\d+/issues/(\d+)", self.get_moved),
+                ("GET", repository + r"/milestones/(\d+)", self.get_milestone),
+                ("GET", repository + r"/assignees/([\w-]+)", self.check_assignee),
+                ("GET", "/search/users", self.find_users), ("GET", r"/users/([\w-]+)", self.get_user)]
+
+    def find_users(self, request):
+        self.need(match := re.fullmatch(r"(\S+) in:email type:user", request.query["q"][0]), "bad query", 422)
+        found = [{"login": login} for login, email in self.users.items() if match[1].lower() in email]
+        return Response(200, {"total_count": len(found), "incomplete_results": False, "items": found})
+
+    def get_milestone(self, request, name, number):
+        return Response(200, {"number": 1}) if number == "1" else Response(404, self.error("Not Found"))
+
+    def check_assignee(self, request, name, login):
+        return Response(204) if login in self.users else Response(404, self.error("Not Found"))
+
+    def get_user(self, request, login):
+        return Response(200, {"login": login, "email": self.users[login] or None})
 
     def need_repository(self, name):
-        if name.lower() != self.project:
+        if name and name.lower() != self.project:
             raise Refusal(404, self.error("Not Found"))
 
     def get_repository(self, request, name):
-        self.need_repository(name)
-        return Response(200, {"full_name": self.project, "private": False, "has_issues": True, "archived": False})
+        if not any(ticket.project == name for ticket in self.tickets):
+            self.need_repository(name)
+        return Response(200, dict(full_name=name or self.project, private=self.private, has_issues=True,
+                                  archived=False))
 
     def shown(self, ticket):
         def iso(at):
             return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(at))
         return dict(id=ticket.id, number=ticket.number, title=ticket.title, body=ticket.body or None, labels=[],
+                    assignees=[{"login": ticket.assignee}] if ticket.assignee else [],
                     state=ticket.status, state_reason=ticket.resolution, created_at=iso(ticket.created),
                     updated_at=iso(ticket.updated), repository_url=f"{self.url}{self.prefix}/repos/{ticket.project}",
                     **({"pull_request": {}} if ticket.pull_request else {}))
@@ -354,6 +440,7 @@ class GitHub(Tracker):
         return Response(200, [i for i in issues if i["updated_at"] >= query["since"]][(page - 1) * size:page * size])
 
     def need_ticket(self, request, name, number):
+        name = name or self.project
         if not (ticket := self.at(name, number)):
             raise Refusal(404, self.error("Not Found"))
         if ticket.deleted:
@@ -376,6 +463,8 @@ class GitHub(Tracker):
     def create(self, request, name):
         self.need_repository(name)
         body = request.json()
+        if "title" not in body:
+            raise Refusal(422, self.error('Invalid request.\n\n"title" wasn\'t supplied.'))
         self.need(set(body) <= {"title", "body", "labels", "assignees", "milestone", "type"}, "unknown field", 422)
         self.check_title(body["title"])
         self.text(body["body"])
@@ -383,7 +472,13 @@ class GitHub(Tracker):
 
     def edit(self, request, name, number):
         ticket, body = self.need_ticket(request, name, number), request.json()
-        self.need(set(body) <= {"title", "state", "state_reason"}, "unknown field", 422)
+        self.need(set(body) <= {"title", "body", "assignees", "state", "state_reason"}, "unknown field", 422)
+        if "assignees" in body and self.may_assign:
+            if any(login not in self.users for login in body["assignees"]):
+                errors = [{"resource": "Issue", "field": "assignees", "code": "invalid"}]
+                raise Refusal(422, {"message": "Validation Failed", "errors": errors})
+            ticket.assignee = next(iter(body["assignees"]), None)
+        ticket.body = body.get("body", ticket.body)
         if "title" in body:
             self.check_title(body["title"])
             ticket.title = body["title"]

@@ -12,9 +12,10 @@ let refusesIssues = false;
 function answer(method, path, body) {
   const issue = issues[Number(/issues\/(\d+)/.exec(path)?.[1]) - 1];
   if (issue) return [200, Object.assign(issue, body)];
-  if (!path.includes('/issues')) return [200, { has_issues: true, private: true }];
+  if (!path.includes('/issues')) return [200, { full_name: 'example/shop', has_issues: true, private: false }];
   if (method === 'GET') return [200, issues];
   if (refusesIssues) return [403, { message: 'Resource not accessible by personal access token' }];
+  if (!body.title) return [422, { message: 'Invalid request.' }];
   issues.push({ ...body, number: issues.length + 1, state: 'open', repository_url: '/repos/example/shop' });
   return [201, issues.at(-1)];
 }
@@ -28,6 +29,7 @@ await new Promise((resolve) => github.listen(0, '127.0.0.1', resolve).unref());
 await withServer(async (server) => {
   const cli = (...words) => server.cli('ricardo', ...words);
   await server.call('ricardo', 'TeamService/CreateTeam', { team: { name: 'payments', displayName: 'Payments' } });
+  await cli('user', 'profile', 'ricardo', '--timezone', 'Pacific/Pago_Pago');
 
   step('a tracker is created and tested');
   const page = await server.open('ricardo', '/trackers/new'),
@@ -42,7 +44,16 @@ await withServer(async (server) => {
   await page.getByLabel('Check tickets every: unit').selectOption({ label: 'seconds' });
   await click(/^Create/);
   await click('Test connection');
-  await sees(page, 'Last test passed: the token can read example/shop');
+  await sees(page, 'example/shop is public');
+  await look(page, 'public-repository');
+  await page.getByLabel('Allow a public repository').check();
+  await click(/^Save/);
+  await until('the opt-in', async () => {
+    const { tracker } = await server.call('ricardo', 'TrackerService/GetTracker', { name: 'shop' });
+    return tracker.allowPublic;
+  });
+  await click('Test connection');
+  await sees(page, 'Last test passed: the token can open tickets in example/shop');
   await look(page, 'tracker');
 
   step('the dialog that resolves an incident offers its open tasks');
@@ -58,6 +69,7 @@ await withServer(async (server) => {
   await page.goto('/i/1/review');
   await page.getByRole('link', { name: 'example/shop#1' }).waitFor();
   await sees(page, 'The incident still has 1 open task');
+  await sees(page, 'no GitHub account was found');
 
   step("a team's action item shows the tracker's refusal");
   refusesIssues = true;
@@ -65,6 +77,8 @@ await withServer(async (server) => {
   await dialog.getByLabel('Title').fill('Retry declined payments');
   await dialog.getByLabel('Owner').selectOption({ label: 'Only the team' });
   await dialog.getByLabel(/^Team/).selectOption({ label: 'Payments' });
+  const day = new Date(Date.now() + 20 * 86400000).toISOString().slice(0, 10);
+  await dialog.getByLabel('Due date').fill(day);
   await look(page, 'add-action');
   await click(/^Add$/, dialog);
   await sees(page, 'Team Payments');
@@ -72,6 +86,7 @@ await withServer(async (server) => {
   await look(page, 'action-tickets');
   refusesIssues = false;
   await page.getByRole('link', { name: 'example/shop#2' }).waitFor();
+  assert.match(issues[1].body, new RegExp(`Due: . ${day.slice(8)} `));
 
   step('both sides close each other, and a ticket is unlinked');
   await click('Done: Add a timeout alert');

@@ -167,8 +167,7 @@ static void take_failure(struct lane *l)
     if (x->tracker_fails) {
         uint64_t pause = (uint64_t)WF_TRACKER_PAUSE_MS << MIN(l->failures, DOUBLINGS_MAX);
         l->failures++;
-        l->paused_until =
-            loop_time(l) + MAX(MIN(pause, PAUSE_MAX_MS), x->retry_after_seconds * UINT64_C(1000));
+        l->paused_until = MAX(l->paused_until, loop_time(l) + MIN(pause, PAUSE_MAX_MS));
         abandon_round(l);
     }
     const Wf__OutboundResult *known = l->session->view.status->failure;
@@ -217,7 +216,7 @@ static bool is_unchanged(const struct session *s, const struct wf_known_ticket *
 // A ticket that is known to be missing has no snapshot, and needs no request of its own while it stays away.
 static void take_poll(struct lane *l)
 {
-    const struct session *s = l->session;
+    struct session *s = l->session;
 
     for (size_t i = 0; i < s->n_polled; i++)
         if (*s->polled[i].snapshot && !is_unchanged(s, &s->polled[i]))
@@ -229,19 +228,37 @@ static void take_poll(struct lane *l)
                                                seen->snapshot, action));)
             g_array_append_val(l->suspects, action);
     }
-    go_on_without_report(l);
+    if (l->api->o.port->board->schema >= WF_SCHEMA_10 &&
+        strcmp(s->x.report.renamed_to, s->view.status->renamed_to) != 0) {
+        s->x.report.polled_at_ms = s->x.since; // the round is not over yet
+        report(l, false);
+    } else {
+        go_on_without_report(l);
+    }
+}
+
+static void take_test(struct lane *l)
+{
+    struct session *s = l->session;
+    Wf__TrackerReportCommand *r = &s->x.report;
+
+    if (!r->refused && s->view.tracker->disabled)
+        r->detail = wf_arena_printf(&s->arena, "once the tracker is enabled, %s", r->detail);
+    report(l, false);
 }
 
 static void take_result(struct lane *l)
 {
     const struct wf_tracker_exchange *x = &l->session->x;
 
+    if (x->retry_after_seconds > 0)
+        l->paused_until = loop_time(l) + x->retry_after_seconds * UINT64_C(1000);
+    else if (x->testing && !x->report.refused)
+        l->paused_until = 0;
     if (x->report.outcome == WF__TRACKER_OUTCOME__FAILED) {
         take_failure(l);
     } else if (x->testing) {
-        if (!x->report.refused)
-            l->paused_until = 0;
-        report(l, false);
+        take_test(l);
     } else if (x->job) {
         l->failures = 0;
         take_ticket(l);
@@ -365,6 +382,7 @@ static void end_round(struct lane *l)
     wf__tracker_report_command__init(&s->x.report);
     s->x.report.outcome = WF__TRACKER_OUTCOME__POLLED;
     s->x.report.polled_at_ms = l->round_at;
+    s->x.report.renamed_to = status->renamed_to;
     report(l, false);
 }
 
@@ -445,6 +463,7 @@ static void advance(struct lane *l)
         .arena = &s->arena,
         .tracker = v->tracker,
         .token = s->token,
+        .renamed_to = v->status->renamed_to,
         .console_url = console_url ? wf_arena_text(&s->arena, console_url) : NULL};
     bool works = !v->tracker->disabled && loop_time(l) >= l->paused_until;
     if (v->status->pending_tests > 0)

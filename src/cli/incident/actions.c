@@ -3,16 +3,24 @@
 
 #include <glib.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "base/limits/state.h"
+#include "base/text/date.h"
+#include "base/text/value.h"
+#include "cli/core/input/moment.h"
 #include "cli/core/input/typed.h"
 #include "cli/incident/runs.h"
+#include "domain/pager/due_date.h"
 #include "proto/fields.h"
+#include "proto/time.h"
 #include "watchfire/v1/postmortem.pb-c.h"
 
 static void put_ticket(struct wf_cli *cli, const Wf__ActionTicket *t)
 {
-    if (t->state == WF__ACTION_TICKET_STATE__PENDING)
+    if (t->state == WF__ACTION_TICKET_STATE__PENDING && t->refused)
+        wf_cli_line(cli, "No ticket in {tracker} yet: {problem}", &t->base);
+    else if (t->state == WF__ACTION_TICKET_STATE__PENDING)
         wf_cli_line(cli,
                     *t->key ? "Looking up {key} in {tracker}" : "Opening a ticket in {tracker}",
                     &t->base);
@@ -23,11 +31,13 @@ static void put_ticket(struct wf_cli *cli, const Wf__ActionTicket *t)
 static void put_action(struct wf_cli *cli, const Wf__Action *x)
 {
     wf_cli_line(cli, "Action {number} of {incident_id}: {title}", &x->base);
+    Wf__Action dated = *x; // an older server sends no date
+    dated.due_date = WF_UTC_TEXT(wf_due_date_of(x), WF_DUE_DATE_FORMAT);
     wf_cli_line(cli,
-                !*x->team    ? "Assigned to {owner}, due {due_at}"
-                : !*x->owner ? "Assigned to the team {team}, due {due_at}"
-                             : "Assigned to {owner} of the team {team}, due {due_at}",
-                &x->base);
+                !*x->team    ? "Assigned to {owner}, due {due_date}"
+                : !*x->owner ? "Assigned to the team {team}, due {due_date}"
+                             : "Assigned to {owner} of the team {team}, due {due_date}",
+                &dated.base);
     if (x->ticket)
         put_ticket(cli, x->ticket);
 }
@@ -55,6 +65,62 @@ int wf_cli_show_converted_tasks(struct wf_cli *cli, const ProtobufCMessage *resp
     return WF_CLI_EXIT_OK;
 }
 
+// A date without a time lasts until its end, as in the console.
+static void extend_to_end_of_day(struct wf_cli *cli, Google__Protobuf__Timestamp *due_at)
+{
+    const char *by = wf_cli_args_get(&cli->args, "by");
+    struct wf_datetime given;
+    wf_unix_ms end;
+
+    if (by && !strchr(by, ':') && wf_parse_datetime(by, &given) && !given.has_offset &&
+        given.local_ms % (24 * 3600 * 1000) == 0 &&
+        wf_cli_parse_moment(WF_UTC_TEXT(given.local_ms, "%Y-%m-%dT23:59:59"), 0, &end))
+        wf_timestamp_init(due_at, end);
+}
+
+// Sends the local date of due_at in *due_date, if the server would assume another one. due_at may be NULL.
+static int send_with_date(struct wf_cli *cli, ProtobufCMessage *request,
+                          Google__Protobuf__Timestamp *due_at, const char **due_date,
+                          wf_cli_show_fn show)
+{
+    const char *given = *due_date;
+    ProtobufCMessage *response = NULL;
+
+    if (!due_at || *given || !wf_cli_args_get(&cli->args, "by"))
+        return wf_cli_send(cli, request, show);
+    extend_to_end_of_day(cli, due_at);
+    wf_unix_ms at = wf_timestamp_ms(due_at);
+    const char *date = WF_LOCAL_TEXT(at, WF_DUE_DATE_FORMAT);
+    if (strcmp(date, WF_UTC_TEXT(wf_due_date_from_time(at), WF_DUE_DATE_FORMAT)) == 0)
+        return wf_cli_send(cli, request, show);
+    g_autofree char *method =
+        g_strconcat("/watchfire.v1.PostmortemService/", cli->args.command->method, NULL);
+    *due_date = date;
+    int code = wf_cli_call_unless(cli, method, request, &response, WF_WHY_UPGRADE_PENDING);
+    *due_date = given;
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    code = response ? show(cli, response) : wf_cli_send(cli, request, show);
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code;
+}
+
+int wf_cli_send_add_action(struct wf_cli *cli, ProtobufCMessage *request)
+{
+    Wf__AddActionRequest *r = (Wf__AddActionRequest *)request;
+
+    return send_with_date(cli, request, r->action ? r->action->due_at : NULL, &r->due_date,
+                          wf_cli_show_action);
+}
+
+int wf_cli_send_update_action(struct wf_cli *cli, ProtobufCMessage *request)
+{
+    Wf__UpdateActionRequest *r = (Wf__UpdateActionRequest *)request;
+
+    return send_with_date(cli, request, r->action ? r->action->due_at : NULL, &r->due_date,
+                          wf_cli_show_action);
+}
+
 int wf_cli_send_convert_tasks(struct wf_cli *cli, ProtobufCMessage *request)
 {
     Wf__ConvertTasksRequest *r = (Wf__ConvertTasksRequest *)request;
@@ -73,7 +139,7 @@ int wf_cli_send_convert_tasks(struct wf_cli *cli, ProtobufCMessage *request)
     }
     r->task_numbers = numbers;
     r->n_task_numbers = n;
-    int code = wf_cli_send(cli, request, wf_cli_show_converted_tasks);
+    int code = send_with_date(cli, request, r->due_at, &r->due_date, wf_cli_show_converted_tasks);
     r->task_numbers = NULL;
     r->n_task_numbers = 0;
     return code;

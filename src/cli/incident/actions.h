@@ -8,7 +8,9 @@
 // Shows the action item of a response, with its owner and its ticket.
 int wf_cli_show_action(struct wf_cli *cli, const ProtobufCMessage *response);
 int wf_cli_show_converted_tasks(struct wf_cli *cli, const ProtobufCMessage *response);
-// Adds the numbers of --task to the request.
+// These add the local date of --by to the request. The last one also adds the numbers of --task.
+int wf_cli_send_add_action(struct wf_cli *cli, ProtobufCMessage *request);
+int wf_cli_send_update_action(struct wf_cli *cli, ProtobufCMessage *request);
 int wf_cli_send_convert_tasks(struct wf_cli *cli, ProtobufCMessage *request);
 
 // Shows a resolution, and then offers the incident's open tasks as action items.

@@ -12,7 +12,7 @@
 #define SHOW "watchfire postmortem show {postmortem.incident_id}"
 #define REVISION_FLAG(path)                                                                        \
     {                                                                                              \
-        .name = "revision", .field = path, .kind = WF_PARAM_NUMBER, .flag = true, .key = true,     \
+        .name = "revision", .field = (path), .kind = WF_PARAM_NUMBER, .flag = true, .key = true,   \
         .help = "fail if the post-mortem has changed since this revision (not checked)"            \
     }
 #define VERSION_ARG ARG("NUMBER", "seq", NUMBER, "the version, from watchfire postmortem history")
@@ -31,13 +31,13 @@
          "not needed: this text is always internal")
 
 #define NUMBER_ARG   KEY_ARG("NUMBER", "action.number", NUMBER, "the action")
-#define BY_HELP      "due date: 14d, or 2026-12-24T18:00"
+#define BY_HELP      "due date: 14d, 2026-12-24 or 2026-12-24T18:00"
 #define TRACKER_FLAG FLAG("tracker", 0, "tracker", STRING, "the issue tracker (the team's)")
 #define TICKET_HELP  "an existing ticket: OPS-12, example/shop#12, or its URL"
 #define ACTION_ARGS  INCIDENT_ARG, ARG("NUMBER", "number", NUMBER, "the action")
 #define ACTION_IS(name, state, what)                                                               \
     {                                                                                              \
-        .noun = "action", .verb = name, .summary = what, CALL("UpdateAction"),                     \
+        .noun = "action", .verb = (name), .summary = (what), CALL("UpdateAction"),                 \
         .params = PARAMS(INCIDENT_ARG, NUMBER_ARG), .presets = PRESETS({"action.state", state}),   \
         .view = "action", .id = "action.number",                                                   \
         .done = "Action {action.number} of {INCIDENT} is {action.state}: {action.title}"           \
@@ -176,7 +176,7 @@ static const struct wf_cli_command commands[] = {
                 FLAG("ticket", 0, "ticket", STRING, TICKET_HELP),
                 FLAG("no-ticket", 0, "no_ticket", BOOL, "open no ticket"), FILE_FLAG),
      VIEW("action", "number"),
-     .show = wf_cli_show_action,
+     .send = wf_cli_send_add_action,
      .next = "watchfire action done {INCIDENT} {action.number}"},
     {.noun = "action",
      .verb = "from-tasks",
@@ -216,7 +216,7 @@ static const struct wf_cli_command commands[] = {
          FLAG("owner", 'o', "action.owner", STRING, "the owner; '' leaves it to the team"),
          FLAG("team", 0, "action.team", STRING, "the team that owns it; '' for none"),
          FLAG("by", 0, "action.due_at", WHEN, BY_HELP)),
-     .show = wf_cli_show_action},
+     .send = wf_cli_send_update_action},
     {.noun = "action",
      LIST_VERB("actions", "number"),
      .summary = "List open action items, earliest due date first",
@@ -250,5 +250,5 @@ const struct wf_cli_part wf_cli_postmortem = {
                {&wf__action__descriptor,
                 COLUMNS(TEXT("INCIDENT", "incident_id"), NUMBER("#", "number"),
                         TEXT("STATE", "state"), TEXT("OVERDUE", "overdue"), TEXT("OWNER", "owner"),
-                        TEXT("TEAM", "team"), AGO("DUE", "due_at"), TEXT("TICKET", "ticket.key"),
+                        TEXT("TEAM", "team"), TEXT("DUE", "due_date"), TEXT("TICKET", "ticket.key"),
                         TEXT("ACTION", "title"), TEXT("TICKET PROBLEM", "ticket.problem"))})};

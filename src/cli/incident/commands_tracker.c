@@ -23,6 +23,10 @@
                        "a JSON object with more fields for new tickets"),                          \
         CLEARABLE_FLAG("dropped-as", "tracker.dropped_as", LIST, "none",                           \
                        "for Jira: more resolutions or statuses like Won't Do"),                    \
+        CLEARABLE_FLAG("assignee", "tracker.assignees", LIST, "none",                              \
+                       "USER=ACCOUNT, for owners who are not found by email address"),             \
+        FLAG("allow-public", 0, "tracker.allow_public", BOOL,                                      \
+             "for GitHub: open tickets in a public repository"),                                   \
         CLEARABLE_FLAG("api-url", "tracker.api_url", STRING, "default",                            \
                        "the API's address, for a Jira token with scopes"),                         \
         CLEARABLE_FLAG("every", "tracker.every", MINUTES, "default",                               \
@@ -54,7 +58,9 @@ static const struct wf_cli_command commands[] = {
      .summary = "Change an issue tracker",
      CALL("UpdateTracker"),
      .params = PARAMS(NAME_KEY, FLAG("url", 0, "tracker.url", STRING, URL_HELP),
-                      FLAG("project", 0, "tracker.project", STRING, PROJECT_HELP), SETTINGS)},
+                      FLAG("project", 0, "tracker.project", STRING, PROJECT_HELP), SETTINGS,
+                      OFF_FLAG("no-allow-public", "tracker.allow_public",
+                               "open tickets only while the repository is private"))},
     {.noun = "tracker",
      .verb = "secret",
      .summary = "Set the API token from standard input",
@@ -65,7 +71,7 @@ static const struct wf_cli_command commands[] = {
      .send = wf_cli_send_secret},
     {.noun = "tracker",
      .verb = "test",
-     .summary = "Check the token and the project, without opening a ticket",
+     .summary = "Check that a ticket would open, without opening one",
      CALL("TestTracker"),
      .params = PARAMS(NAME_ARG),
      .show = wf_cli_show_outbound_test},

@@ -3,10 +3,12 @@
 
 #include <netinet/in.h>
 #include <openssl/x509_vfy.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "base/clock.h"
 #include "base/limits.h"
 #include "base/limits/delivery.h"
 #include "base/result.h"
@@ -350,6 +352,27 @@ static long last_status(const struct wf_flight *f)
     return status;
 }
 
+// Returns "" if the answer has no such header. The next call invalidates the result.
+static const char *header_of(const struct wf_flight *f, const char *name)
+{
+    struct curl_header *h;
+
+    return curl_easy_header(f->curl, name, 0, CURLH_HEADER, -1, &h) == CURLHE_OK ? h->value : "";
+}
+
+// GitHub names the time by its own clock, so this counts from the answer's date.
+static unsigned seconds_until_quota_reset(const struct wf_flight *f)
+{
+    if (strcmp(header_of(f, "X-RateLimit-Remaining"), "0") != 0)
+        return 0;
+    int64_t reset = strtoll(header_of(f, "X-RateLimit-Reset"), NULL, 10);
+    int64_t now = curl_getdate(header_of(f, "Date"), NULL);
+    now = now > 0 ? now : wf_clock_unix_ms() / 1000;
+    if (reset < now)
+        return 0;
+    return reset - now < WF_RETRY_AFTER_MAX_S ? (unsigned)(reset - now + 1) : WF_RETRY_AFTER_MAX_S;
+}
+
 // A status counts also if the rest of the answer is too long, or never comes.
 void wf_flight_land(struct wf_flight *f, CURLcode code)
 {
@@ -361,8 +384,10 @@ void wf_flight_land(struct wf_flight *f, CURLcode code)
     if (delay > 0)
         f->end.retry_after_seconds =
             delay < WF_RETRY_AFTER_MAX_S ? (unsigned)delay : WF_RETRY_AFTER_MAX_S;
-    if (http)
+    if (http) {
         f->end.body = (struct wf_bytes){f->bytes.data, f->bytes.len};
+        f->end.quota_reset_seconds = seconds_until_quota_reset(f);
+    }
     f->login_refused = code == CURLE_LOGIN_DENIED;
     if (f->login_refused && status == 334) // Gmail rejects a token with a challenge
         status = 535;

@@ -106,12 +106,70 @@ const char *wf_ticket_key_of(struct wf_arena *a, const Wf__Tracker *t, const cha
     return is_number(number, len) ? wf_arena_printf(a, "%s%.*s", prefix, (int)len, number) : NULL;
 }
 
+// Returns the value of a parameter in the URL's query, or NULL.
+static const char *parameter(struct wf_arena *a, const char *url, const char *name)
+{
+    for (const char *at = url + strcspn(url, "?#"); *at && *at != '#';
+         at += 1 + strcspn(at + 1, "&#")) {
+        const char *value = after(at + 1, name);
+        if (value && *value++ == '=')
+            return wf_arena_copy(a, value, strcspn(value, "&#"));
+    }
+    return NULL;
+}
+
+// Returns what follows the name that the text begins with and a "|", or NULL.
+static const char *after_bar(const char *text)
+{
+    text += github_name(text);
+    return *text == '|' ? text + 1 : after(text, "%7C");
+}
+
+// A project's side panel has "issue=OWNER|REPOSITORY|NUMBER".
+static const char *selected_in_github(struct wf_arena *a, const char *url)
+{
+    const char *owner = parameter(a, url, "issue");
+    const char *name = owner ? after_bar(owner) : NULL, *number = name ? after_bar(name) : NULL;
+
+    return number ? wf_arena_printf(a, "%.*s/%.*s#%s", (int)github_name(owner), owner,
+                                    (int)github_name(name), name, number)
+                  : NULL;
+}
+
+// Boards, backlogs and searches name the ticket in the query. Lists, queues and portals end their path with it.
+static const char *selected_in_jira(struct wf_arena *a, const char *url)
+{
+    const char *key = parameter(a, url, "selectedIssue");
+
+    if (key || (key = parameter(a, url, "issueKey")))
+        return key;
+    return strrchr(without_slash(a, wf_arena_copy(a, url, strcspn(url, "?#"))), '/') + 1;
+}
+
+const char *wf_ticket_selected_in(struct wf_arena *a, const Wf__Tracker *t, const char *text)
+{
+    if (!after(text, wf_arena_printf(a, "%s/", wf_tracker_site(a, t))))
+        return text;
+    const char *key = (wf_tracker_is_github(t) ? selected_in_github : selected_in_jira)(a, text);
+    return key && strchr(key, separator(t)) ? key : text; // a bare number is a board's
+}
+
 const char *wf_ticket_url(struct wf_arena *a, const Wf__Tracker *t, const char *key)
 {
     const char *end = strrchr(key, separator(t));
 
     return wf_arena_printf(a, "%s%s", url_prefix(a, t, wf_arena_copy(a, key, (size_t)(end - key))),
                            end + 1);
+}
+
+const char *wf_tracker_account_of(const Wf__Tracker *t, const char *user)
+{
+    size_t n = strlen(user);
+
+    for (size_t i = 0; i < t->n_assignees; i++)
+        if (strncmp(t->assignees[i], user, n) == 0 && t->assignees[i][n] == '=')
+            return t->assignees[i] + n + 1;
+    return NULL;
 }
 
 const char *wf_ticket_snapshot(struct wf_arena *a, Wf__ActionState state, const char *key,

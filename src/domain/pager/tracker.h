@@ -22,8 +22,14 @@ bool wf_tracker_is_project(const Wf__Tracker *t, const char *text, size_t len);
 bool wf_ticket_is_key(const Wf__Tracker *t, const char *key);
 // Returns the key of the ticket that a user has named by key, number or URL. NULL unless it is in the tracker's project.
 const char *wf_ticket_key_of(struct wf_arena *a, const Wf__Tracker *t, const char *text);
+// Returns what the address of a board, a queue or a list shows as its selected ticket, for wf_ticket_key_of(). Returns
+// the text itself unless it is such an address on the tracker's server.
+const char *wf_ticket_selected_in(struct wf_arena *a, const Wf__Tracker *t, const char *text);
 // Requires wf_ticket_is_key().
 const char *wf_ticket_url(struct wf_arena *a, const Wf__Tracker *t, const char *key);
+
+// Returns the account that the tracker's settings give for a user, or NULL.
+const char *wf_tracker_account_of(const Wf__Tracker *t, const char *user);
 
 // Returns a text that differs whenever something that Watchfire stores about a ticket differs.
 const char *wf_ticket_snapshot(struct wf_arena *a, Wf__ActionState state, const char *key,

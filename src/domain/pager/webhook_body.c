@@ -8,7 +8,9 @@
 #include "base/limits/outbound.h"
 #include "base/memory.h"
 #include "base/text/bom.h"
+#include "base/text/date.h"
 #include "base/version.h"
+#include "domain/pager/due_date.h"
 #include "domain/pager/match/labels.h"
 #include "domain/pager/match/signal.h"
 #include "proto/arena.h"
@@ -78,9 +80,10 @@ static json_t *action_json(struct wf_arena *a, const Wf__Action *x)
     char due[WF_RFC3339_SIZE];
 
     return json_pack(
-        "{si ss ss ss ss ss ss ss}", "number", (int)x->number, "title", x->title, "state",
+        "{si ss ss ss ss ss ss ss ss}", "number", (int)x->number, "title", x->title, "state",
         lower(a, &wf__action_state__descriptor, x->state), "owner", x->owner, "team", x->team,
-        "due_at", x->due_at ? wf_rfc3339(wf_timestamp_ms(x->due_at), due) : "", "ticket",
+        "due_at", x->due_at ? wf_rfc3339(wf_timestamp_ms(x->due_at), due) : "", "due_date",
+        x->due_at ? WF_UTC_TEXT(wf_due_date_of(x), WF_DUE_DATE_FORMAT) : "", "ticket",
         x->ticket ? x->ticket->key : "", "ticket_url", x->ticket ? x->ticket->url : "");
 }
 

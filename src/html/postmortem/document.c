@@ -6,8 +6,10 @@
 
 #include "base/limits.h"
 #include "base/limits/trackers.h"
+#include "base/text/date.h"
 #include "base/text/utf8.h"
 #include "documents/markdown/markdown.h"
+#include "domain/pager/due_date.h"
 #include "domain/pager/outage_text.h"
 #include "domain/pager/postmortem.h"
 #include "proto/names.h"
@@ -328,7 +330,7 @@ static void actions(const struct writer *w, const Wf__Postmortem *p)
         (const char *const[]){"State", "Owner", w->f == &html ? "Due" : "By", "Action", NULL});
     for (size_t i = 0; i < p->n_actions; i++) {
         const Wf__Action *x = p->actions[i];
-        struct local_time due = local(w, x->due_at);
+        const char *due = WF_UTC_TEXT(wf_due_date_of(x), WF_DUE_DATE_FORMAT);
         const char *state = x->overdue                           ? "OVERDUE"
                             : x->state == WF__ACTION_STATE__OPEN ? "open"
                             : x->state == WF__ACTION_STATE__DONE ? "done"
@@ -337,7 +339,7 @@ static void actions(const struct writer *w, const Wf__Postmortem *p)
         char title[WF_TITLE_MAX + WF_TICKET_KEY_MAX + sizeof " ()"];
         snprintf(title, sizeof title, "%s (%s)", x->title, key);
         row(&cells, w->f->cell,
-            (const char *const[]){state, *x->owner ? x->owner : x->team, due.date,
+            (const char *const[]){state, *x->owner ? x->owner : x->team, due,
                                   *key ? title : x->title, NULL});
     }
     wf_buf_puts(w->out, w->f->table[1]);

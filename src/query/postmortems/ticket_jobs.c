@@ -2,10 +2,15 @@
 #include "query/postmortems/ticket_jobs.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "base/hash.h"
 #include "base/limits/trackers.h"
+#include "base/limits/delivery.h"
 #include "proto/time.h"
+#include "query/wording/filtered.h"
+#include "state/auth/login_email.h"
+#include "state/contact_methods/contacts.h"
 #include "state/core/db/rows.h"
 #include "state/core/queries/reader.h"
 #include "state/core/resources/display_names.h"
@@ -14,7 +19,7 @@
 #include "state/postmortems/actions.h"
 #include "state/trackers/tracker.h"
 
-enum { MARKER_BYTES = 10 };
+enum { MARKER_BYTES = 10, TITLE_MAX = 255 }; // Jira's limit; hiding a value can lengthen a title
 
 static bool end_reading(struct wf_state_reader *r, bool begun)
 {
@@ -85,19 +90,67 @@ static const char *marker_of(struct wf_arena *a, const struct wf_ticket_job *job
     return wf_arena_printf(a, "wf%s", wf_hex(hash, MARKER_BYTES, hex));
 }
 
-static bool read_job(struct wf_db *db, struct wf_arena *a, int64_t action,
+// Both titles pass the filter together, so that it also hides what one of them, or an alert, reveals as a secret.
+static void filter_titles(struct wf_state_reader *r, struct wf_arena *a, Wf__Action *x,
+                          const Wf__Incident *inc, struct wf_ticket_job *job)
+{
+    Wf__Postmortem texts = WF__POSTMORTEM__INIT;
+
+    texts.incident_id = inc->id;
+    texts.title = inc->title;
+    texts.actions = &x;
+    texts.n_actions = 1;
+    const Wf__Postmortem *filtered = wf_state_filtered(r, a, &texts.base);
+    x->title = wf_arena_cut(a, filtered->actions[0]->title, TITLE_MAX);
+    job->incident_title = inc->visibility ? "" : filtered->title;
+}
+
+// The login address comes first.
+static void read_emails(struct wf_db *db, struct wf_arena *a, const char *user, const char **out)
+{
+    const char *login = wf_login_email_of(db, a, user).address;
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    size_t n_all = wf_contacts_of(db, a, user, all), n = 0;
+
+    if (*login)
+        out[n++] = login;
+    for (size_t i = 0; i < n_all && n < WF_OWNER_EMAILS; i++)
+        if (all[i]->channel == WF__CHANNEL__EMAIL && strcasecmp(all[i]->address, login) != 0)
+            out[n++] = all[i]->address;
+}
+
+// The last of the action items that share a ticket closes it, as done if any of them is done.
+static Wf__ActionState wanted_state(struct wf_db *db, struct wf_arena *a,
+                                    const struct wf_ticket_job *job)
+{
+    const Wf__Action *x = job->action;
+
+    if (x->state == WF__ACTION_STATE__OPEN || !x->ticket)
+        return x->state;
+    struct wf_ticket_sharing others = wf_ticket_sharing(db, a, &job->row, x->ticket->key);
+    return others.any_open   ? WF__ACTION_STATE__UNSPECIFIED
+           : others.any_done ? WF__ACTION_STATE__DONE
+                             : x->state;
+}
+
+static bool read_job(struct wf_state_reader *r, struct wf_arena *a, int64_t action,
                      struct wf_ticket_job *job)
 {
-    const Wf__Action *x = job->action = wf_action_read(db, a, action);
+    struct wf_db *db = r->db;
+    Wf__Action *x = wf_action_read(db, a, action);
     const Wf__Incident *inc =
         x ? wf_incident_read(db, a, wf_incident_number(x->incident_id), false) : NULL;
 
+    *job = (struct wf_ticket_job){.action = x};
     if (!inc || !wf_ticket_read(db, a, action, &job->row))
         return false;
-    job->incident_title = inc->visibility ? "" : inc->title;
+    filter_titles(r, a, x, inc, job);
     job->drill = inc->drill;
     job->owner = *x->owner ? wf_display_name_of(db, a, "user", x->owner) : "";
     job->team = *x->team ? wf_display_name_of(db, a, "team", x->team) : "";
+    if (*x->owner)
+        read_emails(db, a, x->owner, job->emails);
+    job->state = wanted_state(db, a, job);
     job->marker = marker_of(a, job, inc);
     return true;
 }
@@ -106,7 +159,7 @@ bool wf_state_ticket_job(struct wf_state_reader *r, struct wf_arena *a, int64_t 
                          struct wf_ticket_job *out)
 {
     bool begun = wf_reader_begin(r);
-    bool found = read_job(r->db, a, action, out);
+    bool found = read_job(r, a, action, out);
 
     return end_reading(r, begun) && found;
 }

@@ -15,14 +15,19 @@ struct wf_tracker_view {
     int64_t due_action; // whose ticket has waited longest for work, or 0
 };
 
-// A ticket with everything that is needed to create or change it.
+enum { WF_OWNER_EMAILS = 2 };
+
+// A ticket with everything that is needed to create or change it. The titles have passed the filter for secrets.
 struct wf_ticket_job {
     struct wf_ticket_row row;
     const Wf__Action *action;
     const char *incident_title; // "" for a quiet incident
     bool drill;
-    const char *owner, *team; // display names, or ""
-    const char *marker;       // a word in the ticket's description, by which it is found again
+    const char *owner, *team;                // display names, or ""
+    const char *emails[WF_OWNER_EMAILS + 1]; // the owner's; ends with NULL
+    Wf__ActionState
+        state;          // what the ticket should be. UNSPECIFIED: another action item keeps it open
+    const char *marker; // a word in the ticket's description, by which it is found again
 };
 
 // Reads the first tracker whose name follows `after`. False if there is none.

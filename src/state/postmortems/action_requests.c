@@ -107,6 +107,7 @@ static Wf__Action *draft(struct wf_op *op, const Wf__ConvertTasksRequest *r,
     x->title = task->title;
     x->task_number = task->number;
     x->due_at = r->due_at ? r->due_at : wf_arena_time(op->arena, op->time + DUE_AFTER_MS);
+    x->due_date = r->due_date;
     x->team = r->team;
     if (can_own(op, task->owner))
         x->owner = task->owner;

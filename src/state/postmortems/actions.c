@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "base/limits/state.h"
+#include "base/text/date.h"
+#include "domain/pager/due_date.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/core/due.h"
@@ -12,6 +14,7 @@
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/core/resources/display_names.h"
 #include "state/core/resources/things.h"
 #include "state/core/resources/update.h"
@@ -33,12 +36,27 @@ int64_t wf_action_id(const Wf__Action *x)
     return id_of(wf_incident_number(x->incident_id), x->number);
 }
 
+static const char *due_date(struct wf_arena *a, const Wf__Action *x, const char *format)
+{
+    return wf_arena_text(a, WF_UTC_TEXT(wf_due_date_of(x), format));
+}
+
+// Action items from before schema 10 were stored without their date.
+static void complete(struct wf_db *db, struct wf_arena *a, Wf__Action *x)
+{
+    wf_ticket_complete(db, wf_action_id(x), x);
+    if (!*x->due_date)
+        x->due_date = due_date(a, x, WF_DUE_DATE_FORMAT);
+}
+
 Wf__Action *wf_action_read(struct wf_db *db, struct wf_arena *a, int64_t id)
 {
     Wf__Action *x = wf_rows_doc(db, a, &wf__action__descriptor,
                                 wf_db_query(db, "SELECT doc FROM actions WHERE id = ?", "i", id));
 
-    if (x)
+    if (x && wf_schema_version(db) >= WF_SCHEMA_10)
+        complete(db, a, x);
+    else if (x)
         wf_ticket_complete(db, id, x);
     return x;
 }
@@ -72,10 +90,10 @@ static const char *sentence(struct wf_op *op, const Wf__Action *x, const char *d
 {
     char date[WF_RFC3339_SIZE];
 
-    return wf_arena_printf(op->arena, "%s action %u (%s, by %.10s): %s", did, x->number,
-                           *x->owner ? wf_display_name(op, x->owner)
-                                     : wf_arena_printf(op->arena, "team %s", x->team),
-                           wf_rfc3339(wf_timestamp_ms(x->due_at), date), x->title);
+    return wf_arena_printf(
+        op->arena, "%s action %u (%s, by %.10s): %s", did, x->number,
+        *x->owner ? wf_display_name(op, x->owner) : wf_arena_printf(op->arena, "team %s", x->team),
+        *x->due_date ? x->due_date : wf_rfc3339(wf_timestamp_ms(x->due_at), date), x->title);
 }
 
 static const char *by_caller(struct wf_op *op, const Wf__Action *x, const char *did)
@@ -141,7 +159,19 @@ static void notify_owner(struct wf_op *op, const Wf__Action *x)
     wf_notices_assigned(op, person_of(op, x),
                         WF_NOTICE(ACTION_ASSIGNED, text, .user = op->actor->name,
                                   .id = x->incident_id, .text = notice_title(op, x),
+                                  .detail = *x->due_date ? due_date(op->arena, x, "%-d %b") : "",
                                   .ends_at = x->due_at, .drill = is_of_drill(op, x)));
+}
+
+void wf_action_tell_refusal(struct wf_op *op, const Wf__Action *x)
+{
+    const char *text = wf_arena_printf(op->arena, "Action item %u of %s has no ticket yet: %s",
+                                       x->number, x->incident_id, x->ticket->problem);
+
+    wf_notices_assigned(op, person_of(op, x),
+                        WF_NOTICE(TICKET_REFUSED, text, .id = x->incident_id,
+                                  .other_id = x->ticket->tracker, .text = notice_title(op, x),
+                                  .detail = x->ticket->problem, .drill = is_of_drill(op, x)));
 }
 
 enum { TITLE = 1, OWNER = 2, DUE_AT = 4, STATE = 8, TEAM = 16 };
@@ -182,6 +212,20 @@ static void check(struct wf_op *op, Wf__Action *x, uint32_t fields)
     x->due_at = wf_arena_time(op->arena, due);
 }
 
+// Sets the date after a change of due_at. `given` is the request's due_date.
+static void set_due_date(struct wf_op *op, Wf__Action *x, const char *given)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_10) || !wf_fits(op))
+        return;
+    op->within = "";
+    if (*given && !wf_due_date_fits(given, wf_timestamp_ms(x->due_at)))
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "due_date", 0,
+                        "due_date must be the date of due_at in your time zone, such as %s",
+                        WF_UTC_TEXT(wf_timestamp_ms(x->due_at), WF_DUE_DATE_FORMAT));
+    x->due_date = given;
+    x->due_date = due_date(op->arena, x, WF_DUE_DATE_FORMAT);
+}
+
 bool wf_action_prepare(struct wf_op *op, Wf__Action *x, uint32_t skip, const char *within)
 {
     int64_t first = id_of(wf_incident_number(x->incident_id), 0);
@@ -202,6 +246,7 @@ bool wf_action_prepare(struct wf_op *op, Wf__Action *x, uint32_t skip, const cha
         wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "title", WF_ACTIONS_MAX,
                      "%s has %d actions: change one that is not needed", x->incident_id,
                      WF_ACTIONS_MAX);
+    set_due_date(op, x, x->due_date);
     return wf_fits(op);
 }
 
@@ -231,6 +276,7 @@ void wf_action_add(struct wf_op *op, const Wf__AddActionRequest *r)
     x->owner = r->action->owner;
     x->team = r->action->team;
     x->due_at = r->action->due_at;
+    x->due_date = r->due_date;
     if (!wf_action_prepare(op, x, 0, "action."))
         return;
     if (wf_has_schema(op, WF_SCHEMA_9) && !r->no_ticket)
@@ -268,6 +314,8 @@ void wf_action_update(struct wf_op *op, const Wf__UpdateActionRequest *r)
     uint32_t changed = (uint32_t)wf_update(op, &x->base, &r->action->base, r->update_mask, fields);
     op->within = "action.";
     check(op, x, changed);
+    if (changed & DUE_AT)
+        set_due_date(op, x, r->due_date);
     if (!wf_fits(op) ||
         !wf_need_change(op, changed != 0,
                         wf_arena_printf(op->arena, "action %u of %s", x->number, r->incident_id)))
@@ -281,7 +329,9 @@ void wf_action_update(struct wf_op *op, const Wf__UpdateActionRequest *r)
     else
         record_and_remind(op, x, WF__ACTION_CHANGE__UPDATED, by_caller(op, x, "changed"));
     wf_ticket_push(op, wf_action_id(x), x,
-                   (changed & STATE ? WF_PUSH_STATE : 0) | (changed & TITLE ? WF_PUSH_TITLE : 0));
+                   (changed & STATE ? WF_PUSH_STATE : 0) | (changed & TITLE ? WF_PUSH_TITLE : 0) |
+                       (changed & OWNER ? WF_PUSH_OWNER : 0) |
+                       (changed & DUE_AT ? WF_PUSH_DUE_DATE : 0));
     if ((changed & (OWNER | STATE | (*x->owner ? 0 : TEAM))) && x->state == WF__ACTION_STATE__OPEN)
         notify_owner(op, x);
     WF_ANSWER(op, Wf__UpdateActionResponse, wf__update_action_response__init)->action = x;
@@ -339,7 +389,7 @@ size_t wf_actions_of(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf
             n++;
     wf_db_done(q);
     for (size_t i = 0; i < n; i++)
-        wf_ticket_complete(db, wf_action_id((*out)[i]), (*out)[i]);
+        complete(db, a, (*out)[i]);
     return n;
 }
 
@@ -375,7 +425,7 @@ int wf_query_actions(struct wf_state_reader *r, const Wf__ListActionsRequest *re
         }
         if (!x || !wf_page_take(&page, &x->base, sqlite3_column_int64(q, 1)))
             break;
-        wf_ticket_complete(r->db, wf_action_id(x), x);
+        complete(r->db, &r->arena, x);
         answer->actions[answer->n_actions++] = x;
     }
     wf_db_done(q);

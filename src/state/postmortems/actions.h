@@ -27,7 +27,7 @@ Wf__Action *wf_need_action(struct wf_op *op, const char *incident_id, const char
                            uint32_t number);
 
 // Numbers and checks a new action, after `skip` others that are not stored yet. within is as in struct wf_op. False after
-// refusing. The second function stores the action, starts its ticket and notifies its owner.
+// refusing. x->due_date is the request's. The second function stores the action, starts its ticket and notifies its owner.
 bool wf_action_prepare(struct wf_op *op, Wf__Action *x, uint32_t skip, const char *within);
 void wf_action_create(struct wf_op *op, Wf__Action *x);
 
@@ -35,6 +35,9 @@ void wf_action_store(struct wf_op *op, const Wf__Action *x);
 // Both store the action with an event. The second is for a change of x->state.
 void wf_action_record(struct wf_op *op, Wf__Action *x, Wf__ActionChange change, const char *text);
 void wf_action_record_state(struct wf_op *op, Wf__Action *x, const char *text);
+
+// Tells the owner that the tracker opens no ticket, and why.
+void wf_action_tell_refusal(struct wf_op *op, const Wf__Action *x);
 
 // Lists an incident's actions by number, in the arena. Returns how many there are.
 size_t wf_actions_of(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__Action ***out);

@@ -69,6 +69,26 @@ static void follow_state(const struct report *r)
                                            sentences[x->state], x->number, x->title));
 }
 
+// An action item that was closed while another one kept the ticket open no longer depends on that ticket.
+static bool follows_ticket(const struct report *r, struct wf_ticket_sharing others)
+{
+    const struct wf_ticket_row *row = &r->row;
+    Wf__ActionState own = r->x->state;
+    bool detached = others.any && row->stage >= WF_TICKET_LINKED && own != WF__ACTION_STATE__OPEN &&
+                    own != row->seen;
+
+    return !(row->push & WF_PUSH_STATE) && r->c->state != row->seen && r->c->state != own &&
+           !detached;
+}
+
+// A new ticket gets its assignee and due date afterwards, so that their refusal cannot stop it.
+static unsigned first_pushes(const struct report *r)
+{
+    if (!wf_has_schema(r->op, WF_SCHEMA_10) || !r->row.ours)
+        return r->row.push;
+    return r->row.push | WF_PUSH_DUE_DATE | (*r->x->owner ? WF_PUSH_OWNER : 0);
+}
+
 static void take_ticket(struct report *r)
 {
     const Wf__TrackerReportCommand *c = r->c;
@@ -76,27 +96,37 @@ static void take_ticket(struct report *r)
     struct wf_ticket_row *row = &r->row;
     Wf__ActionTicket *t = r->x->ticket, was = *t;
     bool first = row->stage < WF_TICKET_LINKED; // the node has changed nothing yet
+    struct wf_ticket_sharing others = wf_has_schema(r->op, WF_SCHEMA_10)
+                                          ? wf_ticket_sharing(&r->op->s->db, a, row, c->key)
+                                          : (struct wf_ticket_sharing){};
 
     t->state = WF__ACTION_TICKET_STATE__LINKED;
     t->key = c->key;
     t->url = c->url;
     t->status = wf_signal_line(a, c->status, WF_NAME_MAX);
     t->problem = wf_signal_line(a, c->detail, WF_TRACKER_DETAIL_MAX);
+    t->refused = false;
+    if (!first && (row->push & WF_PUSH_OWNER))
+        t->assignee_problem = wf_signal_line(a, c->assignee_problem, WF_TRACKER_DETAIL_MAX);
     if (was.state != t->state || strcmp(was.key, t->key) != 0)
         record(r, wf_arena_printf(a, "is %s%s", first ? "" : "now ", t->key));
     else if (*t->problem && !*was.problem)
         record(r, "could not be changed");
+    else if (others.any_open && (row->push & WF_PUSH_STATE) && c->state == WF__ACTION_STATE__OPEN &&
+             r->x->state != WF__ACTION_STATE__OPEN)
+        record(r, wf_arena_printf(a, "(%s) stays open for another action item", t->key));
     else
         wf_action_store(r->op, r->x);
-    if (!(row->push & WF_PUSH_STATE) && c->state != row->seen && c->state != r->x->state)
+    if (follows_ticket(r, others))
         follow_state(r);
     row->stage = WF_TICKET_LINKED;
     row->remote = c->ticket_id;
     row->snapshot = wf_ticket_snapshot(a, c->state, c->key, c->status);
     row->seen = c->state;
-    row->push = first ? row->push : 0;
+    row->push = first ? first_pushes(r) : 0;
     row->urgent = r->x->state == WF__ACTION_STATE__OPEN;
     row->next_at = row->push ? r->op->time : 0;
+    row->push |= *t->assignee_problem ? WF_PUSH_OWNER_LATER : 0;
     row->attempted_at = 0;
     row->failures = 0;
     wf_ticket_store(r->op, row);
@@ -143,6 +173,11 @@ static void take_failure(struct report *r)
     bool first = !*t->problem;
 
     t->problem = wf_signal_line(r->op->arena, r->c->detail, WF_TRACKER_DETAIL_MAX);
+    if (wf_has_schema(r->op, WF_SCHEMA_10) && r->c->refused && !t->refused &&
+        row->stage == WF_TICKET_TO_CREATE) {
+        t->refused = true;
+        wf_action_tell_refusal(r->op, r->x);
+    }
     if (first)
         record(r, "is delayed by its tracker");
     else

@@ -15,7 +15,16 @@ enum wf_ticket_stage {
     WF_TICKET_LINKED,
     WF_TICKET_MISSING, // it is still polled, because its permissions may be repaired
 };
-enum wf_ticket_push { WF_PUSH_STATE = 1, WF_PUSH_TITLE = 2 };
+enum wf_ticket_push {
+    WF_PUSH_STATE = 1,
+    WF_PUSH_TITLE = 2,
+    WF_PUSH_OWNER = 4,
+    WF_PUSH_DUE_DATE = 8,
+    WF_PUSH_OWNER_LATER =
+        16, // the owner could not be assigned; waits for a change of the tracker's assignees
+    WF_PUSH_CONTENT = WF_PUSH_TITLE | WF_PUSH_OWNER |
+                      WF_PUSH_DUE_DATE, // only for tickets that Watchfire has opened
+};
 
 struct wf_ticket_row {
     int64_t action; // the row in the table of action items
@@ -26,7 +35,7 @@ struct wf_ticket_row {
     const char *snapshot; // wf_ticket_snapshot() of the last report, or ""
     Wf__ActionState seen; // the ticket's last state; the action item follows only changes of it
     unsigned push;        // enum wf_ticket_push: what users have changed since
-    bool ours;            // Watchfire has created the ticket, so it may change its title
+    bool ours;            // Watchfire has created the ticket, so it may change its content
     bool urgent;          // the action item is open and linked, so it is polled in every round
     wf_unix_ms next_at;   // when there is work; 0: only polling
     wf_unix_ms attempted_at; // of a request for a new ticket whose outcome is not known; or 0
@@ -54,10 +63,19 @@ void wf_ticket_push(struct wf_op *op, int64_t action, const Wf__Action *x, unsig
 // Marks x->ticket as disconnected if it has no row.
 void wf_ticket_complete(struct wf_db *db, int64_t action, Wf__Action *x);
 
+// The other action items that have the same ticket.
+struct wf_ticket_sharing {
+    bool any, any_open, any_done;
+};
+struct wf_ticket_sharing wf_ticket_sharing(struct wf_db *db, struct wf_arena *a,
+                                           const struct wf_ticket_row *row, const char *key);
+
 // Stops following a tracker's tickets. Those that it has not confirmed yet stay, unless all is true.
 void wf_tickets_disconnect(struct wf_op *op, const char *tracker, bool all);
 // Ends the pauses before retries, because the settings have changed.
 void wf_tickets_retry_now(struct wf_op *op, const char *tracker);
+// Tries again to assign the tickets of open action items whose owner could not be assigned.
+void wf_tickets_assign_again(struct wf_op *op, const char *tracker);
 bool wf_tickets_are_failing(struct wf_db *db, const char *tracker);
 
 #endif

@@ -12,6 +12,7 @@
 #include "domain/pager/origin.h"
 #include "domain/pager/secret_loss.h"
 #include "domain/pager/tracker.h"
+#include "proto/fields.h"
 #include "proto/time.h"
 #include "state/auth/grants.h"
 #include "state/core/db/rows.h"
@@ -55,6 +56,24 @@ static void check_extra_fields(struct wf_op *op, const char *text)
     json_decref(fields);
 }
 
+// The users need not exist, so that removing a user never makes a file invalid.
+static void check_assignees(struct wf_op *op, const Wf__Tracker *t)
+{
+    if (!wf_need_names_up_to(op, "assignees", t->assignees, t->n_assignees, WF_TRACKER_USERS_MAX))
+        return;
+    for (size_t i = 0; wf_fits(op) && i < t->n_assignees; i++) {
+        const char *entry = t->assignees[i], *account = strchr(entry, '=');
+        const char *user = wf_arena_copy(op->arena, entry, strcspn(entry, "="));
+        if (!account || !*user || !*++account || strchr(user, ' ') || strchr(" @", *account))
+            wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "assignees", 0,
+                            "\"%s\" must have the form USER=ACCOUNT, such as ada=ada-lovelace",
+                            entry);
+        else if (wf_tracker_account_of(t, user) != account)
+            wf_refuse_field(op, WF_WHY_TWICE, "assignees", 0,
+                            "assignees gives %s two accounts: remove one", user);
+    }
+}
+
 static void check_jira(struct wf_op *op, const Wf__Tracker *t)
 {
     if (!wf_tracker_is_project(t, t->project, strlen(t->project)))
@@ -90,6 +109,7 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     wf_need_duration(op, "every", t->every, WF_TRACKER_EVERY_S, 1, WF_TRACKER_EVERY_MAX_S,
                      &every_ms);
     check_extra_fields(op, t->extra_fields);
+    check_assignees(op, t);
     if (t->type == WF__TRACKER_TYPE__UNSPECIFIED)
         wf_refuse_field(op, WF_WHY_REQUIRED, "type", 0,
                         "choose the type: jira-cloud, jira-data-center or github");
@@ -116,6 +136,24 @@ static void delete_secret(struct wf_op *op, const char *name)
     wf_db_run(&op->s->db, "DELETE FROM tracker_secrets WHERE tracker = ?", "s", name);
 }
 
+static void forget_renaming(struct wf_op *op, const char *name)
+{
+    struct wf_subscription s = wf_tracker_subscription(name);
+    Wf__OutboundStatus *status = wf_outbound_status(&op->s->db, op->arena, s);
+
+    if (!*status->renamed_to)
+        return;
+    status->renamed_to = "";
+    wf_outbound_store_status(op, s, status);
+}
+
+static bool differs(const Wf__Tracker *old, const Wf__Tracker *t, const char *field)
+{
+    return old && !wf_field_equal(
+                      protobuf_c_message_descriptor_get_field_by_name(t->base.descriptor, field),
+                      &old->base, &t->base);
+}
+
 static void changed(struct wf_op *op, const void *before, const void *after)
 {
     const Wf__Tracker *old = before, *t = after;
@@ -132,6 +170,10 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     }
     if (old && !wf_same_origin(old->url, t->url)) // the same IDs are other tickets there
         wf_tickets_disconnect(op, t->name, false);
+    if (differs(old, t, "project") || differs(old, t, "url"))
+        forget_renaming(op, t->name);
+    if (differs(old, t, "assignees") || differs(old, t, "allow_public"))
+        wf_tickets_assign_again(op, t->name);
     if (t->disabled)
         wf_outbound_discard(op, wf_tracker_subscription(t->name), NULL); // ends its alert
     wf_tickets_retry_now(op, t->name);
@@ -276,6 +318,9 @@ void wf_tracker_note_result(struct wf_op *op, const Wf__TrackerReportCommand *c,
     status->last = r;
     if (c->outcome == WF__TRACKER_OUTCOME__POLLED)
         status->polled_at = wf_arena_time(op->arena, c->polled_at_ms);
+    if (c->outcome == WF__TRACKER_OUTCOME__POLLED ||
+        (c->outcome == WF__TRACKER_OUTCOME__TESTED && r->ok))
+        status->renamed_to = wf_signal_line(op->arena, c->renamed_to, WF_TICKET_KEY_MAX);
     if (c->outcome == WF__TRACKER_OUTCOME__TESTED) {
         status->last_test = r;
         status->pending_tests = 0;

@@ -60,6 +60,13 @@ export default screen<Tracker>({
       hint: 'A Jira project key such as OPS, or a GitHub repository such as example/shop.',
     },
     {
+      kind: 'toggle',
+      key: 'allowPublic',
+      label: 'Allow a public repository',
+      hint: 'Everybody can then read the titles of incidents and action items, and their owners’ names.',
+      when: (tracker) => !isJira(tracker),
+    },
+    {
       kind: 'text',
       key: 'account',
       label: 'Account email',
@@ -87,6 +94,13 @@ export default screen<Tracker>({
       fields: [
         { kind: 'text', key: 'issueType', label: 'Issue type', placeholder: 'Task', when: isJira },
         { kind: 'list', key: 'labels', label: 'Labels', placeholder: 'postmortem' },
+        {
+          kind: 'list',
+          key: 'assignees',
+          label: 'Assignees',
+          placeholder: 'ada=ada-lovelace',
+          hint: 'USER=ACCOUNT, for owners who are not found by their email address. In Jira Cloud, give the account ID.',
+        },
         {
           kind: 'text',
           key: 'extraFields',

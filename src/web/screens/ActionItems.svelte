@@ -3,7 +3,6 @@
   import { PostmortemService, type Action } from '$proto/postmortem_pb';
   import { client } from '../api/client';
   import { roomOf } from '../api/incident';
-  import { localDate, moment } from '../api/time';
   import List from '../forms/List.svelte';
   import type { Column } from '../forms/resource';
   import PageHead from '../parts/PageHead.svelte';
@@ -11,6 +10,7 @@
   import { param } from '../shell/router.svelte';
   import { myName } from '../shell/who.svelte';
   import { actionOwner, actionStatus } from './review/status';
+  import { dueText } from './review/due';
 
   const show = param('show', 'open');
   const filter = $derived(show.value);
@@ -31,7 +31,7 @@
     },
     { label: 'Status', cell: actionStatus },
     { label: 'Owner', cell: actionOwner },
-    { label: 'Due', cell: ({ dueAt }) => localDate(moment(dueAt)) },
+    { label: 'Due', cell: dueText },
   ];
 
   async function page(pageToken: string) {

@@ -5,8 +5,11 @@
 #include <glib.h>
 #include <string.h>
 
+#include "base/text/date.h"
+#include "delivery/notify/trackers/exchange.h"
 #include "delivery/notify/trackers/jira_workflow.h"
 #include "delivery/notify/trackers/ticket_text.h"
+#include "domain/pager/due_date.h"
 #include "domain/pager/tracker.h"
 #include "proto/time.h"
 
@@ -131,6 +134,104 @@ static void tickets_are_named_in_several_ways(void **state)
     wf_arena_free(&a);
 }
 
+static void boards_and_queues_show_tickets_too(void **state)
+{
+    static const char *const good[] = {
+        "https://j.example/jira/software/projects/OPS/boards/3?a=b&selectedIssue=OPS-12#c",
+        "https://j.example/secure/RapidBoard.jspa?rapidView=3&selectedIssue=OPS-12",
+        "https://j.example/jira/software/c/projects/OPS/issues/OPS-12?filter=allissues",
+        "https://j.example/jira/servicedesk/projects/OPS/queues/custom/1/OPS-12/",
+        "https://j.example/browse/OPS-7?selectedIssue=OPS-12",
+    };
+    static const char *const bad[] = {
+        "https://j.example/jira/software/projects/OPS/boards/12",
+        "https://j.example/boards/3?selectedIssue=12",
+        "https://j.example/boards/3?selectedIssue=HR-12",
+        "https://j.example/boards/3?selectedIssue",
+        "https://j.example.org/boards/3?selectedIssue=OPS-12",
+        "https://j.example/",
+    };
+    Wf__Tracker t = tracker;
+    struct wf_arena a;
+
+    (void)state;
+    wf_arena_init_sure(&a);
+    t.url = "https://j.example";
+    t.project = "OPS";
+    for (size_t i = 0; i < G_N_ELEMENTS(good); i++)
+        assert_string_equal(wf_ticket_key_of(&a, &t, wf_ticket_selected_in(&a, &t, good[i])),
+                            "OPS-12");
+    for (size_t i = 0; i < G_N_ELEMENTS(bad); i++)
+        assert_null(wf_ticket_key_of(&a, &t, wf_ticket_selected_in(&a, &t, bad[i])));
+    t.type = WF__TRACKER_TYPE__GITHUB;
+    assert_string_equal(wf_ticket_selected_in(&a, &t, "https://j.example/p/1?issue=a|b%7c12"),
+                        "a/b#12");
+    wf_arena_free(&a);
+}
+
+static void the_end_of_a_local_day_has_that_days_date(void **state)
+{
+    const wf_unix_ms end_in_utc = 1800489599000; // 2027-01-20T23:59:59Z
+
+    (void)state;
+    for (int64_t minutes = -10 * 60; minutes <= 13 * 60 + 45; minutes += 15)
+        assert_string_equal(WF_UTC_TEXT(wf_due_date_from_time(end_in_utc - minutes * 60000), "%F"),
+                            "2027-01-20");
+    assert_int_equal(wf_due_date_from_time(end_in_utc + 2000), end_in_utc + 2000);
+}
+
+static void only_watchfires_lines_of_a_description_change(void **state)
+{
+    Wf__Action action = WF__ACTION__INIT;
+    struct wf_ticket_job job = {
+        .action = &action, .incident_title = "New", .owner = "", .team = "Shop", .marker = "wf01"};
+    struct wf_arena a;
+
+    (void)state;
+    wf_arena_init_sure(&a);
+    action.due_at = wf_arena_time(&a, 1800000000000);
+    has_text(wf_ticket_markdown_updated(
+                 &a, &job, "A\n* Incident: ` Old `\n* Owner: ` Ada `\n* Due: ` x `\r\nB"),
+             "A\n* Incident: ` Old `\n* Due: ` 15 Jan 2027 `\r\nB");
+    assert_null(wf_ticket_markdown_updated(&a, &job, "Rewritten.\n* Due: soon"));
+    wf_arena_free(&a);
+}
+
+// Starts a poll of GitHub, and gives it one answer. Returns the URL of its next request, or NULL.
+static const char *after_answer(struct wf_tracker_exchange *x, struct wf_arena *a,
+                                struct wf_dispatch_end end, const char *body)
+{
+    static Wf__Tracker t = WF__TRACKER__INIT;
+    struct wf_dispatch request;
+
+    t.type = WF__TRACKER_TYPE__GITHUB;
+    t.url = "https://github.com";
+    t.project = "example/shop";
+    *x = (struct wf_tracker_exchange){.arena = a, .tracker = &t, .token = "a-token"};
+    end.body = (struct wf_bytes){(const uint8_t *)body, strlen(body)};
+    wf_github_begin_poll(x, 1800000000000);
+    wf_tracker_take_answer(x, &end);
+    return wf_tracker_next_request(x, &request) ? request.url : NULL;
+}
+
+static void github_says_where_and_when_to_ask_again(void **state)
+{
+    const struct wf_dispatch_end moved = {.status = 301};
+    const struct wf_dispatch_end limited = {.status = 403, .quota_reset_seconds = 2400};
+    struct wf_tracker_exchange x;
+    struct wf_arena a;
+
+    (void)state;
+    wf_arena_init_sure(&a);
+    assert_true(g_str_has_prefix(
+        after_answer(&x, &a, moved, "{\"url\":\"https://api.github.com/repositories/7/issues\"}"),
+        "https://api.github.com/repositories/7/issues?state=all&"));
+    assert_null(after_answer(&x, &a, moved, "{\"url\":\"https://api.github.com.example/issues\"}"));
+    assert_null(after_answer(&x, &a, limited, "{\"message\":\"API rate limit exceeded\"}"));
+    assert_true(x.retry_after_seconds == 2400 && !x.report.refused);
+    wf_arena_free(&a);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -138,6 +239,10 @@ int main(void)
         cmocka_unit_test(a_transition_fits_the_state),
         cmocka_unit_test(users_text_stays_text),
         cmocka_unit_test(tickets_are_named_in_several_ways),
+        cmocka_unit_test(boards_and_queues_show_tickets_too),
+        cmocka_unit_test(the_end_of_a_local_day_has_that_days_date),
+        cmocka_unit_test(only_watchfires_lines_of_a_description_change),
+        cmocka_unit_test(github_says_where_and_when_to_ask_again),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -305,7 +305,12 @@ static void times_are_in_the_readers_zone(void **state)
     assert_string_equal(
         from_facts(WF__NOTICE_KIND__SHIFTS_CHANGED, &facts),
         "Ada King changed your shifts in <schedule>, starting Sat 27 Mar, 03:00 UTC-05.");
-    assert_string_equal(from_facts(WF__NOTICE_KIND__ACTION_ASSIGNED, &facts),
+    Wf__MessageFacts action = facts;
+    action.detail = "29 Mar";
+    assert_string_equal(from_facts(WF__NOTICE_KIND__ACTION_ASSIGNED, &action),
+                        "Ada King assigned you an action item of x-1, due 29 Mar: Fix: {id} <it>");
+    action.detail = "";
+    assert_string_equal(from_facts(WF__NOTICE_KIND__ACTION_ASSIGNED, &action),
                         "Ada King assigned you an action item of x-1, due 28 Mar: Fix: {id} <it>");
     facts.n_to_users = 2;
     assert_string_equal(from_facts(WF__NOTICE_KIND__SHIFT_CHANGE, &facts),

@@ -96,6 +96,15 @@ static void linked(void)
     assert_int_equal(add("'owner':'sam'", ""), WF_OK);
     assert_int_equal(report("CREATING", ""), WF_OK);
     assert_int_equal(report("TICKET", TICKET(1)), WF_OK);
+    assert_int_equal(report("TICKET", TICKET(1)), WF_OK); // with its assignee and due date
+}
+
+static struct wf_ticket_job job_of(int number)
+{
+    struct wf_ticket_job job;
+
+    assert_true(wf_state_ticket_job(rig.w.r, &rig.w.s->arena, FIRST - 1 + number, &job));
+    return job;
 }
 
 static void invalid_trackers_are_refused(void **state)
@@ -105,6 +114,9 @@ static void invalid_trackers_are_refused(void **state)
         JIRA ",'project':'OPS','labels':['two words']",
         JIRA ",'project':'OPS','extra_fields':'[]'",
         JIRA ",'project':'OPS','extra_fields':'{\\'summary\\':1}'",
+        JIRA ",'project':'OPS','assignees':['sam']",
+        JIRA ",'project':'OPS','assignees':['sam=']",
+        JIRA ",'project':'OPS','assignees':['sam=a','sam=b']",
         JIRA ",'project':'OPS','every':'7200s'",
         JIRA ",'project':'OPS','api_url':'https://user:token@jira.example'",
         "'type':'TRACKER_TYPE_JIRA_CLOUD','url':'https://jira.example','project':'OPS'",
@@ -271,7 +283,7 @@ static void closing_it_during_the_creation_closes_the_ticket(void **state)
     assert_int_equal(report("NO_TICKET", ""), WF_OK); // it may still appear
     assert_int_equal(report("TICKET", TICKET(1)), WF_OK);
     assert_int_equal(action(1)->state, DONE);
-    assert_true(read_row() && row.push == WF_PUSH_STATE && row.next_at != 0);
+    assert_true(read_row() && (row.push & WF_PUSH_STATE) && row.next_at != 0);
 }
 
 static void an_action_item_follows_only_changes_of_its_ticket(void **state)
@@ -291,6 +303,69 @@ static void an_action_item_follows_only_changes_of_its_ticket(void **state)
     assert_int_equal(action(1)->ticket->state, WF__ACTION_TICKET_STATE__MISSING);
     assert_int_equal(report("TICKET", TICKET(2)), WF_OK);
     assert_int_equal(action(1)->state, DONE);
+}
+
+static void the_last_action_item_closes_a_shared_ticket(void **state)
+{
+    (void)state;
+    linked();
+    tracker("same", "OPS", "");
+    assert_int_equal(add("'owner':'sam'", ",'tracker':'same','ticket':'OPS-1'"), WF_OK);
+    set_state(DONE);
+    assert_int_equal(job_of(1).state, WF__ACTION_STATE__UNSPECIFIED);
+    assert_int_equal(report("TICKET", TICKET(1)), WF_OK);
+    assert_int_equal(report("TICKET", TICKET(3)), WF_OK);
+    assert_int_equal(action(1)->state, DONE);
+    set_state(DROPPED);
+    ok("sam", "update_action", ONE ",'action':{'number':2,'state':2}");
+    assert_int_equal(job_of(1).state, DONE);
+    ok("ada", "update_tracker", "'tracker':{'name':'same','url':'https://other.example'}");
+    assert_int_equal(job_of(1).state, DROPPED); // OPS-1 is another ticket there
+}
+
+static void titles_pass_the_filter_for_secrets(void **state)
+{
+    (void)state;
+    tracker("ops", "OPS", "");
+    assert_int_equal(declare(&rig.w, "ricardo", "No postgres://app:quince-pear-42@db-1/a"), WF_OK);
+    resolve();
+    assert_int_equal(add("'owner':'sam'", ""), WF_OK);
+    ok("sam", "update_action", ONE ",'action':{'number':1,'title':'Rotate quince-pear-42'}");
+    assert_null(strstr(job_of(1).incident_title, "quince"));
+    assert_string_equal(job_of(1).action->title, "Rotate [hidden]");
+}
+
+static void a_due_date_is_the_callers(void **state)
+{
+    const wf_unix_ms noon = (rig.w.now / 86400000 + 5) * 86400000 + 43200000;
+    char due[WF_RFC3339_SIZE], next[WF_RFC3339_SIZE];
+
+    (void)state;
+    linked();
+    wf_rfc3339(noon, due);
+    wf_rfc3339(noon + 86400000, next);
+    ask("sam", "update_action", ONE ",'action':{'number':1,'due_at':'%s'},'due_date':'soon'", due);
+    refused(&rig.w, "OUT_OF_RANGE", "the date of due_at in your time zone");
+    ok("sam", "update_action", ONE ",'action':{'number':1,'due_at':'%s'},'due_date':'%.10s'", due,
+       next);
+    assert_memory_equal(action(1)->due_date, next, strlen("2027-01-20"));
+    assert_true(read_row() && row.push == WF_PUSH_DUE_DATE);
+}
+
+static void the_owner_hears_once_why_no_ticket_opens(void **state)
+{
+    (void)state;
+    resolved_with_tracker();
+    assert_int_equal(add("'owner':'sam'", "") + report("FAILED", ",'detail':'timeout'"), WF_OK);
+    assert_false(action(1)->ticket->refused);
+    ok("sam", "update_contact", "'contact':{'id':'con-%d'},'update_mask':'noUpdates'",
+       contact("sam", "NTFY", ""));
+    for (int i = 0; i < 2; i++)
+        assert_int_equal(report("FAILED", ",'detail':'it is public','refused':true"), WF_OK);
+    assert_true(action(1)->ticket->refused);
+    until(100);
+    got("0 sam NTFY Your action item of INC-1 has no ticket yet: Fix. Reason: it is public");
+    assert_int_equal(recorded("cannot reach ada"), 1); // with the admins' alert
 }
 
 static void a_mistyped_ticket_is_never_polled(void **state)
@@ -402,6 +477,10 @@ int main(void)
         PAGING_TEST(a_closed_action_item_gets_no_ticket),
         PAGING_TEST(closing_it_during_the_creation_closes_the_ticket),
         PAGING_TEST(an_action_item_follows_only_changes_of_its_ticket),
+        PAGING_TEST(the_last_action_item_closes_a_shared_ticket),
+        PAGING_TEST(titles_pass_the_filter_for_secrets),
+        PAGING_TEST(a_due_date_is_the_callers),
+        PAGING_TEST(the_owner_hears_once_why_no_ticket_opens),
         PAGING_TEST(a_mistyped_ticket_is_never_polled),
         PAGING_TEST(another_server_or_none_disconnects_the_tickets),
         PAGING_TEST(a_quiet_incident_gets_a_ticket_only_on_request),

@@ -14,6 +14,8 @@
 enum {
     ANSWER_MAX = 16 * 1024 * 1024, // 50 issues of GitHub's largest size
     REQUESTS_MAX = 300,
+    REDIRECTS_MAX = 3,       // they end within WF_TICKET_SETTLE_MS
+    DISPENSABLE_RETRIES = 3, // after a server error
     MESSAGES_MAX = 8,
     REASON_MAX = WF_TRACKER_DETAIL_MAX - 100, // the rest is for Watchfire's words
     RATE_LIMIT_PAUSE_S = 60,                  // GitHub asks for this, if it names no other time
@@ -150,6 +152,8 @@ static bool is_general_failure(struct wf_tracker_exchange *x, const struct wf_di
 {
     bool limited = is_rate_limit(end, body), denied = end->status == 401;
 
+    if (wf_tracker_is_github(x->tracker))
+        x->retry_after_seconds = end->quota_reset_seconds;
     if (end->failure) {
         wf_tracker_give_up(x, false,
                            wf_arena_printf(x->arena, "%s did not answer (%s)", vendor_name(x),
@@ -159,6 +163,9 @@ static bool is_general_failure(struct wf_tracker_exchange *x, const struct wf_di
     }
     if (!limited && !denied && end->status != 408 && end->status < 500)
         return false;
+    // Jira Data Center answers 401 to a caller who may not assign tickets.
+    if (x->dispensable && !limited && (denied || x->job->row.failures >= DISPENSABLE_RETRIES))
+        return false;
     wf_tracker_give_up(x, denied,
                        wf_arena_printf(x->arena, "%s %s (%s)%s", vendor_name(x),
                                        limited  ? "limits the rate of requests"
@@ -167,8 +174,9 @@ static bool is_general_failure(struct wf_tracker_exchange *x, const struct wf_di
                                        wf_tracker_reason(x, end->status, body),
                                        denied ? ": set a new token" : ""));
     x->report.not_created = x->creating && (limited || denied);
-    x->retry_after_seconds =
-        limited && end->retry_after_seconds == 0 ? RATE_LIMIT_PAUSE_S : end->retry_after_seconds;
+    x->retry_after_seconds = MAX(x->retry_after_seconds, end->retry_after_seconds);
+    if (limited && x->retry_after_seconds == 0)
+        x->retry_after_seconds = RATE_LIMIT_PAUSE_S;
     return true;
 }
 
@@ -185,6 +193,8 @@ void wf_tracker_ask(struct wf_tracker_exchange *x, wf_tracker_step *then, const 
     va_end(arguments);
     json_decref(body);
     x->then = then;
+    x->dispensable = false;
+    x->redirects = 0;
     x->method = method;
     x->url = wf_arena_printf(x->arena, "%s%s", wf_tracker_api(x->arena, x->tracker), rest);
     x->body = text ? wf_arena_text(x->arena, text) : NULL;
@@ -205,6 +215,10 @@ bool wf_tracker_next_request(struct wf_tracker_exchange *x, struct wf_dispatch *
 {
     size_t n = 0;
 
+    if (x->then && x->retry_after_seconds > 0) {
+        wf_tracker_give_up(x, false, "the token has used up its quota of requests at GitHub");
+        x->report.not_created = x->creating;
+    }
     if (!x->then)
         return false;
     *out = (struct wf_dispatch){.url = x->url,
@@ -225,26 +239,70 @@ bool wf_tracker_next_request(struct wf_tracker_exchange *x, struct wf_dispatch *
     return true;
 }
 
+// A renamed repository, or a transferred issue, names its new address. The token goes only to the same API.
+static bool follow_redirect(struct wf_tracker_exchange *x, int status, const json_t *body)
+{
+    const char *api = wf_tracker_api(x->arena, x->tracker), *url = wf_provider_text(body, "url");
+    size_t n = strlen(api);
+
+    if (!wf_tracker_is_github(x->tracker) || status / 100 != 3 || strncmp(url, api, n) != 0 ||
+        url[n] != '/' || strstr(url + n, "/../") || ++x->redirects > REDIRECTS_MAX)
+        return false;
+    x->url = wf_arena_printf(x->arena, "%s%s", url,
+                             strchr(url, '?') ? "" : x->url + strcspn(x->url, "?"));
+    return true;
+}
+
 void wf_tracker_take_answer(struct wf_tracker_exchange *x, const struct wf_dispatch_end *end)
 {
     json_t *body = end->failure ? NULL : wf_dispatch_end_json(end);
 
-    if (!is_general_failure(x, end, body))
+    if (!is_general_failure(x, end, body) && !follow_redirect(x, end->status, body))
         x->then(x, end->status, body);
     json_decref(body);
 }
 
 // --- tickets -------------------------------------------------------------------------------------
 
-bool wf_tracker_take_push(struct wf_tracker_exchange *x, enum wf_ticket_push push,
-                          Wf__ActionState ticket_state)
+bool wf_tracker_take_push(struct wf_tracker_exchange *x, enum wf_ticket_push push)
 {
     const struct wf_ticket_job *job = x->job;
     bool waits = job->row.stage >= WF_TICKET_LINKED && (job->row.push & ~x->pushed & push);
 
     x->pushed |= push;
-    return waits && (push != WF_PUSH_STATE || (ticket_state == WF__ACTION_STATE__OPEN) !=
-                                                  (job->action->state == WF__ACTION_STATE__OPEN));
+    if (push != WF_PUSH_STATE)
+        return waits;
+    return waits && job->state != WF__ACTION_STATE__UNSPECIFIED &&
+           (x->ticket.state == WF__ACTION_STATE__OPEN) != (job->state == WF__ACTION_STATE__OPEN);
+}
+
+void wf_tracker_assign_owner(struct wf_tracker_exchange *x)
+{
+    const char *user = x->job->action->owner;
+    const char *account = *user ? wf_tracker_account_of(x->tracker, user) : NULL;
+
+    if (!*user || account) {
+        vendor_of(x)->assign(x, account);
+    } else if ((x->email = x->job->emails[x->emails_tried++])) {
+        vendor_of(x)->find_account(x);
+    } else {
+        x->report.assignee_problem = wf_arena_printf(x->arena,
+                                                     "no %s account was found for %s: an admin can "
+                                                     "add %s=ACCOUNT to the tracker's assignees",
+                                                     vendor_name(x), x->job->owner, user);
+        vendor_of(x)->update(x);
+    }
+}
+
+bool wf_tracker_assigning_accepted(struct wf_tracker_exchange *x, int status, const json_t *body)
+{
+    if (status / 100 == 2)
+        return true;
+    x->report.assignee_problem =
+        wf_arena_printf(x->arena, "%s refused to change the assignee (%s)", vendor_name(x),
+                        wf_tracker_reason(x, status, body));
+    vendor_of(x)->update(x);
+    return false;
 }
 
 json_t *wf_tracker_new_fields(const struct wf_tracker_exchange *x)

@@ -24,33 +24,51 @@ struct wf_seen_ticket {
     const char *remote, *snapshot; // as in struct wf_ticket_row
 };
 
+struct wf_ticket_facts {
+    const char *remote, *key, *status;
+    Wf__ActionState state;
+};
+
 struct wf_tracker_exchange {
     // Set by the caller. All other fields begin as zeros.
     struct wf_arena *arena; // must not fail
     const Wf__Tracker *tracker;
     const char *token;
     const char *console_url;         // or NULL
+    const char *renamed_to;          // as in the tracker's status, or NULL
     const struct wf_ticket_job *job; // for the work on a ticket; otherwise NULL
 
     // The result.
     Wf__TrackerReportCommand report; // has only the outcome and what belongs to it
     bool tracker_fails;              // the failure is not about this ticket alone
-    unsigned retry_after_seconds;
-    struct wf_seen_ticket **seen; // after a poll. They may be out of date
+    unsigned retry_after_seconds;    // also after a success that has used up the quota
+    struct wf_seen_ticket **seen;    // after a poll. They may be out of date
     size_t n_seen;
 
     // For the vendors' code.
     const char *method, *url, *body; // of the next request
     wf_tracker_step *then;           // NULL: the exchange is over
-    unsigned requests;
+    bool dispensable;                // its refusal, whatever the status, does not end the exchange
+    unsigned requests, redirects;    // the second counts those of the last request
     bool creating, testing;
     unsigned pushed;              // enum wf_ticket_push: what has been tried
     const char *found;            // the ID of the ticket that has the marker
     uint64_t page, next, highest; // positions in a list, or among a project's numbers
     wf_unix_ms since;
+
+    struct wf_ticket_facts ticket; // as it was last read
+    const char *description;       // its text in GitHub
+    bool visibility_known;         // of its repository
+    const char *email, *account;   // by which its assignee is looked up, and the result
+    size_t emails_tried;
+
+    const char *issue_type;        // the ID in Jira, or NULL
+    const char *screen;            // the IDs of the fields that a new ticket may have, with spaces
+    const char *missing, *invalid; // fields that it requires, and whose values it would refuse
+    bool needs_due_date;
 };
 
-// Checks the token and the project: TESTED.
+// Checks that a ticket would open: TESTED.
 void wf_tracker_begin_test(struct wf_tracker_exchange *x);
 // Reads the job's ticket, and sends it the changes that wait. If it is yet to be created, only looks for its marker.
 // TICKET, NO_TICKET or FAILED.

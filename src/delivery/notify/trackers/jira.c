@@ -8,22 +8,27 @@
 #include <strings.h>
 
 #include "base/limits.h"
+#include "base/text/date.h"
 #include "base/text/words.h"
 #include "delivery/notify/provider_internal.h"
 #include "delivery/notify/trackers/jira_workflow.h"
 #include "delivery/notify/trackers/ticket_text.h"
 #include "delivery/notify/trackers/vendors.h"
+#include "domain/pager/due_date.h"
 #include "domain/pager/tracker.h"
 
 enum {
     ID_DIGITS_MAX = 18,
-    MARKED_MAX = 10, // a ticket and its clones
+    SCREEN_FIELDS_MAX = 1000,
+    SCREEN_PAGE = 200, // fields; the most that Jira Cloud returns at once
+    MARKED_MAX = 10,   // a ticket and its clones
     // So many unused keys in a row mean the end of a project. Data Center needs a request for each.
     CLOUD_GAP = WF_JIRA_BATCH / 2,
     DATA_CENTER_GAP = 10,
 };
 
-static wf_tracker_step on_issue, on_walked;
+static wf_tracker_step on_issue, on_walked, on_create_screen;
+static void update(struct wf_tracker_exchange *x);
 
 static bool is_cloud(const struct wf_tracker_exchange *x)
 {
@@ -101,57 +106,138 @@ static const char *issue_type(const struct wf_tracker_exchange *x)
     return wf_text_or(x->tracker->issue_type, "Task");
 }
 
-static void on_create_screen(struct wf_tracker_exchange *x, int status, const json_t *body)
+static void add_to_list(struct wf_tracker_exchange *x, const char **list, const char *item)
 {
-    const json_t *screen = json_object_get(body, is_cloud(x) ? "fields" : "values");
-    g_autoptr(GString) missing = g_string_new("");
-
-    if (!wf_tracker_accepted(x, status, body, "show what a new ticket needs"))
-        return;
-    json_t *given = wf_tracker_new_fields(x);
-    for (size_t i = 0; i < json_array_size(screen); i++) {
-        const json_t *field = json_array_get(screen, i);
-        const char *id = wf_provider_text(field, "fieldId");
-        if (json_is_true(json_object_get(field, "required")) &&
-            !json_is_true(json_object_get(field, "hasDefaultValue")) &&
-            !wf_word_among(id, "project issuetype summary description reporter") &&
-            !json_object_get(given, id))
-            g_string_append_printf(missing, "%s%s (%s)", missing->len > 0 ? ", " : "",
-                                   wf_provider_text(field, "name"), id);
-    }
-    json_decref(given);
-    if (missing->len > 0) {
-        wf_tracker_give_up(x, true,
-                           wf_arena_printf(x->arena,
-                                           "the project requires more fields. Add them to the "
-                                           "tracker's extra fields: %s",
-                                           wf_arena_cut(x->arena, missing->str, WF_TITLE_MAX)));
-        return;
-    }
-    x->report.detail = wf_arena_printf(x->arena, "the token can open tickets of type %s in %s",
-                                       issue_type(x), x->tracker->project);
-    wf_tracker_finish(x, WF__TRACKER_OUTCOME__TESTED);
+    *list =
+        *list ? wf_arena_printf(x->arena, "%s, %s", *list, item) : wf_arena_text(x->arena, item);
 }
 
+// True unless the value chooses, by ID or name, something that the field does not offer.
+static bool is_offered(const json_t *offered, const json_t *value)
+{
+    static const char *const names[] = {"id", "name", "value"};
+    bool chooses = false;
+
+    for (size_t n = 0; n < G_N_ELEMENTS(names); n++) {
+        const char *wanted = wf_provider_text(value, names[n]);
+        chooses |= *wanted != '\0';
+        for (size_t i = 0; *wanted && i < json_array_size(offered); i++)
+            if (strcasecmp(wf_provider_text(json_array_get(offered, i), names[n]), wanted) == 0)
+                return true;
+    }
+    return !chooses || json_array_size(offered) == 0;
+}
+
+static void read_screen_field(struct wf_tracker_exchange *x, const json_t *field,
+                              const json_t *given)
+{
+    const char *id = wf_provider_text(field, "fieldId");
+    const char *name = wf_arena_printf(x->arena, "%s (%s)", wf_provider_text(field, "name"), id);
+    const json_t *value = json_object_get(given, id);
+    const json_t *offered = json_object_get(field, "allowedValues");
+    bool required = json_is_true(json_object_get(field, "required")) &&
+                    !json_is_true(json_object_get(field, "hasDefaultValue"));
+    bool valid = is_offered(offered, value);
+
+    for (size_t i = 0; i < json_array_size(value); i++)
+        valid = valid && is_offered(offered, json_array_get(value, i));
+    x->screen = wf_arena_printf(x->arena, "%s %s", x->screen, id);
+    x->needs_due_date |= required && strcmp(id, "duedate") == 0;
+    if (required && !value &&
+        !wf_word_among(id, "project issuetype summary description reporter duedate"))
+        add_to_list(x, &x->missing, name);
+    if (!valid)
+        add_to_list(x, &x->invalid, name);
+}
+
+static void fail_test(struct wf_tracker_exchange *x, const char *why, const char *fields)
+{
+    wf_tracker_give_up(
+        x, true,
+        wf_arena_printf(x->arena, "%s: %s", why, wf_arena_cut(x->arena, fields, WF_TITLE_MAX)));
+}
+
+// Jira refuses a ticket with a field that the create screen lacks.
+static void finish_test(struct wf_tracker_exchange *x, json_t *given)
+{
+    const char *absent = NULL;
+
+    json_object_set_new(given, "description", json_null());
+    for (void *it = json_object_iter(given); it; it = json_object_iter_next(given, it))
+        if (!wf_word_among(json_object_iter_key(it), x->screen))
+            add_to_list(x, &absent, json_object_iter_key(it));
+    if (x->missing) {
+        fail_test(x, "the project requires more fields. Add them to the tracker's extra fields",
+                  x->missing);
+    } else if (absent) {
+        fail_test(
+            x,
+            "the project's create screen lacks fields that a ticket has. Add them in Jira, or "
+            "remove them from the tracker's labels and extra fields",
+            absent);
+    } else if (x->invalid) {
+        fail_test(x, "the project does not offer the values of these extra fields. Correct them",
+                  x->invalid);
+    } else {
+        x->report.detail = wf_arena_printf(x->arena, "the token can open tickets of type %s in %s",
+                                           issue_type(x), x->tracker->project);
+        wf_tracker_finish(x, WF__TRACKER_OUTCOME__TESTED);
+    }
+}
+
+static void ask_create_screen(struct wf_tracker_exchange *x)
+{
+    wf_tracker_ask(x, on_create_screen, "GET", NULL,
+                   "/issue/createmeta/%s/issuetypes/%s?startAt=%" PRIu64 "&maxResults=%d",
+                   x->tracker->project, x->issue_type, x->page, SCREEN_PAGE);
+    x->dispensable = !x->testing;
+}
+
+// Before a creation, it only tells whether the due date is required.
+static void on_create_screen(struct wf_tracker_exchange *x, int status, const json_t *body)
+{
+    const json_t *fields = json_object_get(body, is_cloud(x) ? "fields" : "values");
+
+    if (x->testing && !wf_tracker_accepted(x, status, body, "show what a new ticket needs"))
+        return;
+    json_t *given = wf_tracker_new_fields(x);
+    for (size_t i = 0; i < json_array_size(fields) && i < SCREEN_PAGE; i++, x->page++)
+        read_screen_field(x, json_array_get(fields, i), given);
+    if (json_array_size(fields) > 0 && x->page < SCREEN_FIELDS_MAX &&
+        json_integer_value(json_object_get(body, "total")) > (json_int_t)x->page)
+        ask_create_screen(x);
+    else if (x->testing)
+        finish_test(x, given);
+    else
+        wf_tracker_finish(x, WF__TRACKER_OUTCOME__NO_TICKET);
+    json_decref(given);
+}
+
+// A project shows translated names, which a creation does not accept. So a ticket gets the type's ID. If the project
+// does not show the name, the creation still tries it, because it may be the untranslated one.
 static void check_issue_type(struct wf_tracker_exchange *x, const json_t *types)
 {
-    g_autoptr(GString) names = g_string_new("");
+    const char *names = NULL;
 
     for (size_t i = 0; i < json_array_size(types); i++) {
         const char *name = wf_provider_text(json_array_get(types, i), "name");
         const char *id = wf_provider_text(json_array_get(types, i), "id");
-        if (strcmp(name, issue_type(x)) == 0 && is_id(id)) {
-            wf_tracker_ask(x, on_create_screen, "GET", NULL,
-                           "/issue/createmeta/%s/issuetypes/%s?maxResults=200", x->tracker->project,
-                           id);
+        if (strcasecmp(name, issue_type(x)) == 0 && is_id(id)) {
+            x->issue_type = wf_arena_text(x->arena, id);
+            x->screen = "summary";
+            ask_create_screen(x);
             return;
         }
-        g_string_append_printf(names, "%s%s", i > 0 ? ", " : "", name);
+        if (i < SCREEN_PAGE)
+            add_to_list(x, &names, name);
     }
-    wf_tracker_give_up(x, true,
-                       wf_arena_printf(x->arena, "%s has no issue type %s. Choose one of: %s",
-                                       x->tracker->project, issue_type(x),
-                                       wf_arena_cut(x->arena, names->str, WF_TITLE_MAX)));
+    if (x->testing)
+        fail_test(x,
+                  wf_arena_printf(x->arena, "%s has no issue type %s. Choose one of",
+                                  x->tracker->project, issue_type(x)),
+                  names ? names : "");
+    else
+        wf_tracker_finish(x, WF__TRACKER_OUTCOME__NO_TICKET);
 }
 
 static void on_project(struct wf_tracker_exchange *x, int status, const json_t *body)
@@ -161,7 +247,7 @@ static void on_project(struct wf_tracker_exchange *x, int status, const json_t *
         return;
     if (!*wf_provider_text(body, "key"))
         wf_tracker_misunderstood(x);
-    else if (x->testing)
+    else if (x->testing || x->job->row.stage == WF_TICKET_TO_CREATE)
         check_issue_type(x, json_object_get(body, "issueTypes"));
     else
         wf_tracker_finish(x, WF__TRACKER_OUTCOME__NO_TICKET);
@@ -177,6 +263,53 @@ static void on_myself(struct wf_tracker_exchange *x, int status, const json_t *b
 static void check_access(struct wf_tracker_exchange *x)
 {
     wf_tracker_ask(x, on_myself, "GET", NULL, "/myself");
+}
+
+// --- the assignee --------------------------------------------------------------------------------
+
+static const char *account_field(const struct wf_tracker_exchange *x)
+{
+    return is_cloud(x) ? "accountId" : "name";
+}
+
+static void on_assigned(struct wf_tracker_exchange *x, int status, const json_t *body)
+{
+    if (wf_tracker_assigning_accepted(x, status, body))
+        update(x);
+}
+
+// Unlike an edit, this needs no screen with the field.
+static void assign(struct wf_tracker_exchange *x, const char *account)
+{
+    wf_tracker_ask(x, on_assigned, "PUT", json_pack("{ss?}", account_field(x), account),
+                   "/issue/%s/assignee", x->ticket.remote);
+    x->dispensable = true;
+}
+
+// The search also matches the beginning of an address. A profile may hide its address, so a single result without one
+// counts too.
+static void on_users(struct wf_tracker_exchange *x, int status, const json_t *body)
+{
+    if (!wf_tracker_assigning_accepted(x, status, body))
+        return;
+    for (size_t i = 0; i < json_array_size(body); i++) {
+        const char *email = wf_provider_text(json_array_get(body, i), "emailAddress");
+        const char *account = wf_provider_text(json_array_get(body, i), account_field(x));
+        if (*account && (*email ? strcasecmp(email, x->email) == 0 : json_array_size(body) == 1)) {
+            assign(x, account);
+            return;
+        }
+    }
+    wf_tracker_assign_owner(x);
+}
+
+static void find_account(struct wf_tracker_exchange *x)
+{
+    g_autofree char *email = g_uri_escape_string(x->email, NULL, false);
+
+    wf_tracker_ask(x, on_users, "GET", NULL, "/user/assignable/search?issueKey=%s&%s=%s",
+                   x->ticket.key, is_cloud(x) ? "query" : "username", email);
+    x->dispensable = true;
 }
 
 // --- one ticket ----------------------------------------------------------------------------------
@@ -196,7 +329,21 @@ static void on_changed(struct wf_tracker_exchange *x, int status, const json_t *
     if (status / 100 != 2)
         x->report.detail = wf_arena_printf(x->arena, "Jira refused to change the ticket (%s)",
                                            wf_tracker_reason(x, status, body));
-    read_ticket(x, x->found);
+    read_ticket(x, x->ticket.remote);
+}
+
+static json_t *due_date(const struct wf_tracker_exchange *x)
+{
+    return json_string(WF_UTC_TEXT(wf_due_date_of(x->job->action), WF_DUE_DATE_FORMAT));
+}
+
+// A project that has no due dates is no problem.
+static void on_due_date(struct wf_tracker_exchange *x, int status, const json_t *body)
+{
+    if (status / 100 == 2 || json_object_get(json_object_get(body, "errors"), "duedate"))
+        update(x);
+    else
+        on_changed(x, status, body);
 }
 
 static void on_transitions(struct wf_tracker_exchange *x, int status, const json_t *body)
@@ -204,11 +351,11 @@ static void on_transitions(struct wf_tracker_exchange *x, int status, const json
     static const char *const wishes[] = {[WF__ACTION_STATE__OPEN] = "reopen it",
                                          [WF__ACTION_STATE__DONE] = "close it as done",
                                          [WF__ACTION_STATE__DROPPED] = "close it as Won't Do"};
-    Wf__ActionState state = x->job->action->state;
+    Wf__ActionState state = x->job->state;
     json_t *change = wf_jira_transition_to(x->tracker, json_object_get(body, "transitions"), state);
 
     if (change) {
-        wf_tracker_ask(x, on_changed, "POST", change, "/issue/%s/transitions", x->found);
+        wf_tracker_ask(x, on_changed, "POST", change, "/issue/%s/transitions", x->ticket.remote);
         return;
     }
     x->report.detail = wf_arena_printf(
@@ -217,30 +364,39 @@ static void on_transitions(struct wf_tracker_exchange *x, int status, const json
     on_changed(x, status, body);
 }
 
-static void update_or_finish(struct wf_tracker_exchange *x, const struct wf_ticket_facts *ticket)
+// A closed ticket may refuse edits, so a ticket is reopened first, and closed last.
+static void update(struct wf_tracker_exchange *x)
 {
-    x->found = ticket->remote;
-    if (wf_tracker_take_push(x, WF_PUSH_TITLE, ticket->state))
+    const char *id = x->ticket.remote;
+    bool state_next = x->ticket.state != WF__ACTION_STATE__OPEN ||
+                      !(x->job->row.push & ~x->pushed & WF_PUSH_CONTENT);
+
+    if (state_next && wf_tracker_take_push(x, WF_PUSH_STATE)) {
+        wf_tracker_ask(x, on_transitions, "GET", NULL,
+                       "/issue/%s/transitions?expand=transitions.fields", id);
+    } else if (wf_tracker_take_push(x, WF_PUSH_TITLE)) {
         wf_tracker_ask(x, on_changed, "PUT",
                        json_pack("{s{ss}}", "fields", "summary", x->job->action->title),
-                       "/issue/%s", ticket->remote);
-    else if (wf_tracker_take_push(x, WF_PUSH_STATE, ticket->state))
-        wf_tracker_ask(x, on_transitions, "GET", NULL,
-                       "/issue/%s/transitions?expand=transitions.fields", ticket->remote);
-    else
-        wf_tracker_found(x, ticket);
+                       "/issue/%s", id);
+    } else if (wf_tracker_take_push(x, WF_PUSH_DUE_DATE)) {
+        wf_tracker_ask(x, on_due_date, "PUT",
+                       json_pack("{s{so}}", "fields", "duedate", due_date(x)), "/issue/%s", id);
+        x->dispensable = true;
+    } else if (wf_tracker_take_push(x, WF_PUSH_OWNER)) {
+        wf_tracker_assign_owner(x);
+    } else {
+        wf_tracker_found(x, &x->ticket);
+    }
 }
 
 static void on_issue(struct wf_tracker_exchange *x, int status, const json_t *body)
 {
-    struct wf_ticket_facts ticket;
-
     if (status == 403 || status == 404)
         check_access(x);
     else if (!wf_tracker_accepted(x, status, body, "show the ticket"))
         return;
-    else if (read_issue(x, body, &ticket))
-        update_or_finish(x, &ticket);
+    else if (read_issue(x, body, &x->ticket))
+        update(x);
     else
         wf_tracker_misunderstood(x);
 }
@@ -263,7 +419,11 @@ static void create(struct wf_tracker_exchange *x)
     json_t *fields = wf_tracker_new_fields(x);
 
     json_object_set_new(fields, "project", json_pack("{ss}", "key", x->tracker->project));
-    json_object_set_new(fields, "issuetype", json_pack("{ss}", "name", issue_type(x)));
+    json_object_set_new(fields, "issuetype",
+                        x->issue_type ? json_pack("{ss}", "id", x->issue_type)
+                                      : json_pack("{ss}", "name", issue_type(x)));
+    if (x->needs_due_date)
+        json_object_set_new(fields, "duedate", due_date(x));
     json_object_set_new(fields, "summary", json_string(x->job->action->title));
     json_object_set_new(
         fields, "description",
@@ -417,4 +577,5 @@ void wf_jira_begin_poll(struct wf_tracker_exchange *x, const struct wf_known_tic
     search(x, on_polled, jql->str, fields, WF_JIRA_BATCH);
 }
 
-const struct wf_tracker_vendor wf_jira = {check_access, look_up, read_ticket, create};
+const struct wf_tracker_vendor wf_jira = {check_access, look_up,      read_ticket, create,
+                                          update,       find_account, assign};

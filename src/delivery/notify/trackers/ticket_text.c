@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/text/date.h"
-#include "proto/time.h"
+#include "domain/pager/due_date.h"
 
 #define LINK_TEXT   "Open the post-mortem"
 #define WORD_JOINER "\xe2\x81\xa0" // invisible
@@ -31,7 +31,7 @@ static struct description describe(struct wf_arena *a, const struct wf_ticket_jo
         .facts = {{"Incident", job->incident_title},
                   {"Owner", job->owner},
                   {"Team", job->team},
-                  {"Due", wf_arena_text(a, WF_UTC_TEXT(wf_timestamp_ms(x->due_at), "%d %b %Y"))}},
+                  {"Due", wf_arena_text(a, WF_UTC_TEXT(wf_due_date_of(x), "%d %b %Y"))}},
         .link =
             console_url ? wf_arena_printf(a, "%s/i/%s/review", console_url, x->incident_id) : NULL,
         .footer = wf_arena_printf(
@@ -122,6 +122,29 @@ json_t *wf_ticket_markdown(struct wf_arena *a, const struct wf_ticket_job *job,
     struct description d = describe(a, job, console_url);
 
     return markup(&d, append_code_span, "\n[" LINK_TEXT "](<%s>)\n");
+}
+
+json_t *wf_ticket_markdown_updated(struct wf_arena *a, const struct wf_ticket_job *job,
+                                   const char *description)
+{
+    struct description d = describe(a, job, NULL);
+    g_autoptr(GString) out = g_string_new(description);
+
+    for (size_t i = 1; i < FACTS; i++) { // the incident's title stays
+        const char *start = wf_arena_printf(a, "\n* %s: `", d.facts[i].label);
+        const char *old = strstr(out->str, start);
+        if (!old)
+            continue;
+        g_autoptr(GString) line = g_string_new("");
+        if (*d.facts[i].value) {
+            g_string_append_len(line, start, (gssize)strlen(start) - 1);
+            append_code_span(line, d.facts[i].value);
+        }
+        gssize at = old - out->str;
+        g_string_erase(out, at, 1 + (gssize)strcspn(old + 1, "\r\n"));
+        g_string_insert(out, at, line->str);
+    }
+    return strcmp(out->str, description) != 0 ? json_string(out->str) : NULL;
 }
 
 // A title has no escapes. An "@" within a word, as in an email address, mentions nobody.

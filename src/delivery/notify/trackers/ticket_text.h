@@ -15,6 +15,11 @@ json_t *wf_ticket_wiki(struct wf_arena *a, const struct wf_ticket_job *job,
 json_t *wf_ticket_markdown(struct wf_arena *a, const struct wf_ticket_job *job,
                            const char *console_url);
 
+// GitHub has no field for a due date. Returns the description with today's owner, team and due date in the lines that
+// wf_ticket_markdown() has written for them, as a new string. NULL if nothing differs.
+json_t *wf_ticket_markdown_updated(struct wf_arena *a, const struct wf_ticket_job *job,
+                                   const char *description);
+
 // Returns the title for GitHub, as a new string.
 json_t *wf_ticket_github_title(const char *title);
 

@@ -16,6 +16,7 @@
   import { me } from '../../shell/who.svelte';
   import { actionStatus } from './status';
   import Ticket from './Ticket.svelte';
+  import { dueText } from './due';
 
   // Returns the function that opens a dialog.
   type Ask = (choose: (all: typeof import('./questions')) => Questionnaire | Promise<Questionnaire>) => () => unknown;
@@ -53,7 +54,7 @@
             {#if action.owner}<Person user={action.owner} quiet /> ·{/if}
             {#if action.team}Team <bdi>{resourceName('team', action.team)}</bdi> ·{/if}
             {open ? 'Due' : 'Closed'}
-            {localDate(moment(open ? action.dueAt : action.closedAt))}
+            {open ? dueText(action) : localDate(moment(action.closedAt))}
           </small>
           {#if action.ticket}<Ticket ticket={action.ticket} />{/if}
         </div>

@@ -10,6 +10,7 @@
     if (ticket.state === ActionTicketState.DISCONNECTED)
       return ticket.key ? 'No longer followed' : 'No ticket: its issue tracker was deleted';
     if (ticket.state !== ActionTicketState.PENDING) return ticket.status;
+    if (ticket.refused) return `No ticket in ${tracker} yet`;
     return ticket.key ? `Looking it up in ${tracker}…` : `Opening a ticket in ${tracker}…`;
   });
 </script>
@@ -25,6 +26,8 @@
 </small>
 {#if ticket.problem}
   <small class="warn"><bdi>{ticket.problem[0].toUpperCase() + ticket.problem.slice(1)}</bdi></small>
+{:else if ticket.assigneeProblem && ticket.state === ActionTicketState.LINKED}
+  <small>Not assigned to its owner: <bdi>{ticket.assigneeProblem}</bdi></small>
 {/if}
 
 <style>

@@ -5,14 +5,21 @@ import { ActionState, ActionTicketState, PostmortemService, type Action, type Po
 import { TeamService } from '$proto/team_pb';
 import { TrackerService } from '$proto/tracker_pb';
 import { client, reasonOf, revisionOf } from '../../api/client';
-import { DAY, clock, fromField, isoDate, moment, wire } from '../../api/time';
+import { DAY, clock, fromField, isoDate, wire } from '../../api/time';
 import { versions } from '../../parts/questionEdit';
 import type { Field, Questionnaire } from '../../parts/Questions.svelte';
 import { me } from '../../shell/who.svelte';
 import { responders } from '../room/questions';
+import { dueDay } from './due';
 
 const service = client(PostmortemService);
 const endOf = (day: string) => wire(fromField(`${day}T23:59:59`));
+// A cluster that has not finished its upgrade takes only the time.
+const withDate = <T>(day: string, send: (dueDate: string) => Promise<T>) =>
+  send(day).catch((error: unknown) => {
+    if (reasonOf(error) !== 'UPGRADE_PENDING') throw error;
+    return send('');
+  });
 const read = async (incidentId: string) => (await service.getPostmortem({ incidentId })).postmortem!;
 const NO_TICKET = '-'; // no tracker has this name
 
@@ -61,13 +68,16 @@ export async function addAction({ id: incidentId, drill, visibility }: Incident)
       { label: 'Or link a ticket (key or URL)', type: shownIf(trackers), optional: true },
     ],
     submit: (title, owner, team, day, tracker, ticket) =>
-      service.addAction({
-        incidentId,
-        action: { title, owner, team, dueAt: endOf(day) },
-        tracker: tracker === NO_TICKET ? '' : tracker,
-        ticket,
-        noTicket: tracker === NO_TICKET && !ticket,
-      }),
+      withDate(day, (dueDate) =>
+        service.addAction({
+          incidentId,
+          action: { title, owner, team, dueAt: endOf(day) },
+          dueDate,
+          tracker: tracker === NO_TICKET ? '' : tracker,
+          ticket,
+          noTicket: tracker === NO_TICKET && !ticket,
+        }),
+      ),
   };
 }
 
@@ -77,7 +87,7 @@ export async function editAction(action: Action): Promise<Questionnaire> {
     title: `Action item ${number}`,
     text:
       action.ticket?.state === ActionTicketState.LINKED
-        ? `Closing or reopening it does the same to ${action.ticket.key}.`
+        ? `Closing or reopening it does the same to ${action.ticket.key}, unless another open item shares it.`
         : undefined,
     verb: 'Save',
     fields: [
@@ -96,14 +106,17 @@ export async function editAction(action: Action): Promise<Questionnaire> {
       ...versions(
         action,
         async () => (await read(incidentId)).actions.find((one) => one.number === number),
-        ({ title, owner, team, dueAt, state }) => [title, owner, team, isoDate(moment(dueAt)), `${state}`],
+        (one) => [one.title, one.owner, one.team, dueDay(one), `${one.state}`],
       ),
       save: (change, title, owner, team, day, state) =>
-        service.updateAction({
-          ...change,
-          incidentId,
-          action: { number, title, owner, team, dueAt: endOf(day), state: +state },
-        }),
+        withDate(day, (dueDate) =>
+          service.updateAction({
+            ...change,
+            incidentId,
+            action: { number, title, owner, team, dueAt: endOf(day), state: +state },
+            dueDate,
+          }),
+        ),
     },
   };
 }

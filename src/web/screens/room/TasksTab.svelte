@@ -16,6 +16,7 @@
   import type { Ask } from './command';
   import Menu from './Menu.svelte';
   import Tasks from './Tasks.svelte';
+  import { dueText } from '../review/due';
 
   const { brief, incident, events, ask }: { brief: GetBriefResponse; incident: Incident; events: Event[]; ask?: Ask } =
     $props();
@@ -83,7 +84,7 @@
           {#if action.overdue}<span class={['badge', tone]}>{text}</span>{/if}
           <small>
             Action item · <bdi>{actionOwner(action)}</bdi> · {closed ? text : 'Due'}
-            {localDate(moment(closed ? action.closedAt : action.dueAt))}
+            {closed ? localDate(moment(action.closedAt)) : dueText(action)}
           </small>
           {#if action.ticket}<Ticket ticket={action.ticket} />{/if}
         </span>

@@ -34,6 +34,7 @@
     </header>
     <div class="body stack">
       {#if note}<p><bdi>{note}</bdi></p>{/if}
+      {#if status.renamedTo}<p>The repository is now {status.renamedTo}. Tickets open there.</p>{/if}
       {#if status.pending}<p>Tickets waiting to be opened or changed: {status.pending}</p>{/if}
       {#if me.admin}
         <div class="actions">
@@ -45,7 +46,7 @@
             Last test {ok ? 'passed' : 'failed'}{detail === note ? '' : `: ${detail}`}
           {/if}
         </p>
-        <small>Checks the saved token and project. It opens no ticket.</small>
+        <small>Checks that a ticket would open with the saved settings. It opens no ticket.</small>
         <Problem text={sending.error} />
       {/if}
     </div>
