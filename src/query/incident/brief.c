@@ -16,6 +16,7 @@
 #include "state/incident/tasks.h"
 #include "state/responders/muster.h"
 #include "query/outages/outage.h"
+#include "state/responders/participants.h"
 #include "state/services/service_changes.h"
 #include "state/outages/symptoms.h"
 #include "query/incident/alert_timeline.h"
@@ -111,6 +112,9 @@ void wf_brief_fill(struct wf_state_reader *r, uint64_t incident, Wf__GetBriefRes
     links(db, a, (int64_t)incident, b);
     b->n_changes = wf_changes_of_incident(db, a, incident, &b->changes);
     wf_muster_brief(db, a, incident, b);
+    const struct wf_participants people = wf_participants_of(db, a, b->incident);
+    b->participants = people.all;
+    b->n_participants = people.n;
     outage(r, incident, b);
     b->n_place_holds = wf_place_holds_shown(db, a, incident, &b->place_holds);
     timeline(db, a, (int64_t)incident, b);

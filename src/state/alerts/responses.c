@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Acknowledges, snoozes, escalates, reassigns and resolves alerts.
 #include "base/assert.h"
+#include "domain/pager/alert_kind.h"
 #include "proto/time.h"
 #include "state/core/hooks.h"
 #include "state/responders/commanders.h"
@@ -9,6 +10,7 @@
 #include "state/escalation/escalation_parts.h"
 #include "state/alerts/group_answer.h"
 #include "state/alerts/ledger.h"
+#include "state/responders/joining.h"
 #include "state/responders/muster.h"
 #include "state/escalation/person_state.h"
 #include "state/escalation/policy_edit.h"
@@ -91,6 +93,8 @@ static void acknowledge(struct wf_op *op, struct wf_alert *a, const Wf__Actor *b
     const char *sentence = wf_alert_note_by(op, a, by, WF__PAGER_ACTION__ACKNOWLEDGED,
                                             words[a->service != NULL][snooze_ms > 0]);
 
+    if (snooze_ms == 0 && (a->service || wf_alert_is_request(m)))
+        wf_joining_note_work(op, m->incident_id, by);
     // A commander is needed now.
     if (!a->service && (m->escalates_at || is_commander_request(m)) && snooze_ms > 0) {
         wf_alert_stop_person(op, a, wf_alert_person(m, by->name));

@@ -585,7 +585,19 @@ static Wf__Incident *merge_into(struct wf_op *op, const Wf__Incident *inc, const
     return other;
 }
 
-// Gives the other incident the duplicate's components, recipients and earlier duplicates.
+// True if that adds any.
+static bool add_services(struct wf_op *op, const Wf__Incident *inc, Wf__Incident *other)
+{
+    size_t had = other->n_services, *n = &other->n_services;
+
+    for (size_t i = 0; wf_has_schema(op, WF_SCHEMA_10) && i < inc->n_services; i++)
+        if (*n < WF_LIST_MAX && wf_group_place(other->services, *n, inc->services[i]) == *n)
+            other->services =
+                wf_arena_grow(op->arena, other->services, (*n)++, (void *)inc->services[i]);
+    return *n > had;
+}
+
+// Gives the other incident the duplicate's services, components, recipients and earlier duplicates.
 static void pass_on(struct wf_op *op, const Wf__Incident *inc, Wf__Incident *other)
 {
     struct wf_db *db = &op->s->db;
@@ -601,7 +613,7 @@ static void pass_on(struct wf_op *op, const Wf__Incident *inc, Wf__Incident *oth
         if (wf_group_place(other->component_groups, *n, inc->component_groups[i]) == *n)
             other->component_groups = wf_arena_grow(op->arena, other->component_groups, (*n)++,
                                                     (void *)inc->component_groups[i]);
-    if (*n > had)
+    if (add_services(op, inc, other) || *n > had)
         wf_incident_store(op, other);
 }
 

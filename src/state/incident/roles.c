@@ -8,6 +8,7 @@
 #include "proto/post_label.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
+#include "state/core/db/marks.h"
 #include "state/core/due.h"
 #include "state/core/events/events.h"
 #include "state/core/hooks.h"
@@ -275,6 +276,18 @@ void wf_roles_access_changed(struct wf_op *op)
 {
     look_after(op, 0);
     wf_incident_command_changed(op, "");
+    if (!wf_has_schema(op, WF_SCHEMA_10))
+        return;
+    // The next tick replaces a commander who can no longer act (state/responders/lost_commander.h).
+    wf_db_run(&op->s->db,
+              WF_DUE_INSERT
+              "SELECT ?, 'INC-' || id, ? FROM incidents WHERE state <> 4 AND NOT EXISTS"
+              " (SELECT 1 FROM users WHERE name = commander AND role BETWEEN ? AND ? AND NOT"
+              " EXISTS (SELECT 1 FROM marks WHERE kind = ? AND name = commander))" WF_DUE_SOONER,
+              "iiiii", (int64_t)WF_DUE_SUMMONS, op->time, (int64_t)op->s->meta.command_role,
+              (int64_t)WF__ROLE__ADMIN, (int64_t)WF_MARK_DEACTIVATED);
+    if (sqlite3_changes(op->s->db.conn) > 0)
+        wf_due_count_rows(op);
 }
 
 void wf_roles_without_access(struct wf_op *op, const char *id)

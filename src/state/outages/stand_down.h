@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Tells the responders of an incident that it is resolved or merged. From schema 8.
 //
-// - A responder has held a role, was asked to join or offered a role and has neither declined nor been stood down,
-//   or has acknowledged one of the incident's alerts. The responders of a duplicate also belong to the incident that was kept.
+// - These are its participants (state/responders/participants.h) who have not gone.
 // - Each gets one notice through wf_quiet_contact(), except the person who ended the incident.
 // - The notice has no title if the incident is quiet or private.
 #ifndef WF_STATE_PAGING_DELIVERY_STAND_DOWN_H

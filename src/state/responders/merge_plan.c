@@ -8,7 +8,9 @@
 #include "domain/pager/bulletin.h"
 #include "proto/time.h"
 #include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/core/resources/display_names.h"
+#include "state/incident/activity.h"
 #include "state/incident/roles.h"
 #include "state/incident/tasks.h"
 #include "state/alerts/alerts.h"
@@ -45,14 +47,23 @@ static bool is_unanswered(const Wf__PagedPerson *p)
     return p->paged_at && !p->answer && !p->relieved;
 }
 
-// An earlier action is not enough: the person may have gone to bed since.
+// An action long before the request is not enough: the person may have gone to bed since. Before schema 10, no earlier
+// action counted.
+static bool works_in(struct wf_db *db, const Wf__Incident *inc, const Wf__PagedPerson *p)
+{
+    wf_unix_ms acted = wf_mark(db, WF_MARK_ACTIVE, inc->id, p->user);
+
+    return acted >= wf_timestamp_ms(p->paged_at) ||
+           (wf_schema_version(db) >= WF_SCHEMA_10 &&
+            wf_active_until(db, inc, p->user) > wf_db_int(db, 0, "SELECT time FROM meta", ""));
+}
+
 static void add_joined(struct wf_db *db, struct wf_arena *a, struct wf_merge_plan *plan,
                        const Wf__Alert *request, const Wf__Incident *other)
 {
     for (size_t i = 0; i < request->n_people && !request->for_commander; i++) {
         const Wf__PagedPerson *p = request->people[i];
-        if (!is_unanswered(p) ||
-            wf_mark(db, WF_MARK_ACTIVE, other->id, p->user) < wf_timestamp_ms(p->paged_at))
+        if (!is_unanswered(p) || !works_in(db, other, p))
             continue;
         struct wf_already_joined *joined = wf_arena_alloc(a, sizeof *joined);
         *joined = (struct wf_already_joined){p->user, wf_alert_number(request->id)};

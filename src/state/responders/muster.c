@@ -23,6 +23,7 @@
 #include "state/alerts/ledger.h"
 #include "state/escalation/person_state.h"
 #include "state/alerts/quiet.h"
+#include "state/responders/joining.h"
 #include "state/responders/team_pages.h"
 #include "state/outbox/not_notified.h"
 #include "state/services/restriction.h"
@@ -114,6 +115,7 @@ Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,
                                ? wf_incident_survivor(&op->s->db, op->arena, call->incident)->id
                                : call->incident->id;
         a.m->drill = drill;
+        wf_joining_note_work(op, a.m->incident_id, call->by);
         enlist(op, &a);
         wf_activity_note(op, wf_incident_number(a.m->incident_id), call->by);
     }

@@ -15,6 +15,7 @@
 #include "state/incident/roles.h"
 #include "state/alerts/alerts.h"
 #include "state/responders/command_handover.h"
+#include "state/responders/joining.h"
 #include "state/responders/team_pages.h"
 #include "state/notices/notices.h"
 
@@ -131,6 +132,7 @@ void wf_request_fall_due(struct wf_op *op, const char *id)
 {
     struct wf_db *db = &op->s->db;
 
+    wf_joining_accept(op, id);
     // The teams go first, so that the report says who is being asked now.
     wf_team_pages_fall_due(op, wf_due_id(op, wf_alert_number(id)));
     const Wf__Alert *m = wf_alert_read(db, op->arena, wf_alert_number(id));
@@ -215,10 +217,12 @@ void wf_requests_follow_event(struct wf_op *op, uint64_t incident, const Wf__Eve
     if (e->actor->kind != WF__ACTOR_KIND__USER || !wf_has_schema(op, WF_SCHEMA_9))
         return;
     struct wf_arena_mark mark = wf_arena_here(op->arena);
-    if (incident != 0)
+    if (incident != 0) {
         wf_activity_note_event(op, incident, e);
-    else if (e->what_case == WF__EVENT__WHAT_PAGER && *e->pager->alert_id)
+        wf_joining_follow_event(op, incident, e);
+    } else if (e->what_case == WF__EVENT__WHAT_PAGER && *e->pager->alert_id) {
         follow_alert_event(op, e);
+    }
     wf_arena_back(op->arena, mark);
 }
 

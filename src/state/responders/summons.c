@@ -18,6 +18,7 @@
 #include "state/incident/roles.h"
 #include "state/responders/incident_commander.h"
 #include "state/alerts/ledger.h"
+#include "state/responders/lost_commander.h"
 #include "state/responders/muster.h"
 #include "state/contact_methods/contacts.h"
 
@@ -282,6 +283,7 @@ void wf_summons_fall_due(struct wf_op *op, const char *id)
 
     if (!inc)
         return;
+    wf_lost_commander_replace(op, inc);
     c.due = op->s->hooks->rotation_go_on(op, inc);
     wf_unix_ms sitrep = wf_timestamp_ms(inc->next_sitrep_due_at);
     for (size_t i = 0; i < inc->n_roles; i++)

@@ -153,8 +153,9 @@
       "were last revoked") \
     X(COMMAND_CONFLICT, 3301, "<incident>", "<user> <node>", NONE, "the alert that paged the user about a superseded " \
       "change of command on that node") \
-    X(REQUEST, 3500, "<alert>", "|told <user>|offered <user>|asked <user>", NONE, "when its sender was last told of " \
-      "answers; the NoticeKind that told of that user; 1 if that user was offered command, or has also asked") \
+    X(REQUEST, 3500, "<alert>", "|told <user>|offered <user>|asked <user>|joined <user>", NONE, "when its sender was last " \
+      "told of answers; the NoticeKind that told of that user; 1 if that user was offered command, has also asked, or has " \
+      "worked in the incident") \
     X(COVER_REMINDED, 3501, "<schedule>", "<request> <user>", NONE, "the end of the last uncovered shift of which the " \
       "user was reminded") \
     X(UNREACHABLE, 3520, "<schedule>", "<user>|<user> told", NONE, "1 once the schedule's owner, or the user, has been " \

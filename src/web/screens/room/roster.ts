@@ -2,12 +2,11 @@
 // Who takes part in an incident, and how far each of them is.
 import { Answer, NotNotifiedReason, type PagedPerson } from '$proto/alert_pb';
 import { Channel } from '$proto/contact_pb';
-import type { GetBriefResponse, RoleAssignment } from '$proto/incident_pb';
+import { ParticipantState, type GetBriefResponse, type Participant, type RoleAssignment } from '$proto/incident_pb';
 import { whyNotNotified } from '../../api/alert';
 import { moment, wallClock } from '../../api/time';
 import { count, word } from '../../api/words';
 import type { IconName } from '../../parts/icons';
-import { people } from '../../shell/who.svelte';
 
 export interface Responder {
   user: string;
@@ -30,9 +29,7 @@ function progress(
   { user, answer, unreachable, notNotified }: PagedPerson,
   { notified }: GetBriefResponse,
 ): Omit<Responder, 'user'> {
-  if (answer === Answer.ESCALATE) return { tone: 'dim', icon: 'x', status: 'Declined' };
   if (answer === Answer.SNOOZE) return { tone: 'warn', icon: 'clock', status: 'Joining later' };
-  if (answer) return { ...present, status: 'Accepted' };
   const sent = notified.find((one) => one.user === user),
     detail = notNotified && whyNotNotified(notNotified).replace(/^./, (first) => first.toUpperCase());
   if (sent) {
@@ -44,33 +41,45 @@ function progress(
   return { tone: sending ? 'warn' : 'fire', icon: 'mute', status: 'Not notified yet', detail };
 }
 
-// People who have not been reached come first.
+function asked(user: string, brief: GetBriefResponse): Omit<Responder, 'user'> {
+  const { roles } = brief.incident!,
+    request = brief.called.find((one) => one.user === user && (!one.answer || one.answer === Answer.SNOOZE));
+  if (request) return progress(request, brief);
+  if (roles.some(({ holder }) => holder === user)) return { tone: 'warn', icon: 'clock', status: 'Not active yet' };
+  if (roles.some(({ offer }) => offer?.to === user)) return { tone: 'warn', icon: 'clock', status: 'Offered a role' };
+  if (brief.tasks.some(({ owner }) => owner === user)) return { tone: 'dim', icon: 'list', status: 'Assigned' };
+  return { tone: 'dim', icon: 'bell', status: 'Did not answer' };
+}
+
+function working(user: string, brief: GetBriefResponse): Omit<Responder, 'user'> {
+  const { roles, resolvedAt } = brief.incident!,
+    alert = brief.alerts.find(({ acknowledgedBy }) => acknowledgedBy === user),
+    merged = brief.mergedResponders.find((one) => one.user === user);
+  if (roles.some(({ holder }) => holder === user)) return present;
+  if (brief.called.some((one) => one.user === user && one.answer === Answer.ACKNOWLEDGE))
+    return { ...present, status: 'Accepted' };
+  if (alert) return { ...present, detail: `${resolvedAt || alert.resolvedAt ? 'Worked' : 'Working'} on ${alert.id}` };
+  if (!merged) return present;
+  const role = merged.role === 'IC' ? 'the commander' : merged.role;
+  return { ...present, status: 'Joined', detail: `Was ${role} of ${merged.incidentId}` };
+}
+
+// The server says who takes part, and how far. Somebody who was stood down for a teammate is left out.
+function rowOf({ user, state }: Participant, brief: GetBriefResponse): Responder[] {
+  if (state === ParticipantState.GONE)
+    return brief.called.some((one) => one.user === user) ? [{ user, tone: 'dim', icon: 'x', status: 'Declined' }] : [];
+  const one: Responder = { user, ...(state === ParticipantState.ASKED ? asked : working)(user, brief) },
+    tasks = brief.tasks.filter(({ owner }) => owner === user).length;
+  if (brief.incident!.resolvedAt && one.tone === 'ok') Object.assign(one, { tone: 'dim', status: 'Took part' });
+  if (tasks) one.detail = [one.detail, count(tasks, 'open task')].filter(Boolean).join(' · ');
+  return [one];
+}
+
+// People who have not been reached come first, and then the holders of roles.
 export function rosterOf(brief: GetBriefResponse): Responder[] {
-  const all = new Map<string, Responder>(),
-    { roles, resolvedAt } = brief.incident!;
-  const add = (user = '', how: Omit<Responder, 'user'>) => user && !all.has(user) && all.set(user, { user, ...how });
-  for (const { holder, awaited } of roles) if (!awaited) add(holder, present);
-  for (const person of brief.called) add(person.user, progress(person, brief));
-  for (const { holder, offer, claim } of roles) {
-    add(holder, { tone: 'warn', icon: 'clock', status: 'Not active yet' });
-    add(offer?.to, { tone: 'warn', icon: 'clock', status: 'Offered a role' });
-    add(claim?.by, present);
-  }
-  const users = new Set(brief.alerts.length ? people().map(({ name }) => name) : []); // an integration can acknowledge too
-  for (const { id, acknowledgedBy, resolvedAt: ended } of brief.alerts)
-    if (users.has(acknowledgedBy))
-      add(acknowledgedBy, { ...present, detail: `${resolvedAt || ended ? 'Worked' : 'Working'} on ${id}` });
-  for (const { user, role, incidentId } of brief.mergedResponders)
-    add(user, {
-      ...present,
-      status: 'Joined',
-      detail: `Was ${role === 'IC' ? 'the commander' : role} of ${incidentId}`,
-    });
-  for (const { owner } of brief.tasks) add(owner, { tone: 'dim', icon: 'list', status: 'Assigned' });
-  for (const one of all.values()) {
-    if (resolvedAt && one.tone === 'ok') Object.assign(one, { tone: 'dim', status: 'Took part' });
-    const tasks = brief.tasks.filter(({ owner }) => owner === one.user).length;
-    if (tasks) one.detail = [one.detail, count(tasks, 'open task')].filter(Boolean).join(' · ');
-  }
-  return [...all.values()].sort((a, b) => ORDER.indexOf(a.tone) - ORDER.indexOf(b.tone));
+  const { roles } = brief.incident!,
+    rank = ({ user }: Responder) => (roles.findIndex(({ holder }) => holder === user) + roles.length + 1) % (roles.length + 1);
+  return brief.participants
+    .flatMap((one) => rowOf(one, brief))
+    .sort((a, b) => ORDER.indexOf(a.tone) - ORDER.indexOf(b.tone) || rank(a) - rank(b));
 }

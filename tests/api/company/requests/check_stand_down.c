@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Guarantee E, for responders: whoever has joined an incident, held a role in it, or has an unanswered request hears
+// Guarantee E, for responders: whoever has joined an incident, had a role or task in it, or has an unanswered request hears
 // once and quietly how it ended. The person who ended it does not, and neither does anybody who had no part in it.
 #include <string.h>
 
@@ -117,6 +117,9 @@ void stand_down_note_call(const char *user, const ProtobufCMessage *request)
         put(s.ended_by, ((const Wf__ChangeIncidentStateRequest *)request)->incident_id, user);
     if (type == &wf__merge_incident_request__descriptor)
         put(s.ended_by, ((const Wf__MergeIncidentRequest *)request)->incident_id, user);
+    if (type == &wf__add_task_request__descriptor)
+        note_part(((const Wf__AddTaskRequest *)request)->incident_id,
+                  ((const Wf__AddTaskRequest *)request)->owner, "task", true);
     if (type == &wf__decline_role_request__descriptor)
         note_part(((const Wf__DeclineRoleRequest *)request)->incident_id, user, "offer", false);
     if (type != &wf__escalate_alert_request__descriptor &&

@@ -215,6 +215,23 @@ static void offer_role(void)
         TELL("%s calls IncidentService/WithdrawOffer {%s}", below(2) ? by : "ricardo", role);
 }
 
+// Somebody who was asked to join starts to work without answering, and somebody else only gets a task.
+static void work_without_joining(void)
+{
+    if (generator.closed == generator.incidents)
+        declare(some_user(), "'title':'Outage'");
+    const char *by = drawn.commander, *to = other_than(by), *label = new_call(by, to);
+    TELL("%s=%s calls AlertService/CallPeople {'why':'%s','targets':['%s'],'incidentId':'$i%d'}",
+         label, by, label, to, generator.incidents);
+    pass(1 + below(400));
+    if (below(3) == 0)
+        TELL("%s calls AlertService/SnoozeAlert {'alertId':'$%s'}", to, label);
+    write_note(to);
+    if (below(2))
+        TELL("%s calls IncidentService/AddTask {'incidentId':'$i%d','title':'Look','owner':'%s'}",
+             by, generator.incidents, other_than(by));
+}
+
 // --- endings ---
 
 static void end_incident(void)
@@ -291,7 +308,7 @@ static void ask(void)
     static const struct option options[] = {
         {ALWAYS, 3, call_commander}, {ALWAYS, 3, add_responders},      {ALWAYS, 3, page_teams},
         {ALWAYS, 3, offer_role},     {ALWAYS, 1, work_without_sitrep}, {ALWAYS, 2, end_incident},
-        {ALWAYS, 4, ask_for_cover}};
+        {ALWAYS, 4, ask_for_cover},  {ALWAYS, 2, work_without_joining}};
 
     tell_one_of(options, G_N_ELEMENTS(options));
 }

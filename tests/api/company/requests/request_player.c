@@ -87,6 +87,7 @@ static void show_requests(void)
         answers_see_alert(alert->alert);
         stand_down_see_alert(alert->alert);
         ringing_see_alert(alert->alert);
+        joining_see_alert(alert->alert);
         all_closed = all_closed && alert->alert->resolved_at;
         player.first_open += all_closed;
     }
@@ -201,6 +202,8 @@ static void call(const struct story_command *c)
     answers_note_call(c->actor, c->method, request, response);
     stand_down_note_call(c->actor, request);
     ringing_note_call(c->actor, request, on_call_now());
+    if (has_quorum())
+        joining_note_call(c->actor, request);
 }
 
 static void add_servers(void)
@@ -249,6 +252,7 @@ GPtrArray *play_requests_story(const GPtrArray *story, const char *until, bool v
     answers_open(violations);
     stand_down_open();
     ringing_open();
+    joining_open();
     add_servers();
     for (guint i = 0; i < story->len && !(until && first_like(violations, until)); i++) {
         struct story_command c = story_parse(strings, story->pdata[i]);
@@ -257,6 +261,7 @@ GPtrArray *play_requests_story(const GPtrArray *story, const char *until, bool v
         pass_time(COMMAND_MS);
         wf_arena_reset(&stage.scratch);
     }
+    joining_close();
     ringing_close();
     stand_down_close();
     answers_close();

@@ -49,6 +49,14 @@ void ringing_see_alert(const Wf__Alert *alert);
 void ringing_see_incident(const Wf__Incident *incident);
 void ringing_note_message(const struct attempt *attempt);
 
+// --- check_joining.c: working in an incident answers the requests to join it ---
+
+void joining_open(void);
+void joining_close(void);
+// Only for calls that are accepted with a quorum.
+void joining_note_call(const char *user, const ProtobufCMessage *request);
+void joining_see_alert(const Wf__Alert *m);
+
 // --- check_stand_down.c: the responders of an incident hear how it ended ---
 
 void stand_down_open(void);
