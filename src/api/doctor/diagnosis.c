@@ -28,7 +28,7 @@ static const struct {
     {"risks:", wf_doctor_check_risks},         {"responders:", wf_doctor_check_first_responders},
     {"logins:", wf_doctor_check_logins},       {"credentials:", wf_doctor_check_credentials},
     {"canaries:", wf_doctor_check_canaries},   {"restored:", wf_doctor_check_restored},
-    {"alerts:", wf_doctor_check_alerts}};
+    {"keys:", wf_doctor_check_keys},           {"alerts:", wf_doctor_check_alerts}};
 enum { LISTS = sizeof lists / sizeof *lists };
 
 // A call that waits for the node's status.

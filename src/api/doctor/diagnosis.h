@@ -134,6 +134,7 @@ int wf_doctor_check_hotlines(struct wf_diagnosis *d, const char **token, struct 
 int wf_doctor_check_conflicts(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 int wf_doctor_check_primaries(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 int wf_doctor_check_traffic(struct wf_diagnosis *d, const char **token, struct wf_err *err);
+int wf_doctor_check_keys(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 int wf_doctor_check_credentials(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 int wf_doctor_check_canaries(struct wf_diagnosis *d, const char **token, struct wf_err *err);
 int wf_doctor_check_risks(struct wf_diagnosis *d, const char **token, struct wf_err *err);

@@ -15,7 +15,8 @@
 #define TYPE_HELP       "the monitoring tool, from `watchfire key types`"
 #define SCOPE_HELP                                                                                 \
     "wider access: alerts:read, alerts:write, changes:write, heartbeats:ping, "                    \
-    "oncall:read, tickets:write (none)"
+    "oncall:read, tickets:write. With changes:write, only alerts:send lets the key send alerts "   \
+    "(none)"
 
 // Fills in a TriggerAlert request for the service of the key on the command line.
 static int address_test(struct wf_cli *cli, ProtobufCMessage *request)

@@ -14,6 +14,7 @@
 #include "cli/paging/key_setup.h"
 #include "cli/paging/runs.h"
 #include "proto/fields.h"
+#include "state/integrations/key_access.h"
 #include "watchfire/v1/service.pb-c.h"
 
 int wf_cli_read_secret(struct wf_cli *cli, ProtobufCMessage *request, const char *field,
@@ -52,28 +53,31 @@ int wf_cli_send_secret(struct wf_cli *cli, ProtobufCMessage *request)
     return send_with(cli, request, !wf_cli_args_get(&cli->args, "clear"), wf_cli_show);
 }
 
-static bool reports_tickets(const Wf__RoutingKey *key)
-{
-    for (size_t i = 0; key && i < key->n_scopes; i++)
-        if (strcmp(key->scopes[i], "tickets:write") == 0)
-            return true;
-    return false;
-}
-
 // Show a new key with the command that sends a first alert.
 static int show_key(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     int code = wf_cli_show(cli, response);
     if (!wf_cli_for_people(cli))
         return code;
+    const Wf__RoutingKey *key = ((const Wf__CreateRoutingKeyResponse *)response)->key;
     const char *type = wf_cli_args_get(&cli->args, "type");
+    if (wf_is_deploy_key(key)) {
+        wf_cli_hint(
+            cli,
+            "save the key now, it is not shown again\n"
+            "it reports deploys to /v2/change/enqueue, and needs the scope " WF_SCOPE_ALERTS_SEND
+            " to send alerts\n"
+            "see docs/guides/deploys.md",
+            response);
+        return code;
+    }
     if (type && *type) {
         wf_cli_hint(cli, "save the key now, it is not shown again", response);
         (void)wf_cli_key_setup(cli, type,
                                wf_field_text(response, "secret")); // the key exists anyway
         return code;
     }
-    if (reports_tickets(((const Wf__CreateRoutingKeyResponse *)response)->key)) {
+    if (key && wf_key_has_scope(key, WF_SCOPE_TICKETS)) {
         wf_cli_hint(cli,
                     "save the key now, it is not shown again\n"
                     "have the helpdesk post to /hooks/tickets, with the key as its bearer token\n"

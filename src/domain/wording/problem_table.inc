@@ -255,6 +255,12 @@ PROBLEM(KEY_QUOTA_EXCEEDED, SERVICES, CRITICAL, OWN_ALERT, "runbooks/alert-flood
     ALERT("spent/", SELF_MONITORING,
           TITLES({NULL, "The integration {id:integration} of service {other_id:service} has exceeded "
                         "its daily quota, so its alerts page nobody. Create a new key"})))
+PROBLEM(DEPLOY_KEY_SENDS_ALERTS, SERVICES, WARNING, ADVICE, "guides/deploys",
+    "A key for deploys can also trigger, read and resolve its service's alerts, because Watchfire has added the scope "
+    "`alerts:send` to it",
+    "give its senders of alerts and pings another key, and remove the scope. To keep the scope, set the key's scopes "
+    "again",
+    ADDED_IN(10, UNCHANGED))
 PROBLEM(DELETED_KEY_IN_USE, SERVICES, CRITICAL, URGENT, "runbooks/deleted-key",
     "A sender still uses the integration key of a deleted service. It is urgent once, if an alert is refused",
     "give the sender another key, or turn it off",

@@ -311,6 +311,8 @@ int wf_intake_status(const struct wf_err *err, struct wf_intake_statuses of)
 {
     if (wf_reason_is(err->reason, WF_WHY_UNKNOWN_KEY))
         return of.unknown_key;
+    if (wf_reason_is(err->reason, WF_WHY_OUT_OF_SCOPE))
+        return 403;
     if (wf_reason_is(err->reason, WF_WHY_UNKNOWN_NAME))
         return 404;
     if (wf_reason_is(err->reason, WF_WHY_TOO_LONG))

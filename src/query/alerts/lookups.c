@@ -20,11 +20,37 @@ int wf_lookup_key(struct wf_state_reader *r, struct wf_arena *a, const uint8_t h
         r, wf_key_load(r->db, a, (struct wf_bytes){hash, WF_HASH_SIZE}, out, err), err);
 }
 
+bool wf_lookup_is_deploy_key(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE])
+{
+    struct wf_arena_mark mark = wf_arena_here(&r->arena);
+    const Wf__RoutingKey *key;
+    struct wf_err ignored;
+
+    (void)wf_key_load(r->db, &r->arena, (struct wf_bytes){hash, WF_HASH_SIZE}, &key, &ignored);
+    bool deploys = wf_is_deploy_key(key);
+    wf_arena_back(&r->arena, mark);
+    return wf_reader_finish(r, WF_OK, &ignored) != WF_OK || deploys;
+}
+
+int wf_lookup_key_takes(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE],
+                        Wf__IntakeItem *const *items, size_t n, struct wf_err *err)
+{
+    struct wf_arena_mark mark = wf_arena_here(&r->arena);
+    int rc =
+        wf_key_check_items(r->db, &r->arena, (struct wf_bytes){hash, WF_HASH_SIZE}, items, n, err);
+
+    wf_arena_back(&r->arena, mark);
+    return wf_reader_finish(r, rc, err);
+}
+
 int wf_lookup_alert(struct wf_state_reader *r, struct wf_arena *a, const Wf__RoutingKey *key,
                     int64_t number, const char *alias, const Wf__Alert **out, struct wf_err *err)
 {
-    int rc = WF_OK;
+    int rc = wf_key_check_scope(key, WF_SCOPE_ALERTS_READ, err);
 
+    *out = NULL;
+    if (rc != WF_OK)
+        return rc;
     if (number == 0 && key)
         number = wf_route_open(r->db, key->service, alias);
     if (number == 0 && wf_key_has_scope(key, WF_SCOPE_ALERTS_READ))
@@ -62,11 +88,13 @@ bool wf_lookup_has_heartbeat(struct wf_state_reader *r, struct wf_arena *a, cons
 int wf_lookup_alerts(struct wf_state_reader *r, const Wf__RoutingKey *key, bool open,
                      bool (*visit)(void *ctx, const Wf__Alert *m), void *ctx, struct wf_err *err)
 {
+    int rc = wf_key_check_scope(key, WF_SCOPE_ALERTS_READ, err);
+
+    if (rc != WF_OK)
+        return rc;
     const char *service = wf_key_has_scope(key, WF_SCOPE_ALERTS_READ) ? "" : key->service;
     struct wf_alert_scan scan = wf_alert_scan_begin(r->db, service, open, INT64_MAX);
     struct wf_arena_mark mark = wf_arena_here(&r->arena);
-    int rc = WF_OK;
-
     for (bool more = true; more && wf_alert_scan_next(r->db, &scan);) {
         const Wf__Alert *m = wf_row_doc(r->db, &r->arena, &wf__alert__descriptor, scan.rows);
         more = m && (!*m->service || visit(ctx, m));
@@ -122,6 +150,10 @@ static int found_name(struct wf_state_reader *r, const char *name, const char *o
 int wf_lookup_heartbeat(struct wf_state_reader *r, struct wf_arena *a, const Wf__RoutingKey *key,
                         const char **name, struct wf_err *err)
 {
+    int rc = wf_key_check_scope(key, WF_SCOPE_HEARTBEATS, err);
+
+    if (rc != WF_OK)
+        return rc;
     *name =
         find_name(r->db, a, &wf_kind_heartbeat, WF__CONFIG_CHANGED__THING_HEARTBEAT, key, *name);
     return found_name(r, *name,

@@ -10,6 +10,12 @@
 int wf_lookup_key(struct wf_state_reader *r, struct wf_arena *a, const uint8_t hash[WF_HASH_SIZE],
                   const Wf__RoutingKey **out, struct wf_err *err);
 
+// True also if the state cannot be read.
+bool wf_lookup_is_deploy_key(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE]);
+// As wf_key_check_items().
+int wf_lookup_key_takes(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE],
+                        Wf__IntakeItem *const *items, size_t n, struct wf_err *err);
+
 // Finds an alert that the key may read: by number, or by alias if that is 0. The key's own service
 // takes precedence for an alias. Fails with UNKNOWN_ALERT.
 int wf_lookup_alert(struct wf_state_reader *r, struct wf_arena *a, const Wf__RoutingKey *key,

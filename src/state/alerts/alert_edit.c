@@ -45,7 +45,7 @@ static bool need_key(struct wf_op *op, struct edit *e)
                               EVENT_BYTES + (int64_t)wf__alert_edit_command__get_packed_size(e->c));
         rc = wf_key_load(&op->s->db, op->arena, hash, &e->key, &why);
     }
-    if (rc != WF_OK) {
+    if (rc != WF_OK || wf_key_check_scope(e->key, WF_SCOPE_ALERTS_WRITE, &why) != WF_OK) {
         wf_refuse_err(op, &why);
         return false;
     }

@@ -22,6 +22,7 @@
 #include "state/customers/promise.h"
 #include "state/incident/activity.h"
 #include "state/incident/incident.h"
+#include "state/integrations/key_settings.h"
 #include "state/oncall/shifts.h"
 #include "state/outbound/opt_in.h"
 #include "state/outbound/rounds.h"
@@ -113,6 +114,7 @@ void wf_cluster_migrate(struct wf_op *op, const Wf__MigrateCommand *c)
     bool from_4 = op->s->schema == WF_SCHEMA_4;
     bool before_8 = op->s->schema < WF_SCHEMA_8;
     bool watched_pushes = wf_has_schema(op, WF_SCHEMA_9);
+    bool before_10 = !wf_has_schema(op, WF_SCHEMA_10);
     char schema[16];
 
     snprintf(schema, sizeof schema, "%u", c->schema);
@@ -144,6 +146,9 @@ void wf_cluster_migrate(struct wf_op *op, const Wf__MigrateCommand *c)
         wf_swaps_migrated(op);
     if (!watched_pushes && wf_has_schema(op, WF_SCHEMA_9))
         wf_actions_migrated(op);
+    if (before_10 && wf_has_schema(op, WF_SCHEMA_10)) {
+        wf_routing_keys_migrated(op);
+    }
 }
 
 void wf_cluster_genesis(struct wf_op *op, const Wf__GenesisCommand *c)

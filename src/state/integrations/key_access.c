@@ -5,13 +5,24 @@
 
 #include "state/auth/grants.h"
 #include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
+
+static Wf__RoutingKey *find(struct wf_db *db, struct wf_arena *a, struct wf_bytes hash)
+{
+    Wf__RoutingKey *key =
+        wf_rows_doc(db, a, &wf__routing_key__descriptor,
+                    wf_db_query(db, "SELECT doc FROM routing_keys WHERE secret_hash = ?", "b",
+                                hash.data, hash.len));
+
+    if (wf_is_deploy_key(key) && wf_schema_version(db) < WF_SCHEMA_10)
+        wf_key_keep_sending(a, key);
+    return key;
+}
 
 int wf_key_load(struct wf_db *db, struct wf_arena *a, struct wf_bytes hash,
                 const Wf__RoutingKey **out, struct wf_err *err)
 {
-    *out = wf_rows_doc(db, a, &wf__routing_key__descriptor,
-                       wf_db_query(db, "SELECT doc FROM routing_keys WHERE secret_hash = ?", "b",
-                                   hash.data, hash.len));
+    *out = find(db, a, hash);
     if (!*out)
         return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_KEY,
                               "unknown integration key: create a key for the service");
@@ -36,15 +47,70 @@ bool wf_key_has_scope(const Wf__RoutingKey *key, const char *scope)
     return !key || contains(key->scopes, key->n_scopes, scope);
 }
 
+bool wf_is_deploy_key(const Wf__RoutingKey *key)
+{
+    return wf_key_has_scope(key, WF_SCOPE_CHANGES) && !wf_key_has_scope(key, WF_SCOPE_ALERTS_SEND);
+}
+
 bool wf_key_covers(const Wf__RoutingKey *key, const char *scope, const char *service)
 {
-    return *service && (wf_key_has_scope(key, scope) || strcmp(key->service, service) == 0);
+    return *service && (wf_key_has_scope(key, scope) ||
+                        (!wf_is_deploy_key(key) && strcmp(key->service, service) == 0));
 }
 
 bool wf_key_covers_alert(const Wf__RoutingKey *key, const char *scope, const Wf__Alert *m)
 {
     return wf_key_covers(key, scope, m->service) ||
-           (key && contains(m->routing_key_ids, m->n_routing_key_ids, key->id));
+           (key && !wf_is_deploy_key(key) &&
+            contains(m->routing_key_ids, m->n_routing_key_ids, key->id));
+}
+
+int wf_key_check_scope(const Wf__RoutingKey *key, const char *scope, struct wf_err *err)
+{
+    if (!wf_is_deploy_key(key) || wf_key_has_scope(key, scope))
+        return WF_OK;
+    return wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_OUT_OF_SCOPE,
+                          "%s is a key for deploys, and has no access to %s: use another "
+                          "integration key, or ask an admin to add the scope " WF_SCOPE_ALERTS_SEND,
+                          key->id,
+                          strcmp(scope, WF_SCOPE_HEARTBEATS) == 0 ? "heartbeats" : "alerts");
+}
+
+static const char *scope_of(Wf__IntakeAction action)
+{
+    switch (action) {
+    case WF__INTAKE_ACTION__CHANGE:
+        return WF_SCOPE_CHANGES;
+    case WF__INTAKE_ACTION__PING:
+    case WF__INTAKE_ACTION__PING_FAILED:
+    case WF__INTAKE_ACTION__PING_STARTED:
+        return WF_SCOPE_HEARTBEATS;
+    default:
+        return WF_SCOPE_ALERTS_WRITE;
+    }
+}
+
+int wf_key_check_items(struct wf_db *db, struct wf_arena *a, struct wf_bytes hash,
+                       Wf__IntakeItem *const *items, size_t n, struct wf_err *err)
+{
+    const Wf__RoutingKey *key = find(db, a, hash);
+    // A request without items is a monitoring tool's test, or repeats open alerts.
+    int rc = n == 0 ? wf_key_check_scope(key, WF_SCOPE_ALERTS_WRITE, err) : WF_OK;
+
+    for (size_t i = 0; rc == WF_OK && i < n; i++)
+        rc = wf_key_check_scope(key, scope_of(items[i]->action), err);
+    return rc;
+}
+
+void wf_key_keep_sending(struct wf_arena *a, Wf__RoutingKey *key)
+{
+    if (!wf_is_deploy_key(key))
+        return;
+    const char **scopes = wf_arena_calloc(a, key->n_scopes + 1, sizeof *scopes);
+    memcpy(scopes, key->scopes, key->n_scopes * sizeof *scopes);
+    scopes[key->n_scopes++] = WF_SCOPE_ALERTS_SEND;
+    key->scopes = scopes;
+    key->scope_added = true;
 }
 
 int wf_key_check_tickets(const Wf__RoutingKey *key, bool spent, struct wf_err *err)

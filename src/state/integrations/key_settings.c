@@ -5,6 +5,7 @@
 
 #include "base/limits/alerts.h"
 #include "base/limits/intake.h"
+#include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
@@ -25,8 +26,10 @@ static const struct {
     const char *name;
     int since; // the schema
 } known_scopes[] = {
-    {WF_SCOPE_ALERTS_READ, 0}, {WF_SCOPE_ALERTS_WRITE, 0}, {WF_SCOPE_CHANGES, WF_SCHEMA_9},
-    {WF_SCOPE_HEARTBEATS, 0},  {WF_SCOPE_ON_CALL, 0},      {WF_SCOPE_TICKETS, WF_SCHEMA_4},
+    {WF_SCOPE_ALERTS_READ, 0},       {WF_SCOPE_ALERTS_SEND, WF_SCHEMA_10},
+    {WF_SCOPE_ALERTS_WRITE, 0},      {WF_SCOPE_CHANGES, WF_SCHEMA_9},
+    {WF_SCOPE_HEARTBEATS, 0},        {WF_SCOPE_ON_CALL, 0},
+    {WF_SCOPE_TICKETS, WF_SCHEMA_4},
 };
 
 static bool need_scope(struct wf_op *op, const char *word)
@@ -111,6 +114,24 @@ void wf_routing_keys_move(struct wf_op *op, const char *from, const char *to)
     }
 }
 
+void wf_routing_keys_migrated(struct wf_op *op)
+{
+    static const char next[] =
+        "SELECT id FROM routing_keys WHERE id > ? AND instr(doc, ?) ORDER BY id LIMIT 1";
+    struct wf_db *db = &op->s->db;
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+
+    for (int64_t number = 0; (number = wf_db_int(db, 0, next, "ib", number, WF_SCOPE_CHANGES,
+                                                 strlen(WF_SCOPE_CHANGES))) != 0;) {
+        Wf__RoutingKey *key = load(db, op->arena, number);
+        if (wf_is_deploy_key(key)) {
+            wf_key_keep_sending(op->arena, key);
+            store(op, key);
+        }
+        wf_arena_back(op->arena, mark);
+    }
+}
+
 static Wf__RoutingKey *with_last_use(struct wf_db *db, struct wf_arena *a, Wf__RoutingKey *key)
 {
     wf_unix_ms used =
@@ -131,6 +152,32 @@ static const char *update_sentence(struct wf_op *op, const Wf__RoutingKey *key)
     return text;
 }
 
+static bool sets_scopes(const Wf__UpdateRoutingKeyRequest *r)
+{
+    size_t n = r->update_mask ? r->update_mask->n_paths : 0;
+
+    for (size_t i = 0; i < n; i++)
+        if (strcmp(r->update_mask->paths[i], "scopes") == 0)
+            return true;
+    return n == 0 && r->key->n_scopes > 0;
+}
+
+// A key stops sending alerts only if an update removes "alerts:send" from its scopes on purpose.
+// Returns true if the scopes or scope_added now differ from before.
+static bool settle_scopes(struct wf_op *op, const Wf__UpdateRoutingKeyRequest *r,
+                          const Wf__RoutingKey *before, Wf__RoutingKey *key)
+{
+    bool unaware = r->keep_added_scope || wf_client_schema(op) != 0;
+
+    key->scope_added = false;
+    if (!wf_key_has_scope(before, WF_SCOPE_CHANGES) || (before->scope_added && unaware))
+        wf_key_keep_sending(op->arena, key);
+    return key->scope_added != before->scope_added ||
+           !wf_field_equal(
+               protobuf_c_message_descriptor_get_field_by_name(key->base.descriptor, "scopes"),
+               &before->base, &key->base);
+}
+
 void wf_routing_key_update(struct wf_op *op, const Wf__UpdateRoutingKeyRequest *r)
 {
     static const char *const fields[] = {"scopes", "name", "type", NULL};
@@ -145,7 +192,10 @@ void wf_routing_key_update(struct wf_op *op, const Wf__UpdateRoutingKeyRequest *
     }
     if (!wf_need_own_thing(op, &wf_kind_service, "key.id", key->service))
         return;
+    const Wf__RoutingKey before = *key;
     uint32_t changed = wf_update(op, &key->base, &r->key->base, r->update_mask, fields);
+    if (wf_has_schema(op, WF_SCHEMA_10) && sets_scopes(r))
+        changed = settle_scopes(op, r, &before, key) ? changed | SCOPES : changed & ~SCOPES;
     op->within = "key.";
     wf_need_line(op, "name", key->name, 0, WF_NAME_MAX);
     wf_need_line(op, "type", key->type, 0, WF_USER_NAME_MAX);

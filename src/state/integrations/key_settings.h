@@ -16,6 +16,9 @@ void wf_routing_key_grant(struct wf_op *op, const Wf__RoutingKey *key);
 void wf_routing_keys_move(struct wf_op *op, const char *from, const char *to);
 
 void wf_routing_key_update(struct wf_op *op, const Wf__UpdateRoutingKeyRequest *r);
+// In the migration to schema 10: keys with "changes:write" get "alerts:send", so that they work as before.
+void wf_routing_keys_migrated(struct wf_op *op);
+
 // Keeps the newest rejection of each key. It writes no event and leaves the revision alone.
 // A deleted service's key raises an alert (state/integrations/deleted_keys.h).
 void wf_routing_key_rejections(struct wf_op *op, const Wf__RejectionsCommand *c);

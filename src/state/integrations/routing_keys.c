@@ -169,8 +169,8 @@ int wf_routing_key_find(struct wf_db *db, struct wf_arena *a, struct wf_bytes ha
                         struct wf_routing_key *out, struct wf_err *err)
 {
     sqlite3_stmt *q = wf_db_query(
-        db, "SELECT id, service, used_at, written FROM routing_keys WHERE secret_hash = ?", "b",
-        hash.data, hash.len);
+        db, "SELECT id, service, used_at, written, doc FROM routing_keys WHERE secret_hash = ?",
+        "b", hash.data, hash.len);
 
     *out = (struct wf_routing_key){.service = ""};
     if (!wf_db_next(db, q))
@@ -181,6 +181,9 @@ int wf_routing_key_find(struct wf_db *db, struct wf_arena *a, struct wf_bytes ha
     out->service = wf_arena_text(a, wf_db_text(q, 1));
     if (sqlite3_column_int64(q, 2) / DAY_MS == now / DAY_MS)
         out->written = sqlite3_column_int64(q, 3);
+    const void *doc = sqlite3_column_blob(q, 4); // searching it is quicker than unpacking it
+    out->may_deploy = doc && memmem(doc, (size_t)sqlite3_column_bytes(q, 4), WF_SCOPE_CHANGES,
+                                    strlen(WF_SCOPE_CHANGES));
     wf_db_done(q);
     out->spent = out->written >= WF_KEY_DAY_BYTES;
     if (out->written < 2 * WF_KEY_DAY_BYTES)
@@ -516,6 +519,11 @@ void wf_routing_key_intake(struct wf_op *op, const Wf__IntakeCommand *c)
     for (size_t i = 0; i < c->n_items; i++)
         key.written += c->items[i]->action == WF__INTAKE_ACTION__RENEW ? 0 : ITEM_BYTES;
     wf_routing_key_charge(op, &key, (int64_t)wf__intake_command__get_packed_size(c));
+    if (key.may_deploy &&
+        wf_key_check_items(db, op->arena, hash, c->items, c->n_items, &why) != WF_OK) {
+        wf_refuse_err(op, &why);
+        return;
+    }
     const void *service = wf_memo_service(op, key.service);
     if (!service)
         service = wf_need_thing(op, &wf_kind_service, "service", key.service); // refuses

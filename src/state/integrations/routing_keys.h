@@ -21,6 +21,7 @@ struct wf_routing_key {
     const char *service;
     int64_t written; // today
     bool spent;      // it only resolves
+    bool may_deploy; // false: it is certainly no deploy key (state/integrations/key_access.h)
 };
 
 // Finds a key. Fails as wf_state_routing_key() does.

@@ -47,7 +47,16 @@ export function toMessage(schema: DescMessage, value: object): Message {
   return Object.assign(create(schema, init), init.$unknown ? { $unknown: init.$unknown } : {});
 }
 
-const SET_BY_SERVER = ['revision', 'updatedAt', 'condition', 'lastUsedAt', 'lastRejection', 'author', 'syncedMembers'];
+const SET_BY_SERVER = [
+  'revision',
+  'updatedAt',
+  'condition',
+  'lastUsedAt',
+  'lastRejection',
+  'scopeAdded',
+  'author',
+  'syncedMembers',
+];
 
 // The top-level fields and oneofs in which two messages differ.
 export function differences(schema: DescMessage, a: Message, b: Message) {

@@ -44,7 +44,8 @@ function setType(key: RoutingKey, type: string, creating: boolean) {
 const scopes = [
   { value: 'alerts:read', label: 'Read alerts of all services' },
   { value: 'alerts:write', label: 'Change alerts of all services' },
-  { value: 'changes:write', label: 'Report deploys for all services' },
+  { value: 'changes:write', label: 'Report deploys for all services, and send no alerts' },
+  { value: 'alerts:send', label: 'Send alerts although it reports deploys' },
   { value: 'heartbeats:ping', label: 'Ping and read heartbeats of all services' },
   { value: 'oncall:read', label: 'Read who is on call' },
   { value: 'tickets:write', label: 'Report support tickets for incidents' },

@@ -154,6 +154,13 @@ static void key_quota_exceeded(bool broken)
     send_event(202);
 }
 
+static void deploy_key_sends_alerts(bool broken)
+{
+    (void)broken; // the first update adds "alerts:send", and the second removes it
+    call("ServiceService/UpdateRoutingKey", "{'key':{'id':'%s','scopes':['changes:write']}}",
+         id_in(call("ServiceService/ListRoutingKeys", "{'service':'runtime'}")));
+}
+
 static void deleted_key_in_use(bool broken)
 {
     no_service(broken);
@@ -476,6 +483,7 @@ const struct problem_case receiving_cases[] = {
     CASE(MONITORS_SILENCED, ADVICE, silenced, "nightly", add_heartbeat),
     CASE(SERVICE_FULL, OWN_ALERT, service_full, "service runtime"),
     CASE(KEY_QUOTA_EXCEEDED, OWN_ALERT, key_quota_exceeded, "service runtime", use_key),
+    CASE(DEPLOY_KEY_SENDS_ALERTS, ADVICE, deploy_key_sends_alerts, "the deploy key key-"),
     CASE(DELETED_KEY_IN_USE, URGENT, deleted_key_in_use, "service runtime", use_key),
     CASE(DELETED_KEY_REFUSED, URGENT, deleted_key_refused, "service runtime", use_key),
     CASE(EXPIRED_TOKEN_IN_USE, URGENT, expired_token_in_use, "(cron)", expire_tokens),
