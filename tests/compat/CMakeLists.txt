@@ -41,6 +41,7 @@ foreach(release ${releases} ${latest})
 endforeach()
 wf_compat_test(unmigrated unmigrated ${latest} "upgrade;real" 900) # covers every release
 wf_compat_test(public_figures public_figures 2857f91c "upgrade;real" 2400)
+wf_compat_test(keys_and_headers keys_and_headers 46f3041c "upgrade;real" 2400)
 wf_compat_test(downgrade_bucket downgrade_bucket ${latest} "upgrade;real" 2400)
 set_tests_properties(compat.downgrade_bucket PROPERTIES SKIP_RETURN_CODE 77)
 

@@ -93,6 +93,17 @@ async function probes(page, server) {
   await press(page, 'Save probe');
   await until('the new credentials', () => authorizations.has(`Basic ${btoa('ada:pw')}`));
   await hasStatus(page, 'Down');
+
+  step('a secret header is hidden, and another target needs its value again');
+  await server.cli('ricardo', 'probe', 'update', 'shop', '--header', 'X-API-Key: quince');
+  await follow(page, 'Edit');
+  await fill(page, { Target: `${url}/3`, 'Basic auth user name': 'ada', 'Basic auth password': 'pw' });
+  await press(page, 'Save probe');
+  await sees(page, /give the header's value again/i);
+  await look(page, 'probe-header');
+  await fill(page, { Headers: 'X-API-Key: pear' });
+  await press(page, 'Save probe');
+  await hasStatus(page, 'Down');
 }
 
 async function heartbeats(page) {

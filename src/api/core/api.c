@@ -10,6 +10,7 @@
 #include "api/core/call_work.h"
 #include "api/core/context.h"
 #include "api/core/old_clients.h"
+#include "api/core/probe_headers.h"
 #include "api/core/provisional.h"
 #include "api/core/read.h"
 #include "api/core/refusals.h"
@@ -128,8 +129,10 @@ bool wf_api_fenced(const struct wf_api *api, struct wf_err *err)
 static bool normalize_request(struct wf_api *api, struct wf_call *call)
 {
     struct wf_err err;
-    const char *field = wf_normalize((ProtobufCMessage *)(uintptr_t)wf_call_request(call),
-                                     (struct wf_arena *)(uintptr_t)&wf_call_http(call)->arena);
+    ProtobufCMessage *request = (ProtobufCMessage *)(uintptr_t)wf_call_request(call);
+    struct wf_arena *arena = (struct wf_arena *)(uintptr_t)&wf_call_http(call)->arena;
+    const char *field = wf_normalize(request, arena);
+    wf_encrypt_probe_headers(api, request, arena);
     if (!field)
         return true;
     wf_fail_reason(&err, WF_INVALID_ARGUMENT, WF_WHY_BAD_URL, "%s " WF_HOST_INVALID, field);

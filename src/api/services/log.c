@@ -9,6 +9,8 @@
 #include "api/services/log.h"
 #include "api/services/rules.h"
 #include "base/assert.h"
+#include "domain/pager/redactor.h"
+#include "domain/pager/secret_header.h"
 #include "proto/wire.h"
 #include "state/core/events/event_verify.h"
 #include "watchfire/v1/log.pb-c.h"
@@ -23,15 +25,39 @@ struct export
     struct wf_streamer *by;
     struct wf_call *call;
     struct wf_api *api;
-    uint64_t seen;     // last seq sent
-    uint64_t last_seq; // newest seq at the start, where the export ends
-    bool outdated;     // an event was redacted after the start, so its pin would be missing
+    uint64_t seen;       // last seq sent
+    uint64_t last_seq;   // newest seq at the start, where the export ends
+    bool outdated;       // an event was redacted after the start, so its pin would be missing
+    bool sees_secrets;   // of old events; otherwise the export ends before the first of them
+    uint64_t secret_seq; // that event, or 0
     // The message under construction.
     struct wf_buf message;
     unsigned n;
     uint64_t upto;
     struct wf_read_info info;
 };
+
+// Events before schema 10 have the values of probes' secret headers. An export cannot hide them, because
+// its bytes are hashed.
+static bool has_secret_header(const uint8_t *canonical, size_t len)
+{
+    struct wf_wire w = wf_wire_of(canonical, len);
+    struct wf_wire_field f;
+    bool is_config = false, found = false;
+    while (!is_config && wf_wire_next(&w, &f))
+        is_config = f.number == WF__EVENT__WHAT_CONFIG;
+    if (!is_config)
+        return false;
+    Wf__Event *e = wf__event__unpack(NULL, len, canonical);
+    if (!e)
+        return true;
+    const Wf__Probe *p = wf_event_probe(e);
+    for (size_t i = 0; p && i < p->n_headers; i++)
+        found |= wf_header_form(p->headers[i]) == WF_HEADER_IS_PLAIN &&
+                 !strstr(p->headers[i], WF_REDACTED);
+    wf__event__free_unpacked(e, NULL);
+    return found;
+}
 
 // Appends a LogRecord, which is field 1 of the packed ExportLogResponse and has two fields of
 // bytes.
@@ -43,7 +69,9 @@ static bool put_record(void *ctx, uint64_t seq, const uint8_t *canonical, size_t
     if (seq > x->last_seq)
         return false;
     x->outdated = wf_event_header((struct wf_bytes){canonical, len}).redacted_by > x->last_seq;
-    if (x->outdated)
+    if (!x->sees_secrets && has_secret_header(canonical, len))
+        x->secret_seq = seq;
+    if (x->outdated || x->secret_seq != 0)
         return false;
     wf_wire_put_varint(b, 1 << 3 | WF_WIRE_BYTES);
     wf_wire_put_varint(b, 1 + wf_wire_varint_size(len) + len + 2 + WF_HASH_SIZE);
@@ -62,6 +90,11 @@ static int fill_message(struct export *x, struct wf_err *err)
     if (rc == WF_OK && x->outdated)
         rc = wf_fail(err, WF_ABORTED,
                      "an event was redacted while the log was being read: try again");
+    if (rc == WF_OK && x->secret_seq != 0)
+        rc = wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW,
+                            "event %llu has a probe's secret header, so only an admin can export "
+                            "the log: ask an admin to redact the header's value",
+                            (unsigned long long)x->secret_seq);
     if (rc == WF_OK && x->message.failed)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     wf_wire_put_varint(&x->message, 2 << 3);
@@ -151,6 +184,7 @@ void wf_export_log(struct wf_api *api, struct wf_call *call, const struct wf_pri
     x->api = api;
     x->call = call;
     x->last_seq = end.seq;
+    x->sees_secrets = who->role == WF__ROLE__ADMIN || api->o.port->board->schema < WF_SCHEMA_10;
     wf_read_info_keep(&x->info, info);
     x->seen = q->after_seq;
     wf_buf_init(&x->message, EXPORT_BYTES + WF_EVENT_MAX + WF_COMMAND_MAX);

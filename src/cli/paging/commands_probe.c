@@ -209,7 +209,7 @@ static int show_one(struct wf_cli *cli, const ProtobufCMessage *response)
         FLAG("address", 0, "probe.address", STRING, "connect to this host; DNS: ask this server"), \
         CLEARABLE_FLAG("method", "probe.method", STRING, "none default", "of HTTP (GET)"),         \
         CLEARABLE_FLAG("header", "probe.headers", FORM, "none default",                            \
-                       "\"Name: value\"; everybody can read it"),                                  \
+                       "\"Name: value\"; public unless it is secret, such as Authorization"),      \
         FLAG("send", 0, "probe.send", STRING, "the body, or what TCP sends first"),                \
         FLAG("expect", 0, "probe.expect", STRING, "text that the response must contain"),          \
         FLAG("pattern", 0, "probe.pattern", STRING,                                                \
@@ -291,9 +291,12 @@ static const struct wf_cli_command commands[] = {
      UPDATE_VERB("probe", "name"),
      .summary = "Change a probe",
      PROBE_CALL("UpdateProbe"),
-     .params = PARAMS(PROBE_ARG, FLAG("url", 0, "probe.url", STRING, "the target"), PROBE_FLAGS,
-                      OFF_FLAG("check-certificate", "probe.insecure", "verify the certificate"),
-                      OFF_FLAG("no-canary", "probe.canary", "stop using it as a canary"))},
+     .params =
+         PARAMS(PROBE_ARG, FLAG("url", 0, "probe.url", STRING, "the target"), PROBE_FLAGS,
+                OFF_FLAG("check-certificate", "probe.insecure", "verify the certificate"),
+                OFF_FLAG("no-canary", "probe.canary", "stop using it as a canary"),
+                FLAG("delete-credentials", 0, "delete_credentials", BOOL,
+                     "allow a change that deletes its credentials, and so stops its checks"))},
     {.noun = "probe",
      .verb = "credentials",
      .alias = "secret",

@@ -324,6 +324,40 @@ static void rescan(struct wf_key_rotator *r, const struct wf_key_rotation *rotat
     r->scan_at = loop_time(r) + RESCAN_MS;
 }
 
+static Wf__ReencryptedValue *encrypt_header(struct wf_key_rotator *r, struct wf_arena *a,
+                                            const struct wf_plain_header *h)
+{
+    Wf__ReencryptedValue *v = wf_arena_message(a, &wf__reencrypted_value__descriptor);
+    v->row = h->row;
+    v->before = (ProtobufCBinaryData){WF_HASH_SIZE, wf_arena_alloc(a, WF_HASH_SIZE)};
+    wf_hash_pair(h->text, strlen(h->text), "", 0, v->before.data);
+    v->after.data = wf_arena_alloc(a, WF_SEALED_SECRET_MAX);
+    v->after.len = wf_pager_key_seal(&r->keyring, h->label, h->text, v->after.data);
+    return v;
+}
+
+// Proposes one batch of the probes' plain headers when that is due. Returns false if none is left.
+static bool encrypt_headers(struct wf_key_rotator *r, const struct wf_key_rotation *rotation)
+{
+    struct wf_plain_header headers[WF_REENCRYPT_BATCH];
+    Wf__ReencryptedValue *values[WF_REENCRYPT_BATCH];
+    Wf__Reencryption batch = WF__REENCRYPTION__INIT;
+    Wf__KeyRotationCommand step = WF__KEY_ROTATION_COMMAND__INIT;
+    struct wf_arena arena;
+    batch.n_values = wf_state_plain_headers(r->thread.reader, headers, WF_REENCRYPT_BATCH);
+    if (batch.n_values == 0 || r->thread.port.under_way > 0 || loop_time(r) < r->propose_at)
+        return batch.n_values > 0;
+    wf_arena_init_sure(&arena);
+    for (size_t i = 0; i < batch.n_values; i++)
+        values[i] = encrypt_header(r, &arena, &headers[i]);
+    batch.values = values;
+    step.step_case = WF__KEY_ROTATION_COMMAND__STEP_PROBE_HEADERS;
+    step.probe_headers = &batch;
+    propose(r, rotation, &step);
+    wf_arena_free(&arena);
+    return true;
+}
+
 static void take_step(struct wf_key_rotator *r, const struct wf_key_rotation *rotation,
                       bool leading)
 {
@@ -378,13 +412,15 @@ static void look(struct wf_key_rotator *r, const struct wf_view *view)
     }
     if (r->keyring.current != before)
         log_key("encryption key switched", &r->keyring.keys[r->keyring.current]);
-    if (rotation.number == 0) {
+    if (rotation.number == 0)
         remember_key(r);
-        return;
-    }
-    store(r);
-    if (view->ready && r->thread.port.under_way == 0 && loop_time(r) >= r->propose_at)
+    else
+        store(r);
+    if (rotation.number > 0 && view->ready && r->thread.port.under_way == 0 &&
+        loop_time(r) >= r->propose_at)
         take_step(r, &rotation, view->leading);
+    if (view->leading && view->ready && !r->keyring.behind && encrypt_headers(r, &rotation))
+        r->rotating = true;
 }
 
 // --- the thread ----------------------------------------------------------------------------------

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "inbound/probe/credentials.h"
 
+#include <glib.h>
 #include <openssl/ssl.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "base/text/base64.h"
+#include "domain/pager/secret_header.h"
 #include "inbound/probe/client_certificate.h"
+#include "state/members/sealed_values.h"
 
 enum { LABEL_SIZE = WF_USER_NAME_MAX + 64 };
 
@@ -162,4 +165,42 @@ bool wf_probe_credentials_decrypt(const struct wf_pager_key *key,
         out += strlen(out);
     }
     return true;
+}
+
+static const char *header_label(struct wf_arena *arena, const char *probe)
+{
+    return wf_arena_printf(arena, WF_PROBE_HEADER_LABEL "%s", probe);
+}
+
+static bool is_valid_line(const char *line)
+{
+    for (const char *p = line; *p; p++)
+        if (g_ascii_iscntrl(*p))
+            return false;
+    return strlen(line) <= WF_PROBE_TEXT_MAX;
+}
+
+const char *wf_probe_header_encrypt(const struct wf_pager_key *key, struct wf_arena *arena,
+                                    const char *probe, const char *line)
+{
+    uint8_t sealed[WF_SEALED_SECRET_MAX];
+    if (!key || key->behind || wf_header_form(line) != WF_HEADER_IS_PLAIN || !is_valid_line(line))
+        return line;
+    size_t len = wf_pager_key_seal(key, header_label(arena, probe), line, sealed);
+    return len > 0 ? wf_header_with_sealed(arena, line, (struct wf_bytes){sealed, len}) : line;
+}
+
+const char *wf_probe_header_decrypt(const struct wf_pager_key *key, struct wf_arena *arena,
+                                    const char *probe, const char *line)
+{
+    enum wf_header_form form = wf_header_form(line);
+    char text[WF_SECRET_MAX + 1];
+    struct wf_err err;
+    if (form != WF_HEADER_IS_ENCRYPTED)
+        return form == WF_HEADER_IS_HIDDEN ? NULL : line;
+    int rc = wf_pager_key_unseal(key, header_label(arena, probe), wf_header_sealed(arena, line),
+                                 text, &err);
+    const char *plain = rc == WF_OK && *text ? wf_arena_text(arena, text) : NULL;
+    OPENSSL_cleanse(text, sizeof text);
+    return plain;
 }

@@ -27,4 +27,14 @@ bool wf_probe_credentials_decrypt(const struct wf_pager_key *key,
                                   const Wf__SetProbeCredentialsCommand *stored,
                                   char out[WF_PROBE_CREDENTIALS_MAX + 1]);
 
+// The same for one of a probe's secret headers (domain/pager/secret_header.h). Both require an arena that
+// does not fail, and return other headers as they are. key may be NULL.
+
+// A header stays plain without a current key, or if it is invalid, which the state machine then reports.
+const char *wf_probe_header_encrypt(const struct wf_pager_key *key, struct wf_arena *arena,
+                                    const char *probe, const char *line);
+// Returns NULL if the value is missing, or cannot be decrypted.
+const char *wf_probe_header_decrypt(const struct wf_pager_key *key, struct wf_arena *arena,
+                                    const char *probe, const char *line);
+
 #endif

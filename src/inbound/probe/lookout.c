@@ -146,6 +146,17 @@ void wf_lookout_cancel(struct wf_probe_watch *w)
     }
 }
 
+// Returns false if the value of a secret header is not available.
+static bool decrypt_headers(struct wf_lookout *l, const char *probe, struct wf_check_spec *spec)
+{
+    const char **headers = wf_arena_calloc(&l->arena, spec->n_headers, sizeof *headers);
+    for (size_t i = 0; i < spec->n_headers; i++)
+        if (!(headers[i] = wf_probe_header_decrypt(l->o.key, &l->arena, probe, spec->headers[i])))
+            return false;
+    spec->headers = headers;
+    return true;
+}
+
 static bool start(struct wf_lookout *l, struct wf_probe_watch *w)
 {
     const Wf__Probe *probe = w->record.probe;
@@ -162,7 +173,9 @@ static bool start(struct wf_lookout *l, struct wf_probe_watch *w)
     unsigned n = w->record.probe->family == WF__PROBE_FAMILY__BOTH ? 2 : 1;
     char credentials[WF_PROBE_CREDENTIALS_MAX + 1];
     bool started = true;
-    if (wf_probe_credentials_decrypt(l->o.key, w->record.credentials, credentials))
+    if (!decrypt_headers(l, probe->name, &spec))
+        spec.needs_credentials = true;
+    else if (wf_probe_credentials_decrypt(l->o.key, w->record.credentials, credentials))
         spec.credentials = credentials;
     for (struct wf_probe_half *h = w->halves; started && h < w->halves + n; h++, spec.family = 6) {
         h->watch = w;

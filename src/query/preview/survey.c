@@ -5,6 +5,7 @@
 
 #include "base/limits/previews.h"
 #include "base/limits/schedules.h"
+#include "domain/pager/secret_header.h"
 #include "proto/fields.h"
 #include "proto/traits.h"
 #include "proto/names.h"
@@ -152,6 +153,15 @@ static void survey_monitor(struct surveyor *v, struct wf_surveyed *item)
         item->fault = CAUSE(DISABLED);
     if (!item->fault && item->secrets == 0 && wf_field_flag(item->thing, "authenticated"))
         item->fault = CAUSE(NO_SECRET);
+}
+
+static void survey_probe(struct surveyor *v, struct wf_surveyed *item)
+{
+    const Wf__Probe *p = (Wf__Probe *)item->thing;
+
+    survey_monitor(v, item);
+    for (size_t i = 0; i < p->n_headers; i++)
+        item->secrets += wf_header_form(p->headers[i]) == WF_HEADER_IS_HIDDEN;
 }
 
 static void survey_route(struct surveyor *v, struct wf_surveyed *item)
@@ -333,7 +343,7 @@ static const struct surveyed_kind {
       {OF(stakeholder), .grant = WF_GRANT_STAKEHOLDER},
       {OF(mailbox), .survey = survey_mailbox,
        .count_secrets = "SELECT length(sealed) > 0 FROM mailboxes WHERE name = ?"},
-      {OF(probe), .survey = survey_monitor,
+      {OF(probe), .survey = survey_probe,
        .count_secrets = "SELECT count(*) FROM probe_credentials WHERE name = ?"},
       {OF(webhook), .grant = WF_GRANT_WEBHOOK,
        .count_secrets = "SELECT count(*) FROM webhook_secrets WHERE webhook = ?"},

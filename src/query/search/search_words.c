@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "query/search/search_words.h"
 
+#include "domain/pager/secret_header.h"
 #include "proto/fields.h"
 #include "proto/placeholder.h"
 #include "query/search/tokenizer.h"
@@ -22,7 +23,8 @@ static void put_value(struct wf_buf *out, const ProtobufCFieldDescriptor *f, con
     }
 }
 
-// Appends every text of a message except its author. Messages in events nest only a few levels.
+// Appends every text of a message except its author, and a probe's secret headers.
+// Messages in events nest only a few levels.
 // NOLINTNEXTLINE(misc-no-recursion)
 static void put_strings(struct wf_buf *out, const ProtobufCMessage *m)
 {
@@ -38,8 +40,11 @@ static void put_strings(struct wf_buf *out, const ProtobufCMessage *m)
             continue;
         }
         size_t n = *(const size_t *)((const char *)m + f->quantifier_offset);
+        const Wf__Probe *probe = m->descriptor == &wf__probe__descriptor ? (const void *)m : NULL;
         for (size_t k = 0; k < n; k++)
-            put_value(out, f, *(char *const *)at + k * sizeof(void *));
+            if (!probe || at != (const char *)&probe->headers ||
+                wf_header_form(probe->headers[k]) == WF_HEADER_IS_PUBLIC)
+                put_value(out, f, *(char *const *)at + k * sizeof(void *));
     }
 }
 

@@ -144,8 +144,9 @@ struct part {
     const Wf__HashedKey *key;
     const Wf__UserContacts *contacts;
     const Wf__ImportRecord *record;
-    bool listed; // see Change.listed
-    bool stays;  // the user whom it deletes is the last admin
+    bool listed;             // see Change.listed
+    bool delete_credentials; // see Change.delete_credentials
+    bool stays;              // the user whom it deletes is the last admin
     Wf__ConfigAction action;
     ProtobufCMessage *thing;    // may be NULL
     const char *renamed_from;   // "": the name stays
@@ -160,6 +161,7 @@ static void begin(struct part *p, const struct wf_op *op, const Wf__StagedChange
     *p = (struct part){.op = *op, .cmd = *op->cmd, .key = s->change ? s->change->key : NULL};
     p->contacts = s->change ? s->change->contacts : NULL;
     p->record = s->change ? s->change->import_record : NULL;
+    p->delete_credentials = s->change && s->change->delete_credentials;
     p->op.cmd = &p->cmd;
     p->cmd.plan = s->plan;
     p->cmd.clock = s->clock;
@@ -305,6 +307,8 @@ static void update(struct part *p)
     ProtobufCMessage *r = request(p, "update", p->word);
     *(void **)wf_field_at(r, p->word) = p->thing;
     *(void **)wf_field_at(r, "update_mask") = &mask;
+    if (is_a(p, &wf__probe__descriptor))
+        ((Wf__UpdateProbeRequest *)r)->delete_credentials = p->delete_credentials;
     p->op.s->hooks->apply_part(&p->op);
 }
 

@@ -27,6 +27,7 @@
 #include "state/outbound/opt_in.h"
 #include "state/outbound/rounds.h"
 #include "state/oncall/swaps.h"
+#include "state/probes/secret_headers.h"
 #include "state/responders/incident_merge.h"
 #include "state/chat/messages/chat_groups.h"
 #include "state/alerts/alerts.h"
@@ -148,6 +149,7 @@ void wf_cluster_migrate(struct wf_op *op, const Wf__MigrateCommand *c)
         wf_actions_migrated(op);
     if (before_10 && wf_has_schema(op, WF_SCHEMA_10)) {
         wf_routing_keys_migrated(op);
+        wf_probe_headers_migrated(op);
     }
 }
 

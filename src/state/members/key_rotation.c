@@ -195,6 +195,13 @@ static void reencrypt(struct wf_op *op, const Wf__Reencryption *r)
                                      fingerprint));
 }
 
+static void encrypt_headers(struct wf_op *op, const Wf__Reencryption *r)
+{
+    if (wf_need_range(op, "probe_headers.values", r->n_values, 0, WF_REENCRYPT_BATCH))
+        for (size_t i = 0; i < r->n_values; i++)
+            wf_plain_header_replace(op, r->values[i]);
+}
+
 void wf_key_rotation_step(struct wf_op *op, const Wf__KeyRotationCommand *c)
 {
     if (c->rotation != (uint64_t)get(&op->s->db, "rotation", ""))
@@ -205,6 +212,9 @@ void wf_key_rotation_step(struct wf_op *op, const Wf__KeyRotationCommand *c)
         note_receipt(op, c->receipt);
     else if (c->step_case == WF__KEY_ROTATION_COMMAND__STEP_REENCRYPTION)
         reencrypt(op, c->reencryption);
+    else if (c->step_case == WF__KEY_ROTATION_COMMAND__STEP_PROBE_HEADERS &&
+             wf_has_schema(op, WF_SCHEMA_10))
+        encrypt_headers(op, c->probe_headers);
 }
 
 // --- reads ---------------------------------------------------------------------------------------

@@ -116,6 +116,13 @@ static const struct place places[] = {
                                     " FROM tracker_secrets WHERE tracker >= ?1 ORDER BY tracker",
                             .update = "UPDATE tracker_secrets SET sealed = ?1 WHERE tracker = ?2",
                             .since = WF_SCHEMA_9},
+    {.name = "probe header",
+     .list =
+         "SELECT probe || ' ' || slot AS k, sealed, '" WF_PROBE_HEADER_LABEL "' || probe, probe,"
+         " 'watchfire probe update ' || probe || ' --header HEADER'"
+         " FROM probe_headers WHERE k >= ?1 ORDER BY k",
+     .update = "UPDATE probe_headers SET sealed = ?1 WHERE probe || ' ' || slot = ?2",
+     .since = WF_SCHEMA_10},
     {.name = "s3",
      .list = "SELECT '', sealed, '" WF_S3_SECRET_SEAL "', 'backup bucket',"
              " 'watchfire settings s3-secret' FROM settings_secrets WHERE id = 1 AND ?1 = ''",
@@ -283,6 +290,48 @@ bool wf_sealed_value_replace(struct wf_op *op, const Wf__ReencryptedValue *v)
         return true;
     }
     return false;
+}
+
+size_t wf_state_plain_headers(struct wf_state_reader *r, struct wf_plain_header *out, size_t max)
+{
+    struct wf_err ignored;
+    size_t n = 0;
+
+    wf_arena_reset(&r->arena);
+    if (wf_schema_version(r->db) >= WF_SCHEMA_10) {
+        sqlite3_stmt *q = wf_db_query(r->db,
+                                      "SELECT probe, slot, plain FROM probe_headers"
+                                      " INDEXED BY probe_headers_plain"
+                                      " WHERE probe > '' AND plain <> '' LIMIT ?",
+                                      "i", (int64_t)max);
+        while (wf_db_next(r->db, q))
+            out[n++] = (struct wf_plain_header){
+                wf_arena_printf(&r->arena, "%s %s", wf_db_text(q, 0), wf_db_text(q, 1)),
+                wf_arena_printf(&r->arena, WF_PROBE_HEADER_LABEL "%s", wf_db_text(q, 0)),
+                wf_arena_text(&r->arena, wf_db_text(q, 2))};
+    }
+    return wf_reader_finish(r, WF_OK, &ignored) == WF_OK ? n : 0;
+}
+
+void wf_plain_header_replace(struct wf_op *op, const Wf__ReencryptedValue *v)
+{
+    const char *space = strchr(v->row, ' ');
+    uint8_t hash[WF_HASH_SIZE];
+
+    if (!space || v->after.len == 0 || v->before.len != sizeof hash)
+        return;
+    const char *probe = wf_arena_copy(op->arena, v->row, (size_t)(space - v->row));
+    const char *plain = wf_rows_text(
+        &op->s->db, op->arena,
+        wf_db_query(&op->s->db, "SELECT plain FROM probe_headers WHERE probe = ? AND slot = ?",
+                    "ss", probe, space + 1));
+    if (!plain || !*plain)
+        return;
+    wf_hash_pair(plain, strlen(plain), "", 0, hash);
+    if (memcmp(hash, v->before.data, sizeof hash) == 0)
+        wf_db_run(&op->s->db,
+                  "UPDATE probe_headers SET plain = '', sealed = ? WHERE probe = ? AND slot = ?",
+                  "bss", v->after.data, v->after.len, probe, space + 1);
 }
 
 static const struct place *oauth_place(bool of_mailbox)

@@ -34,6 +34,16 @@ bool wf_sealed_with(struct wf_bytes sealed, const char *id);
 // Replaces a value, or deletes a disposable value if v->after is empty. False if the value is not stored.
 bool wf_sealed_value_replace(struct wf_op *op, const Wf__ReencryptedValue *v);
 
+// A probe's secret header that is not encrypted yet (state/probes/secret_headers.h).
+#define WF_PROBE_HEADER_LABEL "probe header/" // followed by the probe's name
+struct wf_plain_header {
+    const char *row, *label, *text;
+};
+// Returns the number of headers, which are valid until the reader's next query. 0 also on an error.
+size_t wf_state_plain_headers(struct wf_state_reader *r, struct wf_plain_header *out, size_t max);
+// Stores the encrypted header, unless it has changed meanwhile. Requires schema 10.
+void wf_plain_header_replace(struct wf_op *op, const Wf__ReencryptedValue *v);
+
 void wf_refresh_token_store(struct wf_op *op, const Wf__RefreshTokenCommand *c);
 // Reads the encrypted secret of a mailbox or provider, which is empty if there is none. It is valid
 // until the reader's next query. False if the state cannot be read.

@@ -8,11 +8,13 @@
 #include "base/limits/probes.h"
 #include "domain/pager/match/pattern.h"
 #include "domain/pager/json_condition.h"
+#include "domain/pager/secret_header.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/core/refuse.h"
 #include "state/core/resources/things.h"
 #include "state/alert_rules/monitor_labels.h"
+#include "state/probes/secret_headers.h"
 
 enum { EVERY_S = 10, TIMEOUT_S = 5, STATUSES_MAX = 16, REDIRECTS_MAX = 10, DAYS_MAX = 366 };
 
@@ -100,6 +102,19 @@ static void check_url(struct wf_op *op, const Wf__Probe *p)
                             schemes[u.scheme]);
 }
 
+static void check_header(struct wf_op *op, const char *line)
+{
+    enum { SEALED_MAX = WF_PROBE_TEXT_MAX + 64 }; // with the fingerprint, nonce and tag
+    size_t name = strcspn(line, ": ");
+    size_t sealed = wf_has_schema(op, WF_SCHEMA_10) ? wf_header_sealed(op->arena, line).len : 0;
+
+    // The server has checked the value before it encrypted it.
+    if (sealed > 0 && sealed <= SEALED_MAX)
+        line = wf_arena_printf(op->arena, "%s:", wf_header_name(op->arena, line));
+    if (wf_need_line(op, "headers", line, 1, WF_PROBE_TEXT_MAX) && (name == 0 || line[name] != ':'))
+        wf_refuse_field(op, WF_WHY_MALFORMED, "headers", 0, "headers must be \"Name: value\"");
+}
+
 static void check_http(struct wf_op *op, const Wf__Probe *p)
 {
     const char *fault;
@@ -108,13 +123,8 @@ static void check_http(struct wf_op *op, const Wf__Probe *p)
         p->method[strspn(p->method, "ABCDEFGHIJKLMNOPQRSTUVWXYZ")] != '\0')
         wf_refuse_field(op, WF_WHY_MALFORMED, "method", 0, "method must be a word such as HEAD");
     if (wf_need_range(op, "headers", p->n_headers, 0, WF_PROBE_HEADERS_MAX))
-        for (size_t i = 0; i < p->n_headers; i++) {
-            size_t name = strcspn(p->headers[i], ": ");
-            if (wf_need_line(op, "headers", p->headers[i], 1, WF_PROBE_TEXT_MAX) &&
-                (name == 0 || p->headers[i][name] != ':'))
-                wf_refuse_field(op, WF_WHY_MALFORMED, "headers", 0,
-                                "headers must be \"Name: value\"");
-        }
+        for (size_t i = 0; i < p->n_headers; i++)
+            check_header(op, p->headers[i]);
     if (wf_need_range(op, "statuses", p->n_statuses, 0, STATUSES_MAX))
         for (size_t i = 0; i < p->n_statuses; i++)
             if (p->statuses[i] < 2 || p->statuses[i] > 5)
@@ -199,6 +209,17 @@ static void check_regions(struct wf_op *op, const Wf__Probe *p)
     }
 }
 
+static void check_secrets(struct wf_op *op, Wf__Probe *p)
+{
+    const Wf__Probe *old =
+        p->revision != 0 ? (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_probe, p->name)
+                         : NULL;
+
+    wf_probe_headers_check(op, old, p);
+    if (old)
+        wf_probe_credentials_check(op, old, p);
+}
+
 static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
     const Wf__Probe *p = (Wf__Probe *)thing;
@@ -229,6 +250,22 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
                         "ca must be certificates in PEM, without a key");
     wf_need_range(op, "warn_days", p->warn_days, 0, DAYS_MAX);
     wf_need_range(op, "fail_days", p->fail_days, 0, DAYS_MAX);
+    if (wf_fits(op) && wf_has_schema(op, WF_SCHEMA_10))
+        check_secrets(op, (Wf__Probe *)thing);
+}
+
+static void finish(struct wf_op *op, const ProtobufCMessage *request, const void *,
+                   const void *after)
+{
+    if (!after || !wf_has_schema(op, WF_SCHEMA_10))
+        return;
+    const Google__Protobuf__FieldMask *mask =
+        (const void *)wf_field_message(request, "update_mask");
+    bool sets_headers = !mask || mask->n_paths == 0;
+    for (size_t i = 0; mask && i < mask->n_paths; i++)
+        sets_headers |= strcmp(mask->paths[i], "headers") == 0;
+    if (sets_headers)
+        wf_probe_headers_store(op, (const void *)wf_field_message(request, "probe"));
 }
 
 const struct wf_kind wf_kind_probe = {
@@ -238,6 +275,7 @@ const struct wf_kind wf_kind_probe = {
               {.field = "owner_team", .kind = &wf_kind_team},
               {.field = "service", .kind = &wf_kind_service}},
     .check = check,
+    .finish = finish,
     .changed = wf_probe_changed,
     .complete = wf_probe_complete,
 };

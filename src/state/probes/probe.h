@@ -51,7 +51,9 @@ void wf_probe_complete(struct wf_state_reader *r, ProtobufCMessage *thing);
 void wf_probes_note_parked(void);
 
 void wf_probe_credentials_set(struct wf_op *op, const Wf__SetProbeCredentialsCommand *c);
-// Deletes the credentials unless the probe still sends the same request to the same target.
+// Refuses an update that would delete the credentials, unless it asks for that. Requires schema 10.
+void wf_probe_credentials_check(struct wf_op *op, const Wf__Probe *before, const Wf__Probe *after);
+// Deletes the credentials if the probe no longer wants them, or could disclose them.
 void wf_probe_credentials_changed(struct wf_op *op, const Wf__Probe *before,
                                   const Wf__Probe *after);
 // Returns the encrypted credentials, or NULL.
@@ -66,7 +68,7 @@ int wf_query_probes(struct wf_state_reader *r, const Wf__ListProbesRequest *q,
 // --- for other threads ---------------------------------------------------------------------------
 
 struct wf_probe_record {
-    const Wf__Probe *probe;
+    const Wf__Probe *probe; // after wf_probe_headers_load()
     const Wf__ProbeCondition *condition;
     uint64_t made;        // its first revision
     Wf__ProbeAction open; // what its open alert is; NOTE: it has none

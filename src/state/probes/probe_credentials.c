@@ -8,10 +8,41 @@
 #include "state/core/resources/update.h"
 #include "state/probes/probe.h"
 
+static bool loses_credentials(struct wf_op *op, const Wf__Probe *before, const Wf__Probe *after)
+{
+    return wf_has_schema(op, WF_SCHEMA_10)
+               ? !after->authenticated || wf_probe_may_disclose(before, after)
+               : wf_loses_secrets(&before->base, &after->base);
+}
+
+void wf_probe_credentials_check(struct wf_op *op, const Wf__Probe *before, const Wf__Probe *after)
+{
+    bool from_file = op->bulk != NULL; // which clears `authenticated` merely by omitting it
+    bool asked = (op->cmd->request_case == WF__COMMAND__REQUEST_UPDATE_PROBE &&
+                  op->cmd->update_probe->delete_credentials) ||
+                 (!after->authenticated && !from_file);
+
+    if (asked || !loses_credentials(op, before, after) ||
+        !wf_probe_credentials(&op->s->db, op->arena, before))
+        return;
+    if (after->authenticated)
+        wf_refuse(
+            op, WF_FAILED_PRECONDITION, WF_WHY_CREDENTIALS_NEEDED,
+            "this change to the target or request of probe %s could disclose its "
+            "credentials, and it runs no checks without them: use %s, and then set them again "
+            "with watchfire probe credentials",
+            after->name, from_file ? "--delete-in-use" : "--delete-credentials");
+    else
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_CREDENTIALS_NEEDED,
+                  "this would delete the credentials of probe %s: add \"authenticated: true\" to "
+                  "keep them, or use --delete-in-use",
+                  after->name);
+}
+
 void wf_probe_credentials_changed(struct wf_op *op, const Wf__Probe *before, const Wf__Probe *after)
 {
     if (before && before->authenticated && wf_has_schema(op, WF_SCHEMA_3) &&
-        (!after || wf_loses_secrets(&before->base, &after->base)))
+        (!after || loses_credentials(op, before, after)))
         wf_db_run(&op->s->db, "DELETE FROM probe_credentials WHERE name = ?", "s", before->name);
 }
 

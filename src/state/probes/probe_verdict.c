@@ -14,6 +14,7 @@
 #include "state/core/skips.h"
 #include "state/alerts/decoys.h"
 #include "state/alerts/ledger.h"
+#include "state/probes/secret_headers.h"
 #include "state/self_monitoring/owners.h"
 #include "state/alert_rules/monitor_labels.h"
 #include "state/alert_rules/route.h"
@@ -173,6 +174,7 @@ void wf_probe_changed(struct wf_op *op, const void *before, const void *after)
 
     wf_grant_source(op, WF_GRANT_PROBE, (p ? p : old)->name, p ? p->service : NULL);
     wf_probe_credentials_changed(op, old, p);
+    wf_probe_headers_changed(op, old, p);
     if (ends)
         wf_monitor_alert_end(
             op, old->service, key_of(op->arena, old),
@@ -442,7 +444,9 @@ int wf_state_probe(struct wf_state_reader *r, const char *name, struct wf_probe_
                    struct wf_err *err)
 {
     bool begun = wf_reader_begin(r);
-    const Wf__Probe *p = (void *)wf_thing_find(r->db, &r->arena, &wf_kind_probe, name);
+    Wf__Probe *p = (void *)wf_thing_find(r->db, &r->arena, &wf_kind_probe, name);
+    if (p)
+        wf_probe_headers_load(r->db, &r->arena, p);
     sqlite3_stmt *q = wf_db_query(r->db,
                                   "SELECT p.doc, made, made_by FROM probes p CROSS JOIN things t"
                                   " ON kind = ? AND t.name = p.name WHERE p.name = ?",

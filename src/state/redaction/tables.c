@@ -246,6 +246,7 @@ static const struct wf_text_columns other_columns[] = {
     {"primary_links", .columns = "pager"},
     {"primary_secrets", .columns = "pager slot sealed"},
     {"probe_credentials", .columns = "name"},
+    {"probe_headers", .columns = "probe slot plain sealed"},
     {"probes", .columns = "name"},
     {"proposed_contacts", .columns = "user"},
     {"providers", .columns = "name sealed"},

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+import { ConnectError } from '@connectrpc/connect';
+import { ErrorDetailSchema } from '$proto/common_pb';
 import { ClusterService } from '$proto/cluster_pb';
 import { ProbeSchema, ProbeService, type Probe } from '$proto/probe_pb';
 import { client } from '../api/client';
@@ -15,9 +17,6 @@ import { monitors } from './families';
 
 const api: Api<Probe> = crud(ProbeService, 'createProbe', 'updateProbe', 'deleteProbe', 'getProbe', 'listProbes');
 
-// After a change to one of these fields, the server has no credentials for the probe.
-const NEED_CREDENTIALS = ['authenticated', 'url', 'address', 'proxy', 'method', 'headers', 'send', 'ca', 'insecure'];
-
 const hasSecrets = ({ secrets }: Change) => Object.values(secrets).some((text) => text.trim());
 
 const splitLines = (probe: Probe): Probe => ({
@@ -30,16 +29,31 @@ function prepare(probe: Probe, change: Change): Probe {
   if (
     probe.authenticated &&
     !hasSecrets(change) &&
-    (change.creating || change.updateMask.paths.some((path) => NEED_CREDENTIALS.includes(path)))
-  ) {
+    (change.creating || change.updateMask.paths.includes('authenticated'))
+  )
+    throw new FieldError('authenticated', 'Enter the credentials, or turn this option off.');
+  return splitLines(probe);
+}
+
+// A change may delete the stored credentials only if the form has new ones.
+const updateRequest = (probe: Probe, change: Change) => ({
+  probe,
+  updateMask: change.updateMask,
+  deleteCredentials: hasSecrets(change),
+});
+
+async function update(probe: Probe, change: Change) {
+  try {
+    return (await client(ProbeService).updateProbe(updateRequest(prepare(probe, change), change))).probe!;
+  } catch (error) {
+    // The server names the field if the refusal is about a secret header.
+    const [detail] = ConnectError.from(error).findDetails(ErrorDetailSchema);
+    if (detail?.reason !== 'CREDENTIALS_NEEDED' || detail.violations.some(({ field }) => field)) throw error;
     throw new FieldError(
       'authenticated',
-      probe.condition?.credentials
-        ? 'Enter the credentials again. Changing the target or request deletes them.'
-        : 'Enter the credentials, or turn this option off.',
+      'Enter the credentials again. This change to the target or request could disclose them.',
     );
   }
-  return splitLines(probe);
 }
 
 async function saveCredentials({ name, revision, authenticated }: Probe, change: Change) {
@@ -59,9 +73,12 @@ export default screen<Probe>({
   about: 'A probe checks a website, port, DNS record or host from your regions, and pages when it is down.',
   api: {
     ...api,
-    saveCall: (probe, change) => api.saveCall(splitLines(probe), change),
+    saveCall: (probe, change) =>
+      change.creating
+        ? api.saveCall(splitLines(probe), change)
+        : [ProbeService.method.updateProbe, updateRequest(splitLines(probe), change)],
     create: (probe, change) => api.create(prepare(probe, change), change),
-    update: (probe, change) => api.update(prepare(probe, change), change),
+    update,
   },
   family: monitors,
   summary: (probe) => ({ status: probeStatus(probe), service: probe.service, details: probe.url }),

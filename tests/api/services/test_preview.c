@@ -136,13 +136,18 @@ static void providers_and_secrets(void **state)
            "");
 
     const char *login = "'name':'home','username':'u','password':'p'";
-    const char *move = "'probe':{'name':'home','url':'https://b.example.org'}";
+    const char *move =
+        "'probe':{'name':'home','url':'https://b.example.org'},'deleteCredentials':true";
     must("Probe/CreateProbe",
          "'probe':{'name':'home','service':'shop','url':'https://a.example.org'}");
     must("Probe/SetProbeCredentials", login);
     expect(preview_call("Probe/UpdateProbe", move), "SECRET_LOST home!, SOURCE_STOPS home!*");
     expect(preview_both(call("Probe/UpdateProbe", move), call("Probe/SetProbeCredentials", login)),
            "RULES_CHANGED home");
+
+    must("Probe/UpdateProbe", "'probe':{'name':'home','headers':['X-Token: abc']}");
+    expect(preview_call("Probe/UpdateProbe", "'probe':{'name':'home','headers':['User-Agent: a']}"),
+           "SECRET_LOST home!, RULES_CHANGED home");
 }
 
 static void hotlines_mailboxes_and_service_accounts(void **state)

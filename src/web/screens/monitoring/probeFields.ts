@@ -197,7 +197,7 @@ const request: Field<Probe>[] = [
     ...onePerLine('headers'),
     label: 'Headers',
     placeholder: 'Accept: application/json',
-    hint: 'One per line. All users can read these headers.',
+    hint: 'One per line. All users can read them, except secret ones such as Authorization.',
     when: hasHeaders,
   },
   { kind: 'text', key: 'send', label: 'Body', rows: 2, code: true, when: isHttp },
