@@ -37,7 +37,7 @@ if(TARGET watchfired)
     system.helm_recovery system.helm_values system.compose_recovery
     system.terraform_team system.terraform_kinds system.terraform_failover system.terraform_plans
     system.s3_backups system.s3_checks system.s3_restore system.s3_rehearsal system.backup_key system.differential_backups
-    system.packaged_unit system.mailboxes system.breakages_backups system.breakages_senders system.ordinary_life
+    system.probe_secrets system.packaged_unit system.mailboxes system.breakages_backups system.breakages_senders system.ordinary_life
     PROPERTIES SKIP_RETURN_CODE 77)
 
   # These journeys mostly wait, so they start early, beside the unit tests.

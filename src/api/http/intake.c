@@ -25,6 +25,7 @@
 #include "proto/downgrade.h"
 #include "state/members/acme.h"
 #include "state/paging.h"
+#include "query/alerts/lookups.h"
 #include "state/integrations/deleted_keys.h"
 #include "net/tls/listener.h"
 #include "net/tls/managed.h"
@@ -111,6 +112,13 @@ static struct good_key *place_of(struct wf_intakes *all, const uint8_t hash[WF_H
     return &k[k[1].until < k[0].until];
 }
 
+static bool is_good_key(struct wf_api *api, const uint8_t hash[WF_HASH_SIZE])
+{
+    const struct good_key *k = place_of(api->intakes, hash);
+    return memcmp(k->hash, hash, WF_HASH_SIZE) == 0 && k->access == api->o.port->board->access &&
+           wf_api_now(api) < k->until;
+}
+
 // Like wf_state_routing_key(). Each entry empties the reader's cache, so a lookup reads the file.
 static int check_key(struct wf_api *api, const uint8_t hash[WF_HASH_SIZE], bool *spent,
                      struct wf_err *err)
@@ -118,11 +126,10 @@ static int check_key(struct wf_api *api, const uint8_t hash[WF_HASH_SIZE], bool 
     struct good_key *k = place_of(api->intakes, hash);
     uint64_t access = api->o.port->board->access;
     *spent = false;
-    if (memcmp(k->hash, hash, WF_HASH_SIZE) == 0 && k->access == access &&
-        wf_api_now(api) < k->until)
+    if (is_good_key(api, hash))
         return WF_OK;
     int rc = wf_state_routing_key(api->reader, hash, wf_api_time(api), spent, err);
-    if (rc == WF_OK && !*spent) {
+    if (rc == WF_OK && !*spent && !wf_lookup_is_deploy_key(api->reader, hash)) {
         *k = (struct good_key){.access = access, .until = wf_api_now(api) + KEY_NS};
         memcpy(k->hash, hash, WF_HASH_SIZE);
     }
@@ -489,6 +496,8 @@ static int begin(struct wf_visit *v, struct wf_err *err)
             "Prometheus fires alerts whose endsAt has passed, so they page two repeats late: its "
             "clock is behind, or the cluster's time is ahead",
             "times_not_logged", wf_log_u(before), NULL);
+    if (rc == WF_OK && !is_good_key(v->api, a.hash)) // a spooled request cannot be refused later
+        rc = wf_lookup_key_takes(v->api->reader, a.hash, in.items, in.n_items, err);
     if (rc == WF_OK && in.repeats && !v->alone)
         rc = keep_news(&a, v->api->reader, &in, err);
     if (rc == WF_OK && protocol == &wf_opsgenie_request)

@@ -2,6 +2,7 @@
 #include "cli/admin/code_plan.h"
 
 #include "base/limits/state.h"
+#include "cli/admin/code_probes.h"
 #include "cli/admin/code_users.h"
 #include "cli/admin/migration.h"
 #include "cli/core/output/json_output.h"
@@ -174,10 +175,13 @@ int wf_apply_plan_make(struct wf_apply_plan *p, struct wf_cli *cli, struct wf_se
         code = keep_logins(p, cli);
     if (code == WF_CLI_EXIT_OK && wf_service_windows_differ(files, cluster))
         keep_adjusted_windows(p, cli);
+    if (code == WF_CLI_EXIT_OK)
+        code = wf_apply_compare_headers(p, cli);
     wf_manual_changes(files, cluster, &o);
     if (o.prune)
         wf_apply_warn_of_named_leavers(p);
     wf_diff_make(&p->diff, files, cluster, o.prune, o.now);
+    wf_apply_allow_credential_loss(p, cli);
     warn_of_losses(p);
     return code;
 }

@@ -32,6 +32,8 @@ static const struct wf_cli_command commands[] = {
          FLAG("prune", 0, NULL, BOOL,
               "delete resources that are missing from the files' sections, and offboard users whom "
               "the files no longer list"),
+         FLAG("delete-in-use", 0, NULL, BOOL,
+              "allow deleting used integration keys, subscribers and probes' credentials"),
          FLAG("reason", 0, NULL, STRING,
               "for the audit log, such as the commit and its author (WATCHFIRE_REASON)"),
          FLAG("batches", 0, NULL, BOOL,

@@ -12,6 +12,7 @@
 #include "domain/pager/bulletin.h"
 #include "domain/pager/match/matcher_syntax.h"
 #include "domain/pager/normalize.h"
+#include "domain/pager/secret_header.h"
 #include "proto/fields.h"
 #include "proto/traits.h"
 #include "proto/time.h"
@@ -163,6 +164,21 @@ static char *text_of(const struct wf_setup *s, const struct wf_item *item)
                                          : wf_setup_text(s, item ? item->m : NULL);
 }
 
+// Plans end up in CI logs, so they have no values of secret headers, unless the cluster still shows those.
+static char *wanted_text(struct wf_setup *s, const struct wf_item *wanted,
+                         const struct wf_item *now)
+{
+    if (!wanted || wanted->m->descriptor != &wf__probe__descriptor ||
+        (now && wf_probe_has_header((const void *)now->m, WF_HEADER_IS_PLAIN)))
+        return text_of(s, wanted);
+    Wf__Probe *shown = wf_arena_clone(&s->arena, wanted->m);
+    for (size_t i = 0; i < shown->n_headers; i++)
+        if (wf_header_form(shown->headers[i]) == WF_HEADER_IS_PLAIN)
+            shown->headers[i] =
+                wf_header_with_value(&s->arena, shown->headers[i], "(from the file)");
+    return wf_setup_text(s, &shown->base);
+}
+
 static bool is_deactivated_by_files(const struct wf_item *item)
 {
     const Wf__User *u =
@@ -185,7 +201,7 @@ static void compare(struct wf_diff *d, struct wf_setup *s, struct wf_item *now,
     if (now && wanted && item->section->type == &wf__site__descriptor)
         d->lost_components = keep_renames(&s->arena, (Wf__Site *)wanted->m, (Wf__Site *)now->m);
     g_autofree char *before = text_of(s, now);
-    g_autofree char *after = text_of(s, wanted);
+    g_autofree char *after = wanted_text(s, wanted, now);
     bool reactivates = wanted && is_deactivated_by_files(now);
     if (strcmp(before, after) == 0 && !reactivates) {
         if (item->section->items->len <= WF_THINGS_MAX)

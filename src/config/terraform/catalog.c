@@ -170,6 +170,8 @@ static void add_named(struct wf_tf_catalog *c, const struct wf_section *s)
         add_list(c, s);
     } else if (s->type == &wf__schedule__descriptor) {
         t->driver = &wf_tf_schedule_driver;
+    } else if (s->type == &wf__probe__descriptor) {
+        t->driver = &wf_tf_probe_driver;
     } else if (s->type == &wf__maintenance__descriptor) {
         t->driver = &wf_tf_maintenance_driver;
     } else if (s->type == &wf__user__descriptor) {

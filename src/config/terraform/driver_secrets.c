@@ -14,10 +14,28 @@ enum { KEY_BYTES = 16 };
 
 // --- integration keys ---
 
-static json_t *read_key(struct wf_tf_op *op, json_t *state)
+#define SCOPE_SEND "alerts:send"
+
+static json_t *get_key(struct wf_tf_op *op, json_t *state)
 {
     return json_object_get(
         wf_tf_call_if_found(op, "ServiceService/GetRoutingKey", json_incref(state)), "key");
+}
+
+static bool lists_send(const json_t *key)
+{
+    return wf_tf_contains(json_object_get(key, "scopes"), SCOPE_SEND);
+}
+
+// A scope that the cluster has added is no drift. The configuration takes it over by listing it.
+static json_t *read_key(struct wf_tf_op *op, json_t *state)
+{
+    json_t *key = get_key(op, state), *scopes = json_object_get(key, "scopes");
+    bool hides = wf_tf_flag(key, "scope_added") && !lists_send(state);
+    for (size_t i = 0; hides && i < json_array_size(scopes); i++)
+        if (strcmp(json_string_value(json_array_get(scopes, i)), SCOPE_SEND) == 0)
+            json_array_remove(scopes, i);
+    return key;
 }
 
 // The provider draws the secret. If the node did, a retry after a lost response could not learn it.
@@ -49,6 +67,11 @@ static json_t *move_key(struct wf_tf_op *op, json_t *prior, json_t *planned)
         wf_tf_error(op, "service",
                     "An imported key cannot move, because its secret is unknown. Create a new key "
                     "with -replace.");
+    if (wf_tf_flag(get_key(op, prior), "scope_added") && !lists_send(planned) &&
+        wf_tf_contains(json_object_get(planned, "scopes"), "changes:write"))
+        wf_tf_error(op, "scopes",
+                    "After the move, the key could not send alerts any more. Add \"" SCOPE_SEND
+                    "\", or first remove that scope with `watchfire key update`.");
     json_t *trial = wf_tf_keep(op, json_copy(planned));
     json_object_del(trial, "secret");
     if (!(trial = create_key(op, trial)))
@@ -69,9 +92,12 @@ static json_t *update_key(struct wf_tf_op *op, json_t *prior, json_t *planned, j
                                          wf_tf_text(planned, "service")) != 0)
             return move_key(op, prior, planned);
     wf_tf_set(key, "id", json_object_get(prior, "id"));
+    bool keeps = wf_tf_contains(paths, "scopes") && !lists_send(prior) &&
+                 wf_tf_flag(get_key(op, prior), "scope_added");
     if (json_array_size(paths) > 0)
         wf_tf_call(op, "ServiceService/UpdateRoutingKey",
-                   json_pack("{sOs{sO}}", "key", key, "update_mask", "paths", paths));
+                   json_pack("{sOs{sO}sb}", "key", key, "update_mask", "paths", paths,
+                             "keep_added_scope", keeps));
     return key;
 }
 

@@ -12,6 +12,8 @@ extern const struct wf_tf_driver wf_tf_named_driver, wf_tf_service_driver, wf_tf
 extern const struct wf_tf_driver wf_tf_contact_driver, wf_tf_login_email_driver;
 // driver_on_call.c
 extern const struct wf_tf_driver wf_tf_override_driver, wf_tf_on_call_driver;
+// driver_probe.c
+extern const struct wf_tf_driver wf_tf_probe_driver;
 // driver_secrets.c
 extern const struct wf_tf_driver wf_tf_key_driver, wf_tf_secret_driver;
 

@@ -109,6 +109,9 @@ const char *wf_tf_advice(const char *reason)
         return "\n\nTerraform deletes before it updates, unless the deleted resource has "
                "lifecycle.create_before_destroy. Without that, remove the references in an earlier "
                "apply.";
+    if (wf_reason_is(reason, WF_WHY_CREDENTIALS_NEEDED))
+        return "\n\nTerraform sets the credentials again if a watchfire_probe_credentials has the "
+               "probe's id as its name. A secret header needs its value in the configuration.";
     return "";
 }
 

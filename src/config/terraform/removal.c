@@ -209,6 +209,17 @@ void wf_tf_remove(struct wf_tf_op *op, json_t *state)
     unlock();
 }
 
+bool wf_tf_has_postponed(const struct wf_tf_op *op, const json_t *owner)
+{
+    const char *identity;
+    json_t *entry;
+    bool found = false;
+    lock();
+    json_object_foreach(ledger.postponed, identity, entry) found |= belongs_to(op, entry, owner);
+    unlock();
+    return found;
+}
+
 // After a failure, Terraform may skip the owner, which then needs its secrets and contact methods.
 void wf_tf_cancel_removals(struct wf_tf_op *op)
 {

@@ -16,6 +16,9 @@
 json_t *wf_tf_create(struct wf_tf_op *op, json_t *planned);
 void wf_tf_remove(struct wf_tf_op *op, json_t *state);
 
+// True if this apply has postponed the deletion of a secret or contact method of that resource.
+bool wf_tf_has_postponed(const struct wf_tf_op *op, const json_t *owner);
+
 // After a failure: drops the postponed deletions, with a warning for each.
 void wf_tf_cancel_removals(struct wf_tf_op *op);
 

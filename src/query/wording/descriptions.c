@@ -5,6 +5,7 @@
 #include <sys/param.h>
 
 #include "base/limits/delivery.h"
+#include "domain/pager/secret_header.h"
 #include "domain/wording/filter.h"
 #include "domain/wording/team_pages.h"
 #include "proto/fields.h"
@@ -63,10 +64,17 @@ static void describe_audit_entry(struct walk *w, Wf__AuditEntry *entry)
         wf_describe_audit_entry(w->to, entry, described_event(w, entry->seq));
 }
 
+static void describe_event(struct walk *w, Wf__Event *e)
+{
+    if (wf_event_probe(e))
+        wf_probe_hide_headers(w->to->arena, wf_event_probe(e));
+    wf_describe_event(w->to, e);
+}
+
 // Only incidents have long texts, in which the reader needs to be shown the passage.
 static void describe_hit(struct walk *w, Wf__SearchHit *hit)
 {
-    wf_describe_event(w->to, hit->event);
+    describe_event(w, hit->event);
     hit->description = *hit->event->incident_id ? hit->snippet : hit->event->description;
 }
 
@@ -87,7 +95,7 @@ static bool describe_own(struct walk *w, ProtobufCMessage *m)
     Wf__Contact *contact = (void *)m;
 
     if (type == &wf__event__descriptor)
-        wf_describe_event(w->to, (Wf__Event *)m);
+        describe_event(w, (Wf__Event *)m);
     else if (type == &wf__search_hit__descriptor)
         describe_hit(w, (Wf__SearchHit *)m);
     else if (type == &wf__proof_line__descriptor)

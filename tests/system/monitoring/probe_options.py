@@ -121,8 +121,11 @@ def credentials_stay_with_their_target():
     config.write_text(cli.ok("export"))
     wf(f"apply {config}")  # would prompt, and so fail, if anything differed
     config.write_text(config.read_text().replace("/same-host", "/moved"))
-    wf(f"apply --dry-run {config}", "deletes the credentials")
-    wf(f"probe update host --url {url}/moved --service web --on-unknown note", "secret of probe host will be deleted")
+    wf(f"apply --dry-run {config}", "could disclose its credentials", fails=True)
+    wf(f"apply --dry-run --delete-in-use {config}", "deletes the credentials")
+    wf(f"probe update host --url {url}/moved", "use --delete-credentials", fails=True)
+    wf(f"probe update host --url {url}/moved --service web --on-unknown note --delete-credentials",
+       "secret of probe host will be deleted")
     wf("probe show host", "no checks until it has credentials")
 
 

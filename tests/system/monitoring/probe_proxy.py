@@ -115,7 +115,7 @@ with HttpMock(answer, (certificate, key)) as target, HttpMock(answer) as proxy:
         check(fields("update", "bare", *(f"--{flag}={word}" for flag in flags)) == bare, f"{word!r} left a setting")
 
     step("another proxy does not get the credentials, and a password in the URL is refused")
-    server.cli("probe", "update", "tunnel", "--proxy", PLAIN)
+    server.cli("probe", "update", "tunnel", "--proxy", PLAIN, "--delete-credentials")
     check("proxy password" not in server.cli("probe", "show", "tunnel"), "the credentials remain")
     for url, text in ("http://a:b@localhost:1", "credentials"), ("socks5://localhost:1", "must be like"):
         check(text in run(server, "watchfire", "probe", "update", "tunnel", "--proxy", url).stderr, url)
