@@ -143,7 +143,7 @@ int wf_file_mkdirs(const char *path, mode_t mode, struct wf_err *err)
     if (!copy)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     int rc = WF_OK;
-    for (char *p = copy + 1; rc == WF_OK && *p; p++) {
+    for (char *p = copy + (*copy == '/'); rc == WF_OK && *p; p++) {
         if (*p != '/')
             continue;
         *p = '\0';
