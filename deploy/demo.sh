@@ -379,7 +379,7 @@ probe_a_service() {
   : >"$dir/shop.broken"
   read -r shop < <(exec setsid "$root/deploy/demo/shop" "$dir/shop.broken" 2>>"$dir/shop.log" </dev/null)
   on_call gus shop
-  as ricardo probe add "http://127.0.0.1:$shop/" --name shop --service shop --every 1s --within 1s --down-from all -q >/dev/null
+  as ricardo probe add "http://127.0.0.1:$shop/" --name shop --service shop --every 1s --within 1s --down-after 0 --down-from all -q >/dev/null
   as ricardo vital create shop availability --display-name "Shop availability" --probe shop --warn-below 100 --bad-below 50 -q >/dev/null
   say "  watchfire probe add http://127.0.0.1:$shop/ --service shop --down-from all"
   verdict up

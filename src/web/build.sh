@@ -96,7 +96,7 @@ if [ "$1" = --manual ]; then
   cp -r "$here"/{manual,style} static
   exec node static/manual/write.js "$root" "$out"
 fi
-once messages generate "$root"/{proto/watchfire/v1,src/proto/kinds.h,src/proto/previewable.c} "$here" packages.done
+once messages generate "$root"/{proto/watchfire/v1,src/proto/kinds.h,src/proto/previewable.c,src/proto/field_table.inc} "$here" packages.done
 once sources copy_sources messages.done
 if [ "$1" = --run ]; then
   shift

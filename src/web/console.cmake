@@ -12,7 +12,7 @@ function(wf_console library variant)
   set(build ${CMAKE_COMMAND} -E env WF_CONSOLE=${variant})
   set(out ${CMAKE_CURRENT_BINARY_DIR}/${library})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${root}/src/web/* ${root}/proto/watchfire/v1/*.proto
-    ${root}/src/proto/kinds.h ${root}/src/proto/previewable.c)
+    ${root}/src/proto/kinds.h ${root}/src/proto/previewable.c ${root}/src/proto/field_table.inc)
   add_custom_command(
     OUTPUT ${out}.bundled
     COMMAND ${build} ${root}/src/web/build.sh --bundle

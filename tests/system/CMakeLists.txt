@@ -35,7 +35,7 @@ if(TARGET watchfired)
   # These are skipped without root, or without their tools from conda-forge.
   set_tests_properties(system.artifacts system.service system.ntfy system.deploy_helm system.deploy_compose
     system.helm_recovery system.helm_values system.compose_recovery
-    system.terraform_team system.terraform_kinds system.terraform_failover system.terraform_plans
+    system.terraform_team system.terraform_kinds system.terraform_failover system.terraform_plans system.terraform_keeps
     system.s3_backups system.s3_checks system.s3_restore system.s3_rehearsal system.backup_key system.differential_backups
     system.probe_secrets system.packaged_unit system.mailboxes system.breakages_backups system.breakages_senders system.ordinary_life
     PROPERTIES SKIP_RETURN_CODE 77)

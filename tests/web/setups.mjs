@@ -34,7 +34,7 @@ export const usual = (url) => ({
     { name: 'cron', manager: 'chris' },
   ],
   routes: [{ name: 'databases', service: 'router', matchers: ['app=~"pg.*"', 'region=fra'], to_service: 'postgres' }],
-  probes: [{ name: 'drains', url, service: 'logplex', owner_team: 'runtime', every: '1s' }],
+  probes: [{ name: 'drains', url, service: 'logplex', owner_team: 'runtime', every: '1s', down_after: 'none' }],
 });
 
 // Adds one of everything to usual(), and returns for each list the name of an item. Needs the users blake and chris.

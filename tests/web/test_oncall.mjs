@@ -150,6 +150,7 @@ await withServer(async (server) => {
   step('an escalation policy is created and edited with a preview');
   await goTo(admin, '/policies/new?schedule=platform');
   await admin.getByLabel('Name', { exact: true }).fill('Web');
+  assert.equal(await admin.getByLabel('Repeat all steps').inputValue(), '2');
   await sees(region(admin, 'Who is paged'), 'Ana Lima');
   await press(admin, 'Create escalation policy');
   await admin.getByRole('link', { name: 'Web', exact: true }).click();

@@ -164,7 +164,7 @@ static int write_import(struct wf_cli *cli, struct wf_setup *s, unsigned agreein
               : "All services are in shadow mode: they page nobody.\n",
           cli->out);
     fputs("These files replace what exists. To match people by their login email, and to\n"
-          "keep live services and local changes, use `watchfire import apply` instead.\n",
+          "keep local changes, use `watchfire import apply` instead.\n",
           cli->out);
     wf_cli_hint(cli, "watchfire apply {DIR}", NULL);
     return WF_OK;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/limits/state.h"
+#include "cli/admin/code_in_use.h"
 #include "cli/admin/code_preview.h"
 #include "cli/admin/code_send.h"
 #include "cli/admin/code_users.h"
@@ -245,6 +246,12 @@ static void print_departures(struct wf_cli *cli, const ProtobufCMessage *respons
                                 r->departures, r->n_departures);
 }
 
+static int check_losses(const struct wf_apply_plan *plan, struct wf_cli *cli)
+{
+    int code = wf_apply_check_pageable(plan, cli);
+    return code == WF_CLI_EXIT_OK ? wf_apply_check_in_use(plan, cli) : code;
+}
+
 static int carry_out(struct wf_cli *cli, struct wf_apply_plan *plan)
 {
     const struct wf_diff *d = &plan->diff;
@@ -252,7 +259,7 @@ static int carry_out(struct wf_cli *cli, struct wf_apply_plan *plan)
     bool human = cli->printer.format == WF_PRINT_HUMAN, asks = any && !dry_run && !cli->yes;
     ProtobufCMessage *checked = NULL, *response = NULL;
     print_plan(cli, plan, asks);
-    int code = dry_run ? WF_CLI_EXIT_OK : wf_apply_check_pageable(plan, cli);
+    int code = dry_run ? WF_CLI_EXIT_OK : check_losses(plan, cli);
     bool with_contacts = !plan->viewer && (any || dry_run || cli->yes);
     if (code == WF_CLI_EXIT_OK && with_contacts)
         code = wf_cli_check_contacts(cli, d, plan->files);
@@ -288,7 +295,7 @@ static int carry_out(struct wf_cli *cli, struct wf_apply_plan *plan)
         warn_of_risks(cli, plan);
     protobuf_c_message_free_unpacked(checked, NULL);
     protobuf_c_message_free_unpacked(response, NULL);
-    return code == WF_CLI_EXIT_OK && dry_run ? wf_apply_check_pageable(plan, cli) : code;
+    return code == WF_CLI_EXIT_OK && dry_run ? check_losses(plan, cli) : code;
 }
 
 // A login email grants access to the account, so it is shown before the confirmation.

@@ -152,7 +152,7 @@ static void keep_adjusted_windows(struct wf_apply_plan *p, struct wf_cli *cli)
                         (ProtobufCMessage **)&page, NULL) != WF_CLIENT_OK)
             return;
         for (size_t i = 0; i < page->n_maintenances; i++)
-            wf_keep_adjusted_window(p->files, p->cluster, page->maintenances[i]);
+            wf_keep_adjusted_window(p->files, p->cluster, page->maintenances[i], cli->printer.now);
         q.page_token = wf_arena_text(&p->files->arena, page->next_page_token);
         wf__list_maintenances_response__free_unpacked(page, NULL);
     } while (*q.page_token);

@@ -27,7 +27,7 @@ static const struct wf_cli_command commands[] = {
              "fail-on-unpageable", 0, NULL, BOOL,
              "exit with 8 and change nothing if a person or service could not be paged afterwards"),
          FLAG("keep-manual", 0, NULL, BOOL,
-              "keep removals of users, and the maintenances and disabled or paused states that "
+              "keep removals of users, and the silences and disabled or paused states that "
               "the files do not mention"),
          FLAG("prune", 0, NULL, BOOL,
               "delete resources that are missing from the files' sections, and offboard users whom "

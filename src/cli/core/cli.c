@@ -22,7 +22,7 @@
 #include "cli/core/input/input_checks.h"
 #include "cli/core/input/open_incident.h"
 #include "cli/core/warnings/orphans.h"
-#include "cli/core/input/request.h"
+#include "cli/core/input/request_defaults.h"
 #include "cli/core/warnings/risks.h"
 #include "cli/core/warnings/shift_report.h"
 #include "cli/core/commands/suggest.h"
@@ -139,8 +139,11 @@ int wf_cli_request(struct wf_cli *cli, ProtobufCMessage **request)
     int rc = wf_cli_request_build(&cli->args, cli->in, request, &err);
     if (rc != WF_OK)
         return wf_cli_report_local(cli, &err);
-    int code = put_request_id(*request, &err) == WF_OK ? wf_cli_apply_team_flags(cli, *request)
-                                                       : wf_cli_report_local(cli, &err);
+    rc = wf_cli_request_defaults(&cli->args, *request, &err);
+    if (rc == WF_OK)
+        rc = put_request_id(*request, &err);
+    int code =
+        rc == WF_OK ? wf_cli_apply_team_flags(cli, *request) : wf_cli_report_local(cli, &err);
     if (code != WF_CLI_EXIT_OK)
         protobuf_c_message_free_unpacked(*request, NULL);
     return code;

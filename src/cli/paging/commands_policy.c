@@ -12,7 +12,7 @@
     "Give all steps, in order"
 #define POLICY_FLAGS                                                                               \
     FLAG("repeats", 'r', "policy.repeats", NUMBER,                                                 \
-         "how many times to repeat the policy, 0 to 9 (0)"),                                       \
+         "how many times to repeat the policy, 0 to 9 (2)"),                                       \
         OWNER_FLAGS("policy"), FLAG("display", 'd', "policy.display_name", STRING, "display name")
 
 static const struct wf_cli_command commands[] = {

@@ -40,7 +40,8 @@
         FLAG("joins", 0, "schedule.layers.joins", BOOL,                                            \
              "on call beside the layers below, not instead")
 #define NOTICE_FLAGS                                                                               \
-    FLAG("notices", 0, "schedule.notices", BOOL, "notify people at each handoff"),                 \
+    FLAG("notices", 0, "schedule.notices", BOOL, "notify people at each handoff (on)"),            \
+        OFF_FLAG("no-notices", "schedule.notices", "do not notify people at handoffs"),            \
         CLEARABLE_FLAG("chat", "schedule.chat_channel", STRING, "none",                            \
                        "chat channel for handoffs and cover requests, or none"),                   \
         CLEARABLE_FLAG("chat-group", "schedule.chat_group", STRING, "none",                        \
@@ -105,7 +106,6 @@ static const struct wf_cli_command commands[] = {
          OFF_FLAG("no-joins", "schedule.layers.joins", "replace the layers below"), COMMANDERS_FLAG,
          OFF_FLAG("no-commanders", "schedule.commanders", "remove it from the commander rotation"),
          DISPLAY_FLAG, NOTICE_FLAGS,
-         OFF_FLAG("no-notices", "schedule.notices", "do not notify people at handoffs"),
          CLEARABLE_FLAG("former-name", "schedule.former_names", LIST, "none",
                         "the earlier names that still refer to it"),
          NOTIFY_FLAG, DRY_RUN_FLAG),

@@ -273,7 +273,6 @@ int wf_cli_send_secondary(struct wf_cli *cli, ProtobufCMessage *request)
         return code;
     const Wf__Schedule *primary = ((Wf__GetScheduleResponse *)found)->schedule;
     s.time_zone = primary->time_zone;
-    s.notices |= primary->notices;
     if (!*s.manager && !*s.owner_team)
         s.owner_team = primary->owner_team;
     create.schedule = &s;

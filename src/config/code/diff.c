@@ -7,6 +7,7 @@
 #include "base/limits/resources.h"
 #include "base/limits/schedules.h"
 #include "base/limits/state.h"
+#include "config/code/defaults.h"
 #include "config/code/diff_settings.h"
 #include "config/code/former_names.h"
 #include "domain/pager/bulletin.h"
@@ -121,6 +122,23 @@ static void complete(ProtobufCMessage *m, const ProtobufCMessage *now)
         ((Wf__User *)m)->role = WF__ROLE__RESPONDER;
 }
 
+// An omitted field that has a default gets it in a new resource, and otherwise keeps its value. So does a probe's
+// `authenticated`, because clearing it deletes the credentials. An import's resources have no file, and are complete.
+static void fill_omitted(struct wf_arena *a, struct wf_item *item, const ProtobufCMessage *now)
+{
+    const ProtobufCMessageDescriptor *d = item->m->descriptor;
+    for (const ProtobufCFieldDescriptor *f = d->fields; item->file && f < d->fields + d->n_fields;
+         f++) {
+        if (!(wf_default_of(item->m, f) || strcmp(f->name, "authenticated") == 0) ||
+            wf_item_mentions(item, f->name))
+            continue;
+        if (now)
+            wf_field_share(f, item->m, now);
+        else
+            wf_default_set(a, item->m, f);
+    }
+}
+
 static void add(struct wf_diff *d, struct wf_arena *a, struct wf_item *item,
                 Wf__ConfigAction action)
 {
@@ -192,6 +210,7 @@ static void compare(struct wf_diff *d, struct wf_setup *s, struct wf_item *now,
 {
     struct wf_item *item = wanted ? wanted : now;
     if (wanted) {
+        fill_omitted(&s->arena, wanted, now ? now->m : NULL);
         wf_normalize(wanted->m, &s->arena); // as the cluster will, or "utc" would always differ
         normalize_matchers(&s->arena, wanted->m, now ? now->m : NULL);
         complete(wanted->m, now ? now->m : NULL);

@@ -2,8 +2,9 @@
 // What must change for a cluster to be as the files say. One thread.
 //
 // Decided here:
-// - A field that a file leaves out is cleared. Only an owner, and a user's role and kind, stay. A
-//   new user without a role is a responder. A file with an owner_team and no manager clears the manager.
+// - A field that a file leaves out is cleared. An owner, the cluster's settings, and the fields with
+//   WF_KEPT_BY_APPLY or a default (config/code/defaults.h) stay. A new user without a role is a
+//   responder. A file with an owner_team and no manager clears the manager.
 // - Pruning deletes only in sections that the files have, and never overrides or keys. Of the users, it
 //   deletes those whom an earlier apply has listed. Listing such a user again reactivates them.
 //   It spares the self-monitoring service, and what that service refers to.

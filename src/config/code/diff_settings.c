@@ -6,6 +6,7 @@
 #include "config/code/check.h"
 #include "domain/pager/cluster_settings.h"
 #include "proto/fields.h"
+#include "proto/traits.h"
 
 static void *find(const struct wf_section *section, const char *name)
 {
@@ -59,6 +60,17 @@ GHashTable *wf_self_monitoring_items(const struct wf_setup *files, const struct 
     return n.items;
 }
 
+static void keep_omitted(const struct wf_setup *files, const Wf__ClusterSettings *now)
+{
+    const ProtobufCMessageDescriptor *d = &wf__cluster_settings__descriptor;
+    const struct wf_item *item =
+        g_hash_table_lookup(wf_setup_section(files, d)->named, WF_SETTINGS_NAME);
+    for (const ProtobufCFieldDescriptor *f = d->fields; f < d->fields + d->n_fields; f++)
+        if (!wf_field_has(d, f, WF_SET_BY_CLUSTER) && !wf_field_is_set(f, item->m) &&
+            !wf_item_mentions(item, f->name))
+            wf_field_share(f, item->m, &now->base);
+}
+
 void wf_diff_settings_prepare(struct wf_setup *files, const struct wf_setup *cluster)
 {
     Wf__ClusterSettings *wanted = settings_of(files), *now = settings_of(cluster);
@@ -78,6 +90,7 @@ void wf_diff_settings_prepare(struct wf_setup *files, const struct wf_setup *clu
     if (strcmp(wanted->heartbeat_url, now->heartbeat_url) == 0)
         wanted->heartbeat_url = "";
     now->heartbeat_url = "";
+    keep_omitted(files, now);
 }
 
 char *wf_diff_settings_text(const struct wf_setup *s, const Wf__ClusterSettings *settings)

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // How the section "settings" differs from the others in apply and export. One thread.
 //
+// - A setting that the files omit stays. An empty value or `false` removes it.
 // - The heartbeat URL is a secret, and the self-monitoring policy belongs to the service "watchfire".
-//   Export omits both, and both stay if the files omit them.
+//   Export omits both, and an empty value does not remove them.
 // - If the files give that policy, it wins over the service's entry.
 #ifndef WF_CODE_DIFF_SETTINGS_H
 #define WF_CODE_DIFF_SETTINGS_H

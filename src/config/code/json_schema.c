@@ -2,6 +2,7 @@
 #include "config/code/json_schema.h"
 
 #include "base/assert.h"
+#include "config/code/defaults.h"
 #include "config/code/runbook_files.h"
 #include "config/code/setup.h"
 #include "proto/names.h"
@@ -10,6 +11,7 @@
 
 struct generator {
     json_t *comments, *definitions;
+    struct wf_arena *arena;
 };
 
 static json_t *described(const struct generator *g, json_t *schema, const char *name)
@@ -86,6 +88,11 @@ static void define(struct generator *g, const ProtobufCMessageDescriptor *d)
     json_object_set_new(g->definitions, d->name, described(g, object, d->name));
     for (const ProtobufCFieldDescriptor *f = d->fields; f < d->fields + d->n_fields; f++) {
         g_autofree char *name = g_strconcat(d->name, ".", f->name, NULL);
+        const char *comment = json_string_value(json_object_get(g->comments, name));
+        const char *initial = wf_field_properties(d, f->name).initial;
+        if (comment && initial)
+            json_object_set_new(g->comments, name,
+                                json_string(wf_default_describe(g->arena, comment, initial)));
         if (!wf_field_has(d, f, WF_SET_BY_CLUSTER) || wf_field_has(d, f, WF_IN_FILES))
             json_object_set_new(fields, f->name, described(g, field_schema(g, f), name));
     }
@@ -107,7 +114,7 @@ json_t *wf_setup_json_schema(const struct wf_schema *schema)
     struct wf_setup *s = wf_setup_new(schema);
     json_auto_t *comments = wf_schema_descriptions(schema);
     json_t *sections = json_object();
-    struct generator g = {comments, json_object()};
+    struct generator g = {comments, json_object(), &s->arena};
     WF_ASSERT(comments);
     for (const struct wf_section *c = s->sections; c < s->sections + s->n; c++) {
         json_t *item = message_schema(&g, c->type);

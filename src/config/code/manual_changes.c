@@ -6,14 +6,6 @@
 #include "proto/fields.h"
 #include "proto/time.h"
 
-static bool mentions(const struct wf_item *item, const char *field)
-{
-    for (const struct wf_spot *s = item->spots; s; s = s->next)
-        if (g_str_equal(s->path, field))
-            return true;
-    return false;
-}
-
 // Returns 0 if m is NULL or has no such time.
 static wf_unix_ms time_of(const void *m, const char *field)
 {
@@ -21,22 +13,22 @@ static wf_unix_ms time_of(const void *m, const char *field)
     return t ? wf_timestamp_ms(t) : 0;
 }
 
-static void report_window(const struct wf_manual_options *o, const char *what,
+static void report_window(const struct wf_manual_options *o, bool keep, const char *what,
                           const struct wf_item *item, wf_unix_ms end)
 {
     char until[WF_RFC3339_SIZE];
     if (end <= o->now)
         return;
     g_autofree char *phrase = g_strdup_printf(
-        o->keep ? "%s%s %s stays until %s" : "ends %s%s %s, which was to last until %s", what,
+        keep ? "%s%s %s stays until %s" : "ends %s%s %s, which was to last until %s", what,
         item->section->word, item->name, wf_rfc3339(end, until));
-    o->report(o->ctx, phrase);
+    (keep ? o->report_kept : o->report)(o->ctx, phrase);
 }
 
 static void check_switch(const struct wf_manual_options *o, struct wf_item *wanted,
                          const struct wf_item *stored, const char *field, const char *undoing)
 {
-    if (!wf_field_flag(stored->m, field) || mentions(wanted, field))
+    if (!wf_field_flag(stored->m, field) || wf_item_mentions(wanted, field))
         return;
     const char *kind = wanted->section->word;
     g_autofree char *phrase =
@@ -56,14 +48,37 @@ static void check_maintenance(const struct wf_manual_options *o, struct wf_item 
     bool interrupts = time_of(stored, "maintenance_starts_at") <= o->now &&
                       time_of(wanted, "maintenance_starts_at") > o->now &&
                       time_of(wanted, "maintenance_starts_at") < end;
-    if (planned && !interrupts)
+    bool removed = !wanted->maintenance_ends_at && wf_item_mentions(item, "maintenance_ends_at");
+    if (removed || (planned && !interrupts))
         return;
     // The planned window would replace the running one, so it waits for a later apply.
-    if (o->keep && (!planned || end > o->now)) {
+    if (!planned || end > o->now) {
         wanted->maintenance_starts_at = stored->maintenance_starts_at;
         wanted->maintenance_ends_at = stored->maintenance_ends_at;
     }
-    report_window(o, "the maintenance of ", item, end);
+    report_window(o, true, "the maintenance of ", item, end);
+}
+
+// An import's files have `shadow: true`, also after the service has gone live.
+static void keep_live(const struct wf_manual_options *o, Wf__Service *wanted,
+                      const Wf__Service *stored)
+{
+    if (!wanted->shadow || stored->shadow)
+        return;
+    g_autofree char *phrase =
+        g_strdup_printf("service %s stays live. Remove its `shadow: true`, or run `watchfire "
+                        "service shadow %s`",
+                        wanted->name, stored->name);
+    wanted->shadow = false;
+    o->report_kept(o->ctx, phrase);
+}
+
+// True if a file's times are those of the planned window. Without a start, the window began when it was applied.
+static bool is_planned(wf_unix_ms start, wf_unix_ms end, const void *planned, wf_unix_ms now)
+{
+    return end == time_of(planned, "ends_at") &&
+           (start != 0 ? start == time_of(planned, "starts_at")
+                       : time_of(planned, "starts_at") <= now);
 }
 
 // Extending, ending or correcting a window is no drift from a file that still has its planned times. Nor is a
@@ -72,8 +87,8 @@ static void keep_actual_times(const struct wf_manual_options *o, Wf__Maintenance
                               const Wf__Maintenance *stored)
 {
     const Wf__TimeSpan *planned = stored->n_exceptions > 0 ? stored->exceptions[0]->planned : NULL;
-    bool as_planned = planned && time_of(wanted, "starts_at") == time_of(planned, "starts_at") &&
-                      time_of(wanted, "ends_at") == time_of(planned, "ends_at");
+    bool as_planned = planned && is_planned(time_of(wanted, "starts_at"),
+                                            time_of(wanted, "ends_at"), planned, o->now);
     bool past = wanted->ends_at && time_of(wanted, "ends_at") <= o->now &&
                 time_of(stored, "ends_at") <= o->now;
 
@@ -101,72 +116,51 @@ bool wf_service_windows_differ(struct wf_setup *files, struct wf_setup *cluster)
 }
 
 void wf_keep_adjusted_window(struct wf_setup *files, struct wf_setup *cluster,
-                             const Wf__Maintenance *m)
+                             const Wf__Maintenance *m, wf_unix_ms now)
 {
-    if (!m->from_service || m->n_services != 1 || m->n_exceptions == 0)
+    if (!m->from_service || m->n_services != 1)
         return;
-    const Wf__TimeSpan *planned = m->exceptions[0]->planned;
+    const void *planned = m->n_exceptions > 0 ? (const void *)m->exceptions[0]->planned : m;
     Wf__Service *wanted = wf_setup_find(files, &wf__service__descriptor, m->services[0]);
     const Wf__Service *stored = wf_setup_find(cluster, &wf__service__descriptor, m->services[0]);
 
     if (!wanted || !stored ||
-        time_of(wanted, "maintenance_starts_at") != time_of(planned, "starts_at") ||
-        time_of(wanted, "maintenance_ends_at") != time_of(planned, "ends_at"))
+        !is_planned(time_of(wanted, "maintenance_starts_at"),
+                    time_of(wanted, "maintenance_ends_at"), planned, now))
         return;
     wanted->maintenance_starts_at = stored->maintenance_starts_at;
     wanted->maintenance_ends_at = stored->maintenance_ends_at;
 }
 
-// False if the files manage only announcements, as a status page's files may.
-static bool manages_silencing(struct wf_setup *files)
-{
-    const GPtrArray *items = wf_setup_section(files, &wf__maintenance__descriptor)->items;
-
-    for (unsigned i = 0; i < items->len; i++)
-        if (mentions(items->pdata[i], "services"))
-            return true;
-    return wf_setup_section(files, &wf__service__descriptor)->given;
-}
-
-// wanted does not mention the services that stored silences.
-static void check_silenced_services(const struct wf_manual_options *o, struct wf_item *wanted,
-                                    const Wf__Maintenance *stored, bool keep)
+static void keep_silenced_services(const struct wf_manual_options *o, struct wf_item *wanted,
+                                   const Wf__Maintenance *stored)
 {
     Wf__Maintenance *m = (Wf__Maintenance *)wanted->m;
-    g_autofree char *phrase = g_strdup_printf(keep ? "maintenance %s keeps silencing its services"
-                                                   : "stops maintenance %s silencing its services",
-                                              stored->name);
-
-    (keep ? o->report_kept : o->report)(o->ctx, phrase);
-    if (!keep)
+    if (stored->n_services == 0 || wf_item_mentions(wanted, "services"))
         return;
+    g_autofree char *phrase = g_strdup_printf(
+        "maintenance %s keeps silencing its services, until its file has `services: []`",
+        stored->name);
+
+    o->report_kept(o->ctx, phrase);
     m->services = stored->services;
     m->n_services = stored->n_services;
-    if (!mentions(wanted, "include_open_alerts"))
+    if (!wf_item_mentions(wanted, "include_open_alerts"))
         m->include_open_alerts = stored->include_open_alerts;
 }
 
-static void check_silencing(const struct wf_manual_options *o, struct wf_setup *files,
-                            const GPtrArray *maintenances)
+// Pruning spares every maintenance. The cluster deletes it a day after its end, and until then it can be extended.
+static void keep_booking(const struct wf_manual_options *o, struct wf_setup *files,
+                         const Wf__Maintenance *stored)
 {
-    GHashTable *named = wf_setup_section(files, &wf__maintenance__descriptor)->named;
-    bool managed = manages_silencing(files);
+    bool over = stored->ends_at && wf_timestamp_ms(stored->ends_at) <= o->now;
+    g_autofree char *phrase = g_strdup_printf(
+        "maintenance %s stays booked. To delete it, run `watchfire maintenance delete %s`",
+        stored->name, stored->name);
 
-    for (unsigned i = 0; i < maintenances->len; i++) {
-        const Wf__Maintenance *stored = (void *)((struct wf_item *)maintenances->pdata[i])->m;
-        struct wf_item *wanted = g_hash_table_lookup(named, stored->name);
-        if (stored->n_services == 0)
-            continue;
-        if (wanted && !mentions(wanted, "services")) {
-            check_silenced_services(o, wanted, stored, o->keep || !managed);
-        } else if (!wanted && o->prune && !managed) {
-            g_autofree char *phrase = g_strdup_printf(
-                "maintenance %s stays, because it silences services and the files have none",
-                stored->name);
-            wf_setup_add(files, wf_arena_clone(&files->arena, &stored->base));
-            o->report_kept(o->ctx, phrase);
-        }
-    }
+    wf_setup_add(files, wf_arena_clone(&files->arena, &stored->base));
+    if (o->prune && !over)
+        o->report_kept(o->ctx, phrase);
 }
 
 static void check_temporary(const struct wf_manual_options *o, struct wf_item *item,
@@ -177,54 +171,60 @@ static void check_temporary(const struct wf_manual_options *o, struct wf_item *i
         return;
     if (o->keep)
         wanted->temporary = stored->temporary;
-    report_window(o, "the temporary rotation of ", item, time_of(stored->temporary, "ends_at"));
+    report_window(o, o->keep, "the temporary rotation of ", item,
+                  time_of(stored->temporary, "ends_at"));
 }
 
-static bool was_named(const struct wf_item *item, const char *name)
+// Returns the files' items that the cluster lacks, by their former names.
+static GHashTable *index_renames(const struct wf_section *files, const struct wf_section *cluster)
 {
-    struct wf_names_of former = wf_item_former_names(item);
-    for (size_t i = 0; i < former.n; i++)
-        if (g_str_equal(former.names[i], name))
-            return true;
-    return false;
+    GHashTable *renamed = g_hash_table_new(g_str_hash, g_str_equal);
+    for (unsigned i = 0; i < files->items->len; i++) {
+        struct wf_item *item = files->items->pdata[i];
+        struct wf_names_of former = wf_item_former_names(item);
+        for (size_t k = 0; k < former.n && !g_hash_table_contains(cluster->named, item->name); k++)
+            g_hash_table_insert(renamed, (void *)former.names[k], item);
+    }
+    return renamed;
 }
 
-// Returns the files' item for a stored item, or NULL. It follows a service in maintenance, and a schedule with a
-// temporary rotation, through a rename.
-static struct wf_item *find_wanted(const struct wf_section *files, const struct wf_item *stored,
-                                   bool prune)
+// Returns the files' item for a stored item, or NULL. It follows a service or schedule through a rename.
+static struct wf_item *find_wanted(const struct wf_section *files, GHashTable *renamed,
+                                   const struct wf_item *stored, bool prune)
 {
     struct wf_item *item = g_hash_table_lookup(files->named, stored->name);
-    if (item ||
-        !(time_of(stored->m, "maintenance_ends_at") || wf_field_message(stored->m, "temporary")))
-        return item;
-    for (unsigned i = 0; i < files->items->len; i++) {
-        item = files->items->pdata[i];
-        if ((was_named(item, stored->name) || (prune && was_named(stored, item->name))) &&
-            !g_hash_table_contains(stored->section->named, item->name))
-            return item;
-    }
-    return NULL;
+    struct wf_names_of former = wf_item_former_names(stored);
+    if (!item)
+        item = g_hash_table_lookup(renamed, stored->name);
+    for (size_t k = former.n; prune && !item && k-- > 0;)
+        item = g_hash_table_lookup(files->named, former.names[k]);
+    return item;
 }
 
 static void check_item(const struct wf_manual_options *o, struct wf_setup *files,
-                       const struct wf_item *stored)
+                       GHashTable *renamed, const struct wf_item *stored)
 {
     const ProtobufCMessageDescriptor *type = stored->section->type;
-    struct wf_item *wanted = find_wanted(wf_setup_section(files, type), stored, o->prune);
+    struct wf_item *wanted = find_wanted(wf_setup_section(files, type), renamed, stored, o->prune);
     if (wanted) {
         check_switch(o, wanted, stored, "disabled", "re-enables");
         check_switch(o, wanted, stored, "paused", "resumes");
-        if (type == &wf__service__descriptor)
+        if (type == &wf__service__descriptor) {
             check_maintenance(o, wanted, (const void *)stored->m);
-        if (type == &wf__maintenance__descriptor)
+            keep_live(o, (void *)wanted->m, (const void *)stored->m);
+        }
+        if (type == &wf__maintenance__descriptor) {
+            keep_silenced_services(o, wanted, (const void *)stored->m);
             keep_actual_times(o, (void *)wanted->m, (const void *)stored->m);
+        }
         if (type == &wf__schedule__descriptor)
             check_temporary(o, wanted, (const void *)stored->m);
+    } else if (type == &wf__maintenance__descriptor) {
+        keep_booking(o, files, (const void *)stored->m);
     } else if (o->prune && time_of(stored->m, "ends_at") > o->now) {
         if (o->keep)
             wf_setup_add(files, wf_arena_clone(&files->arena, stored->m));
-        report_window(o, "", stored, time_of(stored->m, "ends_at"));
+        report_window(o, o->keep, "", stored, time_of(stored->m, "ends_at"));
     }
 }
 
@@ -235,10 +235,9 @@ void wf_manual_changes(struct wf_setup *files, const struct wf_setup *cluster,
         const GPtrArray *items = cluster->sections[i].items;
         if (!files->sections[i].given || !files->sections[i].list_method)
             continue;
-        if (files->sections[i].type == &wf__maintenance__descriptor)
-            check_silencing(o, files, items);
+        g_autoptr(GHashTable) renamed = index_renames(&files->sections[i], &cluster->sections[i]);
         for (unsigned k = 0; k < items->len; k++)
-            check_item(o, files, items->pdata[k]);
+            check_item(o, files, renamed, items->pdata[k]);
     }
 }
 

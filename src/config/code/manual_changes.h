@@ -4,8 +4,11 @@
 // The cluster does not record whether a value came from a file. So a manual change is one of these,
 // if the files do not mention it:
 // - a resource of any kind that is "disabled" or "paused";
-// - a service's maintenance, the services of a maintenance, or a schedule's temporary rules;
+// - a schedule's temporary rules;
 // - with pruning, a resource whose "ends_at" is in the future, such as a silence.
+//
+// These always stay: a maintenance, its services and adjusted times, a service's own window, and a
+// service's being live.
 #ifndef WF_CODE_MANUAL_CHANGES_H
 #define WF_CODE_MANUAL_CHANGES_H
 
@@ -29,10 +32,10 @@ void wf_manual_changes(struct wf_setup *files, const struct wf_setup *cluster,
 // True if the files give a service a window, and the cluster has other times.
 bool wf_service_windows_differ(struct wf_setup *files, struct wf_setup *cluster);
 
-// If m is a service's own window that was extended, ended or corrected, and the files still have its planned times,
-// they get the cluster's times. Call it before wf_manual_changes().
+// If m is a service's own window and the files still have its planned times, they get the times of the cluster's
+// service: somebody has adjusted that window, or booked another. Call it before wf_manual_changes().
 void wf_keep_adjusted_window(struct wf_setup *files, struct wf_setup *cluster,
-                             const Wf__Maintenance *m);
+                             const Wf__Maintenance *m, wf_unix_ms now);
 
 // Takes the users in the set of names `removed` out of the files' setup, with their contacts and overrides. A field
 // that would name such a user again keeps the cluster's value. Call it before wf_manual_changes().

@@ -185,3 +185,11 @@ unsigned wf_item_line(const struct wf_item *item, const char *field, const char 
     }
     return first && !several ? first->line : item->line;
 }
+
+bool wf_item_mentions(const struct wf_item *item, const char *field)
+{
+    for (const struct wf_spot *s = item->spots; s; s = s->next)
+        if (g_str_equal(s->path, field))
+            return true;
+    return false;
+}

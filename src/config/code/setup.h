@@ -78,6 +78,9 @@ void *wf_setup_list(struct wf_setup *s, const GPtrArray *list, size_t *n);
 void *wf_setup_find(const struct wf_setup *s, const ProtobufCMessageDescriptor *type,
                     const char *name);
 
+// True if the item's file gives the field, even with an empty value.
+bool wf_item_mentions(const struct wf_item *item, const char *field);
+
 // Returns the line that a violation is about. field is like "policy.steps.users", and the message may
 // quote the value.
 unsigned wf_item_line(const struct wf_item *item, const char *field, const char *message);

@@ -9,6 +9,7 @@
 #include "base/text/value.h"
 #include "base/text/weekly.h"
 #include "base/text/yaml_error.h"
+#include "config/code/defaults.h"
 #include "config/code/runbook_files.h"
 #include "config/code/setup.h"
 #include "config/code/yaml_limits.h"
@@ -152,6 +153,9 @@ static const char *read_scalar(struct wf_arena *a, const ProtobufCFieldDescripto
         bytes->data = wf_arena_alloc(a, bytes->len + 1);
         return wf_unhex(text, bytes->data, bytes->len) == WF_OK ? NULL : "hexadecimal digits";
     case PROTOBUF_C_TYPE_MESSAGE:
+        if (f->label != PROTOBUF_C_LABEL_REPEATED && !(f->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) &&
+            strcmp(text, WF_NO_VALUE) == 0)
+            return NULL;
         return f->descriptor == &google__protobuf__duration__descriptor ? read_duration(a, text, at)
                                                                         : read_time(a, text, at);
     default: // the state has no floating point
@@ -269,6 +273,17 @@ static void read_field(struct reading *r, const ProtobufCFieldDescriptor *f, yam
     }
 }
 
+static void check_filter(struct reading *r, const ProtobufCFieldDescriptor *f, const yaml_node_t *n,
+                         const ProtobufCMessage *m)
+{
+    bool empty =
+        !is_null(n) && !*text_of(n) && n->type != YAML_MAPPING_NODE && !wf_field_is_set(f, m);
+    const char *all = empty ? wf_empty_selects(m->descriptor, f->name) : NULL;
+    if (all)
+        fault(r, line_of(n), "%s is empty: give a value, or leave it out to select %s", f->name,
+              all);
+}
+
 static const char *fields_of(struct reading *r, const ProtobufCMessageDescriptor *d)
 {
     const char *all = "";
@@ -325,6 +340,7 @@ static void *read_message(struct reading *r, const ProtobufCMessageDescriptor *d
         } else {
             seen[f - d->fields] = true;
             read_field(r, f, value, wf_arena_printf(r->a, "%s%s", path, f->name), m);
+            check_filter(r, f, value, m);
         }
     }
     return m;

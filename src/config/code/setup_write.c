@@ -4,6 +4,7 @@
 
 #include "base/text/span.h"
 #include "base/text/utf8.h"
+#include "config/code/defaults.h"
 #include "config/code/runbook_files.h"
 #include "config/code/setup.h"
 #include "proto/fields.h"
@@ -17,7 +18,7 @@ enum { LINE_COLUMNS = 72 }; // a longer list has a line for each value, and a di
 struct writing {
     const struct wf_setup *s;
     GString *out;
-    bool carried; // also writes the fields with WF_IN_FILES
+    bool carried; // also writes the fields with WF_IN_FILES, and zeros that are not the default
 };
 
 // True if every reader of YAML takes it for this text.
@@ -77,6 +78,8 @@ static void put_scalar(GString *out, const ProtobufCFieldDescriptor *f, const vo
         const ProtobufCBinaryData *bytes = at;
         for (size_t i = 0; i < bytes->len; i++)
             g_string_append_printf(out, "%02x", bytes->data[i]);
+    } else if (f->type == PROTOBUF_C_TYPE_MESSAGE && !*(void *const *)at) {
+        g_string_append(out, WF_NO_VALUE);
     } else if (f->descriptor == &google__protobuf__duration__descriptor) {
         put_duration(out, *(void *const *)at);
     } else if (f->type == PROTOBUF_C_TYPE_MESSAGE) {
@@ -181,13 +184,21 @@ static void put_field(const struct writing *w, const ProtobufCFieldDescriptor *f
     }
 }
 
+static bool is_written(const struct writing *w, const ProtobufCMessage *m,
+                       const ProtobufCFieldDescriptor *f)
+{
+    if (!wf_field_is_set(f, m))
+        return w->carried && wf_default_of(m, f);
+    return !wf_field_has(m->descriptor, f, WF_SET_BY_CLUSTER) ||
+           (w->carried && wf_field_has(m->descriptor, f, WF_IN_FILES));
+}
+
 static void put_message(const struct writing *w, const ProtobufCMessage *m, int indent)
 {
     const ProtobufCMessageDescriptor *d = m->descriptor;
     size_t start = w->out->len;
     for (const ProtobufCFieldDescriptor *f = d->fields; f < d->fields + d->n_fields; f++)
-        if (wf_field_is_set(f, m) && (!wf_field_has(d, f, WF_SET_BY_CLUSTER) ||
-                                      (w->carried && wf_field_has(d, f, WF_IN_FILES))))
+        if (is_written(w, m, f))
             put_field(w, f, (const char *)m, indent);
     if (w->out->len == start)
         g_string_append_printf(w->out, "%*s{}\n", indent, "");

@@ -4,10 +4,12 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "config/code/defaults.h"
 #include "proto/traits.h"
 #include "net/rpc/descriptions.h"
 #include "net/rpc/openapi.h"
 #include "config/terraform/drivers.h"
+#include "config/terraform/in_use.h"
 #include "watchfire/v1/account.pb-c.h"
 
 const struct wf_tf_type *wf_tf_find_type(const struct wf_tf_type *list, const char *name)
@@ -22,6 +24,15 @@ struct wf_tf_attribute *wf_tf_find_attribute(struct wf_tf_attribute *list, const
     while (list && strcmp(list->name, name) != 0)
         list = list->next;
     return list;
+}
+
+json_t *wf_tf_zero(const struct wf_tf_attribute *a)
+{
+    if (a->list)
+        return json_array();
+    if (a->shape == WF_TF_BOOL)
+        return json_false();
+    return a->shape == WF_TF_NUMBER ? json_integer(0) : json_string("");
 }
 
 const char *wf_tf_shape_name(enum wf_tf_shape shape)
@@ -89,13 +100,18 @@ static struct wf_tf_attribute *attributes_of(struct wf_tf_catalog *c,
     struct wf_arena *arena = &c->setup->arena;
     struct wf_tf_attribute *list = NULL;
     for (const ProtobufCFieldDescriptor *f = d->fields; f < d->fields + d->n_fields; f++) {
-        unsigned traits = wf_field_properties(d, f->name).traits, flags = flags_of(traits);
+        struct wf_field_row row = wf_field_properties(d, f->name);
+        unsigned traits = row.traits, flags = flags_of(traits);
         if (traits & WF_TERRAFORM_HIDDEN ||
             (traits & WF_SET_BY_CLUSTER && !(traits & WF_TERRAFORM_READ_ONLY)))
             continue;
         const char *comment = comment_of(c, d->name, f->name);
         if (common & WF_TF_READ_ONLY)
             flags &= WF_TF_SENSITIVE;
+        if (row.initial && !(common & WF_TF_READ_ONLY)) {
+            flags |= WF_TF_DEFAULT | WF_TF_KEPT;
+            comment = wf_default_describe(arena, comment, row.initial);
+        }
         if (f->type == PROTOBUF_C_TYPE_ENUM)
             comment = wf_arena_printf(arena, "%s The value is %s.", comment,
                                       wf_tf_enum_choices(arena, f->descriptor));
@@ -115,6 +131,14 @@ static void set_flags(struct wf_tf_type *t, const char *name, unsigned flags)
     struct wf_tf_attribute *a = wf_tf_find_attribute(t->attributes, name);
     WF_ASSERT(a);
     a->flags = flags;
+}
+
+// Responders set these in the console. Both stay if the configuration omits the first.
+static void keep_together(struct wf_tf_type *t, const char *first, const char *second)
+{
+    set_flags(t, first, WF_TF_KEPT);
+    set_flags(t, second, WF_TF_KEPT);
+    wf_tf_find_attribute(t->attributes, second)->kept_with = first;
 }
 
 // --- types ---
@@ -167,6 +191,7 @@ static void add_named(struct wf_tf_catalog *c, const struct wf_section *s)
     wf_tf_find_attribute(t->attributes, "name")->flags |= WF_TF_REQUIRED;
     if (s->type == &wf__service__descriptor) {
         t->driver = &wf_tf_service_driver;
+        keep_together(t, "maintenance_ends_at", "maintenance_starts_at");
         add_list(c, s);
     } else if (s->type == &wf__schedule__descriptor) {
         t->driver = &wf_tf_schedule_driver;
@@ -174,6 +199,7 @@ static void add_named(struct wf_tf_catalog *c, const struct wf_section *s)
         t->driver = &wf_tf_probe_driver;
     } else if (s->type == &wf__maintenance__descriptor) {
         t->driver = &wf_tf_maintenance_driver;
+        keep_together(t, "services", "include_open_alerts");
     } else if (s->type == &wf__user__descriptor) {
         t->driver = &wf_tf_user_driver;
         add_attribute(c, &t->attributes, "successor", WF_TF_LOCAL,
@@ -266,6 +292,10 @@ static void add_provider(struct wf_tf_catalog *c)
                   "Default: WATCHFIRE_REASON.");
     add_attribute(c, list, "timeout", 0,
                   "How long a request is retried, from 1s to 10m. Default: 1m.");
+    add_attribute(c, list, "delete_in_use", 0,
+                  "Allow deleting used keys, subscribers and probes' credentials. "
+                  "Default: " WF_TF_DELETE_IN_USE_ENV ".")
+        ->shape = WF_TF_BOOL;
 }
 
 // Other types keep working when the credential that configured them is revoked.

@@ -24,6 +24,7 @@ enum {
     WF_TF_PARENT = 128,
     // People set it for themselves. It is kept unless the configuration sets it, or stops setting it.
     WF_TF_PERSONAL = 256,
+    WF_TF_DEFAULT = 512, // a new resource gets the default of config/code/defaults.h. Also kept
 };
 
 enum wf_tf_shape { WF_TF_STRING, WF_TF_NUMBER, WF_TF_BOOL, WF_TF_OBJECT };
@@ -34,6 +35,7 @@ struct wf_tf_attribute {
     enum wf_tf_shape shape;
     bool list;
     unsigned flags;
+    const char *kept_with; // it is kept only if the configuration also omits that attribute
     struct wf_tf_attribute *nested, *next;
 };
 
@@ -82,6 +84,9 @@ void wf_tf_catalog_free(struct wf_tf_catalog *c);
 // Return NULL if the list has no such name.
 const struct wf_tf_type *wf_tf_find_type(const struct wf_tf_type *list, const char *name);
 struct wf_tf_attribute *wf_tf_find_attribute(struct wf_tf_attribute *list, const char *name);
+
+// Returns a new "", 0, false or [].
+json_t *wf_tf_zero(const struct wf_tf_attribute *a);
 
 // Returns Terraform's word for it, such as "string".
 const char *wf_tf_shape_name(enum wf_tf_shape shape);

@@ -153,13 +153,42 @@ static void plan_service(struct wf_tf_op *op, json_t *prior, json_t *planned)
     if (wf_tf_time(prior, "maintenance_ends_at") > now &&
         wf_tf_time(planned, "maintenance_ends_at") <= now)
         wf_tf_warn(op, "This ends the service's maintenance",
-                   "To keep it, add maintenance_starts_at and maintenance_ends_at to "
-                   "lifecycle.ignore_changes.");
+                   "To keep it, omit maintenance_starts_at and maintenance_ends_at.");
 }
 
-const struct wf_tf_driver wf_tf_service_driver = {.read = read_renamable,
+static const char *const window_fields[] = {"maintenance_starts_at", "maintenance_ends_at"};
+
+// Responders book, extend and end maintenance, and take a service live. That is no drift, so the state keeps what the
+// configuration has last said. An import has no ID yet, and reads everything.
+static json_t *read_service(struct wf_tf_op *op, json_t *state)
+{
+    json_t *stored = read_renamable(op, state);
+    if (!stored || !*wf_tf_text(state, "id"))
+        return stored;
+    for (size_t i = 0; i < G_N_ELEMENTS(window_fields); i++)
+        wf_tf_set(stored, window_fields[i], json_object_get(state, window_fields[i]));
+    if (wf_tf_flag(state, "shadow") && !wf_tf_flag(stored, "shadow")) {
+        wf_tf_set(stored, "shadow", json_true());
+        wf_tf_warn(op,
+                   wf_arena_printf(&op->arena, "Service %s stays live", wf_tf_text(stored, "name")),
+                   "Somebody has taken it out of shadow mode. Remove shadow = true, or run "
+                   "`watchfire service shadow`.");
+    }
+    return stored;
+}
+
+// The cluster may have other times than the state, so a new window is written whole.
+static json_t *update_service(struct wf_tf_op *op, json_t *prior, json_t *planned, json_t *fields)
+{
+    bool starts = take_field(fields, window_fields[0]), ends = take_field(fields, window_fields[1]);
+    for (size_t i = 0; (starts || ends) && i < G_N_ELEMENTS(window_fields); i++)
+        json_array_append_new(fields, json_string(window_fields[i]));
+    return update_renamable(op, prior, planned, fields);
+}
+
+const struct wf_tf_driver wf_tf_service_driver = {.read = read_service,
                                                   .create = create_named,
-                                                  .update = update_renamable,
+                                                  .update = update_service,
                                                   .remove = remove_named,
                                                   .plan = plan_service,
                                                   .import_id = "name"};
@@ -180,24 +209,48 @@ const struct wf_tf_driver wf_tf_schedule_driver = {.read = read_renamable,
 
 // --- maintenance ---
 
-// Extending, ending or correcting a single window is no drift, so the state keeps its planned times.
+static bool repeats(const json_t *maintenance)
+{
+    return *wf_tf_text(maintenance, "monthly") ||
+           json_array_size(json_object_get(maintenance, "hours")) > 0;
+}
+
+// Extending, ending or correcting a single window is no drift, so the state keeps its planned times. Nor is its
+// absence: the cluster deletes a window when it is cancelled, and a day after it was ended.
 static json_t *read_maintenance(struct wf_tf_op *op, json_t *state)
 {
     json_t *stored = read_named(op, state);
+    if (!stored && !op->failed && !repeats(state) &&
+        wf_tf_time(state, "ends_at") > wf_clock_unix_ms()) {
+        wf_tf_warn(op,
+                   wf_arena_printf(&op->arena, "Maintenance %s was cancelled or ended",
+                                   wf_tf_text(state, "name")),
+                   "To book it again, change it or use -replace.");
+        return state;
+    }
     const json_t *planned =
         json_object_get(json_array_get(json_object_get(stored, "exceptions"), 0), "planned");
-    if (!planned || *wf_tf_text(stored, "monthly") ||
-        json_array_size(json_object_get(stored, "hours")) > 0 ||
+    if (!planned || repeats(stored) ||
         wf_tf_time(state, "ends_at") != wf_tf_time(planned, "ends_at"))
         return stored;
-    wf_tf_set(stored, "starts_at", json_object_get(planned, "starts_at"));
+    // Without a start in the configuration, the window began when it was created.
+    wf_tf_set(stored, "starts_at",
+              wf_tf_time(state, "starts_at") ? json_object_get(planned, "starts_at") : NULL);
     wf_tf_set(stored, "ends_at", json_object_get(planned, "ends_at"));
     return stored;
 }
 
+static json_t *update_maintenance(struct wf_tf_op *op, json_t *prior, json_t *planned,
+                                  json_t *fields)
+{
+    return read_named(op, prior) || json_array_size(fields) == 0
+               ? update_named(op, prior, planned, fields)
+               : create_named(op, planned);
+}
+
 const struct wf_tf_driver wf_tf_maintenance_driver = {.read = read_maintenance,
                                                       .create = create_named,
-                                                      .update = update_named,
+                                                      .update = update_maintenance,
                                                       .remove = remove_named,
                                                       .import_id = "name"};
 

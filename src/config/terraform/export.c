@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "config/code/defaults.h"
+
 enum { INDENT = 2, LIST_COLUMNS = 72 };
 
 struct exporter {
@@ -145,6 +147,10 @@ static void put_resource(struct exporter *e, const struct wf_tf_type *t, const c
 {
     json_auto_t *value = wf_tf_from_message(m);
     const char *label = label_of(e, t, id);
+    for (const struct wf_tf_attribute *a = t->attributes; a; a = a->next)
+        if (a->flags & WF_TF_DEFAULT && wf_default_of(m, a->field) &&
+            !json_object_get(value, a->name))
+            json_object_set_new(value, a->name, wf_tf_zero(a));
     g_string_append_printf(e->out, "\nresource \"%s\" \"%s\" ", t->name, label);
     put_object(e, e->out, t->attributes, value, 0);
     g_string_append_c(e->out, '\n');

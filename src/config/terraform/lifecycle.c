@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "config/code/defaults.h"
 #include "domain/pager/match/matcher_syntax.h"
 #include "domain/pager/normalize.h"
 #include "config/terraform/removal.h"
@@ -26,10 +27,15 @@ static bool is_past(const json_t *value, const char *name)
     return time != 0 && time <= wf_clock_unix_ms();
 }
 
-json_t *wf_tf_canonical(struct wf_tf_op *op, json_t *value)
+static ProtobufCMessage *message_of(struct wf_tf_op *op, json_t *value)
 {
     json_auto_t *ignored = json_object();
-    ProtobufCMessage *m = wf_tf_to_message(&op->arena, op->type->message, value, ignored);
+    return wf_tf_to_message(&op->arena, op->type->message, value, ignored);
+}
+
+json_t *wf_tf_canonical(struct wf_tf_op *op, json_t *value)
+{
+    ProtobufCMessage *m = message_of(op, value);
     wf_normalize(m, &op->arena);
     normalize_matchers(op, m);
     json_t *out = wf_tf_keep(op, wf_tf_from_message(m));
@@ -70,11 +76,7 @@ static json_t *value_or_zero(struct wf_tf_op *op, const struct wf_tf_attribute *
     json_t *value = json_object_get(object, a->name);
     if (value || a->flags & WF_TF_LOCAL || (a->nested && !a->list))
         return value;
-    if (a->list)
-        return wf_tf_keep(op, json_array());
-    if (a->shape == WF_TF_BOOL)
-        return json_false();
-    return wf_tf_keep(op, a->shape == WF_TF_NUMBER ? json_integer(0) : json_string(""));
+    return wf_tf_keep(op, wf_tf_zero(a));
 }
 
 static void fill_zeros(struct wf_tf_op *op, const struct wf_tf_attribute *attributes, json_t *value)
@@ -123,15 +125,67 @@ void wf_tf_validate(struct wf_tf_op *op, json_t *config)
     }
 }
 
+void wf_tf_validate_filters(struct wf_tf_op *op, const json_t *config)
+{
+    for (const struct wf_tf_attribute *a = op->type->attributes; a; a = a->next) {
+        const json_t *value = json_object_get(config, a->name);
+        const char *all = wf_empty_selects(op->type->message, a->name);
+        if (all && value && !wf_tf_is_unknown(value) &&
+            json_string_length(value) + json_array_size(value) == 0)
+            wf_tf_error(op, a->name,
+                        "The value must not be empty. To select %s, omit it or set it to null.",
+                        all);
+    }
+}
+
+// Whether a probe follows redirects by default depends on two other attributes.
+static bool default_is_unknown(const struct wf_tf_attribute *a, json_t *config)
+{
+    return a->flags & WF_TF_DEFAULT && strcmp(a->name, "redirects") == 0 &&
+           (wf_tf_has_unknown(json_object_get(config, "url")) ||
+            wf_tf_has_unknown(json_object_get(config, "statuses")));
+}
+
+// True if an attribute that the configuration omits keeps its value. m is the configuration as a message.
+static bool is_kept(const struct wf_tf_op *op, const struct wf_tf_attribute *a, json_t *config,
+                    const ProtobufCMessage *m)
+{
+    if (a->flags & WF_TF_DEFAULT)
+        return wf_default_of(m, a->field);
+    if (a->kept_with)
+        return !json_object_get(config, a->kept_with);
+    return a->flags & WF_TF_KEPT || wf_tf_flag(op->unmanaged, a->name);
+}
+
+static json_t *plan_creation(struct wf_tf_op *op, json_t *config)
+{
+    json_t *planned = wf_tf_keep(op, json_copy(config));
+    ProtobufCMessage *m = message_of(op, config);
+    for (const struct wf_tf_attribute *a = op->type->attributes; a; a = a->next) {
+        if (json_object_get(config, a->name))
+            continue;
+        if (a->flags & WF_TF_DEFAULT && !default_is_unknown(a, config)) {
+            wf_default_set(&op->arena, m, a->field);
+            wf_tf_set(planned, a->name,
+                      json_object_get(wf_tf_keep(op, wf_tf_from_message(m)), a->name));
+        } else if (a->flags & (WF_TF_KEPT | WF_TF_READ_ONLY)) {
+            json_object_set_new(planned, a->name, wf_tf_unknown());
+        }
+    }
+    return planned;
+}
+
 static json_t *plan_update(struct wf_tf_op *op, json_t *prior, json_t *config, json_t *replace)
 {
     json_t *planned = wf_tf_keep(op, json_copy(prior));
     const json_t *before = wf_tf_canonical(op, prior), *after = wf_tf_canonical(op, config);
+    const ProtobufCMessage *m = message_of(op, config);
     infer_unmanaged(op, prior);
     for (const struct wf_tf_attribute *a = op->type->attributes; a; a = a->next) {
         json_t *wanted = json_object_get(config, a->name);
-        bool kept = a->flags & WF_TF_KEPT || wf_tf_flag(op->unmanaged, a->name);
-        if (a->flags & WF_TF_READ_ONLY || (!wanted && kept))
+        if (!wanted && default_is_unknown(a, config))
+            wanted = wf_tf_keep(op, wf_tf_unknown());
+        if (a->flags & WF_TF_READ_ONLY || (!wanted && is_kept(op, a, config, m)))
             continue;
         bool same = !wf_tf_has_unknown(wanted) && same_attribute(a, before, after);
         // Terraform accepts the prior value instead of the configured one, unless it is null.
@@ -152,12 +206,8 @@ json_t *wf_tf_plan(struct wf_tf_op *op, json_t *prior, json_t *config, json_t *r
     if (!config)
         return NULL;
     wf_tf_validate(op, config);
-    json_t *planned =
-        prior ? plan_update(op, prior, config, replace) : wf_tf_keep(op, json_copy(config));
+    json_t *planned = prior ? plan_update(op, prior, config, replace) : plan_creation(op, config);
     op->unmanaged = omitted_personal(op, config);
-    for (const struct wf_tf_attribute *a = op->type->attributes; a && !prior; a = a->next)
-        if (a->flags & (WF_TF_KEPT | WF_TF_READ_ONLY) && !json_object_get(config, a->name))
-            json_object_set_new(planned, a->name, wf_tf_unknown());
     return planned;
 }
 

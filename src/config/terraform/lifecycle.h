@@ -11,6 +11,9 @@
 
 // Checks what can be checked without the cluster.
 void wf_tf_validate(struct wf_tf_op *op, json_t *config);
+// Refuses an empty filter that would select everything. A plan must not call it, because there ignore_changes has
+// copied empty values from the state.
+void wf_tf_validate_filters(struct wf_tf_op *op, const json_t *config);
 // Appends the names of the attributes that force a replacement to the list replace.
 json_t *wf_tf_plan(struct wf_tf_op *op, json_t *prior, json_t *config, json_t *replace);
 // These return the new state, also after an error.

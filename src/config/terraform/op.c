@@ -86,6 +86,13 @@ void wf_tf_error(struct wf_tf_op *op, const char *field, const char *fmt, ...)
     op->last_error = wf_arena_text(&op->arena, detail);
 }
 
+void wf_tf_refuse(struct wf_tf_op *op, const char *summary, const char *detail)
+{
+    diagnose(op, SEVERITY_ERROR, summary, detail);
+    op->failed = true;
+    op->last_error = wf_arena_text(&op->arena, detail);
+}
+
 void wf_tf_warn(struct wf_tf_op *op, const char *summary, const char *detail)
 {
     diagnose(op, SEVERITY_WARNING, summary, detail);

@@ -43,6 +43,8 @@ json_t *wf_tf_keep(struct wf_tf_op *op, json_t *value);
 // field is a path such as "steps[0].wait" or "policy.steps", or "" for the whole resource.
 void wf_tf_error(struct wf_tf_op *op, const char *field, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
+// An error about the whole resource, which is no failure of a request.
+void wf_tf_refuse(struct wf_tf_op *op, const char *summary, const char *detail);
 void wf_tf_warn(struct wf_tf_op *op, const char *summary, const char *detail);
 // Returns "", or a paragraph to append to a refusal with this reason.
 const char *wf_tf_advice(const char *reason);

@@ -6,6 +6,7 @@
 #include "proto/fields.h"
 #include "proto/wire.h"
 #include "config/terraform/consequences.h"
+#include "config/terraform/in_use.h"
 #include "config/terraform/lifecycle.h"
 #include "config/terraform/msgpack.h"
 #include "config/terraform/refusals.h"
@@ -124,8 +125,10 @@ static void configure(struct wf_tf_op *op, const void *request, void *response)
 
 static void validate(struct wf_tf_op *op, const void *request, void *response)
 {
+    json_t *config = decode(op, ((const Tf__ValueRequest *)request)->value);
     (void)response;
-    wf_tf_validate(op, decode(op, ((const Tf__ValueRequest *)request)->value));
+    wf_tf_validate(op, config);
+    wf_tf_validate_filters(op, config);
 }
 
 // Attributes are only ever added, and encode() fills them with null.
@@ -168,6 +171,8 @@ static void plan(struct wf_tf_op *op, const void *request, void *response)
     // Terraform plans a replacement again without the prior state, and every change during the apply.
     bool repeated = (!prior && op->unmanaged) || op->provider->applying;
     json_t *planned = wf_tf_plan(op, prior, config, replace);
+    if (!repeated && prior && (!config || json_array_size(replace) > 0))
+        wf_tf_check_in_use(op, prior);
     if (!repeated)
         wf_tf_show_consequences(op, prior, config, planned, json_array_size(replace) > 0);
     out->state = encode(op, planned);

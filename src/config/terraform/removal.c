@@ -6,6 +6,7 @@
 
 #include "config/terraform/drivers.h"
 #include "config/terraform/dry_run.h"
+#include "config/terraform/in_use.h"
 #include "config/terraform/lifecycle.h"
 
 // How long an apply waits, once, for the other half of a renamed block.
@@ -161,12 +162,25 @@ static bool belongs_to(const struct wf_tf_op *op, const json_t *entry, const jso
                   wf_tf_text(owner, "name")) == 0;
 }
 
+static bool has_postponed(const struct wf_tf_op *op, const json_t *owner)
+{
+    const char *identity;
+    json_t *entry;
+    bool found = false;
+    lock();
+    json_object_foreach(ledger.postponed, identity, entry) found |= belongs_to(op, entry, owner);
+    unlock();
+    return found;
+}
+
 // What belongs to a resource goes with it, or stays with it.
 static void remove_owner(struct wf_tf_op *op, json_t *owner)
 {
     const char *identity;
     json_t *entry;
     void *next;
+    if (!has_postponed(op, owner))
+        wf_tf_check_credentials(op, owner);
     op->type->driver->remove(op, owner);
     lock();
     json_object_foreach_safe(op->failed ? ledger.keys : ledger.postponed, next, identity, entry)
@@ -188,6 +202,7 @@ void wf_tf_remove(struct wf_tf_op *op, json_t *state)
         op->type->driver->remove(op, state);
         return;
     }
+    wf_tf_check_in_use(op, state); // after an error, the operation makes no more calls
     if (!op->type->owner && !op->type->driver->overwrites) {
         remove_owner(op, state);
         return;

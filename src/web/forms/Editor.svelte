@@ -2,6 +2,7 @@
 <script lang="ts" generics="M extends Named">
   import { Code, ConnectError } from '@connectrpc/connect';
   import { untrack } from 'svelte';
+  import { defaults } from '$proto/defaults';
   import { reasonOf } from '../api/client';
   import PageHead from '../parts/PageHead.svelte';
   import { go } from '../shell/router.svelte';
@@ -20,12 +21,13 @@
   const { api, noun, path, schema } = resource;
   const [, list] = parentOf(resource);
   const idOf = (item: M) => resource.id?.(item) ?? item.name;
+  const byType: Record<string, object> = defaults;
   const form: Form<M> = new Form({
     schema,
     fields,
     saved,
     save,
-    initial: { ...resource.initial?.(), ownerTeam: team } as FormOptions<M>['initial'],
+    initial: { ...byType[schema.name], ...resource.initial?.(), ownerTeam: team } as FormOptions<M>['initial'],
     draft: `${path}/${saved ? idOf(saved) : ''}`,
     reload: () => api.get(idOf(form.base)),
   });

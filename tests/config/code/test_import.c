@@ -344,7 +344,7 @@ static void steps_after_a_repeat_keep_their_time(void **state)
     (void)state;
     const char *text = flat(GO_CHAIN(NOTIFY("a") WAIT(300) REPEAT "," NOTIFY("b")));
     assert_has(text, "steps: " ANN ANN ANN ANN ANN ANN "- users: [bob]");
-    assert_lacks(text, "repeats:");
+    assert_has(text, "repeats: 0");
     text = flat(GO_CHAIN(NOTIFY("a") WAIT(60) NOTIFY("a") WAIT(60) NOTIFY("a") WAIT(60) REPEAT
                          "," NOTIFY("b")));
     assert_has(text, "wait: 4m - users: [bob]");

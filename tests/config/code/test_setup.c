@@ -84,7 +84,8 @@ static void what_is_written_is_what_was_read(void **state)
                                "      - {}\n"
                                "      - users: [a, \"1\", \"null\"]\n"
                                "        wait: 90m\n"
-                               "      - wait: 1.500s\n";
+                               "      - wait: 1.500s\n"
+                               "    repeats: 0\n";
     struct wf_setup *s = setup_of(text);
     g_autoptr(GString) out = g_string_new("");
     (void)state;

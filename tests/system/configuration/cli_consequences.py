@@ -109,7 +109,7 @@ def review():
     apply(gap, "-y --fail-on-unpageable", UNPAGEABLE, err="Nothing was changed")
     apply(FILES.replace("[bo]", "[cy]"), f"--dry-run --fail-on-unpageable {viewer}", out="instead of bo")
     apply("policies: [{name: p, repeats: 999}]", f"--dry-run {viewer}", REFUSED, err="all.yaml:1: policy p")
-    apply("services: [{name: shop, policy: ops, shadow: true}]", "--dry-run --json", out='"SHADOW_MODE"')
+    apply("services: [{name: shop, policy: ops, shadow: true}]", "--dry-run --json", out="service shop stays live")
     large = gap + "runbooks: " + json.dumps([dict(name=f"r{i}", service="shop", body="x" * 9000) for i in range(9)])
     apply(large, f"--dry-run -q {viewer}", err="Nobody will be on call")
     check(cli.ok("audit", "-q") == audit, "a dry run is in the audit log")

@@ -132,8 +132,8 @@ def manual_changes() -> None:
            watchfire schedule replace primary --from 1h --until 9h -u sam --every day --start 2026-01-05T09:00
         """, admin)
     warnings = plan("--prune --dry-run", viewer)["warnings"]
-    check([w["code"] for w in warnings] == ["MANUAL_CHANGE"] * 5, str(warnings))
-    run("watchfire apply pager --dry-run -q", viewer, shows="Warning: this ends the maintenance of service shop")
+    check([w["code"] for w in warnings] == ["MANUAL_CHANGE"] * 4, str(warnings))
+    run("watchfire apply pager --dry-run -q", viewer, shows="Warning: this resumes heartbeat backup")
     kept = plan("--prune --dry-run --keep-manual --exit-code", viewer)
     check(len(kept["kept"]) == 5 and kept["changes"] == kept["warnings"] == [], str(kept))
 
@@ -149,7 +149,8 @@ def manual_changes() -> None:
     file.write_text(text.replace("26h", "26h, paused: false"))
     check([x["fields"] for x in plan("--keep-manual -y", admin)["changes"]] == [["paused"]], "still paused")
     run("watchfire apply pager --prune -y", admin, shows="this re-enables provider push")
-    check(plan("--prune --keep-manual --dry-run --exit-code", viewer)["kept"] == [], "a manual change is left")
+    [kept] = plan("--prune --keep-manual --dry-run --exit-code", viewer)["kept"]
+    check("the maintenance of service store stays" in kept, kept)
 
 
 with Cluster(1) as c:

@@ -53,7 +53,7 @@ keys: [{name: imported, service: api, sha256: %s}]
     says("dependents", "service", "api", shows="prom of api, last used")
     cli.ok("alert", "resolve", "2")
     after = before.replace(": api", ": platform-api")
-    apply(after.split("keys:")[0], "--prune", "--dry-run",
+    apply(after.split("keys:")[0], "--prune", "--dry-run", "--delete-in-use",
           shows="imported of service api will stop working. It was never")
 
     step("apply renames a service, and earlier files rename it back")
@@ -82,7 +82,8 @@ keys: [{name: imported, service: api, sha256: %s}]
     cli.ok("silence", "delete", "staging", "-y")
 
     step("a sender with a deleted service's key raises an alert")
-    apply("services: []\nheartbeats: []\n", "--prune", "-y", shows="service shop will stop working. It was last used")
+    apply("services: []\nheartbeats: []\n", "--prune", "--delete-in-use", "-y",
+          shows="service shop will stop working. It was last used")
     check(send("lost", "trigger") == 400, "the key still works")
     wait_for("the alert", lambda: "(prom) of the deleted service shop" in str(ask("alert", "list", "--open")), 60)
 

@@ -42,6 +42,7 @@ class Company:
     def __init__(self, tool: str, cluster: Cluster) -> None:
         self.cli, self.pager, self.tf = Cli(cluster), Pager(cluster), Workspace(tool, cluster).init()
         self.cluster = cluster
+        self.tf.env["WATCHFIRE_DELETE_IN_USE"] = "true"  # terraform_keeps.py tests the refusal
         self.apply({})
         for user in "bo", "cy":
             self.confirm(user, user)

@@ -13,8 +13,8 @@ from harness.lib import Cli, Cluster, answer_to, check, step, wait_for, watchfir
 from harness.pages import Pager
 from harness.terraform_cli import PROVIDER, Workspace, check_says, tools
 
-GUIDE, SMS_CONTACT, IGNORE_MAINTENANCE = re.findall(
-    r"```hcl\n(.*?)```", Path(watchfire.ROOT, "docs/guides/terraform.md").read_text(), re.S)[:3]
+GUIDE, SMS_CONTACT = re.findall(
+    r"```hcl\n(.*?)```", Path(watchfire.ROOT, "docs/guides/terraform.md").read_text(), re.S)[:2]
 MORE = SMS_CONTACT + '''
 resource "watchfire_contact_method" "hook" {
   user    = watchfire_user.all["zoe"].name
@@ -63,6 +63,7 @@ def test_paging(tf: Workspace, cluster: Cluster, pager: Pager) -> None:
     page = wait_for("the page", lambda: pager.pages(on_call[0]), 60)[0]
     check("Cards are declined" in page["title"], f"the page is {page}")
     step("a destroy with an open alert stops before it deletes the key")
+    tf.env["WATCHFIRE_DELETE_IN_USE"] = "true"  # terraform_keeps.py tests the refusal
     check_says(tf.run("destroy", "-auto-approve", code=1), "has open alerts")
     check("watchfire_integration_key.prometheus" in tf.resources(), "the key is gone")
     pager.post("/v2/enqueue", dict(event, event_action="resolve"))
@@ -122,11 +123,9 @@ def test_new_service(tf: Workspace, pager: Pager) -> None:
         check_says(tf.apply(*flags), "2 added")
         pager.post("/v2/enqueue", dict(routing_key=tf.output("integration_key"), event_action="resolve", dedup_key="x"))
 
-    step("a plan warns before it ends a maintenance, and ignore_changes keeps it")
+    step("a maintenance that a responder has started is no drift")
     ends = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() + 3600))
     pager.call("ServiceService/UpdateService", service=dict(name="checkout", maintenanceEndsAt=ends))
-    check_says(tf.run("plan", "-detailed-exitcode", code=2), "This ends the service's maintenance")
-    tf.write(GUIDE.replace('= "checkout"\n', '= "checkout"\n' + IGNORE_MAINTENANCE))
     tf.check_empty_plan()
 
     step("extending or ending a maintenance is no drift")

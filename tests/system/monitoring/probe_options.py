@@ -150,7 +150,7 @@ def cron_uses_its_time_zone():
 
 
 def conditions_and_regions_apply():
-    wf(f"probe add {url}/slow --name slow --any-certificate --max-latency-ms 50")
+    wf(f"probe add {url}/slow --name slow --any-certificate --max-latency-ms 50 --down-after 0")
     becomes("slow", r"down.*\(slow\)")
     becomes("zone", "up")
     low, high = map(int, pathlib.Path("/proc/sys/net/ipv4/ping_group_range").read_text().split())
@@ -206,7 +206,7 @@ providers: [{{name: push, channel: ntfy, url: "http://127.0.0.1:{ntfy}"}}]
 policies: [{{name: p, steps: [{{users: [root]}}]}}]
 services: [{{name: web, policy: p}}]
 probes:
-  - {{name: api, url: "{url}/api", insecure: true, every: 1s, regions: [{region}],
+  - {{name: api, url: "{url}/api", insecure: true, every: 1s, down_after: none, regions: [{region}],
      json_conditions: [status == ok, db.lag < 5]}}
   - {{name: zone, url: "dns://shop.test/A", address: "127.0.0.1:{dns}", expect: 192.0.2.7}}
 heartbeats: [{{name: backup, service: web, cron: "30 4 1 jul *", time_zone: Asia/Kathmandu, grace: 10m}}]

@@ -89,7 +89,8 @@ with HttpMock(answer, (certificate, key)) as target, HttpMock(answer) as proxy:
     step("failures name their cause, also before the verdict")
     probe("no-password", "proxy 407", target.url, login=False)
     probe("no-proxy", "proxy", target.url, via=PLAIN)
-    probe("redirect", 'status 302; set "redirects" to follow it', PLAIN + "/?to=/", "--down-after", "1h")
+    probe("redirect", 'status 302; set "redirects" to follow it', PLAIN + "/?to=/", "--down-after", "1h",
+          "--redirects", "0")
     print(server.cli("probe", "show", "redirect"))
 
     step("the proxy's own response is never the target's, even if the probe accepts its status")
@@ -108,7 +109,7 @@ with HttpMock(answer, (certificate, key)) as target, HttpMock(answer) as proxy:
         "default": {"down-from": "all", **{"on-" + v: "note" for v in ("down", "partial", "unknown", "flapping")}},
         "": {"address": "127.0.0.1", "send": "a", "expect": "none", "pattern": "a", "display": "A"},
         "any": {"family": "ipv4"}, "0s": {"down-after": "30s"}}
-    bare = fields("add", target.url, "--name", "bare")
+    bare = fields("add", target.url, "--name", "bare", "--redirects", "0", "--down-after", "0")
     for word, flags in settings.items():
         added = fields("update", "bare", *(f"--{flag}={value}" for flag, value in flags.items())) - bare
         check(len(added) == len(flags), f"only {added} were set")

@@ -43,7 +43,7 @@ def expect(name, text):
 
 
 def add(name, url, *flags):
-    server.cli("probe", "add", url, "--name", name, "--proxy", proxy.url, "--within", "1s", *flags)
+    server.cli("probe", "add", url, "--name", name, "--proxy", proxy.url, "--within", "1s", "--down-after", "0", *flags)
 
 
 if sys.argv[1:] != ["inside"]:

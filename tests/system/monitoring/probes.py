@@ -78,11 +78,12 @@ with Cluster() as c:
     wf("probe add http://%s/canary --name canary --canary --every 1s" % host)
     with open(c.ca) as f:
         wf("probe add tls://%s --name cert --service web --warn-days 366 --trust='%s'" % (c.nodes[0].address, f.read()))
-    wf("probe add grpcs://%s --name health --any-certificate" % c.nodes[0].address)
-    wf("probe add http://%s/ --name words --status 200,3 --expect nothing" % host)
+    wf("probe add grpcs://%s --name health --any-certificate --down-after 0" % c.nodes[0].address)
+    wf("probe add http://%s/ --name words --status 200,3 --expect nothing --down-after 0" % host)
     file = os.path.join(c.home, "probes.yaml")
     with open(file, "w") as f:
-        f.write("probes:\n- {name: shop, url: 'http://%s/shop', service: web, every: 1s, timeout: 2s, on_down: page}\n"
+        f.write("probes:\n- {name: shop, url: 'http://%s/shop', service: web, every: 1s, timeout: 2s, on_down: page,\n"
+                "   down_after: none}\n"
                 "heartbeats:\n- {name: backup, service: web, every: 25h}\n" % host)
     wf("apply -y " + file)
     for name, words in ("shop", "up"), ("health", "up"), ("words", "down.*mismatch"), ("cert", "up.*days? left"):

@@ -147,7 +147,7 @@ def tests():
 
     step("a synthetic page that fails opens an alert, and the provider shows it")
     c.world.faults[phone] = [(401, "")]
-    wf("schedule create nightly --zone UTC --user root --every day --since 2026-01-01T03:00")
+    wf("schedule create nightly --zone UTC --user root --every day --since 2026-01-01T03:00 --no-notices")
     wf("provider update sms --test-schedule nightly --test-service web")
     check("tests the provider" in c.take(phone).text and "provider sms" in c.take("#web").text, "the alert")
     check("HTTP 401" in wf("provider list") and "HTTP 401" in wf("provider show sms"), "the condition")

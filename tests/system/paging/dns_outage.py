@@ -88,7 +88,8 @@ with NamedPager("  provider_probe_seconds: 2\n  last_gasp_seconds: 6\n  heartbea
     c.provider("ntfy", "ntfy")
     c.call("ServiceService/CreateService", service=dict(name="web"))
     for name, target in ("record", "dns://shop.test"), ("port", "tcp://shop.test:443"):
-        cli.ok("probe", "add", target, "--name", name, "--service", "web", "--every", "5s", "--timeout", "4s")
+        cli.ok("probe", "add", target, "--name", name, "--service", "web", "--every", "5s", "--timeout", "4s",
+               "--down-after", "0")
     c.person("ada", **CONTACTS)
     c.person("bob", webhook="bob")
     for name in "record", "port":

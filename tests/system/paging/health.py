@@ -23,7 +23,7 @@ vitals:
   - {name: http, source: availability, probes: [shop], bad_below: 100}
   - {name: speed, source: latency, probes: [shop], bad_above: 60000}
 probes:
-  - {name: shop, url: "tcp://127.0.0.1:%d", every: 1s}
+  - {name: shop, url: "tcp://127.0.0.1:%d", every: 1s, down_after: none}
 """
 
 

@@ -107,13 +107,11 @@ def files():
     wf("maintenance update news --service cache --include-open")
     wf(f"apply {file} --prune --dry-run --exit-code", "patches stays", "news keeps silencing")
 
-    step("files with services take them out, unless manual changes are kept")
+    step("only an explicit value takes the services out")
     file.write_text(notice % "" + service % "")
-    wf(f"apply {file} --keep-manual --dry-run --exit-code", "news keeps silencing")
-    wf(f"apply {file} --dry-run", "Warning: this stops maintenance news silencing")
+    wf(f"apply {file} --dry-run --exit-code", "news keeps silencing")
     file.write_text(notice % ", services: []")
-    wf(f"apply {file} --prune --dry-run", "- maintenance patches")
-    wf(f"apply {file} --keep-manual -y", r"- +services: \[cache\]")
+    wf(f"apply {file} --prune -y", r"- +services: \[cache\]", "patches stays")
     wf("maintenance delete news -y")
 
 

@@ -49,7 +49,8 @@ with Pager() as c:
         c.call("PolicyService/CreatePolicy", policy=dict(name=way, steps=[dict(users=[way], wait="3600s")]))
         c.call("ServiceService/CreateService", service=dict(name=way, policy=way))
         c.call("ServiceService/CreateRoutingKey", service=way, secret=way.ljust(32, "0"))
-    Cli(c).ok("probe", "add", "tcp://%s:%d" % target.getsockname(), "--name", "db", "--service", "pushover", "--every", "1s")
+    Cli(c).ok("probe", "add", "tcp://%s:%d" % target.getsockname(), "--name", "db", "--service", "pushover", "--every", "1s",
+              "--down-after", "0")
     c.rest()
 
     step("two regions die, and the probe's target")

@@ -20,7 +20,7 @@ os.environ.update(SSL_CERT_FILE=str(bundle), SSL_CERT_DIR=f"{folder}/missing:{ha
 def probe(name, receiver, *flags, trusted):
     failures = receiver.failed_handshakes
     cli("probe", "add", f"{receiver.url}/{name}", "--name", name, "--service", "website", "--every", "1s",
-        "--within", "1s", *flags)
+        "--within", "1s", "--down-after", "0", *flags)
     wait_for(f"probe {name}", lambda: f"/{name}" in receiver.fetched
              or not trusted and receiver.failed_handshakes > failures + 1, 60)
     check((f"/{name}" in receiver.fetched) == trusted, f"probe {name} trusted the wrong CA")

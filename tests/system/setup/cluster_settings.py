@@ -129,7 +129,8 @@ run("policy", "create", "ops", "--step", "admin")
 run("export", files)
 check("Nothing to change" in run("apply", files, "--prune", "-y"), "the export differs")
 (files / "settings.yaml").write_text(
-    "settings:\n  public_url: https://three.example\n  heartbeat_url: %s/new\n  self_monitoring_policy: ops\n" % base)
+    "settings:\n  public_url: https://three.example\n  heartbeat_url: %s/new\n  self_monitoring_policy: ops\n"
+    "  s3_endpoint: ''\n" % base)
 said = at(first, "apply", files, "--prune", "-y")
 check("(hidden)" in said and "/new" not in said and "fra-1 overrides" in said, said)
 check("Nothing to change" in run("apply", files, "--prune", "-y"), "a second apply changes something")

@@ -216,7 +216,7 @@ export default screen<Schedule>({
   columns: [],
   fields,
   // A pattern leaves its answers in the history entry.
-  initial: () => ({ timeZone: zone.value, layers: [newLayer([me.name])], notices: true, ...history.state?.schedule }),
+  initial: () => ({ timeZone: zone.value, layers: [newLayer([me.name])], ...history.state?.schedule }),
   deleting: 'Its shifts, overrides, cover requests and calendar feeds are deleted too.',
   aside: SchedulePreview,
   detail: Detail,

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { Code, ConnectError } from '@connectrpc/connect';
   import { untrack } from 'svelte';
+  import { defaults } from '$proto/defaults';
   import { zone } from '../../api/time';
   import { freeId } from '../../forms/ids';
   import { returnPath } from '../../forms/resource';
@@ -46,7 +47,7 @@
   async function create(): Promise<void> {
     if (problem) throw new ConnectError(problem, Code.InvalidArgument);
     for (const one of planned.filter(({ suffix }) => !created[suffix])) {
-      const schedule = { ...(await complete(one)), ownerTeam: team, notices: true, commanders };
+      const schedule = { ...(await complete(one)), ...defaults.Schedule, ownerTeam: team, commanders };
       await schedules.createSchedule({ schedule, notify: true });
       created[one.suffix] = schedule.name;
     }

@@ -1,6 +1,7 @@
 <!-- Creates a service together with its escalation policy. -->
 <script lang="ts">
   import { Code, ConnectError } from '@connectrpc/connect';
+  import { defaults } from '$proto/defaults';
   import { PolicyService } from '$proto/policy_pb';
   import type { Schedule } from '$proto/schedule_pb';
   import { ServiceSchema, ServiceService, type Service } from '$proto/service_pb';
@@ -26,7 +27,7 @@
     await services.createService({ service: shared, dryRun: true });
     const steps = [...(schedule ? [{ schedules: [schedule.name] }] : []), { users: [me.name] }];
     policy ||= await client(PolicyService)
-      .createPolicy({ policy: { ...shared, steps, repeats: 2 } })
+      .createPolicy({ policy: { ...defaults.Policy, ...shared, steps } })
       .then(
         () => name,
         (error) => {
