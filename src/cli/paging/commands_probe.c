@@ -202,7 +202,7 @@ static int show_one(struct wf_cli *cli, const ProtobufCMessage *response)
         CLEARABLE_FLAG("within", "probe.timeout", SECONDS, "none default",                         \
                        "timeout of one check (5s)"),                                               \
         CLEARABLE_FLAG("down-after", "probe.down_after", SECONDS, "none default 0 0s 0m",          \
-                       "how long a failure must last before it alerts (0s)"),                      \
+                       "how long a failure must last before it alerts (30s)"),                     \
         CLEARABLE_FLAG("proxy", "probe.proxy", STRING, "none",                                     \
                        "check through this HTTP proxy: http://HOST:PORT"),                         \
         CLEARABLE_FLAG("family", "probe.family", ENUM, "none default any", "IP version (any)"),    \
@@ -217,7 +217,7 @@ static int show_one(struct wf_cli *cli, const ProtobufCMessage *response)
         CLEARABLE_FLAG("status", "probe.statuses", LIST, "none default",                           \
                        "accepted status codes; 3 means 300 to 399 (2)"),                           \
         CLEARABLE_FLAG("redirects", "probe.redirects", NUMBER, "none default",                     \
-                       "maximum number of redirects to follow (0)"),                               \
+                       "maximum number of redirects to follow (5)"),                               \
         CLEARABLE_FLAG("condition", "probe.json_conditions", FORM, "none",                         \
                        "on the JSON body, such as 'db.lag < 5'; repeatable, or none"),             \
         CLEARABLE_FLAG("max-latency-ms", "probe.max_latency_ms", NUMBER, "none",                   \

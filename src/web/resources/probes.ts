@@ -90,7 +90,6 @@ export default screen<Probe>({
     ownerColumn,
   ],
   fields,
-  initial: () => ({ downAfter: { seconds: 30n }, redirects: 5 }),
   afterSave: saveCredentials,
   secretCalls: ({ name, authenticated }, change) =>
     authenticated && hasSecrets(change)

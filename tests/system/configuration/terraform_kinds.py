@@ -30,10 +30,10 @@ ROWS = {
                          TITLE),
     "schedule": (dict(name="ops", time_zone="utc", layers=[dict(
         users=["root", ref("user")], unit="weekly", first_handover="2026-01-05T09:00",
-        hours=[dict(starts="9:00", ends="17:00", weekdays=["friday", "mon"])])]), dict(notices=True)),
+        hours=[dict(starts="9:00", ends="17:00", weekdays=["friday", "mon"])])]), dict(notices=False)),
     "override": (dict(schedule=ref("schedule"), user=ref("user"), starts_at=in_days(-1), ends_at=in_days(2)),
                  dict(starts_at=in_days(60), ends_at=in_days(61))),
-    "policy": (dict(name="ops", steps=[dict(schedules=[ref("schedule")], wait="600s")]), dict(repeats=2)),
+    "policy": (dict(name="ops", steps=[dict(schedules=[ref("schedule")], wait="600s")]), dict(repeats=0)),
     "checklist": (dict(name="sunset", points=[dict(name="dns", text="DNS is removed")]), TITLE),
     "service": (dict(name="web", policy=ref("policy"), owner_team=ref("team"), ack_timeout="1h", group_by=[]),
                 dict(ack_timeout=None, depends_on_services=["${watchfire_service.db.name}"])),
