@@ -319,6 +319,7 @@ static const struct wf_cli_command commands[] = {
          FLAG("spool", 0, NULL, STRING,
               "where events wait (WATCHFIRE_SPOOL, ~/.local/state/watchfire/spool)"),
          FLAG("flush", 0, NULL, BOOL, "only send the events that wait")),
+     .traits = WF_CLI_TAKES_EMPTY, // a monitor's empty macro must not cost the page
      .run = wf_cli_run_event},
     {0},
 };

@@ -5,7 +5,7 @@
 
 #include "cli/core/cli.h"
 
-// --quiet is taken: every command has it, and it prints only the ID.
+// Every command has --quiet, which prints only the ID. A command with --no-announce refuses it on its own.
 #define VISIBILITY_FLAGS                                                                           \
     FLAG("no-announce", 0, NULL, BOOL, "a quiet incident: skip stakeholders, chat and webhooks"),  \
         FLAG("private", 0, NULL, BOOL, "a quiet incident that only its members can read")

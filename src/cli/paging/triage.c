@@ -127,9 +127,6 @@ static int find_by_flags(struct job *j)
         const struct wf_cli_value *v = &j->cli->args.values[i];
         if (v->param->many)
             rc = wf_fail(&err, WF_INVALID_ARGUMENT, "use alert ids or a filter, not both");
-        else if (v->param->filter && !v->text[strspn(v->text, " \t\r\n")])
-            rc = wf_fail(&err, WF_INVALID_ARGUMENT, "--%s is empty: use --all for all open alerts",
-                         v->param->name);
         for (const struct wf_cli_param *p = list->params; p->name && rc == WF_OK; p++)
             if (v->param->filter && strcmp(p->name, v->param->name) == 0)
                 rc = wf_cli_request_set(&q->base, p->field, p->kind, v->text, &err);

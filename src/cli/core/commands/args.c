@@ -8,6 +8,7 @@
 
 #include "base/buf.h"
 #include "cli/core/commands/aliases.h"
+#include "cli/core/commands/empty_values.h"
 #include "cli/core/commands/help.h"
 
 enum { TEXT_MAX = 1024 * 1024, VALUES_MAX = 4096 };
@@ -22,6 +23,7 @@ struct parser {
     struct wf_buf text;                    // words of a TEXT parameter so far
     const struct wf_cli_param *text_param;
     const char *behind_text; // the first flag behind words of the text
+    bool spells_quiet;       // --quiet was given, and not only -q
     struct wf_err *err;
 };
 
@@ -190,6 +192,7 @@ static int take_long(struct parser *ps, const char *word)
                        "%s is given twice: as an argument and as --%.*s", p->name, (int)len, word);
     if (!p)
         return unknown_flag(ps, "--", word, (int)len);
+    ps->spells_quiet |= strcmp(p->name, "quiet") == 0;
     return take_value(ps, p, word[len] ? word + len + 1 : NULL);
 }
 
@@ -382,6 +385,19 @@ static int check_required(struct parser *ps)
     return WF_OK;
 }
 
+// The console calls an incident that is not announced "quiet", but --quiet only shortens the output.
+static int check_quiet(const struct parser *ps)
+{
+    const struct wf_cli_args *a = ps->out;
+
+    if (!ps->spells_quiet || !flag_in(a->command->params, 0, "no-announce") ||
+        wf_cli_args_get(a, "no-announce") || wf_cli_args_get(a, "private"))
+        return WF_OK;
+    return wf_fail(ps->err, WF_INVALID_ARGUMENT,
+                   "--quiet is ambiguous here, so nothing was declared: use --no-announce for a "
+                   "quiet incident, or -q to announce it and print only its ID");
+}
+
 static int parse_words(struct parser *ps)
 {
     bool flags = true;
@@ -418,6 +434,11 @@ int wf_cli_args_parse(struct wf_cli_args *out, int argc, char *const argv[], str
     }
     if (rc == WF_OK)
         rc = check_required(&ps);
+    bool runs = out->command && !wf_cli_args_get(out, "help");
+    if (rc == WF_OK && runs)
+        rc = wf_cli_check_empty_values(out, err);
+    if (rc == WF_OK && runs)
+        rc = check_quiet(&ps);
     wf_buf_free(&ps.text);
     return rc;
 }

@@ -62,6 +62,7 @@ enum wf_cli_trait {
     WF_CLI_ALONE = 16,        // the noun without a verb does this
     WF_CLI_IMPLIED = 32,      // the verb may be left out before the parameters
     WF_CLI_SHOWS_STATUS = 64, // is `cluster status`, so its errors do not advise running that
+    WF_CLI_TAKES_EMPTY = 128, // any value may be empty: see cli/core/commands/empty_values.h
 };
 
 struct wf_cli_command {

@@ -15,6 +15,7 @@
 #include "base/text/value.h"
 #include "base/text/weekly.h"
 #include "base/file_write.h"
+#include "cli/core/commands/empty_values.h"
 #include "cli/core/input/form.h"
 #include "cli/core/input/moment.h"
 #include "google/protobuf/duration.pb-c.h"
@@ -411,16 +412,18 @@ static int put_mask(ProtobufCMessage *msg, const char *path, struct wf_err *err)
     return wf_cli_request_set(msg, "update_mask.paths", WF_PARAM_STRING, field, err);
 }
 
-static bool is_clearing_word(const struct wf_cli_param *p, const char *text)
+static bool is_clearing_word(const ProtobufCMessage *msg, const struct wf_cli_param *p,
+                             const char *text)
 {
-    g_auto(GStrv) words = g_strsplit(p->none ? p->none : "", " ", 0);
+    const char *none = wf_cli_clearing_words(msg->descriptor, p);
+    g_auto(GStrv) words = g_strsplit(none ? none : "", " ", 0);
     return g_strv_contains((const char *const *)words, text);
 }
 
 static int set_param(ProtobufCMessage *msg, const struct wf_cli_param *p, const char *text,
                      struct wf_err *err)
 {
-    bool clears = is_clearing_word(p, text);
+    bool clears = is_clearing_word(msg, p, text);
     int rc =
         clears ? WF_OK : wf_cli_request_set(msg, p->field, p->kind, p->off ? "false" : text, err);
     return rc == WF_OK && !p->key ? put_mask(msg, p->field, err) : rc;
