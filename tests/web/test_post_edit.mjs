@@ -42,6 +42,6 @@ await withServer(async (server) => {
   const { posts } = await call('StatusService/ListStatusPosts', { incidentId });
   assert.deepEqual(
     posts.map(({ body, componentGroups, states }) => [body, componentGroups, states]),
-    [['Logins will be fixed in 10 minutes.', ['API'], { majorOutage: ['API'] }]],
+    [['Logins will be fixed in 10 minutes.', ['API'], { majorOutage: ['API'], operational: ['Web'] }]],
   );
 });

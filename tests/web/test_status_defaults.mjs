@@ -33,17 +33,36 @@ await withServer(async (server) => {
   await sees(customer, 'No data');
   await look(customer, 'site-no-data');
 
-  step('deselecting the last component needs a confirmation, and lasts');
+  step('a post that adds a component improves no other');
   await page.reload();
   await click(/^Status update/);
-  await page.getByRole('checkbox', { name: 'API' }).uncheck();
+  assert.ok(await page.getByRole('checkbox', { name: 'API' }).isDisabled());
+  await page.getByRole('checkbox', { name: 'Website' }).check();
+  await page.getByLabel('What customers read').fill('The website fails too.');
+  await click('Post to customers');
+  assert.equal(await stateAfter('fails too'), 'Major outage');
+
+  step('a recovery is chosen as a state, and lasts');
+  await page.reload();
+  await click(/^Status update/);
+  await page.getByLabel('State of API').selectOption('Operational');
   await page.getByLabel('What customers read').fill('Requests work again.');
-  await page.getByLabel('None: show all components as operational').check();
-  await look(page, 'post-none');
+  await look(page, 'post-recovery');
   await click('Post to customers');
   assert.equal(await stateAfter('work again'), 'Operational');
   await cli('status', 'post', '1', 'update', 'We keep watching.');
   assert.equal(await stateAfter('keep watching'), 'Operational');
+
+  step('a new page publishes earlier posts only on request');
+  await cli('site', 'delete', 'status', '-y');
+  await cli('site', 'create', 'status', local, '--group', 'API,Website');
+  await stateAfter('All systems operational');
+  await page.goto('/status-page');
+  await sees(page, 'does not show 1 ongoing incident');
+  await look(page, 'site-hidden-posts');
+  await page.getByLabel('Also publish what was posted').check();
+  await click('Save status page');
+  await stateAfter('keep watching');
 
   step('invitations warn of a loopback address, and then use the public URL');
   const base = server.url.replace('127.0.0.1', 'localhost');

@@ -29,6 +29,8 @@
         CLEARABLE_FLAG("support-url", "site.support_url", STRING, "none",                          \
                        "where Contact support leads: https://... or mailto:..."),                  \
         FLAG("hide-uptime", 0, "site.hide_uptime", BOOL, "do not show uptime percentages"),        \
+        FLAG("show-earlier-posts", 0, "site.show_earlier_posts", BOOL,                             \
+             "also publish what was posted before the page was created"),                          \
         FLAG("webhooks", 0, "site.webhooks", BOOL, "anybody may subscribe a webhook")
 
 static const struct wf_cli_command commands[] = {
@@ -46,7 +48,7 @@ static const struct wf_cli_command commands[] = {
      .run = wf_cli_run_site},
     {.noun = "site",
      CREATE_VERB("site", "name"),
-     .summary = "Enable the status page; earlier posts also become public",
+     .summary = "Enable the status page",
      SITE_CALL("CreateSite"),
      .params = PARAMS(ARG("SITE", "site.name", STRING, "permanent name: \"status\""),
                       ARG("URL", "site.url", STRING, "\"https://status.example.net\""), SITE_FLAGS),
@@ -61,6 +63,8 @@ static const struct wf_cli_command commands[] = {
          PARAMS(KEY_ARG("SITE", "site.name", STRING, "its name"),
                 FLAG("url", 0, "site.url", STRING, "its address"), SITE_FLAGS,
                 OFF_FLAG("show-uptime", "site.hide_uptime", "show uptime percentages"),
+                OFF_FLAG("hide-earlier-posts", "site.show_earlier_posts",
+                         "hide what was posted before the page was created"),
                 OFF_FLAG("no-webhooks", "site.webhooks", "do not let visitors subscribe webhooks")),
      .run = wf_cli_run_site},
     {.noun = "site",

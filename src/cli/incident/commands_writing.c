@@ -95,8 +95,7 @@ static const struct wf_cli_command commands[] = {
          INCIDENT_ARG, ARG("KIND", "kind", ENUM, "what kind of post it is"),
          ARG("TEXT", "body", TEXT, "what customers read, in Markdown"),
          FLAG("group", 'g', "component_groups", LIST,
-              "an affected component; omitted components become operational (as in the previous "
-              "post, or the incident's)"),
+              "an affected component; others stay affected until --operational (the incident's)"),
          STATE_FLAGS, FLAG("title", 't', "title", STRING, "the heading for customers (unchanged)"),
          FLAG("next", 0, "next_update_at", WHEN, "promise the next update by then: 30m, 18:00"),
          OUTAGE_FLAGS,
@@ -114,7 +113,8 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(
          INCIDENT_ARG, ARG("NUMBER", "number", NUMBER, "the post, as in watchfire status list"),
          OPT_ARG("TEXT", "body", TEXT, "what customers read (unchanged)"),
-         FLAG("group", 'g', "component_groups", LIST, "an affected component (unchanged)"),
+         FLAG("group", 'g', "component_groups", LIST,
+              "another affected component; --operational removes one"),
          STATE_FLAGS, FLAG("title", 't', "title", STRING, "the heading for customers (unchanged)"),
          OUTAGE_FLAGS,
          FLAG("override", 0, "override_findings", BOOL, "save despite wording advice"), EPOCH_FLAG,

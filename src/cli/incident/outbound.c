@@ -147,7 +147,28 @@ static int show_site(struct wf_cli *cli, const ProtobufCMessage *response)
     return code;
 }
 
-static void warn_of_missing_components(struct wf_cli *cli)
+static void mention_hidden_entries(struct wf_cli *cli, const Wf__Site *site)
+{
+    const Wf__SiteCondition *c = site->condition;
+    WF_SCOPED_BUF(line, 512);
+
+    if (c->hidden_entries > 0 && wf_cli_for_people(cli))
+        wf_cli_line(cli,
+                    "Earlier posts stay hidden. To publish them, run: watchfire site update {name} "
+                    "--show-earlier-posts",
+                    &site->base);
+    if (c->hidden_open_entries == 0)
+        return;
+    wf_buf_printf(&line,
+                  "the page does not show %u ongoing incident%s with earlier posts. To tell "
+                  "customers, post an update with `watchfire status post`.",
+                  c->hidden_open_entries, c->hidden_open_entries == 1 ? "" : "s");
+    fflush(cli->out);
+    wf_cli_say(cli, "Warning: ", wf_buf_text(&line));
+}
+
+// Says what the page that was just saved does not show.
+static void warn_of_omissions(struct wf_cli *cli, bool created)
 {
     Wf__GetSiteRequest r = WF__GET_SITE_REQUEST__INIT;
     struct wf_client_error err = WF_CLIENT_ERROR_INIT;
@@ -156,11 +177,13 @@ static void warn_of_missing_components(struct wf_cli *cli)
     r.name = wf_cli_args_get(&cli->args, "SITE");
     if (wf_cli_look(cli, "/watchfire.v1.SiteService/GetSite", &r.base, &response, &err) !=
         WF_CLIENT_OK)
-        wf_cli_aside(cli, "the subscribers could not be checked: %s", err.message);
+        wf_cli_aside(cli, "the status page could not be checked: %s", err.message);
     const Wf__Site *site = response ? ((Wf__GetSiteResponse *)response)->site : NULL;
     const Wf__SiteCondition *c = site ? site->condition : NULL;
     fflush(cli->out);
-    for (size_t i = 0; c && i < c->n_missing_components; i++) {
+    if (c && created)
+        mention_hidden_entries(cli, site);
+    for (size_t i = 0; c && !created && i < c->n_missing_components; i++) {
         const Wf__MissingComponent *m = c->missing_components[i];
         WF_SCOPED_BUF(line, WF_COMMAND_MAX);
         wf_buf_printf(&line,
@@ -179,10 +202,10 @@ static void warn_of_missing_components(struct wf_cli *cli)
 int wf_cli_run_site(struct wf_cli *cli)
 {
     int code = run_with_file(cli, "logo", "site.logo", load_logo, show_site);
+    bool created = strcmp(cli->args.command->method, "CreateSite") == 0;
 
-    if (code == WF_CLI_EXIT_OK && strcmp(cli->args.command->method, "UpdateSite") == 0 &&
-        wf_cli_args_get(&cli->args, "group"))
-        warn_of_missing_components(cli);
+    if (code == WF_CLI_EXIT_OK && (created || wf_cli_args_get(&cli->args, "group")))
+        warn_of_omissions(cli, created);
     return code;
 }
 

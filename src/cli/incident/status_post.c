@@ -16,12 +16,22 @@ static void show_outage_times(struct wf_cli *cli, const Wf__StatusPost *p)
         wf_cli_line(cli, "The outage ended at {ended_at}", &p->outage->base);
 }
 
+// The post may have more components than --group has named.
+static void show_components(struct wf_cli *cli, const Wf__StatusPost *p)
+{
+    if (wf_cli_args_get(&cli->args, "group") && p->n_component_groups > 0 &&
+        p->kind != WF__STATUS_KIND__RESOLVED)
+        wf_cli_line(cli, "Affected components: {component_groups}", &p->base);
+}
+
 int wf_cli_show_status_edit(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__StatusPost *p = ((const Wf__EditStatusPostResponse *)response)->post;
     int code = wf_cli_show(cli, response);
-    if (wf_cli_for_people(cli) && p)
+    if (wf_cli_for_people(cli) && p) {
+        show_components(cli, p);
         show_outage_times(cli, p);
+    }
     return code;
 }
 
@@ -59,6 +69,7 @@ int wf_cli_show_status_post(struct wf_cli *cli, const ProtobufCMessage *response
     if (!wf_cli_show_pending(cli, response)) {
         wf_cli_line(cli, cli->args.command->done, response);
         wf_cli_line(cli, "Customers read it at {url}", &p->base);
+        show_components(cli, p);
         show_outage_times(cli, p);
     }
     bool recovered = p->states && p->states->n_operational > 0;

@@ -19,8 +19,8 @@
 
 enum {
     TREE_MAX = 16 * WF_BUTTON_BYTES_MAX,
-    VALUES_MAX = WF_CHAT_CHOICES_MAX + 10,
-    QUOTE_MAX = WF_CHAT_FIELD_MAX - 500, // the rest is for its author and its link
+    VALUES_MAX = 2 * WF_CHAT_CHOICES_MAX + 10, // a status update has two menus of components
+    QUOTE_MAX = WF_CHAT_FIELD_MAX - 500,       // the rest is for its author and its link
     MATTERMOST_ID = 26,
 };
 

@@ -17,6 +17,7 @@
 #include "state/alert_rules/silence.h"
 #include "state/status_page/auto_post.h"
 #include "state/status_page/components.h"
+#include "state/status_page/earlier_posts.h"
 #include "state/status_page/news.h"
 #include "state/status_page/site_reading.h"
 
@@ -134,6 +135,7 @@ static void changed(struct wf_op *op, const void *before, const void *after)
 {
     const Wf__Site *old = before, *s = after;
 
+    wf_earlier_posts_track(op, old, s);
     wf_auto_post_changed(op, old, s);
     wf_components_track_added(op, old, s);
     if (!s)
@@ -176,6 +178,7 @@ static void complete(struct wf_state_reader *r, ProtobufCMessage *thing)
                                     " AND (page <> 0 OR sent < (SELECT max(id) FROM bulletins))",
                                     "");
     wf_components_find_missing(r, (Wf__Site *)thing, c);
+    wf_earlier_posts_count(r->db, (Wf__Site *)thing, c);
     ((Wf__Site *)thing)->condition = c;
 }
 

@@ -17,9 +17,11 @@
 #include "state/status_page/announcement.h"
 #include "state/status_page/components.h"
 #include "state/status_page/corrections.h"
+#include "state/status_page/earlier_posts.h"
 #include "state/status_page/shown.h"
 #include "state/status_page/site.h"
 #include "state/status_page/site_facts.h"
+#include "state/status_page/still_affected.h"
 #include "state/status_page/stories.h"
 #include "state/status_page/subscribers.h"
 
@@ -84,19 +86,29 @@ static void sort_stories(struct wf_site_facts *f)
     }
 }
 
+// Reads what customers may see of a story.
+static void read_public(struct wf_state_reader *r, struct wf_story_part part, struct wf_story *s)
+{
+    wf_story_read(r->db, &r->arena, part, s);
+    wf_earlier_posts_hide(r->db, &r->arena, part.site, s);
+}
+
 static void read_stories(struct wf_state_reader *r, struct wf_site_facts *f)
 {
     int64_t bytes = WF_SITE_BYTES;
     size_t rows = 0;
-    sqlite3_stmt *q =
-        wf_db_query(r->db, "SELECT id, level FROM stories ORDER BY level = 0, newest DESC LIMIT ?",
-                    "i", (int64_t)WF_SITE_STORIES);
+    sqlite3_stmt *q = wf_db_query(
+        r->db, "SELECT id, level, newest FROM stories ORDER BY level = 0, newest DESC LIMIT ?", "i",
+        (int64_t)WF_SITE_STORIES);
 
     f->stories = wf_arena_calloc(&r->arena, WF_SITE_STORIES, sizeof *f->stories);
     while (wf_db_next(r->db, q) && (bytes > 0 || sqlite3_column_int(q, 1) != 0)) {
         struct wf_story_part part = {f->site, (uint64_t)sqlite3_column_int64(q, 0),
                                      .bytes = &bytes};
-        wf_story_read(r->db, &r->arena, part, &f->stories[f->n_stories]);
+        uint64_t hidden = wf_earlier_posts_end(r->db, &r->arena, f->site, part.story);
+        if (hidden != 0 && (uint64_t)sqlite3_column_int64(q, 2) <= hidden)
+            continue;
+        read_public(r, part, &f->stories[f->n_stories]);
         f->n_stories += f->stories[f->n_stories].n > 0;
         rows++;
     }
@@ -170,7 +182,7 @@ static void put_overdue(struct wf_state_reader *r, struct wf_site_facts *f,
     }
     struct wf_story_part part = {f->site, e.newer[0]->story, .newer = e.newer, .n_newer = e.n,
                                  .bytes = &bytes};
-    wf_story_read(r->db, &r->arena, part, &s);
+    read_public(r, part, &s);
     if (s.n > 0)
         put_story(f, s);
 }
@@ -226,7 +238,7 @@ uint64_t wf_state_site_add_pending(struct wf_state_reader *r, struct wf_state_re
         add_pending(r, copy->db, &part);
         if (part.n_newer == 0)
             continue;
-        wf_story_read(r->db, &r->arena, part, &s);
+        read_public(r, part, &s);
         if (s.n > 0)
             put_story(f, s);
         if (s.n > 0 && s.posts[0]->at_ms > f->as_of && s.posts[0]->at_ms <= f->now)
@@ -258,6 +270,8 @@ static void read_draft(struct wf_state_reader *r, const Wf__PreviewStatusPostReq
     post.outage = wf_outage_given(q->outage);
     wf_components_add_states(site, &r->arena, q->states, &post.component_groups,
                              &post.n_component_groups);
+    if (wf_schema_version(r->db) >= WF_SCHEMA_10)
+        wf_post_keep_affected(r->db, &r->arena, inc, &post);
     if (!site) {
         site = WF_NEW(&r->arena, Wf__Site, wf__site__init);
         site->groups = post.component_groups;
@@ -272,7 +286,7 @@ static void read_draft(struct wf_state_reader *r, const Wf__PreviewStatusPostReq
     struct wf_story_part part = {site, b->story, .newer = &draft, .n_newer = 1, .bytes = &bytes};
     f->site = site;
     f->stories = wf_arena_alloc(&r->arena, sizeof *f->stories);
-    wf_story_read(r->db, &r->arena, part, &f->stories[f->n_stories++]);
+    read_public(r, part, &f->stories[f->n_stories++]);
 }
 
 int wf_state_site_draft(struct wf_state_reader *r, const Wf__PreviewStatusPostRequest *q,

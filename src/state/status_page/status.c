@@ -21,6 +21,7 @@
 #include "state/status_page/post_edit.h"
 #include "state/status_page/site.h"
 #include "state/status_page/spooled_status.h"
+#include "state/status_page/still_affected.h"
 #include "state/status_page/stories.h"
 
 Wf__StatusPost *wf_status_of(const Wf__Event *e)
@@ -134,6 +135,18 @@ static bool add_states(struct wf_op *op, const Wf__ComponentStates *states, cons
     return wf_need_names(op, "component_groups", *names, *n);
 }
 
+static void keep_affected(struct wf_op *op, const Wf__Incident *inc, Wf__StatusPost *post)
+{
+    const Wf__SpooledPost *accepted = wf_accepted_post(op);
+
+    if (!wf_has_schema(op, WF_SCHEMA_10))
+        return;
+    if (accepted && accepted->view)
+        wf_post_keep_states(&op->s->db, op->arena, accepted->view, post);
+    else
+        wf_post_keep_affected(&op->s->db, op->arena, inc, post);
+}
+
 static void check_fields(struct wf_op *op, const Wf__PostStatusRequest *r)
 {
     enum { WEEK_MS = 7 * 86400000 };
@@ -245,8 +258,10 @@ void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c)
     uint64_t incident = wf_incident_number(inc->id);
     Wf__StatusPost *post = WF_NEW(op->arena, Wf__StatusPost, wf__status_post__init);
     fill(op, inc, r, post);
-    if (!add_states(op, r->states, &post->component_groups, &post->n_component_groups) ||
-        !wf_correction_check_post(op, inc, post))
+    if (!add_states(op, r->states, &post->component_groups, &post->n_component_groups))
+        return;
+    keep_affected(op, inc, post);
+    if (!wf_correction_check_post(op, inc, post))
         return;
     post->overridden = c->findings;
     post->n_overridden = c->n_findings;
@@ -333,6 +348,8 @@ void wf_status_edit(struct wf_op *op, const Wf__EditStatusPostCommand *c)
         edit.component_groups = post->component_groups;
         edit.n_component_groups = post->n_component_groups;
     }
+    if (wf_has_schema(op, WF_SCHEMA_10))
+        wf_edit_keep_affected(&op->s->db, op->arena, post, &edit);
     if (!add_states(op, r->states, &edit.component_groups, &edit.n_component_groups) ||
         !wf_correction_keeps_component(op, inc, post, &edit) ||
         (times && !wf_correction_edit(op, inc, post, times)))
@@ -349,8 +366,8 @@ void wf_status_edit(struct wf_op *op, const Wf__EditStatusPostCommand *c)
         post->component_groups = edit.component_groups;
         post->n_component_groups = edit.n_component_groups;
     }
-    if (r->states)
-        post->states = r->states;
+    if (edit.states)
+        post->states = edit.states;
     post->edited_at = wf_arena_time(op->arena, op->time);
     record_change(op, inc, post, times);
     WF_ANSWER(op, Wf__EditStatusPostResponse, wf__edit_status_post_response__init)->post = post;

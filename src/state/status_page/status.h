@@ -7,7 +7,7 @@
 // - The front checks the draft's words (html/site/draft.h) and adds its findings to the command. A post
 //   with findings is refused, unless they are overridden; they are then recorded with the post.
 // - A post without component groups keeps those of the previous post (wf_components_kept()). Before
-//   schema 5, it gets those of the incident.
+//   schema 5, it gets those of the incident. From schema 10, every post keeps them (still_affected.h).
 #ifndef WF_STATE_STATUS_H
 #define WF_STATE_STATUS_H
 

@@ -9,7 +9,7 @@
 // - A duplicate's story goes to the other incident. If that has an open one, the duplicate's ends and points there, and
 //   from schema 7 passes on its components and subscribers. Otherwise, if that incident is resolved, so is the story.
 // - Bulletins are stored as they were posted. What customers see is derived from them (domain/pager/story.h).
-// - Bulletins are written while the site is off, too. A drill writes none.
+// - Bulletins are written while the site is off, too, but then stay hidden (earlier_posts.h). A drill writes none.
 #ifndef WF_STATE_STORIES_H
 #define WF_STATE_STORIES_H
 
@@ -62,6 +62,9 @@ bool wf_bulletin_meets(const Wf__Site *site, const Wf__Bulletin *b, const char *
 const Wf__Bulletin *wf_story_to_take_over(struct wf_db *db, struct wf_arena *a,
                                           const Wf__Incident *inc, const char *const *groups,
                                           size_t n);
+// Returns how the story stands after a post of that kind. before is its newest bulletin, or NULL.
+Wf__StoryLevel wf_story_level(const Wf__Incident *inc, Wf__StatusKind kind,
+                              const Wf__Bulletin *before);
 // Returns the bulletin that a post of the incident would become.
 Wf__Bulletin *wf_story_draft(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
                              const Wf__StatusPost *post);

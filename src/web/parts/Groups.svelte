@@ -6,7 +6,12 @@
   import { query } from '../api/live';
   import { changes, list } from '../api/words';
 
-  let { chosen, onchange }: { chosen: string[]; onchange: (groups: string[]) => void } = $props();
+  interface Props {
+    chosen: string[];
+    fixed?: string[]; // those of the chosen that cannot be unticked
+    onchange: (groups: string[]) => void;
+  }
+  let { chosen, fixed = [], onchange }: Props = $props();
   const sites = query(() => client(SiteService).listSites({}), changes('site'));
   const known = $derived($sites.data?.sites.at(0)?.groups ?? []);
   const atFirst = untrack(() => [...chosen]);
@@ -19,7 +24,7 @@
     <legend>Affected components</legend>
     {#each groups as group (group)}
       <label class="tick">
-        <input type="checkbox" checked={chosen.includes(group)} onchange={() => toggle(group)}>
+        <input type="checkbox" checked={chosen.includes(group)} disabled={fixed.includes(group) && known.includes(group)} onchange={() => toggle(group)}>
         <bdi>{group}</bdi>{#if !known.includes(group)}<small class="fire">not on the status page</small>{/if}
       </label>
     {/each}

@@ -59,6 +59,12 @@
   {#if site?.condition?.publishFailure}<div class="notice warn">
       <p><b>The mirror could not be updated:</b> {site.condition.publishFailure}</p>
     </div>{/if}
+  {#if site?.condition?.hiddenOpenEntries}<div class="notice warn">
+      <p>
+        <b>The page does not show {count(site.condition.hiddenOpenEntries, 'ongoing incident')}</b> with posts from
+        before its creation. To tell customers, post a status update.
+      </p>
+    </div>{/if}
   {#each site?.condition?.missingComponents ?? [] as { name, subscribers, openPosts } (name)}
     <div class="notice warn">
       <p>
@@ -74,7 +80,6 @@
   {:else if $sites.data && creating && me.admin}
     <div class="columns">
       <Settings {preview} />
-      <div class="notice warn"><p>Status posts of earlier incidents become public too.</p></div>
     </div>
   {:else if $sites.data}
     <div class="card">

@@ -497,6 +497,18 @@ static void a_restarted_node_shows_its_posts_before_it_sends_anything(void **sta
     reunite();
 }
 
+static void a_post_without_a_quorum_improves_no_other_component(void **state)
+{
+    (void)state;
+    prepare();
+    post_as("ricardo", 1, "ISSUE", ",'component_groups':['API']");
+    cut_off();
+    AT(SYD);
+    post_as("ricardo", 1, "INVESTIGATING", ",'component_groups':['Web']");
+    reunite();
+    PAGE_SHOWS("API partial, Web degraded");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -523,6 +535,7 @@ int main(void)
         CASE(a_rejected_status_post_of_a_private_incident_is_quoted),
         CASE(a_restarted_node_knows_that_it_has_not_read_its_posts),
         CASE(a_restarted_node_shows_its_posts_before_it_sends_anything),
+        CASE(a_post_without_a_quorum_improves_no_other_component),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -39,10 +39,12 @@ static void a_renamed_component_keeps_subscribers_and_posts(void **state)
     shown("1 level 4 'A' Public API: Update Identified");
     assert_int_equal(updates_until(20), 1);
     ADD("new@x.example", "'Public API'");
-    POST(1, "UPDATE", "Only Dev is left.", ",'component_groups':['Dev']");
+    POST(1, "UPDATE", "Only Dev is left.",
+         ",'component_groups':['Dev'],'states':{'operational':['Public API']}");
     assert_int_equal(updates_until(30), 3);
     rename_component("Public API", "Prod");
-    POST(1, "UPDATE", "It is back.", ",'component_groups':['Public API']");
+    POST(1, "UPDATE", "It is back.",
+         ",'component_groups':['Public API'],'states':{'operational':['Dev']}");
     shown("1 level 4 'A' Prod: Update Update Update Identified");
 }
 
@@ -105,7 +107,7 @@ static void states_are(enum wf_impact first, enum wf_impact second)
     assert_int_equal(wf_bulletin_impact(facts.stories[0].posts[0], facts.site->groups[1]), second);
 }
 
-static void a_state_lasts_until_a_post_changes_it_or_omits_the_component(void **state)
+static void a_state_lasts_until_a_post_changes_it(void **state)
 {
     (void)state;
     SITE("");
@@ -118,7 +120,7 @@ static void a_state_lasts_until_a_post_changes_it_or_omits_the_component(void **
     POST(1, "UPDATE", "Still.", ",'component_groups':['Test'],'states':{'major_outage':['Prod']}");
     states_are(WF_IMPACT_MAJOR, WF_IMPACT_DEGRADED);
     assert_false(facts.stories[0].posts[0]->same);
-    POST(1, "UPDATE", "Only Test.", ",'component_groups':['Test']");
+    POST(1, "UPDATE", "Only Test.", ",'states':{'operational':['Prod']}");
     states_are(WF_IMPACT_NONE, WF_IMPACT_DEGRADED);
     POST(1, "UPDATE", "Both again.", ",'component_groups':['Prod','Test']");
     states_are(WF_IMPACT_PARTIAL, WF_IMPACT_DEGRADED);
@@ -141,7 +143,7 @@ static void editing_a_state_corrects_later_posts(void **state)
     assert_int_equal(EDIT_STATES("'degraded':['Prod'],'major_outage':['prod']"),
                      WF_INVALID_ARGUMENT);
     assert_int_equal(EDIT_STATES(""), WF_OK);
-    states_are(WF_IMPACT_PARTIAL, WF_IMPACT_NONE);
+    states_are(WF_IMPACT_DEGRADED, WF_IMPACT_NONE);
 }
 
 static void a_post_without_components_keeps_their_states(void **state)
@@ -198,7 +200,7 @@ int main(void)
         PAGING_TEST(an_edit_can_make_the_last_component_operational),
         PAGING_TEST(a_component_keeps_its_age),
         PAGING_TEST(bad_renames_are_refused),
-        PAGING_TEST(a_state_lasts_until_a_post_changes_it_or_omits_the_component),
+        PAGING_TEST(a_state_lasts_until_a_post_changes_it),
         PAGING_TEST(editing_a_state_corrects_later_posts),
     };
 

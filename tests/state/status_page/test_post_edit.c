@@ -17,7 +17,8 @@ static void an_edit_changes_text_heading_and_components(void **state)
     uint64_t version = wf_state_site_version(rig.w.r);
     assert_int_equal(EDIT("ricardo", 2, ",'body':'2.','title':'A'"), WF_OK);
     assert_int_not_equal(wf_state_site_version(rig.w.r), version);
-    assert_int_equal(EDIT("ada", 3, ",'component_groups':['Dev']"), WF_OK);
+    assert_int_equal(
+        EDIT("ada", 3, ",'component_groups':['Dev'],'states':{'operational':['Prod']}"), WF_OK);
     shown("1 level 4 'A' Dev: Update Update Identified");
     assert_string_equal(facts.stories[0].posts[0]->body, "Three.");
     assert_string_equal(facts.stories[0].posts[1]->body, "2.");
@@ -34,7 +35,7 @@ static void after_a_withdrawal_the_other_posts_decide(void **state)
     SITE("");
     DECLARE();
     POST(1, "ISSUE", "One.", ",'title':'ACME'");
-    POST(1, "UPDATE", "Two.", ",'component_groups':['Dev']");
+    POST(1, "UPDATE", "Two.", ",'component_groups':['Dev'],'states':{'operational':['Prod']}");
     TURN(1, "RESOLVED");
     POST(1, "RESOLVED", "Over.", "");
     assert_int_equal(WITHDRAW("sam", 3), WF_PERMISSION_DENIED);

@@ -39,7 +39,7 @@ static void posts_are_numbered_and_carry_groups(void **state)
     Wf__ListStatusPostsResponse *a = query(&w, &l.base);
     assert_int_equal(a->n_posts, 2);
     assert_int_equal(a->posts[0]->number, 2);
-    assert_int_equal(a->posts[0]->n_component_groups, 1);
+    assert_int_equal(a->posts[0]->n_component_groups, 2); // it keeps the other component
     assert_int_equal(a->posts[1]->n_component_groups, 2);
     assert_string_equal(a->posts[1]->body, "We are investigating.");
     world_close(&w);

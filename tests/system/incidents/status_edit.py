@@ -41,7 +41,7 @@ with Cluster(1) as c:
     code, _, error = cli("status", "edit", incident, "1", "It will be fixed in 10 minutes.")
     check(code != 0 and "advises" in error, error)
     print(cli.ok("status", "edit", incident, "1", "Logins fail.", "--title", "Logins are down"))
-    cli.ok("status", "edit", incident, "1", "--group", "API")
+    cli.ok("status", "edit", incident, "1", "--group", "API", "--operational", "Web")
     wait_for("the edit", lambda: components() == ["operational", "partial_outage"], PATIENCE)
     check(not served("Acme") and len(served("Logins")) == len(PATHS), served("Acme"))
     wait_for("the mirror", lambda: mirrored("Logins fail") and not mirrored("Acme"), PATIENCE)

@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-enum { WF_CHAT_FIELDS = 5 };
+enum { WF_CHAT_FIELDS = 6 };
 
 enum wf_chat_widget {
     WF_CHAT_LINE,

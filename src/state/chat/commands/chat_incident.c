@@ -510,6 +510,22 @@ static void show_findings(struct wf_typed *t, const Wf__PostStatusRequest *r)
         wf_chat_button(t->op->arena, wf_typed_card(t), "Post anyway", "%s %s", anyway, r->body);
 }
 
+// Names the components that the author has deselected, but not called operational.
+static void say_still_affected(struct wf_typed *t, const Wf__Site *site,
+                               const Wf__PostStatusRequest *r, const Wf__StatusPost *post)
+{
+    const char **kept = wf_arena_calloc(t->op->arena, post->n_component_groups + 1, sizeof *kept);
+    size_t n = 0;
+
+    for (size_t i = 0; i < post->n_component_groups; i++)
+        if (!wf_component_is_listed(site, r->component_groups, r->n_component_groups,
+                                    post->component_groups[i]))
+            kept[n++] = post->component_groups[i];
+    if (n > 0 && r->n_component_groups > 0 && r->kind != WF__STATUS_KIND__RESOLVED)
+        wf_typed_say(t, "Still affected: %s. To report a recovery, use Operational again.",
+                     wf_bulletin_list(t->op->arena, kept, n));
+}
+
 static void post_update(struct wf_typed *t, const Wf__Incident *inc, Wf__PostStatusRequest *r)
 {
     Wf__PostStatusCommand c = WF__POST_STATUS_COMMAND__INIT;
@@ -529,8 +545,10 @@ static void post_update(struct wf_typed *t, const Wf__Incident *inc, Wf__PostSta
             t, "%s",
             wf_text_or(done->post->url, "The status page is off, so customers do not see it."));
     const Wf__Site *site = wf_site_read(&t->op->s->db, t->op->arena);
+    if (wf_has_schema(t->op, WF_SCHEMA_10))
+        say_still_affected(t, site, r, done->post);
     if (!inc->drill && site && site->n_groups > 0 && done->post->n_component_groups == 0 &&
-        r->kind != WF__STATUS_KIND__RESOLVED)
+        !r->states && r->kind != WF__STATUS_KIND__RESOLVED)
         wf_typed_say(t, "It names no component, so it marks none as affected. Choose components in "
                         "the console, or in the form in Slack.");
 }
@@ -539,6 +557,7 @@ static void post_update(struct wf_typed *t, const Wf__Incident *inc, Wf__PostSta
 void wf_verb_update(struct wf_typed *t)
 {
     Wf__PostStatusRequest r = WF__POST_STATUS_REQUEST__INIT;
+    Wf__ComponentStates states = WF__COMPONENT_STATES__INIT;
     struct wf_op *op = t->op;
     const Wf__Incident *inc = wf_typed_incident(t);
 
@@ -551,6 +570,9 @@ void wf_verb_update(struct wf_typed *t)
     r.body = wf_typed_value(t, "body");
     r.override_findings = *wf_typed_value(t, "anyway") != '\0';
     r.component_groups = wf_typed_values(t, "components", &r.n_component_groups);
+    states.operational = wf_typed_values(t, "operational", &states.n_operational);
+    if (states.n_operational > 0 && wf_has_schema(op, WF_SCHEMA_10))
+        r.states = &states;
     if (r.n_component_groups == 0 && inc->n_component_groups == 0 &&
         !wf_has_schema(op, WF_SCHEMA_5))
         r.component_groups = usual_components(t, wf_site_read(&op->s->db, op->arena), inc, last,

@@ -55,6 +55,8 @@ const struct wf_chat_form wf_form_update = {"Update the status page", "Publish",
     {"kind", "Status", WF_CHAT_ONE, .options = kinds},
     {"body", "Message", WF_CHAT_TEXT, .hint = "Customers read this. Say what is affected, and what they can do meanwhile."},
     {"components", "Components", WF_CHAT_SEVERAL, .optional = true},
+    {"operational", "Operational again", WF_CHAT_SEVERAL, .optional = true,
+     .hint = "An affected component stays affected until you choose it here, or post that the incident is resolved."},
     {"next", "Next update", WF_CHAT_ONE, .optional = true, .options = promises},
     {"anyway", "Wording check", WF_CHAT_CHECKBOX, .optional = true, .options = anyway,
      .hint = "The check objects to estimates, presumed causes and blame."}}};

@@ -68,11 +68,14 @@
     if (!components.length && edit.base.components.length)
       throw new ConnectError('Select at least one component, or withdraw the post.', Code.InvalidArgument);
     const restated = hasStates && keys.some((key) => key !== 'body' && key !== 'title');
+    // The server keeps a component unless the edit calls it operational.
+    const operational = edit.base.components.filter((name) => !hasComponent(components, name));
+    const states = restated ? statesOf(components, stateOf) : undefined;
     const changes = {
       body: keys.includes('body') ? body : '',
       title: keys.includes('title') ? title : '',
       componentGroups: keys.includes('components') ? components : [],
-      states: restated ? statesOf(components, stateOf) : undefined,
+      states: operational.length ? { ...states, operational } : states,
     };
     if (!changes.body && !changes.title && !changes.componentGroups.length && !changes.states) return;
     advised = changes.body !== '' && (await api.checkStatusDraft({ body })).findings.length > 0;
@@ -98,7 +101,7 @@
     <ComponentStates
       components={fields.components}
       {stateOf}
-      onchange={(name, state) => (fields[keyOf(name)] = state)}
+      onchange={(name, state) => (fields[keyOf(name)] = state as State)}
     />
   {/if}
   {#if advised}<label class="tick">

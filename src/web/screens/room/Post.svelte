@@ -19,7 +19,7 @@
   import { Sending } from '../../parts/sending.svelte';
   import WithoutQuorum from '../../parts/WithoutQuorum.svelte';
   import ComponentStates from '../status/ComponentStates.svelte';
-  import { hasComponent, proposedState, statesOf, type State } from '../status/states';
+  import { hasComponent, proposedState, statesOf, type Choice } from '../status/states';
   import { postKinds } from './feed';
   import { asCommander } from './command';
   import type { outageTimes } from './outage';
@@ -55,11 +55,14 @@
   const setsTimes = $derived(offersTimes && timesChosen);
   // Subscribers whose only posts were withdrawn may still be due the resolution.
   const quiet = $derived(setsTimes && !!outage && !entry && (!!last || !hadPosts));
-  const content = ({ title, kind, body, componentGroups } = fields) => ({
+  // What customers see as affected stays so, until its state is set to Operational.
+  const shown = $derived((entry ?? (last?.kind === RESOLVED ? undefined : last))?.componentGroups ?? []);
+  const chosen = $derived([...shown, ...fields.componentGroups.filter((name) => !hasComponent(shown, name))]);
+  const content = ({ title, kind, body } = fields) => ({
     title,
     kind,
     body,
-    componentGroups,
+    componentGroups: chosen,
     states: recovered ?? states,
     nextUpdateAt: nextUpdate ? wire(nextUpdate) : undefined,
     outage: setsTimes ? outage : undefined,
@@ -82,7 +85,7 @@
     noComponent = $state(false),
     asked = $state(false);
   const continued = $derived(!!entry || (!!last && last.kind !== RESOLVED));
-  const affected = $derived((fields.componentGroups.length || continued ? fields : incident).componentGroups);
+  const affected = $derived(chosen.length || continued ? chosen : incident.componentGroups);
   const named = $derived(affected.map((name) => name.toLowerCase()));
   const addsOutage = $derived(setsTimes && !brief.statusOutage);
   const unnamed = $derived(
@@ -97,8 +100,13 @@
     ({ incidentId, what }) => incidentId === incident.id && (what.case === 'status' || what.case === 'statusChanged'),
   );
   const posts = $derived([...(last ? [last] : []), ...($earlier.data?.posts ?? [])]);
-  const choice = untrack(() => draft(`states ${incident.id}`, { states: [] as [string, State][] }));
-  const stateOf = (name: string) => new Map(choice.fields.states).get(name) ?? proposedState(incident, posts, name, entry);
+  const choice = untrack(() => draft(`states ${incident.id}`, { states: [] as [string, Choice][] }));
+  function stateOf(name: string): Choice {
+    const state = new Map(choice.fields.states).get(name);
+    return state && (state !== 'operational' || hasComponent(shown, name))
+      ? state
+      : proposedState(incident, posts, name, entry);
+  }
   const stated = $derived(isOpen(incident) || addsOutage ? affected.filter((name) => hasComponent(components, name)) : []);
   const states = $derived(stated.length ? statesOf(stated, stateOf) : undefined);
   let overriding = $state(false);
@@ -158,22 +166,27 @@
   </div>
   <IncidentConflicts {edit} postHeading="There is newer information than when you began this update." />
   {#await import('../../parts/Groups.svelte') then { default: Groups }}
-    {#key edit.merges}<Groups chosen={fields.componentGroups} onchange={(groups) => (fields.componentGroups = groups)} />{/key}
+    {#key edit.merges}<Groups {chosen} fixed={shown} onchange={(groups) => (fields.componentGroups = groups)} />{/key}
   {:catch}
-    <p><bdi>{fields.componentGroups.join(', ')}</bdi></p>
+    <p><bdi>{chosen.join(', ')}</bdi></p>
   {/await}
   {#if unnamed && isOpen(incident)}
     <label class="tick">
       <input type="checkbox" bind:checked={noComponent} /> None: show all components as operational
     </label>
-  {:else if !fields.componentGroups.length && edit.base.componentGroups.length}
+  {:else if !chosen.length && edit.base.componentGroups.length}
     <p>
       <small>
         If you select none, the post keeps these components: <bdi>{edit.base.componentGroups.join(', ')}</bdi>
       </small>
     </p>
   {/if}
-  <ComponentStates components={stated} {stateOf} onchange={(...chosen) => (choice.fields.states = [...choice.fields.states, chosen])} />
+  <ComponentStates
+    components={stated}
+    recoverable={shown}
+    {stateOf}
+    onchange={(...state) => (choice.fields.states = [...choice.fields.states, state])}
+  />
   {#if !last}<input dir="auto" aria-label="Heading" placeholder="Heading (optional)" bind:value={fields.title} />{/if}
   <div class="marked">
     <div dir="auto" aria-hidden="true">

@@ -1,13 +1,14 @@
 <!-- How badly each component of a status post is affected. -->
 <script lang="ts">
-  import { LABELS, type State } from './states';
+  import { hasComponent, LABELS, type Choice } from './states';
 
   interface Props {
     components: string[];
-    stateOf: (component: string) => State | undefined; // undefined: a published post has set none
-    onchange: (component: string, state: State) => void;
+    stateOf: (component: string) => Choice | undefined; // undefined: a published post has set none
+    onchange: (component: string, state: Choice) => void;
+    recoverable?: string[]; // these can also be set to Operational
   }
-  const { components, stateOf, onchange }: Props = $props();
+  const { components, stateOf, onchange, recoverable }: Props = $props();
 </script>
 
 {#if components.length}
@@ -18,6 +19,7 @@
         <select bind:value={() => stateOf(component) ?? '', (state) => state && onchange(component, state)}>
           {#if !stateOf(component)}<option value="">As published</option>{/if}
           {#each Object.entries(LABELS) as [value, label] (value)}<option {value}>{label}</option>{/each}
+          {#if hasComponent(recoverable, component)}<option value="operational">Operational</option>{/if}
         </select>
       </label>
     {/each}

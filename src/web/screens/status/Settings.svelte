@@ -51,6 +51,12 @@
     },
     { kind: 'toggle', key: 'hideUptime', inverted: true, label: 'Show uptime percentages for the last 90 days' },
     {
+      kind: 'toggle',
+      key: 'showEarlierPosts',
+      label: 'Also publish what was posted before the page was created',
+      when: () => !saved || saved.showEarlierPosts || !!saved.condition?.hiddenEntries,
+    },
+    {
       kind: 'section',
       label: 'Subscriptions',
       fields: [

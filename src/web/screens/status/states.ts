@@ -9,14 +9,21 @@ export const LABELS = {
   majorOutage: 'Major outage',
 };
 export type State = keyof typeof LABELS;
-export type States = Record<State, string[]>;
+// A component that the status page shows as affected can also recover.
+export type Choice = State | 'operational';
+export type States = Record<Choice, string[]>;
 
 export const hasComponent = (names: string[] | undefined, component: string): boolean =>
   !!names?.some((name) => name.toLowerCase() === component.toLowerCase());
 
-export function statesOf(components: string[], stateOf: (component: string) => State | undefined): States {
-  const having = (state: State): string[] => components.filter((component) => stateOf(component) === state);
-  return { degraded: having('degraded'), partialOutage: having('partialOutage'), majorOutage: having('majorOutage') };
+export function statesOf(components: string[], stateOf: (component: string) => Choice | undefined): States {
+  const having = (state: Choice): string[] => components.filter((component) => stateOf(component) === state);
+  return {
+    degraded: having('degraded'),
+    partialOutage: having('partialOutage'),
+    majorOutage: having('majorOutage'),
+    operational: having('operational'),
+  };
 }
 
 const affects = (post: StatusPost, component: string): boolean =>

@@ -50,12 +50,6 @@ static enum impact posted_impact(const struct action *a, int component)
                                                                               : OPERATIONAL;
 }
 
-// True if the action's list of components lacks a component that its author saw.
-static bool omits(const struct action *a, const char *const *list, size_t n, int component)
-{
-    return n > 0 && (a->affected_before & BIT(component)) && !names(list, n, component);
-}
-
 // True if a person, by that action, may have improved what the post says of the component.
 static bool overrules(const struct action *a, const struct action *post, int component)
 {
@@ -69,15 +63,12 @@ static bool overrules(const struct action *a, const struct action *post, int com
     if (edit && knew_of(a, post))
         return edit->states || edit->n_component_groups > 0;
     if (edit)
-        return a->at > post->at &&
-               (stated_impact(edit->states, component) >= 0 ||
-                omits(a, edit->component_groups, edit->n_component_groups, component));
+        return a->at > post->at && stated_impact(edit->states, component) >= 0;
     if (withdrawal)
         return withdrawal->number == post->number && knew_of(a, post);
     if (!later)
         return false;
-    return omits(a, later->component_groups, later->n_component_groups, component) ||
-           later->kind == WF__STATUS_KIND__RESOLVED || stated_impact(later->states, component) >= 0;
+    return later->kind == WF__STATUS_KIND__RESOLVED || stated_impact(later->states, component) >= 0;
 }
 
 static bool counts_on(int side, const struct action *a)

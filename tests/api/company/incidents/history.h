@@ -37,7 +37,6 @@ struct action {
     int64_t at, known_at[SIDES]; // NEVER: not yet
     int64_t cut_at;              // since when its side had been cut off
     const Wf__Incident *before;  // as its author saw it; NULL for a declaration
-    unsigned affected_before;    // the components that its author's page showed as affected
     const char *url;             // of a status post's entry, or ""
     const char *entry_url;       // likewise, also for an edit
     bool entry_was_open;         // on the cluster's page

@@ -330,9 +330,6 @@ static bool call(const struct story_command *c)
     a->author = wf_arena_copy(&stage.lasting, c->actor, strcspn(c->actor, "@"));
     if (g_str_equal(a->author, "commander"))
         a->author = a->before ? a->before->commander : OPERATOR;
-    for (int i = 0; i < COMPONENTS; i++)
-        a->affected_before |=
-            !history.pages[side].available || history.pages[side].impact[i] ? BIT(i) : 0;
     const Wf__MergeIncidentRequest *merging = AS(a, MergeIncident, merge_incident);
     const Wf__GetBriefResponse *briefs[2] = {0};
     if (merging)

@@ -7,6 +7,7 @@
 
 #include "domain/pager/delivery/chat_command.h"
 #include "state/core/machine.h"
+#include "state/status_page/public_states.h"
 
 #define CREATES ",'create_incident_channels':true"
 #define UPDATE(kind, body)                                                                         \
@@ -492,6 +493,25 @@ static void only_slack_creates_channels_and_with_a_valid_prefix(void **state)
     refused(&rig.w, "OUT_OF_RANGE", "lower-case");
 }
 
+static void a_form_improves_only_what_it_calls_operational(void **state)
+{
+#define FORM(body, name, component)                                                                \
+    ",'values':[{'name':'kind','value':'issue'},{'name':'body','value':'" body "'},"               \
+    "{'name':'components','value':'Web'},{'name':'" name "','value':'" component "'}]"
+    (void)state;
+    slack("");
+    ok("ada", "create_site",
+       "'site':{'name':'s','url':'https://s.example','groups':['API','Web']}");
+    reply("ricardo", "declare Down");
+    ok("ricardo", "post_status",
+       "'request':{'incident_id':'INC-1','kind':2,'body':'Down.','component_groups':['API']}");
+    assert_non_null(strstr(reply_to("ricardo", "update", FORM("More.", "next", "30m")),
+                           "Still affected: API."));
+    PAGE_SHOWS("API partial, Web partial");
+    reply_to("ricardo", "update", FORM("Better.", "operational", "API"));
+    PAGE_SHOWS("Web partial");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -515,6 +535,7 @@ int main(void)
         PAGING_TEST(the_kept_incident_has_its_duplicates_customer_update),
         PAGING_TEST(a_busy_slack_delays_the_channel_only_by_seconds),
         PAGING_TEST(only_slack_creates_channels_and_with_a_valid_prefix),
+        PAGING_TEST(a_form_improves_only_what_it_calls_operational),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
