@@ -17,6 +17,7 @@
 #include "base/text/bom.h"
 #include "base/text/utf8.h"
 #include "base/text/words.h"
+#include "domain/pager/match/subject_severity.h"
 
 enum { FIELD_MAX = 255 }; // of a key and a source in PagerDuty's protocol
 // Texts are sent one character longer than the node keeps them, so that it records the cut.
@@ -139,12 +140,13 @@ int wf_cli_event_body(const struct wf_cli_args *args, char **out, struct wf_err 
     if (gethostname(host, FIELD_MAX) != 0)
         *host = '\0';
     json_t *event =
-        json_pack("{s:o, s:s, s:o, s:o*, s:{s:o, s:o, s:s, s:o*}}", "routing_key",
+        json_pack("{s:o, s:s, s:o, s:o*, s:{s:o, s:o, s:s, s:s*, s:o*}}", "routing_key",
                   cut(key, FIELD_MAX), "event_action", action, "dedup_key", dedup_key(dedup),
                   "client_url", cut(given(args, "url", NULL), WF_URL_MAX + EXTRA), "payload",
                   "summary", cut(summary, WF_SUMMARY_MAX + EXTRA), "source",
                   cut(given(args, "source", host), FIELD_MAX + EXTRA), "severity",
-                  meaning(SEVERITIES, given(args, "severity", "")), "custom_details",
+                  meaning(SEVERITIES, given(args, "severity", "")), "class",
+                  wf_cli_args_get(args, "mail") ? WF_EMAIL_CLASS : NULL, "custom_details",
                   cut(given(args, "details", NULL), WF_BODY_MAX + EXTRA));
     if (event && json_dumpb(event, NULL, 0, JSON_COMPACT) >= WF_SPOOL_EVENT_MAX - 1)
         json_object_set_new(json_object_get(event, "payload"), "custom_details",

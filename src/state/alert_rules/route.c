@@ -19,6 +19,7 @@
 #include "state/escalation/escalation.h"
 #include "state/alerts/fan_out.h"
 #include "state/alerts/ledger.h"
+#include "state/alerts/worsening.h"
 #include "state/services/restriction.h"
 #include "state/services/service_names.h"
 #include "state/alert_rules/silence.h"
@@ -159,9 +160,10 @@ bool wf_route_same_target(const Wf__Service *a, const Wf__Service *b)
     return strcmp(a->name, b->name) == 0 && strcmp(a->policy, b->policy) == 0;
 }
 
-bool wf_route_keeps(const Wf__Alert *m, const Wf__Signal *repeat)
+bool wf_route_keeps(struct wf_db *db, const Wf__Alert *m, const Wf__Signal *repeat)
 {
-    bool worse = repeat->severity < m->signal->severity || (m->signal->ticket && !repeat->ticket);
+    bool worse = repeat->severity < m->signal->severity || (m->signal->ticket && !repeat->ticket) ||
+                 wf_email_is_worse(db, m, repeat);
 
     return !m->doubted && (m->moved || !worse);
 }
@@ -528,7 +530,7 @@ Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
         fit->summary = *s->summary ? fit->summary : ""; // a missing summary is no update
         return wf_fan_out(op, by, &c, &keyed);
     }
-    if (open && wf_route_keeps(a.m, c.signal))
+    if (open && wf_route_keeps(db, a.m, c.signal))
         return wf_alert_signal_to(op, by, a.service, s, a.number);
     const Wf__Route *r = wf_route_find(&c);
     bool leaves = r && strcmp(c.service->name, service->name) != 0;

@@ -21,7 +21,7 @@ bool wf_route_can_page(const struct wf_case *c, const Wf__Service *service);
 bool wf_route_same_target(const Wf__Service *a, const Wf__Service *b);
 
 // True if the repeat is not routed again, and so stays with the open alert.
-bool wf_route_keeps(const Wf__Alert *m, const Wf__Signal *repeat);
+bool wf_route_keeps(struct wf_db *db, const Wf__Alert *m, const Wf__Signal *repeat);
 
 // True if the alert is suppressed, and routes have now chosen a shorter wait in its service.
 bool wf_route_shortens_wait(const struct wf_alert *a, const Wf__Service *to);

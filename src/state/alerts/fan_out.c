@@ -80,12 +80,12 @@ static bool is_full(const struct wf_case *c, const Wf__Service *service)
 }
 
 // A recipient stays with its open alert, unless the repeat is worse: the rule of state/alert_rules/route.h.
-static const Wf__Service *served_by(const struct open_alerts *open, const Wf__Signal *s,
+static const Wf__Service *served_by(const struct open_alerts *open, const struct wf_case *c,
                                     const Wf__Label *recipient)
 {
     for (size_t i = 0; i < open->n; i++) {
         const Wf__Alert *m = open->all[i].m;
-        if (lists(m, recipient->name, recipient->value) && wf_route_keeps(m, s))
+        if (lists(m, recipient->name, recipient->value) && wf_route_keeps(c->db, m, c->signal))
             return open->all[i].service;
     }
     return NULL;
@@ -172,7 +172,7 @@ static void make_plan(struct wf_case *c, const struct open_alerts *open, struct 
         b.recipients.value = wf_label_value(l, i);
         b.recipients.n_more_values = 0;
         b.recipients.cut = false;
-        const Wf__Service *served = served_by(open, c->signal, &b.recipients);
+        const Wf__Service *served = served_by(open, c, &b.recipients);
         const char *doubt = served                         ? NULL
                             : routed++ < WF_RECIPIENTS_MAX ? route_branch(c, l, &b)
                                                            : "it has too many recipients";

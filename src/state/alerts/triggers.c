@@ -69,6 +69,7 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
     // Whatever is no ticket is worse than any ticket, so that none can be planted to keep a page back.
     bool worse =
         s->ticket == a.m->signal->ticket ? s->severity < a.m->signal->severity : !s->ticket;
+    worse |= wf_email_is_worse(&op->s->db, a.m, s);
     bool begins = !known || a.m->doubted || (urgency < a.m->urgency && worse);
     bool worsens = worse && !a.m->doubted; // a doubted alert begins anew in any case
     bool replaces =

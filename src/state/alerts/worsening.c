@@ -2,7 +2,9 @@
 #include "state/alerts/worsening.h"
 
 #include "domain/pager/delivery/contact.h"
+#include "domain/pager/match/subject_severity.h"
 #include "proto/time.h"
+#include "state/core/db/schema.h"
 #include "state/core/hooks.h"
 #include "state/escalation/escalation.h"
 #include "state/escalation/person_state.h"
@@ -12,6 +14,17 @@
 #include "state/outages/cause_tables.h"
 #include "state/outages/leaders.h"
 #include "state/services/memo.h"
+
+bool wf_email_is_worse(struct wf_db *db, const Wf__Alert *m, const Wf__Signal *repeat)
+{
+    if (!wf_signal_is_email(repeat) || repeat->severity != m->signal->severity ||
+        repeat->ticket != m->signal->ticket)
+        return false;
+    uint64_t rank = wf_subject_rank(m->signal->summary);
+    // A redaction may have removed the word, and a plain repeat must not bring the text back.
+    return (rank > 0 || !m->redacted) && wf_subject_rank(repeat->summary) > rank &&
+           wf_schema_version(db) >= WF_SCHEMA_10;
+}
 
 // Uses the contact methods whose rules have already fired. The later rules keep their times.
 static void notify_again(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPerson *p)

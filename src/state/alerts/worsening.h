@@ -11,6 +11,10 @@
 
 #include "state/alerts/alerts.h"
 
+// All emails of a mailbox have one severity. From schema 10, a repeat by email is therefore also worse if its subject
+// has a higher severity word than any before.
+bool wf_email_is_worse(struct wf_db *db, const Wf__Alert *m, const Wf__Signal *repeat);
+
 // Call after the worse signal has replaced the alert's. became_urgent: it had low urgency until now.
 // The caller stores the alert.
 void wf_alert_worsened(struct wf_op *op, struct wf_alert *a, bool became_urgent);

@@ -295,6 +295,67 @@ static void a_refresh_token_replaces_only_the_secret_that_it_came_from(void **st
     got("10 sam NTFY ALT-1");
 }
 
+static void email_about_disk(const char *subject)
+{
+    ok(NULL, "mailbox",
+       "'name':'m','generation':%lld,'from_validity':%d,'from_uid':%d,'to':{'validity':7,'uid':%d},"
+       "'signal':{'key':'mailbox/m/disk','summary':'%s','labels':[{'name':'mailbox','value':'m'}]}",
+       generation, last_uid ? 7 : 0, last_uid, last_uid + 1, subject);
+    last_uid++;
+}
+
+static void a_higher_severity_word_pages_again(void **state)
+{
+    (void)state;
+    create();
+    email_about_disk("WARNING: critical-db disk");
+    got("10 sam NTFY ALT-1");
+    act("sam", "acknowledge", 1);
+    until(100);
+    email_about_disk("Warning: critical-db disk is fuller");
+    email_about_disk("INFO: critical-db disk, no downtime");
+    got("nothing");
+    email_about_disk("[Critical] critical-db disk");
+    got("100 sam NTFY ALT-1");
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__TRIGGERED);
+    act("sam", "acknowledge", 1);
+    until(200);
+    email_about_disk("WARNING: critical-db disk");
+    email_about_disk("CRITICAL: critical-db disk");
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__ACKNOWLEDGED);
+}
+
+static void a_worse_email_is_routed_again(void **state)
+{
+    (void)state;
+    create();
+    ok("ada", "create_service", "'service':{'name':'log','policy':'p','never_urgent':true}");
+    ok("ada", "create_route",
+       "'route':{'name':'r','service':'web','matchers':['summary=~WARNING.*'],'to_service':'log'}");
+    email_about_disk("WARNING: disk");
+    assert_string_equal(alert(1)->service, "log");
+    while (next_message())
+        continue;
+    until(100);
+    email_about_disk("CRITICAL: disk");
+    assert_string_equal(alert(2)->service, "web");
+    got("100 sam NTFY ALT-2");
+}
+
+static void a_worse_email_only_repeats_at_schema_9(void **state)
+{
+    rig_close(state);
+    world_schema = 9;
+    rig_open(state);
+    world_schema = WF_SCHEMA_VERSION;
+    create();
+    email_about_disk("WARNING: disk");
+    got("10 sam NTFY ALT-1");
+    act("sam", "acknowledge", 1);
+    email_about_disk("CRITICAL: disk");
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__ACKNOWLEDGED);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -313,6 +374,9 @@ int main(void)
         PAGING_TEST(an_email_from_anybody_suppresses_no_alert),
         PAGING_TEST(an_ambiguous_range_is_refused),
         PAGING_TEST(invalid_settings_name_their_field),
+        PAGING_TEST(a_higher_severity_word_pages_again),
+        PAGING_TEST(a_worse_email_is_routed_again),
+        PAGING_TEST(a_worse_email_only_repeats_at_schema_9),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
