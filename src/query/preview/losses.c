@@ -6,6 +6,7 @@
 #include "base/assert.h"
 #include "state/self_monitoring/owners.h"
 #include "state/maintenance/maintenance_windows.h"
+#include "state/alert_rules/silence.h"
 #include "state/services/restriction.h"
 #include "state/services/service_names.h"
 #include "query/preview/route_chains.h"
@@ -76,7 +77,7 @@ bool wf_silence_covers(struct wf_survey_diff *c, const Wf__Silence *silence, con
                    wf_service_matchers_test(a, silence->matchers, silence->n_matchers, s,
                                             wf_any_critical_alert(a, s), WF_EVERY_RECIPIENT,
                                             &(int64_t){WF_SILENCE_STEPS}) == WF_MATCH_YES &&
-                   !wf_silence_skips(&c->op->s->db, a, silence, s);
+                   wf_silence_applies(&c->op->s->db, a, silence, s);
 
     wf_arena_back(a, mark);
     return matches;

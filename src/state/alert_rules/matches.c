@@ -6,7 +6,7 @@
 #include "state/core/queries/reader.h"
 #include "state/core/resources/things.h"
 #include "state/alerts/alerts.h"
-#include "state/services/restriction.h"
+#include "state/alert_rules/silence.h"
 #include "state/services/service_names.h"
 
 int wf_read_matchers(struct wf_arena *a, const char ***matchers, size_t *n, struct wf_err *err)
@@ -56,6 +56,10 @@ int wf_query_matches(struct wf_state_reader *r, const Wf__MatchAlertsRequest *q,
         rc = wf_thing_get(r, &wf_kind_service, q->service, &service, err);
     if (rc != WF_OK)
         return rc;
+    Wf__Silence planned = *silence;
+    planned.service = q->service;
+    planned.matchers = answer->matchers;
+    planned.n_matchers = answer->n_matchers;
     for (size_t i = 0; i < answer->n_matchers; i++) {
         const char *warning = wf_matcher_warning(a, answer->matchers[i]);
         if (warning)
@@ -81,7 +85,7 @@ int wf_query_matches(struct wf_state_reader *r, const Wf__MatchAlertsRequest *q,
         if (answer->incomplete)
             break;
         answer->checked++;
-        if (match == WF_MATCH_YES && (q->route || !wf_silence_skips(r->db, a, silence, of)) &&
+        if (match == WF_MATCH_YES && (q->route || wf_silence_applies(r->db, a, &planned, of)) &&
             answer->matched++ < WF_MATCH_SHOWN_MAX)
             answer->alerts[answer->n_alerts++] = m;
         else

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/alert_rules/silence.h"
 
+#include <glib.h>
 #include <string.h>
 
 #include "domain/pager/time/monthly.h"
@@ -13,6 +14,7 @@
 #include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/core/resources/things.h"
 #include "state/paging.h"
 #include "state/alerts/ledger.h"
@@ -24,6 +26,37 @@
 #include "state/services/service_names.h"
 
 static const int64_t DAY = 24 * 3600000;
+
+// --- which services it applies to ---------------------------------------------------------------
+
+// True for the service "watchfire", and for matchers such as service=~"web|watchfire" and source=Watchfire.
+static bool names_self_monitoring(const Wf__Silence *s)
+{
+    struct wf_matcher m;
+
+    for (size_t i = 0; i < s->n_matchers; i++) {
+        if (wf_matcher_read(s->matchers[i], &m) || m.negated ||
+            (strcmp(m.name, "service") != 0 && strcmp(m.name, "source") != 0))
+            continue;
+        g_autofree char *value = g_ascii_strdown(m.value, -1);
+        if (strstr(value, WF_OWNERS_SERVICE))
+            return true;
+    }
+    return strcmp(s->service, WF_OWNERS_SERVICE) == 0;
+}
+
+static bool spares_self_monitoring(struct wf_db *db, const Wf__Silence *s)
+{
+    return !names_self_monitoring(s) && wf_schema_version(db) >= WF_SCHEMA_10;
+}
+
+bool wf_silence_applies(struct wf_db *db, struct wf_arena *a, const Wf__Silence *s,
+                        const Wf__Service *service)
+{
+    if (strcmp(service->name, WF_OWNERS_SERVICE) == 0 && spares_self_monitoring(db, s))
+        return false;
+    return !wf_silence_skips(db, a, s, service);
+}
 
 // --- the kind -----------------------------------------------------------------------------------
 
@@ -132,6 +165,8 @@ static bool covers_self_monitoring(struct wf_op *op, const Wf__Silence *s)
 
     if (*s->service)
         return strcmp(s->service, WF_OWNERS_SERVICE) == 0;
+    if (spares_self_monitoring(&op->s->db, s))
+        return false;
     const Wf__Service *service = wf_owners(&op->s->db, op->arena, &(struct wf_chosen){0});
     return service && wf_matchers_match(s->matchers, s->n_matchers, service->name, &urgent, &steps);
 }
@@ -272,7 +307,7 @@ Wf__Hold *wf_silence_hold(struct wf_case *c, uint64_t after_seq)
         if (s->revision <= after_seq ||
             wf_service_matchers_test(c->arena, s->matchers, s->n_matchers, c->service, c->signal,
                                      WF_EVERY_RECIPIENT, &c->steps) != WF_MATCH_YES ||
-            wf_silence_skips(c->db, c->arena, s, c->service))
+            !wf_silence_applies(c->db, c->arena, s, c->service))
             continue;
         c->steps -= (int64_t)(s->n_hours + (*s->monthly != 0)) * 4 * WF_ROW_STEPS;
         if (counts(c->db, c->arena, s, c->at, &until)) {

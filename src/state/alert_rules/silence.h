@@ -11,6 +11,11 @@ void wf_take_matchers(struct wf_op *op, const char ***matchers, size_t *n,
 // Checks the field "matchers" of a silence or a route.
 bool wf_need_matchers(struct wf_op *op, const char **matchers, size_t n);
 
+// False if the silence leaves that service's alerts alone, whatever it matches: the service's team restricts it, or,
+// from schema 10, the alerts are Watchfire's own and the silence does not name them.
+bool wf_silence_applies(struct wf_db *db, struct wf_arena *a, const Wf__Silence *s,
+                        const Wf__Service *service);
+
 // Returns the hold of the first silence that matches and is newer than that event, or NULL.
 Wf__Hold *wf_silence_hold(struct wf_case *c, uint64_t after_seq);
 

@@ -16,6 +16,7 @@
 #include "state/alert_rules/matches.h"
 #include "state/services/restriction.h"
 #include "state/alert_rules/route.h"
+#include "state/alert_rules/silence.h"
 #include "state/services/service_names.h"
 #include "state/probes/probe.h"
 #include "state/probes/vital.h"
@@ -161,7 +162,7 @@ static void compare(struct survey *s, const Wf__Silence *silence, const struct m
             wf_service_matchers_test(s->arena, silence->matchers, silence->n_matchers, m->service,
                                      &m->signals[i], WF_EVERY_RECIPIENT, &steps) == WF_MATCH_YES;
     s->work += (WF_SILENCE_STEPS - steps) / STEPS_PER_WORK;
-    if (!matches || wf_silence_skips(s->db, s->arena, silence, m->service) ||
+    if (!matches || !wf_silence_applies(s->db, s->arena, silence, m->service) ||
         s->found->total++ >= SHOWN_MAX)
         return;
     struct match *match = &s->matches[s->found->n_monitors];
@@ -378,7 +379,7 @@ int wf_state_silenced_services(struct wf_state_reader *r, const Wf__Silence *sil
             : wf_db_query(s.db, "SELECT doc FROM things WHERE kind = ? ORDER BY name", "i", kind);
     for (; (service = next(&s, &wf__service__descriptor, q)); wf_arena_back(s.arena, mark))
         if (matches_any_alert(&s, silence, service) &&
-            !wf_silence_skips(s.db, s.arena, silence, service) && out->n++ == 0)
+            wf_silence_applies(s.db, s.arena, silence, service) && out->n++ == 0)
             (void)snprintf(out->first, sizeof out->first, "%s", service->name);
     other.name = ANY_TEXT;
     out->any_name = !*silence->service && matches_any_alert(&s, silence, &other);

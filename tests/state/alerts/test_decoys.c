@@ -239,8 +239,10 @@ static void no_decoy_hides_an_alert_of_the_cluster(void **state)
 {
     (void)state;
     steal();
-    silence_dev();
     ok("ada", "create_service", "'service':{'name':'watchfire','policy':'p'}");
+    ok("ada", "create_silence",
+       "'silence':{'name':'dev','service':'watchfire','matchers':['env=dev'],"
+       "'ends_at':'2012-12-01T00:00:00Z'}");
     for (int i = 0; i < 2; i++)
         ok(THIEF, "trigger_alert",
            "'service':'watchfire','signal':{'key':'access/doubted','summary':'%d',"

@@ -222,7 +222,7 @@ static void operators_hear_of_another_users_silence(void **state)
 {
     (void)state;
     make_sam_the_operator();
-    silence("tia", "'matchers':['severity=critical']");
+    silence("tia", "'matchers':['severity=critical','service=~web|watchfire']");
     until(1);
     assert_non_null(strstr(next_message()->line, "sam NTFY tia has silenced self-monitoring"));
     lasts("region/x", true);
@@ -256,6 +256,36 @@ static void operators_hear_of_another_users_snooze_and_merge(void **state)
     got("100 sam NTFY tia has merged the self-monitoring alert ALT-1: It fails");
 }
 
+static void a_silence_that_does_not_name_them_spares_own_alerts(void **state)
+{
+    static const char *const scopes[] = {"'matchers':['severity=critical']",
+                                         "'matchers':['service=~.+']",
+                                         "'matchers':['service!=db','summary=~.+']"};
+
+    for (size_t i = 0; i < sizeof scopes / sizeof *scopes; i++) {
+        make_sam_the_operator();
+        silence("tia", scopes[i]);
+        lasts("region/x", true);
+        until(500);
+        got("0 sam NTFY ALT-1");
+        rig_close(state);
+        rig_open(state);
+    }
+}
+
+static void it_covers_them_at_schema_9(void **state)
+{
+    rig_close(state);
+    world_schema = 9;
+    rig_open(state);
+    world_schema = WF_SCHEMA_VERSION;
+    make_sam_the_operator();
+    silence("sam", "'matchers':['severity=critical']");
+    lasts("region/x", true);
+    until(500);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__SILENCED);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -274,6 +304,8 @@ int main(void)
         PAGING_TEST(the_next_outage_is_not_accepted),
         PAGING_TEST(revoking_a_credential_ends_its_acceptance),
         PAGING_TEST(a_users_alert_cannot_pose_as_a_problem),
+        PAGING_TEST(a_silence_that_does_not_name_them_spares_own_alerts),
+        PAGING_TEST(it_covers_them_at_schema_9),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
