@@ -14,11 +14,11 @@
 #include "api/http/opsgenie.h"
 #include "api/http/own_key.h"
 #include "api/http/pages.h"
+#include "api/http/ping_guard.h"
 #include "api/http/rejections.h"
 #include "base/telemetry/log.h"
 #include "base/telemetry/log_limit.h"
 #include "base/work/set_aside.h"
-#include "inbound/intake/link_preview.h"
 #include "inbound/intake/body.h"
 #include "inbound/intake/set_aside.h"
 #include "cluster/port/address.h"
@@ -558,20 +558,11 @@ static void end(struct wf_visit *v, const struct wf_err *err)
     answer(v->api, v->http, v->sender, err ? "" : v->note, err);
 }
 
-static bool is_previewed_ping(struct wf_request *r)
-{
-    const struct wf_protocol *protocol = wf_request_route(r)->with;
-    return (protocol == &wf_healthchecks_ping || protocol == &wf_opsgenie_ping) && r->ex &&
-           wf_is_link_preview(wf_exchange_method(r->ex), wf_exchange_header(r->ex, "user-agent"));
-}
-
 void wf_take_in(void *api, struct wf_request *r, const char *const *parts)
 {
     static const struct wf_visit_kind kind = {
         .begin = begin, .end = end, .alerts = true, .outlives_sender = true};
-    if (is_previewed_ping(r))
-        wf_request_reply_text(r, 200, "A link preview does not count as a ping.\n");
-    else
+    if (!wf_ping_guard_answers(api, r))
         wf_visit_run(api, r, parts, &kind);
 }
 

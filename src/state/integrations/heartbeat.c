@@ -25,7 +25,6 @@
 #include "state/integrations/episodes.h"
 #include "state/integrations/late.h"
 #include "state/alert_rules/monitor_labels.h"
-#include "state/services/restriction.h"
 #include "state/alert_rules/route.h"
 #include "state/services/service_names.h"
 #include "state/alert_rules/silence.h"
@@ -69,9 +68,17 @@ static int64_t patience_ms(struct wf_op *op, const Wf__Heartbeat *h)
     return interval_ms(op, h) + grace_ms(h);
 }
 
-// The time between a job's start and its end. No job could keep to a grace time of zero.
-static int64_t run_limit_ms(const Wf__Heartbeat *h)
+// True if a started job may run until its next run is due. No job could keep to a grace time of zero.
+static bool runs_for_interval(struct wf_op *op, const Wf__Heartbeat *h)
 {
+    return wf_duration_ms(h->grace) == 0 && wf_has_schema(op, WF_SCHEMA_10);
+}
+
+// The time between a job's start and its end.
+static int64_t run_limit_ms(struct wf_op *op, const Wf__Heartbeat *h)
+{
+    if (runs_for_interval(op, h))
+        return interval_ms(op, h);
     return h->grace && wf_duration_ms(h->grace) > 0 ? wf_duration_ms(h->grace) : GRACE_S * 1000;
 }
 
@@ -201,7 +208,7 @@ static void change_grace(struct wf_op *op, const Wf__Heartbeat *old, const Wf__H
 static bool spare(struct wf_op *op, const Wf__Heartbeat *h)
 {
     int64_t spared = mark(&op->s->db, h, "spared");
-    int64_t ms = mark(&op->s->db, h, "started") ? run_limit_ms(h) : patience_ms(op, h);
+    int64_t ms = mark(&op->s->db, h, "started") ? run_limit_ms(op, h) : patience_ms(op, h);
     wf_unix_ms until = op->time + (ms < WF_SPARED_MS ? ms : WF_SPARED_MS);
 
     if (!wf_due_is_late(op, ms) || spared >= WF_SPARED_MAX)
@@ -324,7 +331,7 @@ static bool is_silenced_by(struct wf_op *op, const Wf__Heartbeat *h, const Wf__S
     return service &&
            wf_service_matchers_test(op->arena, silence->matchers, silence->n_matchers, service, &s,
                                     WF_EVERY_RECIPIENT, steps) == WF_MATCH_YES &&
-           !wf_silence_skips(&op->s->db, op->arena, silence, service);
+           wf_silence_applies(&op->s->db, op->arena, silence, service);
 }
 
 // If no ping was due during the work, a short silence must not postpone a monthly job's deadline by a month.
@@ -398,13 +405,17 @@ void wf_heartbeat_ping(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbea
 
 void wf_heartbeat_start(struct wf_op *op, const Wf__Heartbeat *h)
 {
-    wf_unix_ms deadline = op->time + run_limit_ms(h);
-
     // A spooled or delayed start can arrive after the end of its run.
     if (!wf_has_schema(op, WF_SCHEMA_3) || h->paused || mark(&op->s->db, h, "well") > wf_said(op))
         return;
+    wf_unix_ms due = wf_due_at(&op->s->db, WF_DUE_HEARTBEAT, h->name), deadline = due;
+    if (!runs_for_interval(op, h))
+        deadline = MIN(due, op->time + run_limit_ms(op, h));
+    // Only the first start counts, or a job that crashes in every run would never be missed.
+    else if (!mark(&op->s->db, h, "started") && !is_missing(op, h))
+        deadline = MAX(due, run_after_ping(op, h));
     set_mark(op, h, "started", op->time);
-    if (deadline < wf_due_at(&op->s->db, WF_DUE_HEARTBEAT, h->name))
+    if (deadline != due)
         wf_due_set(op, WF_DUE_HEARTBEAT, h->name, deadline);
 }
 
