@@ -325,7 +325,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"Heartbeat", "cron", .text = WF_TEXT_NAME, .paging = WF_PAGING_ANNOUNCED, .traits = WF_IMPORTED},
     {"Heartbeat", "display_name", .text = WF_TEXT_PROSE},
     {"Heartbeat", "every", .paging = WF_PAGING_ANNOUNCED, .traits = WF_IMPORTED},
-    {"Heartbeat", "grace", .paging = WF_PAGING_ANNOUNCED, .initial = "3600s"},
+    {"Heartbeat", "grace", .paging = WF_PAGING_ANNOUNCED},
     {"Heartbeat", "labels", .text = WF_TEXT_SETTING, .paging = WF_PAGING_ANNOUNCED},
     {"Heartbeat", "manager", .text = WF_TEXT_NAME, .paging = WF_PAGING_UNANNOUNCED},
     {"Heartbeat", "name", .text = WF_TEXT_NAME, .example = "nightly-backup"},

@@ -3,6 +3,7 @@
 
 #include "base/limits/state.h"
 #include "cli/core/output/wrap.h"
+#include "domain/pager/secret_header.h"
 #include "watchfire/v1/probe.pb-c.h"
 #include "watchfire/v1/site.pb-c.h"
 
@@ -29,7 +30,7 @@ static int find_keys(struct wf_cli *cli, GHashTable *services, GPtrArray *losses
 static bool has_credentials(const Wf__Probe *p)
 {
     for (size_t i = 0; i < p->n_headers; i++)
-        if (g_str_has_suffix(p->headers[i], ": (hidden)")) // a secret header
+        if (g_str_has_suffix(p->headers[i], ": " WF_HEADER_HIDDEN)) // a secret header
             return true;
     return p->condition && *p->condition->credentials;
 }

@@ -27,9 +27,8 @@ static int close_stale(struct wf_cli *cli)
         CLEARABLE_FLAG("cron", "heartbeat.cron", STRING, "none",                                   \
                        "a schedule instead of --every: '30 2 * * mon-fri'"),                       \
         FLAG("zone", 'z', "heartbeat.time_zone", STRING, "the time zone of --cron (UTC)"),         \
-        CLEARABLE_FLAG(                                                                            \
-            "grace", "heartbeat.grace", MINUTES, "none",                                           \
-            "grace period for a late ping; none allows 1m, and a started job its interval (1h)"),  \
+        CLEARABLE_FLAG("grace", "heartbeat.grace", MINUTES, "none",                                \
+                       "grace period for a late ping (1m), or for a started job (its interval)"),  \
         OWNER_FLAGS("heartbeat"),                                                                  \
         CLEARABLE_FLAG("label", "heartbeat.labels", LIST, "none",                                  \
                        "labels of its alert: env=prod"),                                           \

@@ -6,6 +6,7 @@
 #include "base/limits/state.h"
 #include "base/text/value.h"
 #include "config/terraform/drivers.h"
+#include "domain/pager/secret_header.h"
 #include "watchfire/v1/probe.pb-c.h"
 #include "watchfire/v1/site.pb-c.h"
 
@@ -92,7 +93,7 @@ static bool has_hidden_header(const json_t *probe)
     const json_t *headers = json_object_get(probe, "headers");
     for (size_t i = 0; i < json_array_size(headers); i++) {
         const char *header = json_string_value(json_array_get(headers, i));
-        if (header && g_str_has_suffix(header, ": (hidden)"))
+        if (header && g_str_has_suffix(header, ": " WF_HEADER_HIDDEN))
             return true;
     }
     return false;

@@ -162,24 +162,13 @@ static bool belongs_to(const struct wf_tf_op *op, const json_t *entry, const jso
                   wf_tf_text(owner, "name")) == 0;
 }
 
-static bool has_postponed(const struct wf_tf_op *op, const json_t *owner)
-{
-    const char *identity;
-    json_t *entry;
-    bool found = false;
-    lock();
-    json_object_foreach(ledger.postponed, identity, entry) found |= belongs_to(op, entry, owner);
-    unlock();
-    return found;
-}
-
 // What belongs to a resource goes with it, or stays with it.
 static void remove_owner(struct wf_tf_op *op, json_t *owner)
 {
     const char *identity;
     json_t *entry;
     void *next;
-    if (!has_postponed(op, owner))
+    if (!wf_tf_has_postponed(op, owner))
         wf_tf_check_credentials(op, owner);
     op->type->driver->remove(op, owner);
     lock();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { durationFromMs } from '@bufbuild/protobuf/wkt';
 import { HeartbeatSchema, HeartbeatService, type Heartbeat } from '$proto/heartbeat_pb';
-import { DAY } from '../api/time';
+import { DAY, HOUR } from '../api/time';
 import { labelsField, nameFields, timeZoneField } from '../forms/common';
 import { teamOwnerField } from '../forms/owner';
 import { crud, linkTo } from '../forms/resource';
@@ -41,7 +41,7 @@ export default screen<Heartbeat>({
     { label: 'Service', cell: (heartbeat) => linkTo('/services', heartbeat.service) },
     ownerColumn,
   ],
-  initial: () => ({ every: durationFromMs(DAY) }),
+  initial: () => ({ every: durationFromMs(DAY), grace: durationFromMs(HOUR) }),
   fields: [
     { ...nameField, hint: 'Opsgenie clients can ping by this name.' },
     idField,

@@ -9,20 +9,18 @@ from harness.lib import Cli, Cluster, check, step
 
 CONSOLE = Path(__file__).resolve().parents[3] / "src/web"
 # Beside the defaults of field_table.inc, a form may only propose a value that the other interfaces require, or that
-# depends on who opens the form.
-PROPOSALS = {"healthMetrics": {"source"}, "heartbeats": {"every"}, "holidays": {"teams"}, "primaryPagers": {"type"},
-             "silences": {"endsAt"}, "editor": {"timeZone", "layers"}, "policies": {"steps"}}
-DEFAULTS = dict(policy=dict(repeats=2), heartbeat=dict(grace="3600s"), schedule=dict(notices=True),
-                probe=dict(redirects=5, downAfter="30s"))
+# depends on who opens the form. A heartbeat's grace belongs to the proposed interval.
+PROPOSALS = {"healthMetrics": {"source"}, "heartbeats": {"every", "grace"}, "holidays": {"teams"},
+             "primaryPagers": {"type"}, "silences": {"endsAt"}, "editor": {"timeZone", "layers"},
+             "policies": {"steps"}}
+DEFAULTS = dict(policy=dict(repeats=2), schedule=dict(notices=True), probe=dict(redirects=5, downAfter="30s"))
 URL = "http://127.0.0.1:1/"
 FILE = """
 policies: [{name: NAME, steps: [{users: [root]}]%s}]
-heartbeats: [{name: NAME, service: web, every: 1d%s}]
 schedules: [{name: NAME, time_zone: UTC, layers: [{users: [root], unit: week, first_handover: "2026-01-05T09:00"}]%s}]
 probes: [{name: NAME, url: "URL", paused: true%s}]
 """.replace("URL", URL)
-OMITTED, ZEROS = FILE % ("", "", "", ""), FILE % (", repeats: 0", ", grace: none", ", notices: false",
-                                                  ", redirects: 0, down_after: none")
+OMITTED, ZEROS = FILE % ("", "", ""), FILE % (", repeats: 0", ", notices: false", ", redirects: 0, down_after: none")
 
 
 def top_level_keys(text: str) -> set[str]:
@@ -47,9 +45,9 @@ def expect(name: str, defaults: bool) -> None:
 
 
 def create(name: str, *flags: str) -> None:
-    for command, more in zip((f"policy create {name} --step root", f"heartbeat create {name} --service web --every 1d",
+    for command, more in zip((f"policy create {name} --step root",
                               f"schedule create {name} -z UTC -u root --every week --start 2026-01-05T09:00",
-                              f"probe add {URL} --name {name}"), flags or [""] * 4):
+                              f"probe add {URL} --name {name}"), flags or [""] * 3):
         cli.ok(*command.split(), *more.split())
 
 
@@ -67,12 +65,11 @@ check(forms == PROPOSALS, f"declare a default as .initial in src/proto/field_tab
 with Cluster(1) as c:
     c.start()
     cli, file = Cli(c), Path(c.home, "all.yaml")
-    cli.ok("service", "create", "web")
 
     step("new resources get the defaults, and explicit zeros work")
     create("cli")
     expect("cli", True)
-    create("cli-zero", "--repeats 0", "--grace none", "--no-notices", "--redirects 0 --down-after 0")
+    create("cli-zero", "--repeats 0", "--no-notices", "--redirects 0 --down-after 0")
     expect("cli-zero", False)
     apply(OMITTED, "file")
     expect("file", True)
@@ -103,6 +100,6 @@ with Cluster(1) as c:
     apply(before, "")
     check(cli.ok("export") == before and "repeats: 0" in before, before)
     hcl = cli.ok("export", "--format", "terraform")
-    for line in "repeats = 0", 'grace = ""', "notices = false", "redirects = 0", 'down_after = ""':
+    for line in "repeats = 0", "notices = false", "redirects = 0", 'down_after = ""':
         check(line in re.sub(" +", " ", hcl), f"{line} is missing from {hcl}")
 print("ok")
