@@ -70,7 +70,7 @@ def menu():
 
     step("if Slack does not open a form, the reply says what to type")
     slack.trigger_seconds = 0
-    shows(slack.choose(ada, card, MENU, "Snooze…").text, "did not open the form. Instead, type: snooze " + alert)
+    shows(slack.choose(bob, card, MENU, "Snooze…").text, "did not open the form. Instead, type: snooze " + alert)
     slack.trigger_seconds = 120
     return card
 
