@@ -139,11 +139,8 @@ static void keep_affected(struct wf_op *op, const Wf__Incident *inc, Wf__StatusP
 {
     const Wf__SpooledPost *accepted = wf_accepted_post(op);
 
-    if (!wf_has_schema(op, WF_SCHEMA_10))
-        return;
-    if (accepted && accepted->view)
-        wf_post_keep_states(&op->s->db, op->arena, accepted->view, post);
-    else
+    // A post with a view was completed by the server that accepted it.
+    if (wf_has_schema(op, WF_SCHEMA_10) && !(accepted && accepted->view))
         wf_post_keep_affected(&op->s->db, op->arena, inc, post);
 }
 

@@ -2,6 +2,7 @@
 #include "state/status_page/still_affected.h"
 
 #include "base/limits/state.h"
+#include "state/core/db/schema.h"
 #include "state/incident/incident.h"
 #include "state/status_page/components.h"
 #include "state/status_page/shown.h"
@@ -46,31 +47,6 @@ static void keep_listed(const Wf__Site *site, struct wf_arena *a, const char *co
             append(a, names, n, earlier[i]);
 }
 
-// `shown` is the entry before the post, and `level` is its level afterwards.
-static void keep_states(const Wf__Site *site, struct wf_arena *a, const Wf__Bulletin *shown,
-                        Wf__StoryLevel level, Wf__StatusPost *post)
-{
-    Wf__Bulletin after = WF__BULLETIN__INIT;
-    bool adds = false;
-
-    after.level = level;
-    for (size_t i = 0; i < post->n_component_groups; i++) {
-        const char *name = post->component_groups[i];
-        adds |= (!site || wf_site_component(site, name)) &&
-                !wf_component_is_listed(site, shown->groups, shown->n_groups, name);
-    }
-    for (size_t i = 0; adds && level != 0 && i < shown->n_groups; i++) {
-        const char *name = shown->groups[i];
-        enum wf_impact impact = wf_bulletin_impact(shown, name);
-        bool is_inherited = wf_states_impact(shown->states, name) != WF_IMPACT_NONE;
-        if (is_inherited || impact <= wf_bulletin_impact(&after, NULL) ||
-            has_state(site, post->states, name))
-            continue;
-        post->states = copy_of(a, post->states);
-        wf_states_add(a, post->states, impact, name);
-    }
-}
-
 void wf_post_keep_affected(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
                            Wf__StatusPost *post)
 {
@@ -94,15 +70,20 @@ void wf_post_keep_affected(struct wf_db *db, struct wf_arena *a, const Wf__Incid
         return;
     keep_listed(site, a, shown->groups, shown->n_groups, post->states, &post->component_groups,
                 &post->n_component_groups);
-    keep_states(site, a, shown, wf_story_level(inc, post->kind, last), post);
 }
 
-void wf_post_keep_states(struct wf_db *db, struct wf_arena *a, const Wf__AuthorView *view,
-                         Wf__StatusPost *post)
+void wf_bulletin_keep_level(struct wf_db *db, struct wf_arena *a, const Wf__Bulletin *before,
+                            Wf__Bulletin *b)
 {
+    if (!before || b->level == 0 || b->level >= before->level ||
+        wf_schema_version(db) < WF_SCHEMA_10)
+        return;
     const Wf__Site *site = wf_site_read(db, a);
-
-    keep_states(site, a, wf_author_saw(site, a, view), view->level, post);
+    const Wf__Bulletin *shown = wf_bulletin_with_components(db, a, before);
+    for (size_t i = 0; shown && shown->n_groups > 0 && i < b->n_groups; i++)
+        if ((!site || wf_site_component(site, b->groups[i])) &&
+            !wf_component_is_listed(site, shown->groups, shown->n_groups, b->groups[i]))
+            b->level = before->level;
 }
 
 void wf_edit_keep_affected(struct wf_db *db, struct wf_arena *a, const Wf__StatusPost *post,

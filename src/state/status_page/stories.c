@@ -16,6 +16,7 @@
 #include "state/status_page/returned.h"
 #include "state/status_page/shown.h"
 #include "state/status_page/site.h"
+#include "state/status_page/still_affected.h"
 #include "state/status_page/story_audience.h"
 
 Wf__Bulletin *wf_bulletin_read(struct wf_db *db, struct wf_arena *a, int64_t number)
@@ -143,8 +144,8 @@ bool wf_bulletin_meets(const Wf__Site *site, const Wf__Bulletin *b, const char *
     return n == 0 || b->n_groups == 0;
 }
 
-Wf__StoryLevel wf_story_level(const Wf__Incident *inc, Wf__StatusKind kind,
-                              const Wf__Bulletin *before)
+static Wf__StoryLevel level_of(const Wf__Incident *inc, Wf__StatusKind kind,
+                               const Wf__Bulletin *before)
 {
     if (kind == WF__STATUS_KIND__RESOLVED)
         return WF__STORY_LEVEL__UNSPECIFIED;
@@ -213,11 +214,12 @@ Wf__Bulletin *wf_story_draft(struct wf_db *db, struct wf_arena *a, const Wf__Inc
 
     Wf__Bulletin *b = wf_bulletin_after(a, before);
     b->kind = (Wf__BulletinKind)post->kind;
-    b->level = wf_story_level(inc, post->kind, before);
+    b->level = level_of(inc, post->kind, before);
     b->body = post->body;
     b->groups = post->component_groups;
     b->n_groups = post->n_component_groups;
     b->states = post->states;
+    wf_bulletin_keep_level(db, a, before, b);
     b->next_ms = wf_timestamp_ms(post->next_update_at);
     if (post->outage)
         set_outage_times(b, post,
@@ -264,7 +266,7 @@ static void move_story(struct wf_op *op, const Wf__Bulletin *last, const Wf__Inc
 
     wf_db_run(&op->s->db, "UPDATE stories SET owner = ? WHERE id = ?", "si", into->id,
               (int64_t)last->story);
-    b->level = wf_story_level(into, WF__STATUS_KIND__UPDATE, last);
+    b->level = level_of(into, WF__STATUS_KIND__UPDATE, last);
     if (wf_has_schema(op, WF_SCHEMA_7) && b->level != last->level)
         wf_story_add(op, into->id, b);
 }

@@ -62,9 +62,6 @@ bool wf_bulletin_meets(const Wf__Site *site, const Wf__Bulletin *b, const char *
 const Wf__Bulletin *wf_story_to_take_over(struct wf_db *db, struct wf_arena *a,
                                           const Wf__Incident *inc, const char *const *groups,
                                           size_t n);
-// Returns how the story stands after a post of that kind. before is its newest bulletin, or NULL.
-Wf__StoryLevel wf_story_level(const Wf__Incident *inc, Wf__StatusKind kind,
-                              const Wf__Bulletin *before);
 // Returns the bulletin that a post of the incident would become.
 Wf__Bulletin *wf_story_draft(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
                              const Wf__StatusPost *post);

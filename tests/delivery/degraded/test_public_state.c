@@ -506,7 +506,7 @@ static void a_post_without_a_quorum_improves_no_other_component(void **state)
     AT(SYD);
     post_as("ricardo", 1, "INVESTIGATING", ",'component_groups':['Web']");
     reunite();
-    PAGE_SHOWS("API partial, Web degraded");
+    PAGE_SHOWS("API partial, Web partial");
 }
 
 int main(void)

@@ -45,7 +45,7 @@ static void the_kind_of_an_adding_post_lowers_no_default_state(void **state)
     SITE("");
     DECLARE();
     POST(1, "ISSUE", "Down.", "");
-    POST(1, "INVESTIGATING", "Dev may be slow.", GROUP("Dev"));
+    POST(1, "INVESTIGATING", "Dev may be slow.", STATE("degraded", "Dev"));
     PAGE_SHOWS("Prod partial, Dev degraded");
 }
 
