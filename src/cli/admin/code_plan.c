@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/admin/code_plan.h"
 
+#include <string.h>
+
 #include "base/limits/state.h"
 #include "cli/admin/code_probes.h"
 #include "cli/admin/code_users.h"
@@ -9,6 +11,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/output/wrap.h"
 #include "config/code/manual_changes.h"
+#include "domain/pager/secret_header.h"
 #include "proto/fields.h"
 #include "proto/traits.h"
 
@@ -281,6 +284,20 @@ static json_t *changed_fields(const struct wf_type *type, const json_t *before, 
     return names;
 }
 
+static void hide_secret_headers(json_t *probe)
+{
+    json_t *headers = json_object_get(probe, "headers"), *header;
+    size_t i;
+
+    json_array_foreach(headers, i, header)
+    {
+        const char *line = json_string_value(header);
+        if (line && wf_header_form(line) == WF_HEADER_IS_PLAIN)
+            json_array_set_new(
+                headers, i, json_sprintf("%.*s: " WF_HEADER_HIDDEN, (int)strcspn(line, ":"), line));
+    }
+}
+
 static json_t *change_json(const struct wf_apply_plan *p, const struct wf_cli *cli, unsigned i)
 {
     const struct wf_item *item = p->diff.items->pdata[i];
@@ -298,6 +315,10 @@ static json_t *change_json(const struct wf_apply_plan *p, const struct wf_cli *c
     json_object_set_new(
         change, "fields",
         changed_fields(wf_schema_type(cli->schema, item->section->type), before, after));
+    if (item->section->type == &wf__probe__descriptor) {
+        hide_secret_headers(before);
+        hide_secret_headers(after);
+    }
     json_object_set_new(change, "before", before);
     json_object_set_new(change, "after", after);
     return change;

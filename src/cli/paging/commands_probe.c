@@ -12,6 +12,7 @@
 #include "cli/core/output/table.h"
 #include "cli/core/input/team_flags.h"
 #include "cli/paging/runs.h"
+#include "domain/pager/secret_header.h"
 #include "proto/time.h"
 #include "watchfire/v1/probe.pb-c.h"
 
@@ -62,6 +63,46 @@ static int add(struct wf_cli *cli, ProtobufCMessage *request)
         wf_cli_request_set(request, "probe.name", WF_PARAM_STRING, name, &err) == WF_OK)
         return wf_cli_send(cli, request, show_added);
     return wf_cli_report_local(cli, &err);
+}
+
+// Returns a stored secret header that the wanted list lacks, or NULL.
+static const char *dropped_secret(const Wf__Probe *stored, const Wf__Probe *wanted)
+{
+    for (size_t i = 0; stored && i < stored->n_headers; i++) {
+        bool kept = wf_header_form(stored->headers[i]) == WF_HEADER_IS_PUBLIC;
+        for (size_t k = 0; k < wanted->n_headers; k++)
+            kept |= wf_headers_have_same_name(stored->headers[i], wanted->headers[k]);
+        if (!kept)
+            return stored->headers[i];
+    }
+    return NULL;
+}
+
+// --header replaces the list, and nobody can read a secret header back.
+static int update(struct wf_cli *cli, ProtobufCMessage *request)
+{
+    const Wf__UpdateProbeRequest *r = (const void *)request;
+    Wf__GetProbeRequest q = WF__GET_PROBE_REQUEST__INIT;
+    ProtobufCMessage *response = NULL;
+    struct wf_err err;
+
+    if (r->probe->n_headers == 0 || r->delete_credentials)
+        return wf_cli_send(cli, request, wf_cli_show);
+    q.name = r->probe->name;
+    q.days = 1;
+    int code = wf_cli_call_unless(cli, "/watchfire.v1.ProbeService/GetProbe", &q.base, &response,
+                                  WF_WHY_UNKNOWN_NAME);
+    const char *line =
+        dropped_secret(response ? ((Wf__GetProbeResponse *)response)->probe : NULL, r->probe);
+    if (line) {
+        (void)wf_fail(&err, WF_FAILED_PRECONDITION,
+                      "--header replaces all headers of probe %s, and would delete a secret one: "
+                      "add --header '%s' to keep it, or --delete-credentials",
+                      q.name, line);
+        code = wf_cli_report_local(cli, &err);
+    }
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code == WF_CLI_EXIT_OK ? wf_cli_send(cli, request, wf_cli_show) : code;
 }
 
 static int show_list(struct wf_cli *cli, const ProtobufCMessage *response)
@@ -291,12 +332,12 @@ static const struct wf_cli_command commands[] = {
      UPDATE_VERB("probe", "name"),
      .summary = "Change a probe",
      PROBE_CALL("UpdateProbe"),
-     .params =
-         PARAMS(PROBE_ARG, FLAG("url", 0, "probe.url", STRING, "the target"), PROBE_FLAGS,
-                OFF_FLAG("check-certificate", "probe.insecure", "verify the certificate"),
-                OFF_FLAG("no-canary", "probe.canary", "stop using it as a canary"),
-                FLAG("delete-credentials", 0, "delete_credentials", BOOL,
-                     "allow a change that deletes its credentials, and so stops its checks"))},
+     .params = PARAMS(PROBE_ARG, FLAG("url", 0, "probe.url", STRING, "the target"), PROBE_FLAGS,
+                      OFF_FLAG("check-certificate", "probe.insecure", "verify the certificate"),
+                      OFF_FLAG("no-canary", "probe.canary", "stop using it as a canary"),
+                      FLAG("delete-credentials", 0, "delete_credentials", BOOL,
+                           "allow a change that deletes its credentials, and so stops its checks")),
+     .send = update},
     {.noun = "probe",
      .verb = "credentials",
      .alias = "secret",

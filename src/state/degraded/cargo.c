@@ -241,6 +241,7 @@ static const struct {
     {"places_seen", "1"},
     {"source_gaps", "1"},
     {"source_services", "last_at > (SELECT time FROM meta) - 31 * 86400000"},
+    {"probe_headers", "1"},
     {"probes", "1"},
     {"proposed_contacts", "1"},
     {"recoveries", "1"},
