@@ -12,8 +12,8 @@
 #define FREE_TEXT                                                                                  \
     "author broken ca call cert data display doing email evidence impact key name note page "      \
     "proxy-username reason request-id source text timezone title token url username who zone"
-// A resource's fields that select everything while they are empty, besides its lists.
-#define SELECTING_FIELDS "hosted_domain instead_of monthly service user"
+// A resource's fields that select everything, or page nobody, while they are empty, besides its lists.
+#define SELECTING_FIELDS "hosted_domain instead_of monthly policy service user"
 
 // Returns "service" for the field "silence.service", and NULL for a parameter that sets no field of a resource.
 static const char *resource_field(const struct wf_cli_param *p)

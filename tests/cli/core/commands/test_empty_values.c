@@ -48,6 +48,7 @@ static void an_empty_selection_is_refused(void **state)
     expect("subscriber add a@b.test --group ''", "--group is empty");
     expect("subscriber list ''", "TEXT is empty");
     expect("status post 1 update Text --operational ''", "--operational is empty");
+    expect("service update web --policy ''", "--policy is empty");
     expect("--context '' alert list", "--context is empty");
 }
 
@@ -56,7 +57,7 @@ static void free_text_and_alerts_may_be_empty(void **state)
     (void)state;
     expect("silence update s --comment '' --display ''", "");
     expect("silence create s --service web --match 'host=\"\"' --match token=YQ==", "");
-    expect("service update web --policy '' --runbook ''", "");
+    expect("service update web --runbook ''", "");
     expect("alert list --page ''", "");
     expect("alert trigger web Down --dedup '' --details '' --url ''", "");
     expect("event --summary '' --dedup '' --severity '' --action ''", "");
