@@ -336,11 +336,12 @@ static void set_notice(struct wf_visit *v, const struct wf_err *err, struct wf_l
 }
 
 // Sends a browser that has posted a button to the link itself, so that reloading does not post it again. A
-// program gets the page at once. So does a browser after a warning or the result of an outage's button, which the
+// program gets the page at once. So does a browser after a warning or the result of an outage's or offer's button, which the
 // next request could not repeat.
 static bool redirect(struct wf_visit *v)
 {
     if (!acts(v) || wf_request_route(v->http)->with || wf_link_is_outage_word(word_of(v)) ||
+        (wf_link_is_command(word_of(v)) && !wf_link_command_shows_itself(word_of(v))) ||
         !*param(v, wf_buf_cstr(&v->http->body), WF_LINK_FROM_PAGE))
         return false;
     // begin() has accepted only the words of buttons.

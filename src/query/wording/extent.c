@@ -263,16 +263,22 @@ Wf__Page *wf_state_current_bundle(struct wf_state_reader *r, const Wf__Delivery 
     sqlite3_stmt *q = own_row(&s, (int64_t)page->alert);
     struct wf_alert_glance best =
         wf_db_next(db, q) ? glance_at(&s, q) : (struct wf_alert_glance){0};
-    Wf__AlertState own = best.state;
     unsigned resolved = 0;
 
     wf_db_done(q);
+    // An alert that was given to somebody else gives way to any that is still open.
+    bool given_away = best.state != WF__ALERT_STATE__RESOLVED &&
+                      is_relieved(&s, (int64_t)page->alert, page->user);
+    Wf__AlertState own = given_away ? WF__ALERT_STATE__RESOLVED : best.state;
+
     q = told_rows(db, number);
     while (s.bytes < BYTES_MAX && wf_db_next(db, q)) {
         struct wf_alert_glance g = glance_at(&s, q);
         int64_t alert = sqlite3_column_int64(q, 0);
         resolved += g.state == WF__ALERT_STATE__RESOLVED;
-        if (g.state < own && is_more_pressing(&g, &best) && !is_relieved(&s, alert, page->user)) {
+        if (g.state < own && (given_away || is_more_pressing(&g, &best)) &&
+            !is_relieved(&s, alert, page->user)) {
+            given_away = false;
             best = g;
             page->alert = (uint64_t)alert;
         }

@@ -120,6 +120,25 @@ static void a_link_moves_to_a_service_that_pages(void **state)
     assert_false(shows("Nothing was done") || shows("NOT ack"));
 }
 
+static void a_bundles_link_goes_on_to_an_alert_that_was_not_given_away(void **state)
+{
+    struct world *w = *state;
+
+    add_colleagues(w);
+    // The first pages alone, and the others together a minute later.
+    const char *const problems[] = {"certificate expires", "no primary", "queue is long"};
+    for (size_t i = 0; i < 3; i++)
+        outside_call(w, "AlertService/TriggerAlert",
+                     "{'service':'runtime','signal':{'summary':'%s'}}", problems[i]);
+    world_pass(w, 61000);
+    open_page(w);
+    assert_true(shows("Acknowledge all 2<") && shows("value=\"ALT-3\""));
+    assert_int_equal(visit(w, "", "do=move&service=db&alert=ALT-3"), 200);
+    visit(w, "", nullptr);
+    assert_true(shows("value=\"ALT-4\""));
+    assert_true(shows("Reassign…"));
+}
+
 static void offer(struct world *w, const char *token, const char *role)
 {
     char request[200];
@@ -170,6 +189,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(a_link_reassigns_and_can_take_the_alert_back),
         TEST(a_link_moves_to_a_service_that_pages),
+        TEST(a_bundles_link_goes_on_to_an_alert_that_was_not_given_away),
         TEST(a_link_accepts_or_declines_only_its_own_offer),
     };
 

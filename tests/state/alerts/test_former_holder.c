@@ -20,10 +20,12 @@ static unsigned page_of(const char *passage)
     return 0;
 }
 
+static int sams_contact;
+
 // sam has ALT-1. Returns his page.
 static unsigned page_sam(const char *channel, const char *passage)
 {
-    contact("sam", channel, "");
+    sams_contact = contact("sam", channel, "");
     contact("tia", "NTFY", "");
     steps(STEP("sam", 3600));
     fire("a");
@@ -83,7 +85,8 @@ CASE(a_tap_in_an_app_gets_a_quiet_message)
     ok("ada", "create_provider", "'provider':{'name':'po','channel':'CHANNEL_PUSHOVER'}");
     rig.outcome = awaits_tap;
     unsigned page = page_sam("PUSHOVER", "sam PUSHOVER ALT-1");
-    ok("sam", "update_contact", "'contact':{'id':'con-1'},'update_mask':'noUpdates'");
+    ok("sam", "update_contact", "'contact':{'id':'con-%d'},'update_mask':'noUpdates'",
+       sams_contact);
     give_to_tia();
     ok(NULL, "outcome", "'page':%u,'attempt':1,'outcome':'OUTCOME_DELIVERED'", page);
     until(70);
