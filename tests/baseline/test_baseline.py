@@ -25,6 +25,9 @@ LOWERED_ROLES = {
     "method Contact.VerifyContact": "VIEWER",
     "method Contact.DeleteContact": "VIEWER",
 }
+# Flags that set another field on purpose since the release. Internal post-mortems are now opted in to.
+MOVED_FIELDS = {f"flag stakeholder {verb} --internal-postmortems": "stakeholder.internal_postmortems"
+                for verb in ("edit", "set", "update")}
 
 
 def parse(text):
@@ -58,6 +61,8 @@ class Interfaces(unittest.TestCase):
         released = parse((RELEASE / "interfaces.tsv").read_text())
         for name, role in LOWERED_ROLES.items():
             released[name]["role"] = role
+        for name, field in MOVED_FIELDS.items():
+            released[name]["field"] = field
         self.assertEqual(list(breaks(released, current)), [])
 
     def test_each_kind_of_break_is_found(self):

@@ -36,6 +36,8 @@ def differences(old, new, path, ignored):
         return  # worded when it is read: a timeline names the actor beside it, and 0.7.0 said "Watchfire" twice
     elif path.endswith(".title") and str(old).endswith(" role in INC-2") and new == old + ": [SEV2] Checkout is slow":
         return  # worded when it is read: the offer of a role names its incident (docs/spec/responses.md)
+    elif path.endswith(".internalPostmortemsNeedOptIn") and new is True:
+        return  # the migration to schema 10 sets it (docs/spec/upgrades.md)
     elif old != new:
         yield f"{path} was {old!r:.300} and is {new!r:.300}"
 

@@ -125,6 +125,11 @@ const char *wf_audit_history_without_secrets(struct wf_audit_history *h,
     struct wf_arena *a = &h->scratch;
     const char *mark = *wf_audit_history_credential(h, c) ? strrchr(text, '[') : NULL;
 
+    // The filter would take "the claim email: NAME@example.org" for somebody's address.
+    if (c->event && c->event->what_case == WF__EVENT__WHAT_ACCESS &&
+        c->event->access->object == WF__ACCESS_OBJECT__OIDC &&
+        c->event->access->action == WF__ACCESS_ACTION__CREATED)
+        return text;
     if (!mark || mark == text)
         return wf_text_without_secrets(a, text);
     const char *sentence = wf_arena_copy(a, text, (size_t)(mark - 1 - text));
