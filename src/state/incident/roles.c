@@ -272,13 +272,19 @@ static void look_after(struct wf_op *op, uint64_t number)
         wf_due_set(op, WF_DUE_ACCESS, wf_arena_printf(op->arena, "INC-%" PRId64, next), op->time);
 }
 
+#define ALL_COMMANDERS "commanders" // the ID of a WF_DUE_ACCESS that is for no single incident
+
 void wf_roles_access_changed(struct wf_op *op)
 {
     look_after(op, 0);
     wf_incident_command_changed(op, "");
-    if (!wf_has_schema(op, WF_SCHEMA_10))
-        return;
-    // The next tick replaces a commander who can no longer act (state/responders/lost_commander.h).
+    if (wf_has_schema(op, WF_SCHEMA_10))
+        wf_due_set(op, WF_DUE_ACCESS, ALL_COMMANDERS, op->time);
+}
+
+// The next tick replaces a commander who can no longer act (state/responders/lost_commander.h).
+static void find_lost_commanders(struct wf_op *op)
+{
     wf_db_run(&op->s->db,
               WF_DUE_INSERT
               "SELECT ?, 'INC-' || id, ? FROM incidents WHERE state <> 4 AND NOT EXISTS"
@@ -292,6 +298,10 @@ void wf_roles_access_changed(struct wf_op *op)
 
 void wf_roles_without_access(struct wf_op *op, const char *id)
 {
+    if (strcmp(id, ALL_COMMANDERS) == 0) {
+        find_lost_commanders(op);
+        return;
+    }
     uint64_t number = wf_incident_number(id);
     Wf__Incident *inc = wf_incident_read(&op->s->db, op->arena, number, false);
     bool any = false;

@@ -57,6 +57,9 @@ void wf_joining_follow_event(struct wf_op *op, uint64_t incident, const Wf__Even
 {
     char id[WF_ID_SIZE];
 
+    // A request's own events, such as the note of a private one, do not answer it.
+    if (op->cmd && op->cmd->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE)
+        return;
     if (e->what_case != WF__EVENT__WHAT_ROLE || e->role->action != WF__ROLE_ACTION__DECLINED)
         wf_joining_note_work(op, wf_id_text("INC-", incident, id), e->actor);
 }

@@ -125,7 +125,7 @@ static void add_incident(struct search *s, const Wf__Incident *inc)
     add_roles(s, inc);
     add_paged(s, inc, WF_MARK_CALLS);
     add_paged(s, inc, WF_MARK_ALERTS);
-    if (s->has_schema_10)
+    if (s->has_schema_10 && !inc->drill) // a drill's task may go to somebody who takes no part
         add_task_owners(s, inc);
 }
 

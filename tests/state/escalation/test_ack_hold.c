@@ -73,6 +73,7 @@ static void a_commander_without_access_holds_nothing(void **state)
     until(5000);
     ok("ada", "grant_role", "'name':'chris','kind':'ACTOR_KIND_USER','role':'ROLE_VIEWER'");
     until(5100);
+    got("5000 sam NTFY ALT-2"); // the offer of command
     got("5060 sam NTFY ALT-1");
 }
 

@@ -468,7 +468,8 @@ static void an_answer_to_all_leaves_out_what_was_reassigned(void **state)
     assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
     assert_int_equal(alert(2)->state, WF__ALERT_STATE__TRIGGERED);
     sms_from("sam", "ack 2");
-    got("10 sam SMS Nothing was done: ALT-2 is now with tia. To take it back, use the page's link or "
+    got("10 sam SMS Nothing was done: ALT-2 is now with tia. To take it back, use the page's link "
+        "or "
         "the console");
 }
 

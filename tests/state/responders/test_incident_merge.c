@@ -188,17 +188,17 @@ static void whoever_has_joined_the_other_incident_is_no_longer_paged(void **stat
         assert_null(strstr(m->line, " NTFY ALT-"));
 }
 
-static void whoever_was_paged_after_their_last_action_is_still_paged(void **state)
+static void whoever_was_paged_long_after_their_last_action_is_still_paged(void **state)
 {
     (void)state;
     declare_two();
     ask_tia(KEPT);
     act("tia", "acknowledge", 1);
-    skip_messages(100);
+    skip_messages(1900); // she has not worked for half an hour, and may have gone to bed
     ask_tia(DUPLICATE);
-    skip_messages(200);
+    skip_messages(2000);
     merge(2, 1);
-    assert_int_equal(pages_until(1000, "tia"), 1);
+    assert_int_equal(pages_until(2800, "tia"), 1);
 }
 
 static void work_follows_a_chain_and_a_reopened_duplicate_takes_nothing_back(void **state)
@@ -352,7 +352,7 @@ int main(void)
         OLD_TEST(before_the_migration_the_request_pages_after_the_end),
         PAGING_TEST(everything_moves_as_the_preview_says),
         PAGING_TEST(whoever_has_joined_the_other_incident_is_no_longer_paged),
-        PAGING_TEST(whoever_was_paged_after_their_last_action_is_still_paged),
+        PAGING_TEST(whoever_was_paged_long_after_their_last_action_is_still_paged),
         PAGING_TEST(work_follows_a_chain_and_a_reopened_duplicate_takes_nothing_back),
         PAGING_TEST(a_merge_into_a_resolved_incident_ends_requests_and_keeps_tasks),
         PAGING_TEST(a_request_for_a_merged_duplicate_is_one_for_the_kept_incident),

@@ -126,7 +126,7 @@ static void the_team_sleeps_if_it_has_accepted_a_second_request(void **state)
     act("tia", "acknowledge", 2);
     until(600);
     assert_null(person("chris"));
-    assert_string_equal(description(), "tia is on call for db, and is paged.");
+    assert_string_equal(description(), "tia has accepted for db.");
 }
 
 static void an_acceptance_from_before_the_request_does_not_count(void **state)

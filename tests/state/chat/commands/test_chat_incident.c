@@ -349,6 +349,7 @@ static void a_created_channel_has_its_responders_and_a_pinned_brief(void **state
     reply_to("sam", "task Restart it", ",'channel_id':'C9'");
     until(30);
     got("20 C9 sam added task 1: Restart it (INC-1)");
+    got("20 C9 edit ALT-1"); // his work has accepted the request
     assert_non_null(strstr(next_message()->line, "21 C9 brief "));
 
     reply_to("ricardo", "resolve", ",'channel_id':'C9'");
