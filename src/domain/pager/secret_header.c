@@ -16,8 +16,8 @@ static size_t name_length(const char *line)
 
 static bool has_secret_name(const char *line)
 {
-    static const char *const endings[] = {"authorization", "cookie", "api-key", "api_key",
-                                          "apikey",        "token",  "secret",  "password"};
+    static const char *const endings[] = {"authorization", "auth",  "cookie", "-key",    "_key",
+                                          "apikey",        "token", "secret", "password"};
     size_t n = name_length(line);
 
     for (size_t i = 0; i < sizeof endings / sizeof *endings; i++) {

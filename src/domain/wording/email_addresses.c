@@ -119,6 +119,8 @@ static bool has_port_or_path(const char *rest)
     if (*rest != ':')
         return false;
     size_t n = strcspn(++rest, BLANKS QUOTES ",;)]@"), digits = strspn(rest, DIGITS);
+    if (digits == 3 && n == 3 && (strncmp(rest, "45", 2) == 0 || strncmp(rest, "55", 2) == 0))
+        return false; // a mail server's refusal: "ada@example.org:550 unknown user"
     return memchr(rest, '/', n) || memmem(rest, n, ".git", strlen(".git")) ||
            (digits >= 2 && digits <= PORT_DIGITS && !is_alnum(rest[digits]));
 }

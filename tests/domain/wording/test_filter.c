@@ -267,6 +267,7 @@ static void outsiders_addresses_lose_their_local_part(void **state)
         {"for%20jo%2Bx%40shop.example", "for%20[hidden]%40shop.example"},
         {"\\u003cjo@shop.example\\u003e", "\\u003c[hidden]@shop.example\\u003e"},
         {"GET /users/jo@shop.example/orders", "GET /users/[hidden]@shop.example/orders"},
+        {"for jo@shop.example:550 unknown", "for [hidden]@shop.example:550 unknown"},
         {"mailto:jo@shop.example", "mailto:[hidden]@shop.example"},
         {"Failed for maria.lopez@sho…", "Failed for [hidden]@sho…"},
     };

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/version.h"
+#include "domain/pager/secret_header.h"
 #include "state/probes/probe.h"
 
 #define SECRET "Authorization: Bearer quince"
@@ -49,6 +50,17 @@ static void values_are_stored_outside_the_document_and_the_events(void **state)
                                "SELECT count(*) FROM events WHERE instr(canonical, ?)", "b",
                                "quince", strlen("quince")),
                      0);
+}
+
+static void the_keys_of_common_gateways_are_secret(void **state)
+{
+    static const char *const lines[] = {"X-Auth-Key: s", "Ocp-Apim-Subscription-Key: s",
+                                        "x-functions-key: s", "X-Auth: s"};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
+        assert_int_equal(wf_header_form(lines[i]), WF_HEADER_IS_PLAIN);
+    assert_int_equal(wf_header_form("Keep-Alive: timeout=5"), WF_HEADER_IS_PUBLIC);
 }
 
 static void a_hidden_value_stays_until_its_header_is_removed(void **state)
@@ -115,6 +127,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(values_are_stored_outside_the_document_and_the_events),
+        PAGING_TEST(the_keys_of_common_gateways_are_secret),
         PAGING_TEST(a_hidden_value_stays_until_its_header_is_removed),
         PAGING_TEST(another_target_needs_the_value_again),
         PAGING_TEST(a_new_probe_inherits_no_value),
