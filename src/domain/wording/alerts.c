@@ -18,6 +18,8 @@ static const struct {
 } titles[] = {
     {WF__ALERT_KIND__COMMANDER_ASSIGNED, "{to_users:user} is the commander of {id}: {text}"},
     {WF__ALERT_KIND__HANDOFF,
+     "{?number=1}{user:user} can no longer command {id}: {to_users:user} is asked to take command"},
+    {WF__ALERT_KIND__HANDOFF,
      "{user:user} asks {to_users:user} to take the {detail:duty} role in {id}"},
     {WF__ALERT_KIND__HANDOFF, "{user:user} asks {to_users:user} to take command of {id}"},
     {WF__ALERT_KIND__HANDOFF, "Nobody has accepted the handoff of {id}: choose the next commander"},

@@ -43,22 +43,32 @@ static struct wf_chosen already_asked(struct wf_op *op, const Wf__Incident *inc)
     return asked;
 }
 
-static struct wf_chosen candidates(struct wf_op *op, const Wf__Incident *inc)
+static void choose_admins(struct wf_op *op, struct wf_chosen *c)
+{
+    struct wf_db *db = &op->s->db;
+    sqlite3_stmt *q = wf_db_query(db, "SELECT name FROM users WHERE role = ? ORDER BY name", "i",
+                                  (int64_t)WF__ROLE__ADMIN);
+
+    while (wf_db_next(db, q))
+        wf_choose(op->arena, c, (const char *[]){wf_arena_text(op->arena, wf_db_text(q, 0))}, 1,
+                  nullptr);
+}
+
+// The last offer goes to an admin, so that one of them knows if nobody takes over.
+static struct wf_chosen candidates(struct wf_op *op, const Wf__Incident *inc, bool is_last)
 {
     struct wf_db *db = &op->s->db;
     const struct wf_participants people = wf_participants_of(db, op->arena, inc);
     struct wf_chosen c = {};
 
+    if (is_last)
+        choose_admins(op, &c);
     wf_commanders_at(db, op->arena, op->time, &c);
     for (size_t i = 0; i < people.n; i++)
         if (people.all[i]->state == WF__PARTICIPANT_STATE__WORKING)
             wf_choose(op->arena, &c, &people.all[i]->user, 1, nullptr);
     wf_commanders_all(op, &c);
-    sqlite3_stmt *q = wf_db_query(db, "SELECT name FROM users WHERE role = ? ORDER BY name", "i",
-                                  (int64_t)WF__ROLE__ADMIN);
-    while (wf_db_next(db, q))
-        wf_choose(op->arena, &c, (const char *[]){wf_arena_text(op->arena, wf_db_text(q, 0))}, 1,
-                  nullptr);
+    choose_admins(op, &c);
     return c;
 }
 
@@ -80,15 +90,22 @@ static bool may_be_asked(struct wf_op *op, const Wf__Incident *inc, const struct
            (!wf_is_private(inc) || wf_incident_has_member(db, wf_incident_number(inc->id), user));
 }
 
+bool wf_commander_is_lost(struct wf_op *op, const Wf__Incident *inc)
+{
+    return wf_has_schema(op, WF_SCHEMA_10) && !can_command(op, inc->commander);
+}
+
 void wf_lost_commander_replace(struct wf_op *op, Wf__Incident *inc)
 {
     Wf__RoleAssignment *role = inc->roles[0];
 
-    if (!wf_has_schema(op, WF_SCHEMA_10) || op->s->alone || inc->resolved_at || inc->drill ||
-        role->offer || role->claim || can_command(op, inc->commander))
+    if (op->s->alone || inc->resolved_at || inc->drill || role->offer || role->claim ||
+        !wf_commander_is_lost(op, inc))
         return;
     const struct wf_chosen asked = already_asked(op, inc);
-    const struct wf_chosen all = asked.n < OFFERS_MAX ? candidates(op, inc) : (struct wf_chosen){};
+    const struct wf_chosen all = asked.n < OFFERS_MAX
+                                     ? candidates(op, inc, asked.n + 1 == OFFERS_MAX)
+                                     : (struct wf_chosen){};
     for (size_t i = 0; i < all.n; i++) {
         if (!may_be_asked(op, inc, &asked, all.user[i]))
             continue;

@@ -9,6 +9,7 @@
 
 #include "state/core/machine.h"
 
+bool wf_commander_is_lost(struct wf_op *op, const Wf__Incident *inc);
 // Makes the next offer if one is due, and then stores the incident.
 void wf_lost_commander_replace(struct wf_op *op, Wf__Incident *inc);
 

@@ -217,14 +217,17 @@ static void for_role(struct causes *c, const Wf__RoleAssignment *r, bool at_once
 
     if (r->offer) {
         wf_unix_ms expires = wf_timestamp_ms(r->offer->expires_at);
-        const struct cause offer = {r->offer->to,
-                                    WF_PAGE_REASON(a, ROLE_OFFERED, .role = label),
-                                    expires,
-                                    WF__ALERT_KIND__HANDOFF,
-                                    *WF_FACTS(.user = r->offer->by, .detail = role),
-                                    wf_arena_printf(a, "%s offers you %s. To take it: %s",
-                                                    wf_display_name(c->op, r->offer->by), label,
-                                                    line_for(c, r, "accept"))};
+        bool lost = r->role == WF__INCIDENT_ROLE__COMMANDER && wf_commander_is_lost(c->op, c->inc);
+        const char *what =
+            wf_arena_printf(a, lost ? "%s can no longer hold %s" : "%s offers you %s",
+                            wf_display_name(c->op, lost ? r->holder : r->offer->by), label);
+        const struct cause offer = {
+            r->offer->to,
+            WF_PAGE_REASON(a, ROLE_OFFERED, .role = label),
+            expires,
+            WF__ALERT_KIND__HANDOFF,
+            *WF_FACTS(.user = lost ? r->holder : r->offer->by, .detail = role, .number = lost),
+            wf_arena_printf(a, "%s. To take it: %s", what, line_for(c, r, "accept"))};
         wf_unix_ms accepted = request_accepted_at(c, r);
         if (at_once)
             ring(c, &offer);

@@ -148,6 +148,7 @@ CASE(command_is_offered_when_the_commander_loses_the_role)
     ok("ada", "grant_role", "'name':'sam','role':'ROLE_VIEWER'");
     until(2001);
     assert_int_equal(drain("tia NTFY ALT-"), 1);
+    assert_non_null(strstr(alert(2)->signal->summary, "sam can no longer hold"));
     assert_int_equal(decline(&rig.w, "tia", WF__INCIDENT_ROLE__COMMANDER, ""), WF_OK);
     until(2002);
     assert_int_equal(drain("ada NTFY ALT-"), 1);
