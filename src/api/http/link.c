@@ -215,6 +215,12 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     // What would change nothing stays out of the log, so that a link cannot fill it.
     if (d->page->kind != WF__PAGE_KIND__ALERT || !d->alert)
         return WF_OK;
+    Wf__Page *bundle =
+        strcmp(word, WF_LINK_TAKE_BACK) == 0 ? wf_state_current_bundle(v->api->reader, d) : NULL;
+    if (bundle) {
+        d = wf_state_delivery_of(v->api->reader, bundle);
+        c.note_alert = bundle->alert;
+    }
     // The notification's own button, and a page that was loaded earlier, still offer these.
     c.take_back = wf_link_page_was_given_away(d);
     if (c.take_back && strcmp(word, WF_LINK_TAKE_BACK) == 0 && !*d->alert->acknowledged_by)

@@ -141,11 +141,11 @@ static void put_duty_buttons(struct link_page *p)
         put_offer_buttons(p);
         return;
     }
+    // Without a quorum, the incident may lack an offer that is still open.
+    bool settled = wf_alert_is_offer(p->alert) && p->b->incident && !deadline && !p->v->no_quorum;
     open_console_link(p, "go huge");
-    wf_buf_printf(p->out, "%s</a>",
-                  wf_alert_is_offer(p->alert) && !deadline ? "Open the incident"
-                                                           : wf_alert_duty_label(p->alert));
-    if (p->waiting)
+    wf_buf_printf(p->out, "%s</a>", settled ? "Open the incident" : wf_alert_duty_label(p->alert));
+    if (p->waiting && !settled)
         wf_link_put_button(p, "ack", "plain", "Acknowledge, to stop the paging");
 }
 

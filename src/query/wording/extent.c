@@ -269,13 +269,15 @@ Wf__Page *wf_state_current_bundle(struct wf_state_reader *r, const Wf__Delivery 
     // An alert that was given to somebody else gives way to any that is still open.
     bool given_away = best.state != WF__ALERT_STATE__RESOLVED &&
                       is_relieved(&s, (int64_t)page->alert, page->user);
+    const bool has_moved = given_away;
     Wf__AlertState own = given_away ? WF__ALERT_STATE__RESOLVED : best.state;
 
     q = told_rows(db, number);
     while (s.bytes < BYTES_MAX && wf_db_next(db, q)) {
         struct wf_alert_glance g = glance_at(&s, q);
         int64_t alert = sqlite3_column_int64(q, 0);
-        resolved += g.state == WF__ALERT_STATE__RESOLVED;
+        resolved += g.state == WF__ALERT_STATE__RESOLVED ||
+                    (has_moved && is_relieved(&s, alert, page->user));
         if (g.state < own && (given_away || is_more_pressing(&g, &best)) &&
             !is_relieved(&s, alert, page->user)) {
             given_away = false;
@@ -286,6 +288,8 @@ Wf__Page *wf_state_current_bundle(struct wf_state_reader *r, const Wf__Delivery 
     wf_db_done(q);
     if (best.state != WF__ALERT_STATE__RESOLVED && resolved < page->alerts)
         page->alerts -= resolved;
+    else if (given_away) // nothing else is left, so the page offers to take it back
+        page->alerts = 1;
     return page;
 }
 

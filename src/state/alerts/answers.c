@@ -320,6 +320,19 @@ const char *wf_answer_and_tell(struct wf_op *op, Wf__Page *p, const struct wf_an
     return tell(op, (int64_t)p->alert, p->alerts, answer, *changed);
 }
 
+const char *wf_answer_take_back(struct wf_op *op, const Wf__Page *p, const struct wf_answerer *by,
+                                uint64_t number)
+{
+    int64_t alert = wf_spooled_alert(&op->s->db, (int64_t)number);
+
+    if (!wf_db_int(&op->s->db, 0, "SELECT 1 FROM told WHERE page = ? AND alert = ?", "ii",
+                   (int64_t)p->number, alert) ||
+        !given_away(op, alert, by))
+        return "Nothing was done: this alert was not given to somebody else";
+    return tell(op, alert, 1, WF__ANSWER__ACKNOWLEDGE,
+                answer_one(op, alert, by, WF__ANSWER__ACKNOWLEDGE, p, NULL));
+}
+
 // Records an answer that gets no reply of ours and does not count, and tells its person. A private
 // copy leaves that to the merge.
 static void tell_of_orphan(struct wf_op *op, const char *user, const char *answer)

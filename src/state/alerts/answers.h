@@ -28,6 +28,9 @@ bool wf_answer_all(struct wf_op *op, Wf__Page *p, const struct wf_answerer *by, 
 // The same, but returns what to say.
 const char *wf_answer_and_tell(struct wf_op *op, Wf__Page *p, const struct wf_answerer *by,
                                Wf__Answer answer, bool *changed);
+// Acknowledges one alert of a bundle that has gone from the person to others. Returns the reply.
+const char *wf_answer_take_back(struct wf_op *op, const Wf__Page *p, const struct wf_answerer *by,
+                                uint64_t number);
 
 void wf_answer_sms(struct wf_op *op, const Wf__ReplyCommand *c);
 void wf_answer_fall_due(struct wf_op *op, const char *page);

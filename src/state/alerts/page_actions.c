@@ -161,6 +161,8 @@ static const char *answer(struct wf_op *op, Wf__Page *p, const struct wf_answere
 {
     if (p->kind != WF__PAGE_KIND__ALERT)
         return "There is nothing to answer";
+    if (c->take_back && p->alerts > 1)
+        return wf_answer_take_back(op, p, by, c->note_alert);
     const Wf__Alert *gone = wf_page_given_away(op, p, by);
     if (gone && !(c->take_back && c->answer == WF__ANSWER__ACKNOWLEDGE))
         return wf_former_holder_reply(op, gone);

@@ -136,7 +136,13 @@ static void a_bundles_link_goes_on_to_an_alert_that_was_not_given_away(void **st
     assert_int_equal(visit(w, "", "do=move&service=db&alert=ALT-3"), 200);
     visit(w, "", nullptr);
     assert_true(shows("value=\"ALT-4\""));
-    assert_true(shows("Reassign…"));
+    assert_true(shows("Reassign…") && !shows("Acknowledge all"));
+    outside_call(w, "AlertService/ReassignAlert", "{'alertId':'ALT-4','targets':['cy']}");
+    visit(w, "", nullptr);
+    assert_true(shows("Take it back") && shows(">ALT-3<"));
+    assert_int_equal(visit(w, "", "do=back"), 200);
+    assert_has(outside_call(w, "AlertService/GetAlert", "{'alertId':'ALT-3'}"),
+               "\"acknowledgedBy\":\"ricardo\"");
 }
 
 static void offer(struct world *w, const char *token, const char *role)
