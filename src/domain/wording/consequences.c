@@ -86,7 +86,8 @@ static const struct wf_phrase phrases[] = {
 
 static const char key_loses_scope[] =
     "The integration key <{name}><{!name}{id}> of service {service:service} will lose a scope. "
-    "Requests that need this scope will be refused.";
+    "Requests that need this scope will be refused. A key with changes:write needs alerts:send "
+    "for its alerts.";
 static const char key_stops[] =
     "The integration key <{name}><{!name}{id}> of service {service:service} will stop working. "
     "It was <last used {last_used_at:moment}><{!last_used_at}never used>.";
