@@ -42,7 +42,7 @@ BUGS = (
     (20, "state/outbox/reply_codes.c", "CROSS JOIN open_alerts", "CROSS JOIN alerts"),
     (21, "state/alerts/answers.c", "may_idle(op, contact))", "1)"),
     (22, "api/http/callbacks.c", "key == '6'", "key == '0'"),
-    (23, "state/alerts/answers.c", "wf_outbox_answerable(db, p) <= wf_when(op)", "0"),
+    (23, "state/alerts/page_actions.c", "wf_outbox_answerable(db, p) <= wf_when(op)", "0"),
     (24, "state/contact_methods/contacts.c", "misses = misses + 1", "misses = misses"),
     (25, "state/outbox/outbox.c", "wf_waiting_pass_on(op, p);", ";"),
     (25, "state/escalation/deserted.c", "return last != NULL;", "return 0;"),

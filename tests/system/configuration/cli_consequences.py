@@ -61,7 +61,7 @@ def single_commands():
     check(cli.ok("export") == before, "something was changed")
 
     step("scripts are warned but not asked, and harmless changes need no answer")
-    check(run("service update shop --policy= -q", err="reach nobody") == "shop\n", "stdout has changed")
+    check(run("service update shop --policy none -q", err="reach nobody") == "shop\n", "stdout has changed")
     for line in "service update shop --policy ops", "user create dee viewer", "user set dee responder":
         at_terminal(line, "n", 0)
     at_terminal("user add dee commander", "y", 0)
