@@ -117,7 +117,11 @@ async function passOnByLink(server, hook, phone) {
   await sees(phone, 'It is now with Bo Chen');
   await takeLink(hook, 'bo', 'Carts are lost');
 
-  await server.call('cora', 'IncidentService/OfferRole', { incidentId: 'INC-1', role: 'INCIDENT_ROLE_SCRIBE', to: 'ada' });
+  await server.call('cora', 'IncidentService/OfferRole', {
+    incidentId: 'INC-1',
+    role: 'INCIDENT_ROLE_SCRIBE',
+    to: 'ada',
+  });
   await phone.goto(await takeLink(hook, 'ada', 'Scribe'));
   await look(phone, 'handover-role-offer');
   await tap(phone, 'Accept: Scribe');

@@ -95,7 +95,7 @@ await withCluster(async (cluster) => {
   step('the colleague accepts, and posts to customers');
   const chris = await cluster.stranger({ at: last, viewport: PHONE });
   await follow(chris, await take(addressOf('chris'), /http\S+\/a\/\S+/));
-  await tap(chris, 'Review handoff', 'link');
+  await tap(chris, 'Review the offer', 'link');
   await logIn(chris, 'chris');
   await sees(chris, 'offers you');
   await look(chris, 'last-offer');

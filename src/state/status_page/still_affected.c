@@ -2,6 +2,7 @@
 #include "state/status_page/still_affected.h"
 
 #include "base/limits/state.h"
+#include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
 #include "state/incident/incident.h"
 #include "state/status_page/components.h"

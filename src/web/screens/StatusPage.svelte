@@ -61,8 +61,8 @@
     </div>{/if}
   {#if site?.condition?.hiddenOpenEntries}<div class="notice warn">
       <p>
-        <b>The page does not show {count(site.condition.hiddenOpenEntries, 'ongoing incident')}</b> with posts from
-        before its creation. To tell customers, post a status update.
+        <b>The page does not show {count(site.condition.hiddenOpenEntries, 'ongoing incident')}</b> with posts from before
+        its creation. To tell customers, post a status update.
       </p>
     </div>{/if}
   {#each site?.condition?.missingComponents ?? [] as { name, subscribers, openPosts } (name)}

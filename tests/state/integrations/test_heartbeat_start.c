@@ -4,6 +4,8 @@
 
 #include <stdio.h>
 
+#include "base/version.h"
+
 static void daily_job(void)
 {
     steps(STEP("sam", 86400));

@@ -2,6 +2,7 @@
 // What the state machine makes of the pollers' reports.
 #include "paging_rig.h"
 
+#include "base/version.h"
 #include "state/members/sealed_values.h"
 
 #define MAILBOX "'mailbox':{'name':'m','service':'web','account':'a',"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A post or an edit improves no component that it does not name.
+#include "base/version.h"
 #include "page_rig.h"
 #include "public_states.h"
 

@@ -36,7 +36,7 @@ static char *offer_of(struct wf_op *op, const Wf__Page *p)
         m ? wf_incident_read(db, op->arena, wf_incident_number(m->incident_id), false) : nullptr;
     const Wf__RoleAssignment *r = wf_offered_role(op->arena, m, inc, p->user);
 
-    if (r)
+    if (inc && r)
         return wf_arena_printf(op->arena, "%s %s", inc->id,
                                wf_chat_role_word(op->arena, r->role, r->group));
     wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NO_OFFER, "this offer is no longer open");

@@ -53,7 +53,8 @@
     />
     <Snippet title="Also detect a job that hangs" text={`${curl}/start\nyour-job\n${curl}/$?`} />
     <small>
-      An exit code other than 0 alerts immediately. After /start, the job must finish within the grace period or, without one, before its next run.
+      An exit code other than 0 alerts immediately. After /start, the job must finish within the grace period or,
+      without one, before its next run.
     </small>
   </div>
 </section>

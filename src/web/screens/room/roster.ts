@@ -78,7 +78,8 @@ function rowOf({ user, state }: Participant, brief: GetBriefResponse): Responder
 // People who have not been reached come first, and then the holders of roles.
 export function rosterOf(brief: GetBriefResponse): Responder[] {
   const { roles } = brief.incident!,
-    rank = ({ user }: Responder) => (roles.findIndex(({ holder }) => holder === user) + roles.length + 1) % (roles.length + 1);
+    rank = ({ user }: Responder) =>
+      (roles.findIndex(({ holder }) => holder === user) + roles.length + 1) % (roles.length + 1);
   return brief.participants
     .flatMap((one) => rowOf(one, brief))
     .sort((a, b) => ORDER.indexOf(a.tone) - ORDER.indexOf(b.tone) || rank(a) - rank(b));
