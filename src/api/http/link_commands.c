@@ -82,7 +82,8 @@ int wf_link_offer_commands(struct wf_visit *v, const char *opened, struct wf_lin
             view->commands[view->n_commands++] = (struct wf_chat_option){verb->name, verb->label};
     if (!wf_link_command_shows_itself(opened))
         return WF_OK;
-    struct wf_chat_form *form = wf_arena_copy(v->arena, verb_of(opened)->form, sizeof *form);
+    struct wf_chat_form *form = wf_arena_calloc(v->arena, 1, sizeof *form);
+    *form = *verb_of(opened)->form;
     view->form = form;
     view->form_word = opened;
     return wf_state_link_choices(v->api->reader, view->delivery, form, err);
