@@ -76,7 +76,8 @@ static const struct wf_chat_option *options_of(struct wf_state_reader *r, const 
         add_resources(r, list, &wf_kind_schedule, "schedule:", "Schedule ", "");
     }
     g_array_sort(list, by_label);
-    return wf_arena_copy(&r->arena, list->data, (list->len + 1) * sizeof(struct wf_chat_option));
+    size_t size = (list->len + 1) * sizeof(struct wf_chat_option);
+    return memcpy(wf_arena_alloc(&r->arena, size), list->data, size);
 }
 
 int wf_state_link_choices(struct wf_state_reader *r, const Wf__Delivery *d,
