@@ -15,11 +15,12 @@ static void report(struct wf_diagnosis *d, const Wf__RoutingKey *key)
         d, WF_PROBLEM_DEPLOY_KEY_SENDS_ALERTS, WF_DOCTOR_TEXT(d, "service %s", key->service),
         WF_DOCTOR_TEXT(d, "the deploy key %s%s can also trigger, read and resolve alerts", key->id,
                        *key->name ? WF_DOCTOR_TEXT(d, " (%s)", key->name) : ""),
-        WF_DOCTOR_TEXT(d,
-                       "if nothing sends alerts or pings with it, run `watchfire key update %s "
-                       "--scope %s`; otherwise add `--scope " WF_SCOPE_ALERTS_SEND
-                       "` to that command",
-                       key->id, scopes));
+        WF_DOCTOR_TEXT(
+            d,
+            "if nothing sends alerts or pings with it, run `watchfire key update %s "
+            "--scope %s --remove-added-scope`; otherwise use `--scope " WF_SCOPE_ALERTS_SEND
+            "` in place of the last flag",
+            key->id, scopes));
 }
 
 int wf_doctor_check_keys(struct wf_diagnosis *d, const char **token, struct wf_err *err)

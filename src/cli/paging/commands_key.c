@@ -18,6 +18,17 @@
     "oncall:read, tickets:write. With changes:write, only alerts:send lets the key send alerts "   \
     "(none)"
 
+// A script that sets the same scopes again must not stop the key's alerts.
+static int update(struct wf_cli *cli, ProtobufCMessage *request)
+{
+    Wf__UpdateRoutingKeyRequest *r = (Wf__UpdateRoutingKeyRequest *)request;
+
+    for (size_t i = 0; i < r->key->n_scopes; i++)
+        if (strcmp(r->key->scopes[i], "changes:write") == 0)
+            r->keep_added_scope = !wf_cli_args_get(&cli->args, "remove-added-scope");
+    return wf_cli_send(cli, request, wf_cli_show);
+}
+
 // Fills in a TriggerAlert request for the service of the key on the command line.
 static int address_test(struct wf_cli *cli, ProtobufCMessage *request)
 {
@@ -85,7 +96,10 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(KEY_ARG("KEY", "key.id", STRING, "\"key-3\""),
                       FLAG("name", 0, "key.name", STRING, "who uses it"),
                       FLAG("type", 0, "key.type", STRING, TYPE_HELP),
-                      CLEARABLE_FLAG("scope", "key.scopes", LIST, "none", SCOPE_HELP))},
+                      CLEARABLE_FLAG("scope", "key.scopes", LIST, "none", SCOPE_HELP),
+                      FLAG("remove-added-scope", 0, NULL, BOOL,
+                           "with --scope: remove alerts:send if Watchfire has added it")),
+     .send = update},
     {.noun = "key",
      .verb = "types",
      .summary = "List the supported monitoring tools and their URLs",

@@ -58,6 +58,13 @@ with Cluster() as c:
     alerts = json.loads(cli.ok("alert", "list", "--json"))["alerts"]
     check([a["state"] for a in alerts if a["service"] == "web"] == ["ALERT_STATE_TRIGGERED"], str(alerts))
 
+    step("a key that sends alerts stops only on request")
+    both = json.loads(cli.ok("key", "create", "web", "both", "--json"))["key"]["id"]
+    update = ("key", "update", both, "--scope", "changes:write", "--yes", "--json")
+    check("alerts:send" in json.loads(cli.ok(*update))["key"]["scopes"], "the scope was not added")
+    check("NOTHING_TO_CHANGE" in "".join(cli(*update)[1:]), "the same command has changed the key again")
+    check(json.loads(cli.ok(*update, "--remove-added-scope"))["key"]["scopes"] == ["changes:write"], "the scope stays")
+
     step("without a quorum, the sender is told at once")
     for node in c.nodes[1:]:
         node.stop()
