@@ -195,6 +195,7 @@
     X(CHAT_EDITS, 4436, "<chat>", "", NONE, "until when the workspace's edits have used up its rate limit") \
     X(CHAT_GROUP, 4438, "<group>", "members|next|schedule <schedule>", NONE, "a hash of the member IDs that the Slack " \
       "user group was last given; when it is given them again; 1 for each of its schedules") \
+    X(STOOD_DOWN, 4470, "<number>", "<user>", NONE, "when the user was told to stand down from that open alert") \
     WF_MARK_ROW_DEACTIVATED(X) \
     X(DEPARTED, 5371, "", "<user>", ALL, "when that responder was deactivated, while it may count for the guard") \
     X(LISTED, 5372, "<user>", "", ALL, "1 if the files of an apply have listed the user") \
