@@ -287,6 +287,9 @@
     X(USER_DEACTIVATED, "FAILED_PRECONDITION", \
       "the user is deactivated, and about to be offboarded", \
       "name somebody else, or reactivate the user") \
+    X(NO_DEMOTION, "FAILED_PRECONDITION", \
+      "no demotion of the user waits for a confirmation: it was confirmed, or the user has their groups again", \
+      "`watchfire user list` shows whose demotions wait") \
     X(USER_ACTIVE, "FAILED_PRECONDITION", \
       "only a removed user can be erased, and only a deactivated user can be confirmed or reactivated", \
       "to erase the user, remove them first") \

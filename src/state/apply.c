@@ -15,6 +15,7 @@
 #include "state/accounts/offboarding.h"
 #include "state/accounts/provisional.h"
 #include "state/auth/access.h"
+#include "state/auth/demotions.h"
 #include "state/auth/grants.h"
 #include "state/auth/oidc.h"
 #include "state/auth/oidc_checks.h"

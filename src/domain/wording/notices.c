@@ -489,6 +489,11 @@ static const struct form notices[] = {
         .text = "Over a fifth of the responders were deactivated within an hour. They keep their "
                 "duties until you confirm or reactivate them",
         .subject = "Confirm the deactivation of many responders", LINK("Open People", "/people")),
+    NOTICE(DEMOTIONS_HELD, "Warning",
+           .text = "Responders have lost groups at the identity provider. They are still paged "
+                   "until you confirm that, or restore their groups",
+           .subject = "Confirm that responders lose their role or team",
+           LINK("Open People", "/people")),
     NOTICE(PAGING_SUSPENDED, "Warning",
            .text = "Contact methods or providers are suspended. Pages still arrive, but cannot be "
                    "acknowledged",

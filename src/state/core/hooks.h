@@ -31,6 +31,9 @@ struct wf_hooks {
     // state/incident/roles.h, for access
     void (*roles_access_changed)(struct wf_op *op);
 
+    // state/accounts/deactivation.h, for demotions
+    void (*deactivations_hold_recent)(struct wf_op *op);
+
     // state/policies/conflicts.h, for shift_report
     void (*conflicts_report)(struct wf_op *op, const struct wf_shift_changes *changes,
                              Wf__ShiftReport *report);

@@ -209,6 +209,7 @@
     LOOK(Scim, GetScim, ADMIN, PLAIN, wf_get_scim, wf_query_scim) \
     MAKE(Scim, CreateScimToken, ADMIN, REVOKES, CREATE_SCIM_TOKEN, create_scim_token, wf_scim_token_create, wf_create_scim_token) \
     WRITE(Scim, DisableScim, ADMIN, REVOKES, DISABLE_SCIM, disable_scim, wf_scim_disable) \
+    WRITE(Scim, LinkScimUser, ADMIN, PLAIN, LINK_SCIM_USER, link_scim_user, wf_scim_link_user) \
     NODE(SCIM, scim, PLAIN, wf_scim_apply) \
     NODE(EMAIL_LOGIN, email_login, PLAIN, wf_login_by_email) \
     MAKE(Encryption, RotateKey, ADMIN, PLAIN, ROTATE_KEY, rotate_key, wf_key_rotation_start, wf_rotate_key) \
@@ -220,6 +221,7 @@
     WRITE(Account, ConfirmContacts, RESPONDER, PLAIN, CONFIRM_CONTACTS, confirm_contacts, wf_contacts_confirm) \
     WRITE(Account, ConfirmDeactivations, ADMIN, PLAIN, CONFIRM_DEACTIVATIONS, confirm_deactivations, wf_deactivations_confirm) \
     WRITE(Account, ReactivateUsers, ADMIN, PLAIN, REACTIVATE_USERS, reactivate_users, wf_users_reactivate) \
+    WRITE(Account, ConfirmDemotions, ADMIN, PLAIN, CONFIRM_DEMOTIONS, confirm_demotions, wf_demotions_confirm) \
     LOOK(Account, ListAccounts, VIEWER, PROVISIONAL, wf_list_accounts, wf_query_accounts) \
     HANDLE(Account, GetClientConfig, VIEWER, PLAIN, wf_get_client_config) \
     MAKE(User, UpdateUser, VIEWER, PLAIN, UPDATE_USER, update_user, wf_user_update, wf_update_user) \

@@ -11,6 +11,7 @@
 
 void wf_scim_token_create(struct wf_op *op, const Wf__CreateScimTokenCommand *c);
 void wf_scim_disable(struct wf_op *op, const Wf__DisableScimRequest *r);
+void wf_scim_link_user(struct wf_op *op, const Wf__LinkScimUserRequest *r);
 void wf_scim_apply(struct wf_op *op, const Wf__ScimCommand *c);
 
 int wf_query_scim(struct wf_state_reader *r, const Wf__GetScimRequest *q, ProtobufCMessage **out,

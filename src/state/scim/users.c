@@ -22,6 +22,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/refuse.h"
 #include "state/scim/resources.h"
+#include "state/scim/scim.h"
 
 enum { NAME_TRIES = 20 }; // of numbered names, if the plain name is reserved
 
@@ -328,4 +329,11 @@ void wf_scim_change_user(struct wf_op *op, const Wf__ScimCommand *c)
              wf_need_range(op, "emails", sent->n_emails, 0, WF_SCIM_EMAILS_MAX) &&
              wf_scim_store(op, &row, sent->emails, sent->n_emails))
         follow(op, c, old, &row);
+}
+
+void wf_scim_link_user(struct wf_op *op, const Wf__LinkScimUserRequest *r)
+{
+    wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_CHANGEABLE,
+              "the link of the SCIM user %s cannot be changed",
+              wf_arena_cut(op->arena, r->user_name, WF_SCIM_TEXT_MAX));
 }

@@ -24,7 +24,7 @@ static const struct omission methods[] = {
     {"It manages credentials. What a revocation does to pages is the subject of state.revoked, "
      "state.decoys and the simulator's --misled.",
      "CreateToken RevokeToken RevokeCertificate AdoptGrants CreateLoginLink RevokeSessions LogOut "
-     "CreateScimToken DisableScim "
+     "CreateScimToken DisableScim LinkScimUser ConfirmDemotions "
      "SetOidc InviteUser SetLoginEmail CreateCalendar RevokeCalendar RotateKey UpdateRoutingKey "
      "DeleteRoutingKey"},
     {"It operates the servers, which the simulator does with --pager.",

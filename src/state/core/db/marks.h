@@ -201,7 +201,9 @@
     X(LISTED, 5372, "<user>", "", ALL, "1 if the files of an apply have listed the user") \
     X(LEFT_TEAM, 5373, "<user>", "<team>", ALL, "when the user was last taken out of the team") \
     X(NAME_RESERVED, 5374, "<user>", "", ALL, "1 for a former user who was erased, or deactivated by the identity " \
-      "provider: a display name does not prove their return")
+      "provider: a display name does not prove their return") \
+    X(RETURNED, 6370, "<user>", "", ALL, "when SCIM created that former user again") \
+    X(DISABLED_AT_PROVIDER, 6371, "<user>", "", ALL, "1 if single sign-on has reported that the user's account is disabled")
 
 // A row with its own macro can be used in WF_MARK_SQL().
 #define WF_MARK_ROW_HELD(X) X(HELD, 35, "<number>", "", ALL, "the event that says that this contact method's pages are delayed")
