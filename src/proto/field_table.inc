@@ -250,6 +250,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"Correction", "text", .text = WF_TEXT_PROSE},
 
     {"CreateContactRequest", "subscription", .not_drawn = VENDOR_SETTING},
+    {"CreateOverrideRequest", "replace", .not_drawn = VARIANT},
     {"CreateRoutingKeyRequest", "name", .paging = WF_PAGING_NONE},
     {"CreateRoutingKeyRequest", "scopes", .not_drawn = PERMISSION},
     {"CreateRoutingKeyRequest", "service", .traits = WF_REQUIRED},
@@ -561,6 +562,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"OnCall", "offers", .traits = WF_TERRAFORM_HIDDEN},
     {"OnCall", "own", .traits = WF_TERRAFORM_HIDDEN},
     {"OnCall", "paging_gaps", .traits = WF_TERRAFORM_HIDDEN},
+    {"OnCall", "skipped", .traits = WF_TERRAFORM_HIDDEN},
     {"OnCall", "unreachable", .traits = WF_TERRAFORM_HIDDEN},
 
     {"OutboundResult", "detail", .text = WF_TEXT_PROSE},
@@ -581,6 +583,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"Override", "no_effect", .traits = WF_SET_BY_CLUSTER},
     {"Override", "no_effect_from", .traits = WF_SET_BY_CLUSTER},
     {"Override", "offered", .traits = WF_TERRAFORM_HIDDEN, .not_drawn = IMPLIED},
+    {"Override", "passed_on_to", .text = WF_TEXT_NAME, .traits = WF_SET_BY_CLUSTER},
     {"Override", "reason", .text = WF_TEXT_PROSE, .paging = WF_PAGING_NONE},
     {"Override", "schedule", .text = WF_TEXT_NAME, .traits = WF_TERRAFORM_REQUIRED},
     {"Override", "shifts", .traits = WF_SET_BY_CLUSTER},
@@ -878,6 +881,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"Schedule", "follows", .text = WF_TEXT_NAME, .not_drawn = SAME_AS_LAYERS},
     {"Schedule", "former_names", .text = WF_TEXT_NAME,
      .traits = WF_TERRAFORM_KEPT | WF_TERRAFORM_NOT_EXPORTED, .not_drawn = IMPLIED},
+    {"Schedule", "kept_shifts", .traits = WF_SET_BY_CLUSTER},
     {"Schedule", "layers", .traits = WF_IMPORTED},
     {"Schedule", "manager", .text = WF_TEXT_NAME, .not_drawn = PERMISSION},
     {"Schedule", "name", .text = WF_TEXT_NAME, .example = "ops-primary"},
@@ -1118,6 +1122,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"UpdateOverdue", "owner", .text = WF_TEXT_NAME},
 
     {"UpdateScheduleRequest", "advance_layer", .not_drawn = VARIANT},
+    {"UpdateScheduleRequest", "immediately", .not_drawn = VARIANT},
     {"UpdateScheduleRequest", "match_turns", .not_drawn = VARIANT},
     {"UpdateScheduleRequest", "preview", .paging = WF_PAGING_NONE},
 
