@@ -284,6 +284,9 @@
     X(FORMER_USER, "FAILED_PRECONDITION", \
       "the name is a former user's, whose history a new person must not get", \
       "choose another name; for the same person, set `returning` (`--returning`)") \
+    X(NOT_RESTORABLE, "FAILED_PRECONDITION", \
+      "the user was not offboarded in the last seven days, was revoked as compromised, or was erased", \
+      "add the person again with `watchfire user invite --returning`") \
     X(USER_DEACTIVATED, "FAILED_PRECONDITION", \
       "the user is deactivated, and about to be offboarded", \
       "name somebody else, or reactivate the user") \

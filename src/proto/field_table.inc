@@ -557,6 +557,7 @@ const struct wf_field_row wf_field_rows[] = {
 
     {"OidcRefreshToken", "parts", .text = WF_TEXT_NAME},
 
+    {"OnCall", "deactivated", .traits = WF_TERRAFORM_HIDDEN},
     {"OnCall", "display_name", .traits = WF_TERRAFORM_HIDDEN},
     {"OnCall", "gaps", .traits = WF_TERRAFORM_HIDDEN},
     {"OnCall", "offers", .traits = WF_TERRAFORM_HIDDEN},
@@ -610,6 +611,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"PageReason", "reassigned_by", .text = WF_TEXT_NAME},
     {"PageReason", "requested_by", .text = WF_TEXT_NAME},
     {"PageReason", "role", .text = WF_TEXT_PROSE, .traits = WF_NOT_SELECTABLE},
+    {"PageReason", "succeeds", .text = WF_TEXT_NAME},
     {"PageReason", "team", .text = WF_TEXT_NAME},
 
     {"PagedPerson", "user", .text = WF_TEXT_NAME},
@@ -1135,6 +1137,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"User", "name", .text = WF_TEXT_NAME, .example = "ricardo"},
     {"User", "no_low_urgency_fallback", .traits = WF_KEPT_BY_APPLY | WF_TERRAFORM_KEPT},
     {"User", "no_reports", .traits = WF_TERRAFORM_PERSONAL, .not_drawn = CHAT_OR_REPORTS},
+    {"User", "removal", .text = WF_TEXT_UNSTORED, .traits = WF_SET_BY_CLUSTER | WF_TERRAFORM_HIDDEN},
     {"User", "role", .traits = WF_KEPT_BY_APPLY | WF_TERRAFORM_KEPT, .not_drawn = IMPLIED},
     {"User", "shift_reminders", .traits = WF_KEPT_BY_APPLY | WF_TERRAFORM_KEPT},
     {"User", "time_zone", .text = WF_TEXT_NAME, .paging = WF_PAGING_NONE, .traits = WF_TERRAFORM_PERSONAL},

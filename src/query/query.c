@@ -11,6 +11,7 @@
 #include "query/outages/silent_sources.h"
 #include "state/accounts/accounts.h"
 #include "state/accounts/deactivation.h"
+#include "query/accounts/offboardings.h"
 #include "query/audit/audit_log.h"
 #include "query/audit/evidence.h"
 #include "state/auth/access.h"

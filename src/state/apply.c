@@ -14,6 +14,7 @@
 #include "state/accounts/login_change.h"
 #include "state/accounts/offboarding.h"
 #include "state/accounts/provisional.h"
+#include "state/accounts/restore.h"
 #include "state/auth/access.h"
 #include "state/auth/demotions.h"
 #include "state/auth/grants.h"

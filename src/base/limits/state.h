@@ -132,6 +132,8 @@
 #define WF_OIDC_GROUPS_MAX 100
 // Resources that one offboarding command transfers, so that it delays no page.
 #define WF_TRANSFERS_MAX   500
+// For so long, an offboarding can be undone: a mistake on a Friday may be noticed only at the next weekly handoff.
+#define WF_RESTORE_DAYS    7
 #define WF_OIDC_CLIENT_MAX 255
 #define WF_OIDC_SCOPES_MAX 8
 // Codes that one address may have a front take to the OpenID Connect provider: at once, for an office

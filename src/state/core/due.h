@@ -114,6 +114,7 @@ enum wf_due {
 
     WF_DUE_OFFBOARDING = 5370, // a deactivated user is offboarded
     WF_DUE_GRACE = 5371,       // the deactivated users' hour is extended if the cluster has stalled
+    WF_DUE_RESTORABLE = 5372,  // an offboarding can no longer be undone
 
     WF_DUE_SLICE = 148, // the bookkeeping of large pages continues
 

@@ -222,6 +222,8 @@
     WRITE(Account, ConfirmDeactivations, ADMIN, PLAIN, CONFIRM_DEACTIVATIONS, confirm_deactivations, wf_deactivations_confirm) \
     WRITE(Account, ReactivateUsers, ADMIN, PLAIN, REACTIVATE_USERS, reactivate_users, wf_users_reactivate) \
     WRITE(Account, ConfirmDemotions, ADMIN, PLAIN, CONFIRM_DEMOTIONS, confirm_demotions, wf_demotions_confirm) \
+    WRITE(Account, RestoreUser, ADMIN, PLAIN, RESTORE_USER, restore_user, wf_user_restore) \
+    READ(Account, ListOffboardings, ADMIN, PLAIN, NULL, wf_query_offboardings) \
     LOOK(Account, ListAccounts, VIEWER, PROVISIONAL, wf_list_accounts, wf_query_accounts) \
     HANDLE(Account, GetClientConfig, VIEWER, PLAIN, wf_get_client_config) \
     MAKE(User, UpdateUser, VIEWER, PLAIN, UPDATE_USER, update_user, wf_user_update, wf_update_user) \

@@ -36,7 +36,7 @@ static const struct omission methods[] = {
      "StageChanges ApplyChanges ProposeContacts ConfirmContacts RequestTimeOff"},
     {"Only the identity provider and files deactivate users. state.deactivation checks who is "
      "paged.",
-     "ConfirmDeactivations ReactivateUsers"},
+     "ConfirmDeactivations ReactivateUsers RestoreUser"},
     {"It configures a source of alerts. An alert pages in the same way whatever has opened it, and "
      "api.preview checks the warnings about sources.",
      "CreateHeartbeat UpdateHeartbeat DeleteHeartbeat CreateProbe UpdateProbe DeleteProbe "

@@ -202,6 +202,9 @@
     X(LEFT_TEAM, 5373, "<user>", "<team>", ALL, "when the user was last taken out of the team") \
     X(NAME_RESERVED, 5374, "<user>", "", ALL, "1 for a former user who was erased, or deactivated by the identity " \
       "provider: a display name does not prove their return") \
+    X(SUCCESSOR, 5375, "<user>", "<user>", NONE, "what the second user took over from that former user, as the bits " \
+      "of enum wf_inheritance") \
+    X(LEFT_LISTED, 5376, "<user>", "", NONE, "1 for a former user whom an admin removed while the files listed them") \
     X(RETURNED, 6370, "<user>", "", ALL, "when SCIM created that former user again") \
     X(DISABLED_AT_PROVIDER, 6371, "<user>", "", ALL, "1 if single sign-on has reported that the user's account is disabled")
 
