@@ -73,6 +73,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"ActionTicket", "assignee_problem", .text = WF_TEXT_PROSE, .traits = WF_NOT_SELECTABLE},
     {"ActionTicket", "key", .text = WF_TEXT_NAME},
     {"ActionTicket", "problem", .text = WF_TEXT_PROSE, .traits = WF_NOT_SELECTABLE},
+    {"ActionTicket", "sharing_warning", .text = WF_TEXT_UNSTORED},
     {"ActionTicket", "status", .text = WF_TEXT_NAME},
     {"ActionTicket", "tracker", .text = WF_TEXT_NAME},
     {"ActionTicket", "url", .text = WF_TEXT_NAME},
