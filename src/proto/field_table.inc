@@ -164,6 +164,10 @@ const struct wf_field_row wf_field_rows[] = {
     {"ChangeIncidentStateRequest", "to", .traits = WF_REQUIRED},
     {"ChangeIncidentStateRequest", "without_quorum", .not_drawn = IN_INCIDENT_STORIES},
 
+    {"ChangedPeriod", "deleted_schedule", .text = WF_TEXT_PROSE},
+    {"ChangedPeriod", "other_users", .text = WF_TEXT_NAME},
+    {"ChangedPeriod", "schedule", .text = WF_TEXT_NAME},
+
     {"ChatPost", "address", .text = WF_TEXT_NAME},
     {"ChatPost", "message", .text = WF_TEXT_NAME},
     {"ChatPost", "team", .text = WF_TEXT_NAME},
@@ -502,7 +506,9 @@ const struct wf_field_row wf_field_rows[] = {
 
     {"MessageFacts", "detail", .text = WF_TEXT_PROSE},
     {"MessageFacts", "from_users", .text = WF_TEXT_NAME},
+    {"MessageFacts", "handoff_schedule", .text = WF_TEXT_NAME},
     {"MessageFacts", "id", .text = WF_TEXT_NAME},
+    {"MessageFacts", "more_schedules", .text = WF_TEXT_NAME},
     {"MessageFacts", "other_id", .text = WF_TEXT_NAME},
     {"MessageFacts", "text", .text = WF_TEXT_PROSE},
     {"MessageFacts", "to_users", .text = WF_TEXT_NAME},

@@ -49,6 +49,7 @@ enum wf_due {
     WF_DUE_ON_CALL = 40,   // who is on call in a schedule may have changed
     WF_DUE_SHIFT_REMINDER = 1600, // somebody in a schedule is to be reminded of a shift
     WF_DUE_SHIFT_ENDING = 4560,   // a shift in a schedule ends soon
+    WF_DUE_SHIFT_NEWS = 4561,     // a rate limit has dropped a message about a user's shifts
     WF_DUE_SYNTHETIC = 41,        // a provider is tested
     WF_DUE_TEST = 42,             // a contact gets the test that its owner asked for
     WF_DUE_CHAT = 43,             // a chat channel may get its next message

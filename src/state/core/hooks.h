@@ -103,6 +103,9 @@ struct wf_hooks {
     void (*notices_tell_of_shifts)(struct wf_op *op, const char *user, const char *schedule,
                                    const struct wf_notice *notice);
 
+    // state/notices/shift_news.h, for due
+    void (*shift_news_send)(struct wf_op *op);
+
     // state/notices/shift_notices.h, for overrides, shift_report
     void (*notify_cover)(struct wf_op *op, int event, Wf__Override *const *list, size_t n);
     void (*notify_time_off_conflict)(struct wf_op *op, const Wf__Override *shifts, bool requested);

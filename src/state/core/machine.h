@@ -170,7 +170,9 @@ struct wf_op {
     size_t shifts;                  // worked out so far
     struct wf_bulk *bulk;           // not NULL in a change set, where nobody reads the response
     struct wf_impacts
-        *impacts;           // state/oncall/shift_report.h; NULL: the response has no shift report
+        *impacts; // state/oncall/shift_report.h; NULL: the response has no shift report
+    // The shifts before the command or timer (state/oncall/shift_journal.h); NULL outside a rule.
+    struct wf_shift_journal *journal;
     int64_t changes_work;   // see wf_changes_charge()
     wf_unix_ms defer_until; // not 0: wf_alert_go_on() leaves the alert to a tick at this time
     wf_unix_ms due_at;      // when the thing that is being settled was due

@@ -160,6 +160,9 @@
       "user was reminded") \
     X(UNREACHABLE, 3520, "<schedule>", "<user>|<user> told", NONE, "1 once the schedule's owner, or the user, has been " \
       "told that the user has a shift and cannot be paged") \
+    X(HANDOFF_TOLD, 3521, "<schedule>", "<user>", NONE, "1 if the user was told that a change has put them on call, " \
+      "and 2 if off call, until the handoff is announced") \
+    X(HELD_NOTICE, 3522, "", "<number>", NONE, "1 while the running command holds that notice about shifts") \
     X(STAND_DOWN, 3590, "<incident>", "<user>", NONE, "1 until the user has been told that the incident has ended") \
     X(PAGE_NOTE, 3591, "<incident>", "<alert>", NONE, "the event of the note that has that page's private message") \
     X(ACTIVE, 3592, "<incident>", "<user>", ALL, "when the user last did something in the open incident") \
