@@ -539,7 +539,7 @@ const Wf__Incident *wf_incident_survivor(struct wf_db *db, struct wf_arena *a,
 
 const Wf__Incident *wf_incident_twin(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc)
 {
-    int64_t number = wf_mark(db, WF_MARK_RETURNED, inc->id, "twin");
+    int64_t number = wf_mark(db, WF_MARK_LATE_POSTS, inc->id, "twin");
 
     return number != 0 ? wf_incident_read(db, a, (uint64_t)number, false) : NULL;
 }

@@ -19,7 +19,7 @@
 #include "state/status_page/site.h"
 #include "state/status_page/stories.h"
 
-// Prefixes of the parts of WF_MARK_RETURNED.
+// Prefixes of the parts of WF_MARK_LATE_POSTS.
 #define USER_PART     "user "
 #define CALL_PART     "call "
 #define IMPROVED_PART "improved "
@@ -47,7 +47,7 @@ static bool next_part(struct wf_op *op, const char *incident, const char *prefix
     struct wf_db *db = &op->s->db;
     sqlite3_stmt *q = wf_db_query(
         db, "SELECT part FROM marks WHERE kind = ? AND name = ? AND part > ? ORDER BY part", "iss",
-        (int64_t)WF_MARK_RETURNED, incident, *part ? *part : prefix);
+        (int64_t)WF_MARK_LATE_POSTS, incident, *part ? *part : prefix);
 
     *part = wf_rows_text(db, op->arena, q);
     return *part && strncmp(*part, prefix, strlen(prefix)) == 0;
@@ -55,17 +55,17 @@ static bool next_part(struct wf_op *op, const char *incident, const char *prefix
 
 static int64_t take_mark(struct wf_db *db, const char *incident, const char *part)
 {
-    int64_t value = wf_mark(db, WF_MARK_RETURNED, incident, part);
+    int64_t value = wf_mark(db, WF_MARK_LATE_POSTS, incident, part);
 
-    wf_mark_set(db, WF_MARK_RETURNED, incident, part, 0);
+    wf_mark_set(db, WF_MARK_LATE_POSTS, incident, part, 0);
     return value;
 }
 
 static void keep_lowest(struct wf_db *db, const char *incident, const char *part, int64_t value)
 {
-    int64_t earlier = wf_mark(db, WF_MARK_RETURNED, incident, part);
+    int64_t earlier = wf_mark(db, WF_MARK_LATE_POSTS, incident, part);
 
-    wf_mark_set(db, WF_MARK_RETURNED, incident, part, earlier != 0 ? MIN(earlier, value) : value);
+    wf_mark_set(db, WF_MARK_LATE_POSTS, incident, part, earlier != 0 ? MIN(earlier, value) : value);
 }
 
 static struct wf_story read_story(struct wf_op *op, uint64_t story)
@@ -124,7 +124,7 @@ void wf_returned_after_change(struct wf_op *op, const struct wf_story *before)
         const char *part =
             wf_arena_printf(op->arena, IMPROVED_PART "%s/%s",
                             op->no_quorum ? op->no_quorum->node : "", name ? name : "");
-        wf_mark_set(&op->s->db, WF_MARK_RETURNED, owner, part, op->time);
+        wf_mark_set(&op->s->db, WF_MARK_LATE_POSTS, owner, part, op->time);
     }
 }
 
@@ -139,7 +139,7 @@ static bool has_improved(const struct outage *o, const Wf__Incident *inc, size_t
         // An entry without components may be about any component of another entry.
         bool matches = !o->names[i] || (*name ? strcasecmp(name, o->names[i]) == 0 : inc != o->inc);
         if (matches && strncmp(part, own, strlen(own)) != 0 &&
-            wf_mark(&op->s->db, WF_MARK_RETURNED, inc->id, part) > o->since)
+            wf_mark(&op->s->db, WF_MARK_LATE_POSTS, inc->id, part) > o->since)
             return true;
     }
     return false;
@@ -157,7 +157,7 @@ void wf_returned_look(struct wf_op *op, const Wf__Incident *inc, const Wf__Bulle
     // After a restore, that number may belong to a later event.
     keep_lowest(db, inc->id, "since", MIN(since, wf_when(op)));
     keep_lowest(db, inc->id, "first", (int64_t)b->number);
-    wf_mark_set(db, WF_MARK_RETURNED, inc->id,
+    wf_mark_set(db, WF_MARK_LATE_POSTS, inc->id,
                 wf_arena_printf(op->arena, USER_PART "%s", post->commander), 1);
     wf_due_set(op, WF_DUE_RETURNED, inc->id, op->time + WF_MERGE_WAIT_MS);
 }
@@ -285,10 +285,10 @@ static void page(const struct outage *o, const Wf__Incident *twin, bool returned
     const Wf__Alert *m = wf_muster_call(op, &call, people);
 
     if (returned)
-        wf_mark_set(&op->s->db, WF_MARK_RETURNED, id,
+        wf_mark_set(&op->s->db, WF_MARK_LATE_POSTS, id,
                     wf_arena_printf(op->arena, CALL_PART "%s", m->id), wf_alert_number(m->id));
     if (mergeable)
-        wf_mark_set(&op->s->db, WF_MARK_RETURNED, id, "twin",
+        wf_mark_set(&op->s->db, WF_MARK_LATE_POSTS, id, "twin",
                     (int64_t)wf_incident_number(twin->id));
 }
 
@@ -304,7 +304,7 @@ void wf_returned_fall_due(struct wf_op *op, const char *incident)
     o.first = (uint64_t)take_mark(db, incident, "first");
     for (const char *part = NULL; next_part(op, incident, USER_PART, &part);) {
         choose(op, &people, part + strlen(USER_PART));
-        wf_mark_set(db, WF_MARK_RETURNED, incident, part, 0);
+        wf_mark_set(db, WF_MARK_LATE_POSTS, incident, part, 0);
     }
     if (!o.site || !o.inc || wf_timestamp_ms(o.inc->resolved_at) > o.since)
         return;
@@ -330,7 +330,7 @@ void wf_returned_settle(struct wf_op *op, const Wf__Incident *inc)
     struct wf_db *db = &op->s->db;
 
     for (const char *part = NULL; next_part(op, inc->id, CALL_PART, &part);) {
-        wf_mark_set(db, WF_MARK_RETURNED, inc->id, "twin", 0);
+        wf_mark_set(db, WF_MARK_LATE_POSTS, inc->id, "twin", 0);
         wf_muster_dismiss(op, take_mark(db, inc->id, part), &wf_the_pager, "its cause is settled");
     }
 }

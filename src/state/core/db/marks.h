@@ -145,7 +145,7 @@
       "newest event that a superseded sitrep, or status update, has followed") \
     X(DUPLICATES, 3200, "<incident>", "<incident>", NONE, "the number of an incident that was merged into it, also " \
       "through others; that one may have been reopened since") \
-    X(RETURNED, 3201, "<incident>", "since|first|call <alert>|twin|user <user>|improved <node>/<component>", NONE, \
+    X(LATE_POSTS, 3201, "<incident>", "since|first|call <alert>|twin|user <user>|improved <node>/<component>", NONE, \
       "since when a server with posts to it was cut off; the first bulletin from there; an alert about its returned " \
       "outage; the incident that had ended it; 1 for a commander on that server; when the component last got better, " \
       "in the cluster or by a spooled post of that server") \
