@@ -404,6 +404,7 @@ const struct wf_field_row wf_field_rows[] = {
     {"Incident", "declared_by", .traits = WF_SET_BY_CLUSTER},
     {"Incident", "drill", .traits = WF_SET_BY_CLUSTER},
     {"Incident", "duplicate_of", .text = WF_TEXT_NAME, .traits = WF_SET_BY_CLUSTER},
+    {"Incident", "end_corrected", .traits = WF_SET_BY_CLUSTER},
     {"Incident", "id", .text = WF_TEXT_NAME},
     {"Incident", "impact", .traits = WF_SET_BY_CLUSTER},
     {"Incident", "last_seq", .traits = WF_SET_BY_CLUSTER},
@@ -412,12 +413,15 @@ const struct wf_field_row wf_field_rows[] = {
     {"Incident", "next_sitrep_due_at", .traits = WF_SET_BY_CLUSTER},
     {"Incident", "open_tasks", .traits = WF_SET_BY_CLUSTER},
     {"Incident", "provisional_ids", .text = WF_TEXT_NAME},
+    {"Incident", "recorded_afterwards", .traits = WF_SET_BY_CLUSTER},
     {"Incident", "reopened_at", .traits = WF_SET_BY_CLUSTER},
     {"Incident", "resolved_at", .traits = WF_SET_BY_CLUSTER},
     {"Incident", "roles", .traits = WF_SET_BY_CLUSTER},
     {"Incident", "rotation", .traits = WF_SET_BY_CLUSTER},
     {"Incident", "services", .text = WF_TEXT_NAME},
+    {"Incident", "start_corrected", .traits = WF_SET_BY_CLUSTER},
     {"Incident", "state", .traits = WF_SET_BY_CLUSTER},
+    {"Incident", "symptom_services", .text = WF_TEXT_NAME, .traits = WF_SET_BY_CLUSTER},
     {"Incident", "title", .text = WF_TEXT_PROSE},
     {"Incident", "title_placeholder", .text = WF_TEXT_NAME, .traits = WF_SET_BY_CLUSTER},
     {"Incident", "visibility", .traits = WF_SET_BY_CLUSTER},
@@ -798,6 +802,9 @@ const struct wf_field_row wf_field_rows[] = {
 
     {"PushVitalRequest", "value", .traits = WF_REQUIRED},
     {"ReassignAlertRequest", "targets", .traits = WF_REQUIRED},
+    {"RecordIncidentRequest", "ended_at", .traits = WF_REQUIRED},
+    {"RecordIncidentRequest", "started_at", .traits = WF_REQUIRED},
+    {"RecordIncidentRequest", "title", .traits = WF_REQUIRED},
     {"RecordOutreachRequest", "customer", .traits = WF_REQUIRED},
 
     // A redaction cannot be redacted.
@@ -1075,7 +1082,12 @@ const struct wf_field_row wf_field_rows[] = {
     {"Symptom", "place", .text = WF_TEXT_UNSTORED},
     {"Symptom", "worked_on_by", .text = WF_TEXT_UNSTORED},
 
+    {"Task", "action_number", .traits = WF_SET_BY_CLUSTER},
+    {"Task", "due_date", .text = WF_TEXT_NAME, .traits = WF_SET_BY_CLUSTER},
+    {"Task", "overdue", .traits = WF_SET_BY_CLUSTER},
     {"Task", "owner", .text = WF_TEXT_NAME},
+    {"Task", "team", .text = WF_TEXT_NAME, .traits = WF_SET_BY_CLUSTER},
+    {"Task", "ticket", .text = WF_TEXT_NAME, .traits = WF_SET_BY_CLUSTER},
     {"Task", "title", .text = WF_TEXT_PROSE},
 
     {"Team", "chat_channel", .text = WF_TEXT_SETTING, .paging = WF_PAGING_ANNOUNCED, .traits = WF_NAME_BEFORE_SCHEMA_4,

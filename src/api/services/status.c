@@ -61,6 +61,21 @@ void wf_post_status(struct wf_api *api, struct wf_call *call, const struct wf_pr
                   &(struct wf_write_extra){.body = &c.base});
 }
 
+void wf_resolve_incident(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
+{
+    const Wf__ResolveIncidentRequest *q = (const void *)wf_call_request(call);
+    Wf__ResolveIncidentCommand c = WF__RESOLVE_INCIDENT_COMMAND__INIT;
+    struct wf_draft_findings found;
+    if (!need_share(api, call, api->posts_of, who, q->status_body))
+        return;
+    wf_draft_findings(&found, q->status_body);
+    c.request = (Wf__ResolveIncidentRequest *)(uintptr_t)q;
+    c.n_findings = found.n;
+    c.findings = found.list;
+    wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who,
+                  &(struct wf_write_extra){.body = &c.base});
+}
+
 void wf_edit_status_post(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
 {
     const Wf__EditStatusPostRequest *q = (const void *)wf_call_request(call);

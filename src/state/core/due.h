@@ -90,6 +90,7 @@ enum wf_due {
 
     WF_DUE_STAND_DOWN = 3590, // the responders of an incident are told that it has ended
     WF_DUE_OLD_MERGE = 3595,  // a duplicate that was merged before schema 9 may still have work
+    WF_DUE_RESOLVING = 3596,  // more alerts are resolved with their incident
     WF_DUE_CALL_LINK = 3591,  // somebody who has answered a phone call gets its link
 
     WF_DUE_CAUSE = 3600,        // the work on a cause may have stopped, or its grace is over

@@ -171,6 +171,15 @@ struct wf_hooks {
     // state/status_page/stories.h, for incident
     void (*story_merge)(struct wf_op *op, const char *duplicate, const char *into);
 
+    // state/status_page/incident_times.h, for incident
+    void (*times_share)(struct wf_op *op, Wf__Incident *inc);
+
+    // state/outages/symptom_services.h, for incident
+    void (*symptom_services_keep)(struct wf_op *op, Wf__Incident *inc);
+
+    // state/postmortems/actions.h, for tasks
+    void (*action_update)(struct wf_op *op, const Wf__UpdateActionRequest *r);
+
     // state/status_page/added_components.h, for incident
     void (*added_components_update)(struct wf_op *op, const Wf__Incident *inc);
 

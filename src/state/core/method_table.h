@@ -48,11 +48,13 @@
 #define WF_METHODS(WRITE, MAKE, READ, LOOK, HANDLE, NODE) \
     WRITE(Incident, DeclareIncident, RESPONDER, CHAT | LINK | SHARED_LINK | PROVISIONAL | OLD_CLIENT | POST | RAISES, DECLARE_INCIDENT, declare_incident, wf_incident_declare) \
     MAKE(Incident, DeclareRestrictedIncident, RESPONDER, OLD_CLIENT | RAISES, DECLARE_RESTRICTED, declare_restricted, wf_incident_declare_restricted, wf_declare_restricted) \
+    WRITE(Incident, RecordIncident, RESPONDER, PLAIN, RECORD_INCIDENT, record_incident, wf_incident_record) \
     WRITE(Incident, AnnounceIncident, RESPONDER, PLAIN, ANNOUNCE_INCIDENT, announce_incident, wf_incident_announce) \
     WRITE(Incident, DiscloseIncident, RESPONDER, PRIVATE_HIDDEN, DISCLOSE_INCIDENT, disclose_incident, wf_incident_disclose) \
     WRITE(Incident, AddIncidentMembers, RESPONDER, PLAIN, ADD_INCIDENT_MEMBERS, add_incident_members, wf_incident_add_members) \
     WRITE(Incident, RemoveIncidentMember, RESPONDER, REVOKES | PRIVATE_HIDDEN, REMOVE_INCIDENT_MEMBER, remove_incident_member, wf_incident_remove_member) \
     WRITE(Incident, ChangeIncidentState, RESPONDER, CHAT | PROVISIONAL | PRIVATE_HIDDEN, CHANGE_INCIDENT_STATE, change_incident_state, wf_incident_change_state) \
+    MAKE(Incident, ResolveIncident, RESPONDER, PRIVATE_PUBLIC, RESOLVE_INCIDENT, resolve_incident, wf_incident_resolve_all, wf_resolve_incident) \
     WRITE(Incident, MergeIncident, RESPONDER, CHAT, MERGE_INCIDENT, merge_incident, wf_incident_merge) \
     WRITE(Incident, HoldPlace, RESPONDER, CHAT | LINK | PRIVATE_PUBLIC, HOLD_PLACE, hold_place, wf_incident_hold_place) \
     WRITE(Incident, ReleasePlace, RESPONDER, CHAT | LINK | SPOOLED | PRIVATE_PUBLIC, RELEASE_PLACE, release_place, wf_incident_release_place) \

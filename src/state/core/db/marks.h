@@ -166,6 +166,9 @@
     X(STAND_DOWN, 3590, "<incident>", "<user>", NONE, "1 until the user has been told that the incident has ended") \
     X(PAGE_NOTE, 3591, "<incident>", "<alert>", NONE, "the event of the note that has that page's private message") \
     X(ACTIVE, 3592, "<incident>", "<user>", ALL, "when the user last did something in the open incident") \
+    X(INCIDENT_TIMES, 3596, "<incident>", "<number>", NONE, "the incident's end, or the highest number while it is open, " \
+      "if it has other times than its declaration and resolution; the part is its start") \
+    X(RESOLVING, 3597, "<incident>", "<number>", NONE, "that alert, until it is resolved with the incident") \
     X(RELEASED, 3600, "<number>", "", BY_NAME, "1 if that open alert never waits for a cause again") \
     X(SYMPTOM_NEWS, 3601, "<number>", "|alerts|user <user>|stopped <user>|batch|left|recovering", NONE, "when whoever " \
       "works on that cause was last told of its symptoms, and how many there were; 1 if the user was told that their " \
