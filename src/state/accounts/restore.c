@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/accounts/restore.h"
 
+#include "state/core/actors.h"
 #include "state/core/refuse.h"
 
 void wf_user_restore(struct wf_op *op, const Wf__RestoreUserRequest *r)
