@@ -32,7 +32,7 @@ struct wf_kind {
         bool on_call;               // the users need a role with which they can act
         const struct wf_kind *kind; // of the things; NULL: users
         bool optional; // they can be deleted, and their kind then takes them out of this field
-    } names[8];
+    } names[9];
     // Whoever may change the service in its field "service" may change it. It has no manager.
     bool owned_by_service;
     // Refuses what does not fit in the fields that only this kind has. A new thing has revision 0.
