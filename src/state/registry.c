@@ -224,6 +224,7 @@ const struct wf_hooks wf_state_hooks = {
     .calendars_drop_owner = wf_calendars_drop_owner,
     .shifts_without = wf_shifts_without,
     .roles_access_changed = wf_roles_access_changed,
+    .deactivations_hold_recent = wf_deactivations_hold_recent,
     .memo_service = wf_memo_service,
     .risks_alarm = wf_risks_alarm,
     .conflicts_report = wf_conflicts_report,

@@ -49,8 +49,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     wf_oidc_read_tokens(400, all, &a, &tokens, &err);
     if (wf_oidc_read_tokens(200, all, &a, &tokens, &err) == WF_OK)
         WF_ASSERT(!tokens.access || !strpbrk(tokens.access, "\r\n"));
-    wf_oidc_read_refresh(200, all, &a, &tokens.refresh, &err);
-    wf_oidc_read_refresh(400, all, &a, &tokens.refresh, &err);
+    wf_oidc_read_refresh(200, all, &a, &tokens.refresh, &(enum wf_oidc_refusal){0}, &err);
+    wf_oidc_read_refresh(400, all, &a, &tokens.refresh, &(enum wf_oidc_refusal){0}, &err);
     read_person(all, &a);
     if (end && wf_oidc_verify(wf_arena_printf(&a, "%.*s", (int)(end - data), data),
                               (struct wf_bytes){end, size - (size_t)(end - data)}, &a, &claims,

@@ -25,7 +25,9 @@ const build = process.env.WF_BUILD ?? `${root}/.build/release`;
 export const require = createRequire(`${root}/.build/web/`);
 const PATIENCE_MS = Number(process.env.WF_PATIENCE_MS ?? 60_000); // only ends what hangs
 
-export const PHONE = { width: 390, height: 844 }, TABLET = { width: 820, height: 1180 }, DESK = { width: 1440, height: 900 };
+export const PHONE = { width: 390, height: 844 },
+  TABLET = { width: 820, height: 1180 },
+  DESK = { width: 1440, height: 900 };
 export const step = (text) => console.log(`- ${text}`);
 
 // Waits until the condition gives something true, and returns that. An exception counts as false.
@@ -45,36 +47,49 @@ export async function until(what, condition, delayMs = 0) {
 
 // harness/procs.py chooses the port, and reserves it with an abstract socket until this process ends. Debian 12's
 // Node.js cannot make such sockets itself.
-const PORT_KEEPER = 'import sys; from harness import procs; print(procs.free_ports(1)[0], flush=True); sys.stdin.read()';
+const PORT_KEEPER =
+  'import sys; from harness import procs; print(procs.free_ports(1)[0], flush=True); sys.stdin.read()';
 const portKeepers = [];
 export async function freePort() {
-  const keeper = spawn('/usr/bin/python3', ['-B', '-c', PORT_KEEPER], { cwd: `${root}/tests`, stdio: ['pipe', 'pipe', 'inherit'] });
+  const keeper = spawn('/usr/bin/python3', ['-B', '-c', PORT_KEEPER], {
+    cwd: `${root}/tests`,
+    stdio: ['pipe', 'pipe', 'inherit'],
+  });
   const [port] = await once(keeper.stdout, 'data');
   for (const handle of [keeper, keeper.stdin, keeper.stdout]) handle.unref();
   portKeepers.push(keeper);
   return parseInt(port);
 }
 
-const api = fs.readdirSync(`${root}/proto/watchfire/v1`).map((file) => fs.readFileSync(`${root}/proto/watchfire/v1/${file}`, 'utf8')).join('');
-export const takesRequestId = (method) => new RegExp(`message ${method.split('/')[1]}Request \\{[^}]*string request_id = `).test(api);
+const api = fs
+  .readdirSync(`${root}/proto/watchfire/v1`)
+  .map((file) => fs.readFileSync(`${root}/proto/watchfire/v1/${file}`, 'utf8'))
+  .join('');
+export const takesRequestId = (method) =>
+  new RegExp(`message ${method.split('/')[1]}Request \\{[^}]*string request_id = `).test(api);
 
 // The path of the first of these programs that is installed.
 const installed = (...programs) =>
-  execFileSync('sh', ['-c', programs.map((program) => `command -v ${program}`).join(' || ')], { encoding: 'utf8' }).trim();
+  execFileSync('sh', ['-c', programs.map((program) => `command -v ${program}`).join(' || ')], {
+    encoding: 'utf8',
+  }).trim();
 
 // The system's Firefox, over WebDriver BiDi. Without DNS it cannot contact Mozilla's services.
 // playwright-core stays at 1.64: later versions send emulation.setMediaFeaturesOverride, which Debian's Firefox lacks.
-export const launchFirefox = () => require('playwright-core').firefox.launch({
-  channel: 'moz-firefox', executablePath: process.env.WF_FIREFOX ?? installed('firefox-esr'),
-  firefoxUserPrefs: { 'network.dns.disabled': true, 'network.proxy.type': 0 },
-});
+export const launchFirefox = () =>
+  require('playwright-core').firefox.launch({
+    channel: 'moz-firefox',
+    executablePath: process.env.WF_FIREFOX ?? installed('firefox-esr'),
+    firefoxUserPrefs: { 'network.dns.disabled': true, 'network.proxy.type': 0 },
+  });
 
 // The headless shell has the same engine without the browser's own windows, and needs a quarter less CPU time.
 const chromiums = [...(process.env.WF_HEADLESS_SHELL ? [] : ['chromium']), 'chromium-headless-shell'];
-export const launchChromium = (...flags) => require('playwright-core').chromium.launch({
-  executablePath: process.env.WF_CHROMIUM ?? installed(...chromiums),
-  args: ['--disable-gpu', '--disable-quic', '--no-proxy-server', ...flags],
-});
+export const launchChromium = (...flags) =>
+  require('playwright-core').chromium.launch({
+    executablePath: process.env.WF_CHROMIUM ?? installed(...chromiums),
+    args: ['--disable-gpu', '--disable-quic', '--no-proxy-server', ...flags],
+  });
 
 // ricardo is an admin, blake and chris are commanders.
 class Cluster {
@@ -85,22 +100,52 @@ class Cluster {
   #browser;
 
   async found(configure) {
-    for (const region of ['fra', 'iad', 'syd']) this.nodes.push({ name: `${region}-1`, region, port: await freePort() });
-    execFileSync(`${build}/watchfire`, ['init', '--cluster', 'web', '--dir', `${this.dir}/c`, '--admin', 'ricardo', '--user', 'blake',
-      '--user', 'chris', ...this.nodes.flatMap((n) => ['--node', `${n.name}@${n.region}=127.0.0.1:${n.port}`])], { stdio: 'pipe' });
+    for (const region of ['fra', 'iad', 'syd'])
+      this.nodes.push({ name: `${region}-1`, region, port: await freePort() });
+    execFileSync(
+      `${build}/watchfire`,
+      [
+        'init',
+        '--cluster',
+        'web',
+        '--dir',
+        `${this.dir}/c`,
+        '--admin',
+        'ricardo',
+        '--user',
+        'blake',
+        '--user',
+        'chris',
+        ...this.nodes.flatMap((n) => ['--node', `${n.name}@${n.region}=127.0.0.1:${n.port}`]),
+      ],
+      { stdio: 'pipe' },
+    );
     for (const node of this.nodes) {
       node.config = `${this.dir}/c/nodes/${node.name}/watchfired.yaml`;
-      fs.writeFileSync(node.config, configure(fs.readFileSync(node.config, 'utf8'), node).replace(/^data_dir:.*/m, 'data_dir: data').replace(/^user:.*\n/m, ''));
+      fs.writeFileSync(
+        node.config,
+        configure(fs.readFileSync(node.config, 'utf8'), node)
+          .replace(/^data_dir:.*/m, 'data_dir: data')
+          .replace(/^user:.*\n/m, ''),
+      );
     }
     await Promise.all(this.nodes.map((node) => this.start(node, '--bootstrap')));
-    for (const [user, role, name] of [['ricardo', 'admin', 'Ricardo'], ['blake', 'commander', 'Blake'], ['chris', 'commander', 'Chris Stolt']])
+    for (const [user, role, name] of [
+      ['ricardo', 'admin', 'Ricardo'],
+      ['blake', 'commander', 'Blake'],
+      ['chris', 'commander', 'Chris Stolt'],
+    ])
       await this.cli('ricardo', 'user', 'set', user, role, '--display', name);
   }
 
   // Returns when the node is ready.
   async start(node, ...flags) {
     const log = fs.openSync(`${this.dir}/${node.name}.log`, 'a');
-    node.process = spawn('setpriv', ['--pdeathsig', 'KILL', '--', `${build}/watchfired`, '--config', node.config, ...flags], { stdio: ['ignore', log, log] });
+    node.process = spawn(
+      'setpriv',
+      ['--pdeathsig', 'KILL', '--', `${build}/watchfired`, '--config', node.config, ...flags],
+      { stdio: ['ignore', log, log] },
+    );
     fs.closeSync(log);
     await until(`${node.name} to be ready`, async () => (await this.ask('ricardo', node, '/readyz')).status === 200);
   }
@@ -128,7 +173,9 @@ class Cluster {
 
   // What watchfire(1) prints for this user.
   async cli(user, ...words) {
-    const { stdout } = await promisify(execFile)(`${build}/watchfire`, ['--config', this.configOf(user), ...words], { maxBuffer: Infinity });
+    const { stdout } = await promisify(execFile)(`${build}/watchfire`, ['--config', this.configOf(user), ...words], {
+      maxBuffer: Infinity,
+    });
     return stdout.trim();
   }
 
@@ -139,23 +186,64 @@ class Cluster {
 
   // Gives a node a listener for outsiders, and returns its address.
   async listenForOutsiders(node) {
-    const port = await freePort(), cert = `${this.dir}/public.pem`, key = `${this.dir}/public.key`;
-    execFileSync('openssl', ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-subj', '/CN=localhost',
-      '-keyout', key, '-out', cert], { stdio: 'pipe' });
+    const port = await freePort(),
+      cert = `${this.dir}/public.pem`,
+      key = `${this.dir}/public.key`;
+    execFileSync(
+      'openssl',
+      [
+        'req',
+        '-x509',
+        '-newkey',
+        'ec',
+        '-pkeyopt',
+        'ec_paramgen_curve:P-256',
+        '-nodes',
+        '-subj',
+        '/CN=localhost',
+        '-keyout',
+        key,
+        '-out',
+        cert,
+      ],
+      { stdio: 'pipe' },
+    );
     await this.kill(node);
-    fs.appendFileSync(node.config, `public: {name: localhost, cert: ${cert}, key: ${key}, listen: "127.0.0.1:${port}"}\n`);
+    fs.appendFileSync(
+      node.config,
+      `public: {name: localhost, cert: ${cert}, key: ${key}, listen: "127.0.0.1:${port}"}\n`,
+    );
     await this.start(node);
     return `https://localhost:${port}`;
   }
 
   ask(user, node, path, body) {
     const read = (file) => fs.readFileSync(resolvePath(this.configOf(user), '..', file));
-    const agent = (this.#agents[user] ??= new https.Agent({ keepAlive: true, maxSockets: 16,
-      ca: fs.readFileSync(`${this.dir}/c/ca/ca.pem`), cert: read('user.pem'), key: read('user.key') }));
+    const agent = (this.#agents[user] ??= new https.Agent({
+      keepAlive: true,
+      maxSockets: 16,
+      ca: fs.readFileSync(`${this.dir}/c/ca/ca.pem`),
+      cert: read('user.pem'),
+      key: read('user.key'),
+    }));
     return new Promise((resolve, reject) => {
-      https.request({ agent, host: '127.0.0.1', port: node.port, path, method: body ? 'POST' : 'GET', headers: { 'content-type': 'application/json' } },
-        (answer) => answer.toArray().then((parts) => resolve({ status: answer.statusCode, text: Buffer.concat(parts).toString() }), reject))
-        .on('error', reject).end(body);
+      https
+        .request(
+          {
+            agent,
+            host: '127.0.0.1',
+            port: node.port,
+            path,
+            method: body ? 'POST' : 'GET',
+            headers: { 'content-type': 'application/json' },
+          },
+          (answer) =>
+            answer
+              .toArray()
+              .then((parts) => resolve({ status: answer.statusCode, text: Buffer.concat(parts).toString() }), reject),
+        )
+        .on('error', reject)
+        .end(body);
     });
   }
 
@@ -173,12 +261,23 @@ class Cluster {
 
   // One address for all nodes, as a name with three addresses is: `first` answers while it lives.
   async oneName(first) {
-    const server = net.createServer((near) => {
-      const node = first.process ? first : this.alive[0];
-      if (!node) return near.destroy();
-      const far = net.connect(node.port, '127.0.0.1');
-      for (const [from, to] of [[near, far], [far, near]]) from.setNoDelay().on('error', () => {}).on('close', () => to.destroy()).pipe(to);
-    }).listen(0, '127.0.0.1').unref();
+    const server = net
+      .createServer((near) => {
+        const node = first.process ? first : this.alive[0];
+        if (!node) return near.destroy();
+        const far = net.connect(node.port, '127.0.0.1');
+        for (const [from, to] of [
+          [near, far],
+          [far, near],
+        ])
+          from
+            .setNoDelay()
+            .on('error', () => {})
+            .on('close', () => to.destroy())
+            .pipe(to);
+      })
+      .listen(0, '127.0.0.1')
+      .unref();
     await once(server, 'listening');
     return { port: server.address().port };
   }
@@ -186,7 +285,9 @@ class Cluster {
   launch() {
     const keys = this.nodes.map(({ name }) => {
       const { publicKey } = new X509Certificate(fs.readFileSync(`${this.dir}/c/nodes/${name}/node.pem`));
-      return createHash('sha256').update(publicKey.export({ type: 'spki', format: 'der' })).digest('base64');
+      return createHash('sha256')
+        .update(publicKey.export({ type: 'spki', format: 'der' }))
+        .digest('base64');
     });
     return launchChromium(`--ignore-certificate-errors-spki-list=${keys}`);
   }
@@ -194,7 +295,12 @@ class Cluster {
   // A browser that is not logged in. `at` is a node or oneName(); other options are Playwright's.
   async stranger({ at = this.nodes[0], ...options } = {}) {
     const browser = await (this.#browser ??= this.launch());
-    const context = await browser.newContext({ baseURL: at.url ?? `https://127.0.0.1:${at.port}`, viewport: DESK, timezoneId: 'UTC', ...options });
+    const context = await browser.newContext({
+      baseURL: at.url ?? `https://127.0.0.1:${at.port}`,
+      viewport: DESK,
+      timezoneId: 'UTC',
+      ...options,
+    });
     context.setDefaultTimeout(PATIENCE_MS);
     const page = await context.newPage();
     // Firefox asks for /favicon.ico by itself, also on pages that allow no images.
@@ -210,6 +316,8 @@ class Cluster {
     await page.goto(url.slice(url.indexOf('/login/')));
     await page.getByRole('button', { name: 'Log in as' }).click();
     await page.getByRole('navigation').first().waitFor();
+    // A responder without a contact method is asked for one first.
+    if (path === '/' && page.url().endsWith('/welcome')) await page.getByRole('link', { name: 'Skip for now' }).click();
     return page;
   }
 
@@ -228,19 +336,56 @@ class Server extends Cluster {
     const node = { name: 'serve', port: await freePort() };
     const log = fs.openSync(`${this.dir}/serve.log`, 'a');
     this.nodes.push(node);
-    node.process = spawn('setpriv', ['--pdeathsig', 'KILL', '--', `${build}/watchfired`, 'serve', '--dir', `${this.dir}/c`,
-      '--admin', 'ricardo', '--listen', `127.0.0.1:${node.port}`, ...flags], { stdio: ['ignore', 'pipe', log] });
-    node.process.stdout.on('data', (data) => { this.output += data; });
+    node.process = spawn(
+      'setpriv',
+      [
+        '--pdeathsig',
+        'KILL',
+        '--',
+        `${build}/watchfired`,
+        'serve',
+        '--dir',
+        `${this.dir}/c`,
+        '--admin',
+        'ricardo',
+        '--listen',
+        `127.0.0.1:${node.port}`,
+        ...flags,
+      ],
+      { stdio: ['ignore', 'pipe', log] },
+    );
+    node.process.stdout.on('data', (data) => {
+      this.output += data;
+    });
     this.loginLink = await until('the login link', () => this.output.match(/(http:\S+\/login\/link\/\S+)\n/)[1]);
     this.url = node.url = new URL(this.loginLink).origin;
   }
 
   // Starts another server with a join token. Browsers reach it at its `url`.
   async join(name, port, token, ...flags) {
-    const http = `127.0.0.1:${await freePort()}`, node = { name, port, url: `http://${http}` };
+    const http = `127.0.0.1:${await freePort()}`,
+      node = { name, port, url: `http://${http}` };
     const log = fs.openSync(`${this.dir}/${name}.log`, 'a');
-    node.process = spawn('setpriv', ['--pdeathsig', 'KILL', '--', `${build}/watchfired`, 'serve', '--dir', `${this.dir}/${name}`,
-      '--join', token, '--listen', `127.0.0.1:${port}`, '--http-listen', http, ...flags], { stdio: ['ignore', log, log] });
+    node.process = spawn(
+      'setpriv',
+      [
+        '--pdeathsig',
+        'KILL',
+        '--',
+        `${build}/watchfired`,
+        'serve',
+        '--dir',
+        `${this.dir}/${name}`,
+        '--join',
+        token,
+        '--listen',
+        `127.0.0.1:${port}`,
+        '--http-listen',
+        http,
+        ...flags,
+      ],
+      { stdio: ['ignore', log, log] },
+    );
     fs.closeSync(log);
     this.nodes.push(node);
     return node;
@@ -273,15 +418,20 @@ class Server extends Cluster {
 // A mock provider on loopback. It collects request bodies, parsed if they are JSON.
 export async function receiver() {
   const messages = [];
-  const server = http.createServer(async (request, response) => {
-    const body = await readText(request);
-    if (body) messages.push(body.startsWith('{') ? JSON.parse(body) : { text: body });
-    response.end('{"id": "1", "healthy": true, "code": 200}'); // what ntfy's and Bark's servers answer
-  }).listen(0, '127.0.0.1').unref();
+  const server = http
+    .createServer(async (request, response) => {
+      const body = await readText(request);
+      if (body) messages.push(body.startsWith('{') ? JSON.parse(body) : { text: body });
+      response.end('{"id": "1", "healthy": true, "code": 200}'); // what ntfy's and Bark's servers answer
+    })
+    .listen(0, '127.0.0.1')
+    .unref();
   await once(server, 'listening');
   // Waits for a webhook message of this kind ("code", "alert"), or one that the function accepts, and removes it.
   async function take(kind) {
-    const found = await until(`a message: ${kind}`, () => messages.find(typeof kind === 'string' ? (m) => m.kind === kind : kind));
+    const found = await until(`a message: ${kind}`, () =>
+      messages.find(typeof kind === 'string' ? (m) => m.kind === kind : kind),
+    );
     return messages.splice(messages.indexOf(found), 1)[0];
   }
   return { url: `http://127.0.0.1:${server.address().port}/`, messages, take };
@@ -301,7 +451,9 @@ async function run(cluster, options, test) {
     process.exitCode = 1;
     console.error(error, ...cluster.faults);
     for (const { name } of cluster.nodes)
-      console.error(`--- log of ${name}\n${fs.readFileSync(`${cluster.dir}/${name}.log`, 'utf8').split('\n').slice(-8).join('\n')}`);
+      console.error(
+        `--- log of ${name}\n${fs.readFileSync(`${cluster.dir}/${name}.log`, 'utf8').split('\n').slice(-8).join('\n')}`,
+      );
   } finally {
     await cluster.end();
     process.exit();
@@ -311,10 +463,11 @@ async function run(cluster, options, test) {
 export const sees = (page, text) => page.getByText(text).filter({ visible: true }).first().waitFor();
 
 // Goes to a screen as a link does: without loading the console again.
-export const goTo = (page, path) => page.evaluate((to) => {
-  history.pushState(null, '', to);
-  dispatchEvent(new PopStateEvent('popstate'));
-}, path);
+export const goTo = (page, path) =>
+  page.evaluate((to) => {
+    history.pushState(null, '', to);
+    dispatchEvent(new PopStateEvent('popstate'));
+  }, path);
 
 // Clicks a sidebar entry and then its tabs, also under "More": navigate(page, 'Settings', 'Access', 'Audit log').
 export async function navigate(page, entry, ...tabs) {
@@ -352,10 +505,20 @@ export function visitor(page) {
 // Fails if axe finds anything on the page as it stands, or if it scrolls sideways.
 export async function look(page, name) {
   if (process.env.WF_PICTURES) await takePictures(page, `${process.env.WF_PICTURES}/${name}`);
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(fs.readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8'));
-  const { violations } = await page.evaluate(() => window.axe.run({ preload: false, iframes: false, resultTypes: ['violations'] }));
-  assert.deepEqual(violations.map(({ id, nodes }) => `${name}: ${id}: ${nodes[0].html} ${nodes[0].failureSummary}`), []);
-  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth), 0, `${name} scrolls sideways`);
+  if (!(await page.evaluate(() => 'axe' in window)))
+    await page.evaluate(fs.readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8'));
+  const { violations } = await page.evaluate(() =>
+    window.axe.run({ preload: false, iframes: false, resultTypes: ['violations'] }),
+  );
+  assert.deepEqual(
+    violations.map(({ id, nodes }) => `${name}: ${id}: ${nodes[0].html} ${nodes[0].failureSummary}`),
+    [],
+  );
+  assert.equal(
+    await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth),
+    0,
+    `${name} scrolls sideways`,
+  );
 }
 
 export async function takePictures(page, prefix) {
@@ -363,9 +526,17 @@ export async function takePictures(page, prefix) {
   const wasDark = await page.evaluate(() => matchMedia('(prefers-color-scheme: dark)').matches);
   for (const size of [PHONE, DESK]) {
     await page.setViewportSize(size);
-    for (const [colorScheme, suffix] of [['light', ''], ['dark', '-dark']]) {
+    for (const [colorScheme, suffix] of [
+      ['light', ''],
+      ['dark', '-dark'],
+    ]) {
       await page.emulateMedia({ colorScheme });
-      await page.screenshot({ path: `${prefix}-${size.width}${suffix}.png`, caret: 'initial', fullPage: true, clip: { x: 0, y: 0, width: size.width, height: 2400 } });
+      await page.screenshot({
+        path: `${prefix}-${size.width}${suffix}.png`,
+        caret: 'initial',
+        fullPage: true,
+        clip: { x: 0, y: 0, width: size.width, height: 2400 },
+      });
     }
   }
   await page.emulateMedia({ colorScheme: wasDark ? 'dark' : 'light' });

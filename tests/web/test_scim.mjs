@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// An admin turns SCIM on, sees what the provider has sent, and turns it off.
+// An admin turns SCIM on, sees what the provider has sent, corrects a match, confirms a demotion, and turns SCIM off.
 import assert from 'node:assert/strict';
 import { goTo, look, sees, step, withServer } from './harness.mjs';
-import { button, callAs, submit } from './people.mjs';
+import { button, callAs, followLink, submit } from './people.mjs';
 
 await withServer(async (server) => {
   const page = await server.login();
@@ -27,16 +27,16 @@ await withServer(async (server) => {
   await sees(page, 'The provider has changed nothing with this token yet');
 
   step('users and groups appear as the provider sends them');
-  const send = (path, body) =>
+  const send = (path, body, method = 'POST') =>
     page.evaluate(
-      async ([path, body, token]) => {
+      async ([path, body, method, token]) => {
         const headers = { authorization: `Bearer ${token}` };
-        return (await fetch(`/scim/v2/${path}`, { method: 'POST', headers, body: JSON.stringify(body) })).json();
+        return (await fetch(`/scim/v2/${path}`, { method, headers, body: JSON.stringify(body) })).json();
       },
-      [path, body, token],
+      [path, body, method, token],
     );
   const { id } = await send('Users', { userName: 'noor@example.org', displayName: 'Noor Khan' });
-  await send('Groups', { displayName: 'on-call', members: [{ value: id }] });
+  const group = await send('Groups', { displayName: 'on-call', members: [{ value: id }] });
   await send('Groups', { displayName: '<b>Everyone</b>' });
   await sees(page, '1 member · Responder, team Site Reliability');
   await sees(page, '<b>Everyone</b>');
@@ -44,7 +44,39 @@ await withServer(async (server) => {
   await page.getByRole('region', { name: 'SCIM provisioning' }).scrollIntoViewIfNeeded();
   await look(page, 'scim');
 
+  step('an admin corrects a wrong match');
+  await server.addUser('nkhan', 'responder', 'Noor K.');
+  await goTo(page, '/people/noor');
+  await button(page, 'Wrong person?').click();
+  await page.getByLabel('Existing user').fill('Noor K.');
+  await page.getByRole('option', { name: /Noor K\./ }).click();
+  await look(page, 'scim-link');
+  await submit(page, 'Link user');
+  await goTo(page, '/people/nkhan');
+  await button(page, 'Wrong person?').waitFor();
+  await look(page, 'scim-profile');
+
+  step('her first login leads to a contact method');
+  const { url } = await callAs(page, 'SessionService/CreateLoginLink', { owner: 'nkhan' });
+  await sees(await followLink(await server.stranger(), new URL(url).pathname), 'Choose how you are paged');
+
+  step('she loses her group, and is paged until an admin confirms');
+  await callAs(page, 'PolicyService/CreatePolicy', {
+    policy: { name: 'checkout', displayName: 'Checkout', steps: [{ users: ['nkhan'], teams: ['sre'] }] },
+  });
+  await send(`Groups/${group.id}`, { displayName: 'on-call', members: [] }, 'PUT');
+  await goTo(page, '/people');
+  await sees(page, 'lost groups at the identity provider');
+  await look(page, 'demotion');
+  await button(page, 'Review lost groups…').click();
+  await sees(page, 'Leaves Site Reliability');
+  await sees(page, 'Replace them first in Checkout');
+  await look(page, 'demotion-confirm');
+  await submit(page, 'Confirm');
+  assert.equal((await callAs(page, 'UserService/GetUser', { name: 'nkhan' })).user.role, 'ROLE_VIEWER');
+
   step('disabling revokes the token');
+  await goTo(page, '/settings/sso');
   await button(page, 'Disable SCIM').click();
   await submit(page, 'Disable SCIM');
   await button(page, 'Turn on SCIM').waitFor();

@@ -16,7 +16,7 @@
 #include "net/http/url.h"
 #include "html/login/login_page.h"
 #include "proto/arena.h"
-#include "state/accounts/accounts.h"
+#include "query/accounts/welcome.h"
 #include "state/core/allowance.h"
 #include "state/core/methods.h"
 #include "state/login.h"
@@ -134,9 +134,13 @@ void wf_login_let_in(struct wf_visit *v, const char *next)
         return;
     }
     wf_login_cookies_set(v->api, v->http, v->note, made->session);
-    bool welcome =
-        strcmp(next, "/") == 0 && wf_state_needs_welcome(v->api->reader, made->session->owner);
-    wf_login_redirect(v->api, v->http, welcome ? "/welcome" : next);
+    bool has_target = strcmp(next, "/") != 0;
+    if (!g_str_has_prefix(next, "/welcome") &&
+        wf_state_needs_welcome(v->api->reader, made->session, has_target)) {
+        g_autofree char *target = g_uri_escape_string(next, NULL, false);
+        next = has_target ? wf_arena_printf(v->arena, "/welcome?next=%s", target) : "/welcome";
+    }
+    wf_login_redirect(v->api, v->http, next);
 }
 
 void wf_login_turn_away(struct wf_visit *v, const struct wf_err *err, const char *next,

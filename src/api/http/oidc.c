@@ -13,6 +13,7 @@
 #include "inbound/intake/intake.h"
 #include "html/login/oidc.h"
 #include "proto/arena.h"
+#include "state/auth/oidc_checks.h"
 #include "state/core/allowance.h"
 #include "state/core/db/schema.h"
 #include "state/core/methods.h"
@@ -27,6 +28,8 @@
 
 // In the cookie, between the secret and the path: the login has asked for a refresh token.
 #define OFFLINE "!"
+// After that: it has also asked for the user's consent.
+#define CONSENT "?"
 // Google has a parameter in place of the scope offline_access.
 #define GOOGLE "https://accounts.google.com"
 
@@ -44,6 +47,8 @@ struct flow {
     bool counted;                 // against the rate of that user, or of the address
     bool offline;                 // it asks for a refresh token
     bool offline_refused;         // so the browser is sent to the provider again, without that
+    bool consent;                 // it asks for Google's consent screen
+    bool needs_consent;           // so the browser is sent to the provider again, with that
     struct wf_oidc_tokens tokens; // a code is good once
     const Wf__OidcSessionCommand *login; // what the provider has said; NULL: not known yet
     const char *user;                    // whom that logs in
@@ -189,16 +194,19 @@ static int lead_to_provider(struct step *s, struct wf_err *err)
         return rc;
     if (!wf_secret_draw(s->flow->secret))
         return no_memory(err);
-    s->flow->offline = !s->flow->offline_refused && (s->provider.offline_access || google);
+    s->flow->offline =
+        !s->o->no_checks && !s->flow->offline_refused && (s->provider.offline_access || google);
+    s->flow->consent = s->flow->offline && s->flow->needs_consent;
     wf_hash_pair(derived(s, "verifier"), WF_SECRET_TEXT, "", 0, challenge);
     s->flow->to = wf_arena_printf(
         &s->v->http->arena,
         "%s%cresponse_type=code&client_id=%s&redirect_uri=%s&scope=%s&state=%s&nonce=%s"
-        "&code_challenge=%s&code_challenge_method=S256%s",
+        "&code_challenge=%s&code_challenge_method=S256%s%s",
         s->provider.authorize, strchr(s->provider.authorize, '?') ? '&' : '?',
         escaped(s, s->o->client_id), callback_of(s), scopes_of(s), derived(s, "state"),
         derived(s, "nonce"), url_text(s, challenge),
-        s->flow->offline && google ? "&access_type=offline" : "");
+        s->flow->offline && google ? "&access_type=offline" : "",
+        s->flow->consent ? "&prompt=consent" : "");
     return s->flow->to ? WF_OK : no_memory(err);
 }
 
@@ -224,8 +232,9 @@ static void end_leaving(struct wf_visit *v, const struct wf_err *err)
         return;
     }
     wf_request_set_header(v->http, "set-cookie",
-                          wf_arena_printf(v->arena, COOKIE "=%s%s%s; Max-Age=%d" COOKIE_RULES,
-                                          f->secret, f->offline ? OFFLINE : "", f->next, FLOW_S));
+                          wf_arena_printf(v->arena, COOKIE "=%s%s%s%s; Max-Age=%d" COOKIE_RULES,
+                                          f->secret, f->offline ? OFFLINE : "",
+                                          f->consent ? CONSENT : "", f->next, FLOW_S));
     wf_login_redirect(v->api, v->http, f->to);
 }
 
@@ -249,7 +258,8 @@ static int check_state(struct step *s, struct wf_err *err)
             const char *next = wf_arena_printf(&r->arena, "%.*s", (int)cookie.len - WF_SECRET_TEXT,
                                                cookie.data + WF_SECRET_TEXT);
             s->flow->offline = next && *next == *OFFLINE;
-            s->flow->next = wf_login_next(next ? next + s->flow->offline : "");
+            s->flow->consent = s->flow->offline && next[1] == *CONSENT;
+            s->flow->next = wf_login_next(next ? next + s->flow->offline + s->flow->consent : "");
             return WF_OK;
         }
     }
@@ -273,8 +283,9 @@ static int check_callback(struct step *s, struct wf_err *err)
     if (!*wf_login_param(r, "code")) {
         const char *error = wf_oidc_error(wf_login_param(r, "error"));
         s->flow->offline_refused =
-            s->flow->offline &&
-            wf_oidc_refuses_offline(error, wf_login_param(r, "error_description"));
+            s->flow->consent || // declining the consent keeps nobody out
+            (s->flow->offline &&
+             wf_oidc_refuses_offline(error, wf_login_param(r, "error_description")));
         return wf_fail(err, WF_PERMISSION_DENIED, "the provider has answered with %s", error);
     }
     // A thief may have kept the user's cookie. It must not leave the user worse off than a stranger.
@@ -414,6 +425,20 @@ static int need_user(struct step *s, struct wf_principal *who, struct wf_err *er
     return rc;
 }
 
+// Google sends a refresh token only after its consent screen, which it shows by itself only at the first login.
+static bool needs_consent(struct step *s)
+{
+    const struct flow *f = s->flow;
+    return f->offline && !f->consent && !f->tokens.refresh && !s->v->alone &&
+           strcmp(s->o->issuer, GOOGLE) == 0 &&
+           !wf_state_oidc_checks_user(s->v->api->reader, f->user);
+}
+
+static bool starts_again(const struct flow *f)
+{
+    return f->offline_refused || f->needs_consent;
+}
+
 // The state decides again. This keeps what it would refuse out of the log.
 static int open_session(struct step *s, struct wf_err *err)
 {
@@ -427,6 +452,8 @@ static int open_session(struct step *s, struct wf_err *err)
     if (rc != WF_OK || (rc = wf_check_allowance(&who, WF__COMMAND__REQUEST_OIDC_SESSION,
                                                 wf_api_time(v->api), err)) != WF_OK)
         return rc;
+    if ((s->flow->needs_consent = needs_consent(s)))
+        return WF_OK;
     if (!(l = wf_login_draw(v, v->alone, err)))
         return WF_INTERNAL;
     c.secret_hash = (ProtobufCBinaryData){sizeof l->hash, l->hash};
@@ -457,8 +484,8 @@ static int begin_return(struct wf_visit *v, struct wf_err *err)
     struct step s = {.v = v, .flow = flow_of(v)};
     if (!s.flow)
         return no_memory(err);
-    int rc = s.flow->offline_refused ? WF_OK : log_in(&s, err);
-    if (!s.flow->offline_refused)
+    int rc = starts_again(s.flow) ? WF_OK : log_in(&s, err);
+    if (!starts_again(s.flow))
         return rc;
     rc = read_settings(&s, err);
     return rc == WF_OK ? lead_to_provider(&s, err) : rc;
@@ -467,7 +494,7 @@ static int begin_return(struct wf_visit *v, struct wf_err *err)
 static void end_return(struct wf_visit *v, const struct wf_err *err)
 {
     const struct flow *f = v->kept;
-    if (f && f->offline_refused) {
+    if (f && starts_again(f)) {
         end_leaving(v, err);
         return;
     }

@@ -17,6 +17,9 @@
 
 // Patching a user takes time on the worker's loop, so its body is smaller than a group's.
 enum { USER_BODY_MAX = 4 * WF_SCIM_USER_BYTES_MAX };
+// Okta doubles the pause for each of its ten retries, so they last for hours.
+#define RETRY_AFTER_S "30"
+
 enum method { GET, POST, PUT, PATCH, DELETE };
 
 // It lasts as long as the HTTP request, which may be tried more than once.
@@ -214,6 +217,8 @@ static void refuse(struct wf_api *api, struct wf_request *r, const struct wf_err
     status = wf_scim_write_error(err, status, &api->scratch);
     if (status == 401)
         wf_request_set_header(r, "www-authenticate", "Bearer");
+    if (status == 429)
+        wf_request_set_header(r, "retry-after", RETRY_AFTER_S);
     wf_visit_reply(api, r, status, WF_SCIM_MEDIA_TYPE);
 }
 

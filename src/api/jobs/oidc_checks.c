@@ -128,16 +128,23 @@ static void refresh(struct job *job, const struct wf_dispatch_end *discovery)
 
 static void read_result(struct job *job, const struct wf_dispatch_end *end)
 {
+    bool migrated = job->api->o.port->board->schema >= WF_SCHEMA_10;
+    enum wf_oidc_refusal refusal;
     const char *token;
     struct wf_err err;
-    int rc = wf_oidc_read_refresh(end->status, end->body, &job->arena, &token, &err);
+    int rc = wf_oidc_read_refresh(end->status, end->body, &job->arena, &token, &refusal, &err);
 
     if (rc == WF_OK && token)
         job->command->refresh_token = wf_oidc_seal_refresh_token(job->api, &job->arena, token);
-    if (rc == WF_OK || rc == WF_PERMISSION_DENIED)
-        store(job, rc == WF_OK ? WF__OIDC_CHECK_STEP__ACCEPTED : WF__OIDC_CHECK_STEP__REFUSED);
-    else
+    if (rc == WF_OK)
+        store(job, WF__OIDC_CHECK_STEP__ACCEPTED);
+    else if (refusal == WF_OIDC_NOT_REFUSED || (refusal == WF_OIDC_EXPIRED && !migrated))
         fail(job, err.msg);
+    else if (refusal == WF_OIDC_REFUSED || !migrated)
+        store(job, WF__OIDC_CHECK_STEP__REFUSED);
+    else
+        store(job, refusal == WF_OIDC_EXPIRED ? WF__OIDC_CHECK_STEP__EXPIRED
+                                              : WF__OIDC_CHECK_STEP__DISABLED);
 }
 
 static void on_response(void *ctx, const struct wf_dispatch_end *end)

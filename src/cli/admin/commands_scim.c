@@ -21,6 +21,29 @@ static void print_unmanaged(struct wf_cli *cli, const Wf__GetScimResponse *r)
     wf_print_section(&cli->printer, NULL, names->str);
 }
 
+static void print_unlinked(struct wf_cli *cli, const Wf__GetScimResponse *r)
+{
+    wf_print_heading(&cli->printer, "Active at the provider, but their user was removed");
+    for (size_t i = 0; i < r->n_unlinked_user_names; i++)
+        wf_print_section(&cli->printer, NULL, r->unlinked_user_names[i]);
+    wf_cli_hint(cli, "if they have another user, run watchfire scim link SCIM_USER USER", &r->base);
+}
+
+static int show_link(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__LinkScimUserResponse *r = (const void *)response;
+    int code = wf_cli_show(cli, response);
+
+    if (wf_cli_for_people(cli) && r->deactivated)
+        wf_cli_line(cli, "{user} is deactivated.", response);
+    if (*r->previous_user)
+        wf_cli_hint(cli,
+                    "the provider can no longer deactivate {previous_user}. If nobody needs that "
+                    "user, run watchfire user remove {previous_user} --successor USER",
+                    response);
+    return code;
+}
+
 static int show_scim(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__GetScimResponse *r = (const void *)response;
@@ -43,6 +66,8 @@ static int show_scim(struct wf_cli *cli, const ProtobufCMessage *response)
     wf_print_named_list(&cli->printer, response, "groups", 2);
     if (r->n_unmanaged_users > 0)
         print_unmanaged(cli, r);
+    if (r->n_unlinked_user_names > 0)
+        print_unlinked(cli, r);
     wf_print_staleness(&cli->printer, response);
     if (r->token->suspended)
         wf_cli_say(
@@ -72,6 +97,20 @@ static const struct wf_cli_command commands[] = {
              "  Base URL  {url}\n"
              "  Token     {secret}",
      .next = "assign people and groups there, then check them with watchfire scim show"},
+    {.noun = "scim",
+     .verb = "link",
+     .summary = "Correct which user a person at the identity provider has",
+     SCIM_CALL("LinkScimUser"),
+     .params =
+         PARAMS(ARG("SCIM_USER", "user_name", STRING, "their user name there: \"kim@example.com\""),
+                OPT_ARG("USER", "user", STRING, "their existing user"),
+                FLAG("new", 0, "create_user", BOOL, "create a user for them instead")),
+     CONFIRM(
+         "That user gets the login email address and the groups of {SCIM_USER}, and the previous "
+         "user loses them"),
+     .id = "user",
+     .done = "The identity provider now manages {user}",
+     .show = show_link},
     {.noun = "scim",
      .verb = "disable",
      .summary = "Turn SCIM off, and revoke its token",

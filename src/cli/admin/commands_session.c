@@ -91,6 +91,8 @@ static const struct wf_cli_command commands[] = {
          CHOSEN_FLAG("default-role", "oidc.default_role", BROWSER_ROLES,
                      "the role of users in no mapped group"),
          FLAG("no-email-login", 0, "oidc.no_email_login", BOOL, "turn off login by emailed link"),
+         FLAG("no-checks", 0, "oidc.no_checks", BOOL,
+              "ask for no refresh tokens; disabled users then stay logged in"),
          FLAG("no-secret", 0, NULL, BOOL, "a public client, without a secret")),
      VIEW("oidc", "issuer"),
      .done = "People can log in at {oidc.issuer}",

@@ -42,8 +42,8 @@ static void print_logins(struct wf_cli *cli, const Wf__GetOidcResponse *r)
 static void print_checks(struct wf_cli *cli, const Wf__OidcChecks *checks)
 {
     g_autofree char *checked = g_strdup_printf("%u", checks->checked_users);
-    g_autofree char *unchecked =
-        g_strdup_printf("%u (the provider sent no refresh token)", checks->unchecked_users);
+    g_autofree char *unchecked = g_strdup_printf(
+        "%u (their refresh token is missing or has expired)", checks->unchecked_users);
     g_autofree char *failing = g_strdup_printf("%u (%s)", checks->failing_users, checks->error);
 
     wf_print_heading(&cli->printer, "Users who are logged out if the provider disables them");

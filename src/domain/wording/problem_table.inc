@@ -103,6 +103,25 @@ PROBLEM(DEACTIVATIONS_HELD, PEOPLE, WARNING, OWN_ALERT, "runbooks/deactivations"
     ALERT("access/deactivations", SELF_MONITORING,
           "Over a fifth of the responders were deactivated within an hour. They cannot log in, but are still "
           "paged. An admin must confirm or reactivate them in People"))
+PROBLEM(MANY_DEMOTIONS_HELD, PEOPLE, WARNING, OWN_ALERT, "runbooks/deactivations",
+    "Over a fifth of the responders have lost groups within an hour, and are still paged until an admin confirms",
+    "restore the groups at the identity provider, or run `watchfire user confirm-demotion --all`",
+    .listed_from_alert = true, ADDED_IN(10, UNCHANGED),
+    ALERT("access/many-demotions", SELF_MONITORING,
+          "Over a fifth of the responders have lost groups or access at the identity provider within an hour. They "
+          "are still paged. An admin must restore the groups, or confirm in People"))
+PROBLEM(DEMOTIONS_HELD, PEOPLE, WARNING, OWN_ALERT, "runbooks/deactivations",
+    "Somebody with on-call duties has lost groups, and is still paged until an admin confirms",
+    "restore the groups at the identity provider, or replace the person and run `watchfire user confirm-demotion --all`",
+    .listed_from_alert = true, ADDED_IN(10, UNCHANGED),
+    ALERT("access/demotions", SELF_MONITORING,
+          "Somebody with on-call duties has lost groups at the identity provider, and is still paged. An admin must "
+          "restore the groups, or confirm in People"))
+PROBLEM(GROUPS_WITHHELD, PEOPLE, WARNING, OWN_ALERT, "runbooks/deactivations",
+    "An offboarded user is back, and their groups from before give no role or team",
+    "add them to the right groups at the identity provider again, or resolve the alert if they need none",
+    .listed_from_alert = true, .is_event = true, ADDED_IN(10, UNCHANGED),
+    ALERT("returned/", SELF_MONITORING))
 PROBLEM(LAST_ADMIN_KEPT, PEOPLE, WARNING, OWN_ALERT, "runbooks/deactivations",
     "The last admin was to be deactivated, and stays active",
     "make somebody else admin, and offboard that user",

@@ -133,14 +133,62 @@ int wf_oidc_read_tokens(int status, struct wf_bytes body, struct wf_arena *a,
 }
 
 // RFC 6749 has status 400 for invalid_grant, and Auth0 has 403.
+// OAuth has only invalid_grant for all of these. Entra ID adds numbers, and the others a fixed description.
+static const struct {
+    json_int_t code;
+    const char *description; // its beginning
+    enum wf_oidc_refusal means;
+} refusals[] = {
+    {50057, NULL, WF_OIDC_DISABLED},
+    {50034, NULL, WF_OIDC_DISABLED},  // not in the directory
+    {500341, NULL, WF_OIDC_DISABLED}, // deleted
+    {70008, NULL, WF_OIDC_EXPIRED},   // unused for too long
+    {700082, NULL, WF_OIDC_EXPIRED},
+    {70043, NULL, WF_OIDC_EXPIRED}, // the sign-in frequency
+    {50076, NULL, WF_OIDC_EXPIRED}, // the second factor is needed again
+    {50078, NULL, WF_OIDC_EXPIRED},
+    {50079, NULL, WF_OIDC_EXPIRED},
+    {0, "User disabled", WF_OIDC_DISABLED}, // Keycloak
+    {0, "Token is not active", WF_OIDC_EXPIRED},
+    {0, "Offline session not active", WF_OIDC_EXPIRED},
+    {0, "Refresh token expired", WF_OIDC_EXPIRED},     // Keycloak and Dex
+    {0, "Account has been deleted", WF_OIDC_DISABLED}, // Google
+    {0, "reauth related error", WF_OIDC_EXPIRED},
+};
+
+static bool has_code(const json_t *codes, json_int_t code)
+{
+    for (size_t i = 0; i < json_array_size(codes); i++)
+        if (json_integer_value(json_array_get(codes, i)) == code)
+            return true;
+    return false;
+}
+
+static enum wf_oidc_refusal refusal_of(json_t *root, const char *error)
+{
+    const char *description = text_of(root, "error_description");
+    bool refused = is(error, "invalid_grant") || is(error, "access_denied");
+
+    if (!refused && !is(error, "interaction_required"))
+        return WF_OIDC_NOT_REFUSED;
+    for (size_t i = 0; i < sizeof refusals / sizeof *refusals; i++) {
+        const char *text = refusals[i].description;
+        if (text ? description && strncmp(description, text, strlen(text)) == 0
+                 : has_code(json_object_get(root, "error_codes"), refusals[i].code))
+            return refusals[i].means;
+    }
+    return refused ? WF_OIDC_REFUSED : WF_OIDC_NOT_REFUSED;
+}
+
 int wf_oidc_read_refresh(int status, struct wf_bytes body, struct wf_arena *a, const char **next,
-                         struct wf_err *err)
+                         enum wf_oidc_refusal *refusal, struct wf_err *err)
 {
     json_auto_t *root = parse(body);
     const char *error = wf_oidc_error(text_of(root, "error"));
     *next = NULL;
-    if ((status == 400 || status == 401 || status == 403) &&
-        (is(error, "invalid_grant") || is(error, "access_denied")))
+    *refusal = status == 400 || status == 401 || status == 403 ? refusal_of(root, error)
+                                                               : WF_OIDC_NOT_REFUSED;
+    if (*refusal != WF_OIDC_NOT_REFUSED)
         return wf_fail(err, WF_PERMISSION_DENIED, "the provider has refused the refresh token");
     if (status != 200 || !text_of(root, "access_token"))
         return fail_with_error(status, error, err);

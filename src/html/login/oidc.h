@@ -34,10 +34,18 @@ struct wf_oidc_tokens {
 int wf_oidc_read_tokens(int status, struct wf_bytes body, struct wf_arena *a,
                         struct wf_oidc_tokens *out, struct wf_err *err);
 
+// Why a provider does not accept a refresh token.
+enum wf_oidc_refusal {
+    WF_OIDC_NOT_REFUSED,
+    WF_OIDC_REFUSED,  // it does not say, as Okta never does
+    WF_OIDC_EXPIRED,  // the token is too old, which says nothing about the user
+    WF_OIDC_DISABLED, // the user's account is disabled or deleted
+};
+
 // Reads that endpoint's answer to a refresh token. *next is the token that replaces it, or NULL. Only a refusal of the
 // token or its user is PERMISSION_DENIED.
 int wf_oidc_read_refresh(int status, struct wf_bytes body, struct wf_arena *a, const char **next,
-                         struct wf_err *err);
+                         enum wf_oidc_refusal *refusal, struct wf_err *err);
 // True if a login that has asked for a refresh token may have got this OAuth error for that reason.
 bool wf_oidc_refuses_offline(const char *error, const char *description);
 

@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "base/limits/scim.h"
+#include "base/text/zone_name.h"
 #include "inbound/scim/patch.h"
 
 static int read_text(const json_t *resource, const char *name, bool required, struct wf_arena *a,
@@ -116,6 +117,8 @@ static int describe_user(json_t *user, const json_t *before, struct wf_arena *a,
         return rc;
     out->active = active;
     out->display_name = full_name(user, a);
+    const char *zone = wf_zone_name(wf_scim_text(user, "timezone"));
+    out->time_zone = zone ? zone : ""; // an unknown zone must not keep a person out
     wf_scim_write(user, &json);
     if (json.failed)
         return wf_scim_fail(err, "invalidValue",

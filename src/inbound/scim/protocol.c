@@ -35,6 +35,9 @@ int wf_scim_write_error(const struct wf_err *err, int status, struct wf_buf *out
     // Providers repeat a request after 429, which does not help against a full table.
     if (status == 0)
         status = wf_reason_is(err->reason, WF_WHY_TOO_MANY) ? 400 : wf_http_status((int)err->code);
+    // Okta repeats a request only after 429. After any other error, a deactivation waits for its admin.
+    if (status == 503 || status == 504 || err->code == WF_UNKNOWN)
+        status = 429;
     const char *type = type_of(err, status);
 
     wf_buf_printf(

@@ -7,12 +7,15 @@
 #include "state/accounts/deactivation.h"
 #include "state/accounts/login_change.h"
 #include "state/auth/access.h"
+#include "state/auth/demotions.h"
 #include "state/auth/former_users.h"
 #include "state/auth/grants.h"
 #include "state/auth/groups.h"
 #include "state/auth/login_email.h"
 #include "state/auth/oidc.h"
+#include "state/auth/oidc_checks.h"
 #include "state/auth/oidc_links.h"
+#include "state/auth/scim_links.h"
 #include "state/auth/sent_groups.h"
 #include "state/auth/sessions.h"
 #include "state/auth/tokens.h"
@@ -119,7 +122,7 @@ const char *wf_login_email_user(struct wf_op *op, const char *address)
     const char *user = wf_rows_text(
         db, op->arena,
         wf_db_query(db, "SELECT user FROM login_emails WHERE email = ?", "s", address));
-    return user && !wf_user_is_deactivated(db, user) &&
+    return user && !wf_user_is_deactivated(db, user) && !wf_is_disabled_at_provider(db, user) &&
                    !wf_orphaned(db, wf_login_email_of(db, op->arena, user).grant)
                ? user
                : NULL;
@@ -420,14 +423,6 @@ static bool replaces_invitation(struct wf_op *op, const Wf__Session *s)
            wf_contacts_all(&op->s->db, op->arena, s->owner, all) == 0;
 }
 
-bool wf_state_needs_welcome(struct wf_state_reader *r, const char *user)
-{
-    bool needs = has_unused_invitation(r->db, user) && wf_user_responds(r->db, user) &&
-                 !wf_contacts_reach(r->db, &r->arena, user, WF__URGENCY__HIGH);
-
-    return wf_reader_finish(r, WF_OK, NULL) == WF_OK && needs;
-}
-
 void wf_login_open(struct wf_op *op, const Wf__OpenSessionCommand *c)
 {
     const Wf__Actor node = op->self;
@@ -436,8 +431,10 @@ void wf_login_open(struct wf_op *op, const Wf__OpenSessionCommand *c)
     if (s && wf_has_schema(op, WF_SCHEMA_5) &&
         (s->method == WF__LOGIN_METHOD__INVITATION || replaces_invitation(op, s)))
         verify_invited_address(op, s);
-    if (s && s->method == WF__LOGIN_METHOD__INVITATION)
+    if (s && s->method == WF__LOGIN_METHOD__INVITATION) {
         wf_oidc_unlink(op, s->owner);
+        wf_oidc_checks_enable_user(op, s->owner);
+    }
     op->self = node; // the request ID is remembered under the node's name
 }
 
@@ -504,6 +501,9 @@ static void read_onboarding(struct wf_db *db, struct wf_arena *a, Wf__Account *a
     account->invitation_error = expires != 0 ? invitation_error(db, a, user) : "";
     account->proposed_contacts = proposed->contacts;
     account->n_proposed_contacts = proposed->n_contacts;
+    account->demotion = wf_demotion_read(db, a, user);
+    account->scim_user_name = wf_scim_user_name(db, a, user);
+    account->disabled_at_provider = wf_is_disabled_at_provider(db, user);
 }
 
 static void read_contacts(struct wf_forecaster *f, struct wf_arena *a, Wf__Account *account)
@@ -530,7 +530,7 @@ static void read_contacts(struct wf_forecaster *f, struct wf_arena *a, Wf__Accou
 
 static void hide_addresses(Wf__Account *account)
 {
-    account->email = "";
+    account->email = account->scim_user_name = "";
     account->invitation_error = "";
     for (size_t i = 0; i < account->n_contacts; i++)
         account->contacts[i]->address = "";

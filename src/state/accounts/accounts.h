@@ -25,7 +25,4 @@ void wf_contacts_confirm(struct wf_op *op, const Wf__ConfirmContactsRequest *r);
 int wf_query_accounts(struct wf_state_reader *r, const Wf__ListAccountsRequest *request,
                       ProtobufCMessage **out, struct wf_err *err);
 
-// True for an invited responder who has logged in without the invitation, and cannot be paged yet.
-bool wf_state_needs_welcome(struct wf_state_reader *r, const char *user);
-
 #endif

@@ -8,6 +8,7 @@
 #include "state/accounts/held_alerts.h"
 #include "state/accounts/offboarding.h"
 #include "state/auth/access.h"
+#include "state/auth/demotions.h"
 #include "state/core/db/marks.h"
 #include "state/core/db/rows.h"
 #include "state/core/due.h"
@@ -74,40 +75,51 @@ static bool too_many_have_left(struct wf_op *op)
                              (int64_t)WF_MARK_DEPARTED);
     if (left < GUARD_LEAST)
         return false;
-    int64_t offboarded = wf_db_int(db, 0,
-                                   "SELECT count(*) FROM marks WHERE kind = ? AND name = ''"
-                                   " AND NOT EXISTS (SELECT 1 FROM users u WHERE u.name = part)",
-                                   "i", (int64_t)WF_MARK_DEPARTED);
+    // Those who have left, and are no responders any more.
+    int64_t former = wf_db_int(
+        db, 0,
+        "SELECT count(*) FROM marks WHERE kind = ? AND name = ''"
+        " AND NOT EXISTS (SELECT 1 FROM users u WHERE u.name = part AND role <> ?)",
+        "ii", (int64_t)WF_MARK_DEPARTED,
+        (int64_t)(wf_has_schema(op, WF_SCHEMA_10) ? WF__ROLE__VIEWER : WF__ROLE__UNSPECIFIED));
     int64_t responders = wf_db_int(
         db, 0, "SELECT count(*) FROM users WHERE name > '' AND kind = ? AND role IN (?, ?, ?)",
         "iiii", (int64_t)WF__ACTOR_KIND__USER, (int64_t)WF__ROLE__RESPONDER,
         (int64_t)WF__ROLE__COMMANDER, (int64_t)WF__ROLE__ADMIN);
-    return left * GUARD_SHARE > responders + offboarded;
+    return left * GUARD_SHARE > responders + former;
 }
 
-// The operators need not be admins, and only an admin can confirm.
-static void tell_of_guard(struct wf_op *op)
+// The operators need not be admins, and only an admin can confirm. Call it when the alert with that key has opened.
+static void tell_admins(struct wf_op *op, const char *key, const struct wf_notice *notice)
 {
-    static const char text[] =
-        "Over a fifth of the responders were deactivated within an hour. They "
-        "keep their duties until an admin confirms";
     struct wf_db *db = &op->s->db;
     struct wf_chosen admins = {0};
+    const Wf__Alert *m = wf_alert_read(db, op->arena, wf_owners_find(db, key));
 
-    if (wf_owners_find(db, GUARD_KEY) != 0)
-        return;
-    wf_owners_alert(op, GUARD_KEY, true, text);
-    const Wf__Alert *m = wf_alert_read(db, op->arena, wf_owners_find(db, GUARD_KEY));
     wf_owners_admins(db, op->arena, &admins);
     for (size_t i = 0; i < admins.n; i++)
         if (!wf_user_is_deactivated(db, admins.user[i]) &&
             !(m && wf_alert_person(m, admins.user[i])))
-            wf_notices_warn(op, admins.user[i], WF_NOTICE(DEACTIVATIONS_HELD, text, .id = ""));
+            wf_notices_warn(op, admins.user[i], notice);
+}
+
+static bool is_anybody_held(struct wf_db *db)
+{
+    return wf_db_int(db, 0, "SELECT 1 FROM " MARKS " AND part = '' AND n = ?", "i",
+                     (int64_t)WF__DEPARTURE_STATE__HELD);
 }
 
 // An offboarding that is due has been confirmed, or is under way.
-static void hold_recent(struct wf_op *op)
+void wf_deactivations_hold_recent(struct wf_op *op)
 {
+    static const char deactivated[] =
+        "Over a fifth of the responders were deactivated within an hour. They "
+        "keep their duties until an admin confirms";
+    static const char demoted[] = "Over a fifth of the responders have lost groups within an hour. "
+                                  "They are still paged until an admin confirms";
+
+    if (!too_many_have_left(op))
+        return;
     struct wf_chosen users = users_in(
         op, wf_db_query(&op->s->db,
                         "SELECT name FROM " MARKS " AND part = '' AND n = ? AND name IN"
@@ -117,7 +129,16 @@ static void hold_recent(struct wf_op *op)
     for (size_t i = 0; i < users.n; i++)
         if (wf_due_at(&op->s->db, WF_DUE_OFFBOARDING, users.user[i]) > op->time)
             set_state(op, users.user[i], WF__DEPARTURE_STATE__HELD, 0);
-    tell_of_guard(op);
+    if ((!wf_has_schema(op, WF_SCHEMA_10) || is_anybody_held(&op->s->db)) &&
+        wf_owners_find(&op->s->db, GUARD_KEY) == 0) {
+        wf_owners_alert(op, GUARD_KEY, true, deactivated);
+        tell_admins(op, GUARD_KEY, WF_NOTICE(DEACTIVATIONS_HELD, deactivated, .id = ""));
+    }
+    if (wf_demotions_hold_since(op, op->time - HOUR_MS) &&
+        wf_owners_find(&op->s->db, WF_MANY_DEMOTIONS_KEY) == 0) {
+        wf_owners_alert(op, WF_MANY_DEMOTIONS_KEY, true, demoted);
+        tell_admins(op, WF_MANY_DEMOTIONS_KEY, WF_NOTICE(DEMOTIONS_HELD, demoted, .id = ""));
+    }
 }
 
 // The user no longer counts for the guard.
@@ -126,8 +147,7 @@ static void leave_guard(struct wf_op *op, const char *user, const char *why)
     struct wf_db *db = &op->s->db;
 
     wf_mark_set(db, WF_MARK_DEPARTED, "", user, 0);
-    if (!wf_db_int(db, 0, "SELECT 1 FROM " MARKS " AND part = '' AND n = ?", "i",
-                   (int64_t)WF__DEPARTURE_STATE__HELD))
+    if (!is_anybody_held(db))
         wf_owners_resolve(op, GUARD_KEY, why);
 }
 
@@ -221,8 +241,8 @@ Wf__DepartureState wf_user_deactivate(struct wf_op *op, const char *user,
     wf_held_alerts_release_soon(op, user);
     if (u.kind == WF__ACTOR_KIND__USER && wf_role_suffices(u.granted_role, WF__ROLE__RESPONDER))
         wf_mark_set(db, WF_MARK_DEPARTED, "", user, op->time);
-    if (too_many_have_left(op))
-        hold_recent(op);
+    wf_deactivations_hold_recent(op);
+    wf_demotions_review(op);
     return state_of(db, user);
 }
 
@@ -242,6 +262,7 @@ void wf_user_reactivate(struct wf_op *op, const char *user)
                     u.granted_role,
                     wf_arena_printf(op->arena, "%s reactivated %s", op->display, user));
     leave_guard(op, user, "nobody waits for a confirmation any more");
+    wf_demotions_review(op);
 }
 
 void wf_deactivation_forget(struct wf_op *op, const char *user)

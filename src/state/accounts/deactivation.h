@@ -9,7 +9,8 @@
 // - The last person who is an admin stays active.
 // - The guard: if over a fifth of the responders, and at least three, are deactivated within an hour, everybody
 //   who was deactivated in that hour is held. A held user has no access, but keeps their duties, gets pages and
-//   can answer them. Only an admin's confirmation offboards them.
+//   can answer them. Only an admin's confirmation offboards them. From schema 10, responders who lose their
+//   role or a team that gets pages count too, and their demotions are held (state/auth/demotions.h).
 #ifndef WF_STATE_ACCOUNTS_DEACTIVATION_H
 #define WF_STATE_ACCOUNTS_DEACTIVATION_H
 
@@ -21,6 +22,9 @@ Wf__DepartureState wf_user_deactivate(struct wf_op *op, const char *user,
                                       Wf__DeactivationSource source);
 // Undoes that, also for the last admin. It does nothing to any other user.
 void wf_user_reactivate(struct wf_op *op, const char *user);
+
+// The guard: holds the deactivations and demotions of the last hour, if there are too many.
+void wf_deactivations_hold_recent(struct wf_op *op);
 
 // Call when a user is removed.
 void wf_deactivation_forget(struct wf_op *op, const char *user);

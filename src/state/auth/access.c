@@ -8,6 +8,7 @@
 #include "base/text/utf8.h"
 #include "base/text/value.h"
 #include "proto/names.h"
+#include "state/auth/demotions.h"
 #include "state/auth/former_users.h"
 #include "state/auth/grants.h"
 #include "state/auth/groups.h"
@@ -323,6 +324,10 @@ void wf_role_grant(struct wf_op *op, const Wf__GrantRoleRequest *r)
     if (*r->successor)
         wf_grants_transfer(op, r->name, r->successor, (int)r->role);
     wf_user_put(op, granted(op, r, old));
+    if (old) {
+        wf_demotions_end_role(op, r->name);
+        wf_demotions_review(op);
+    }
     op->s->hooks->roles_access_changed(op);
     Wf__GrantRoleResponse *answer =
         WF_ANSWER(op, Wf__GrantRoleResponse, wf__grant_role_response__init);
@@ -379,7 +384,7 @@ Wf__RevokeRoleResponse *wf_role_revoke(struct wf_op *op, const Wf__RevokeRoleReq
         wf_tokens_revoke_of(op, r->name);
     }
     revoke_join_tokens(op, r->name);
-    wf_groups_forget(op, r->name);
+    wf_groups_remove_user(op, r->name);
     wf_oidc_remove_user(op, r->name);
     op->s->hooks->contacts_drop(op, r->name);
     op->s->hooks->calendars_drop_owner(op, r->name);

@@ -7,6 +7,7 @@
 #include "base/limits/state.h"
 #include "proto/names.h"
 #include "state/auth/access.h"
+#include "state/auth/demotions.h"
 #include "state/auth/grants.h"
 #include "state/auth/oidc.h"
 #include "state/auth/scim_links.h"
@@ -81,20 +82,28 @@ with_deactivated(struct wf_op *op, const struct wf_group_names *members, const W
     return all;
 }
 
+// Returns the users of the team's groups, sorted.
+static struct wf_group_names members_by_group(struct wf_op *op, const char *team)
+{
+    struct wf_group_names members = {0};
+
+    wf_groups_collect(
+        op, &members,
+        wf_db_query(&op->s->db,
+                    "SELECT DISTINCT user FROM group_teams CROSS JOIN user_groups USING(name) "
+                    "WHERE team = ? ORDER BY user",
+                    "s", team));
+    return members;
+}
+
 static void sync_team(struct wf_op *op, const char *name)
 {
-    struct wf_db *db = &op->s->db;
-    Wf__Team *team = (Wf__Team *)wf_thing_find(db, op->arena, &wf_kind_team, name);
-    struct wf_group_names members = {0};
+    Wf__Team *team = (Wf__Team *)wf_thing_find(&op->s->db, op->arena, &wf_kind_team, name);
 
     if (!team)
         return;
-    wf_groups_collect(
-        op, &members,
-        wf_db_query(db,
-                    "SELECT DISTINCT user FROM group_teams CROSS JOIN user_groups USING(name) "
-                    "WHERE team = ? ORDER BY user",
-                    "s", name));
+    struct wf_group_names members = members_by_group(op, name);
+    wf_demotions_add_held(op, name, &members);
     if (wf_has_schema(op, WF_SCHEMA_9))
         members = with_deactivated(op, &members, team);
     bool same = members.n == team->n_synced_members;
@@ -109,10 +118,23 @@ static void sync_team(struct wf_op *op, const char *name)
         wf_arena_printf(op->arena, "Single sign-on updated the members of the team %s", name));
 }
 
-static void sync_teams(struct wf_op *op, const struct wf_group_names *teams)
+void wf_groups_sync_teams(struct wf_op *op, const struct wf_group_names *teams)
 {
     for (size_t i = 0; i < teams->n; i++)
         sync_team(op, teams->all[i]);
+}
+
+// Call before the teams are updated, and after wf_demotions_note_role(), whose results are in `counted`.
+static void ask_guard(struct wf_op *op, const struct wf_group_names *teams, bool counted)
+{
+    for (size_t i = 0; i < teams->n && wf_has_schema(op, WF_SCHEMA_10); i++) {
+        const Wf__Team *team =
+            (Wf__Team *)wf_thing_find(&op->s->db, op->arena, &wf_kind_team, teams->all[i]);
+        const struct wf_group_names members = members_by_group(op, teams->all[i]);
+        counted |= team && wf_demotions_note_team(op, team, &members);
+    }
+    if (counted)
+        op->s->hooks->deactivations_hold_recent(op);
 }
 
 static void collect_teams_naming(struct wf_op *op, struct wf_group_names *teams, const char *user)
@@ -132,8 +154,9 @@ static void add_scim_groups(struct wf_db *db, const char *user)
               "s", user);
 }
 
-// login NULL: forgets the user's latest login.
-static void store(struct wf_op *op, const char *user, const Wf__OidcSessionCommand *login)
+// login NULL: forgets the user's latest login. counted: see ask_guard().
+static void store(struct wf_op *op, const char *user, const Wf__OidcSessionCommand *login,
+                  bool counted)
 {
     static const char teams_of[] = "SELECT DISTINCT team FROM user_groups CROSS JOIN group_teams "
                                    "USING(name) WHERE user = ? ORDER BY team";
@@ -152,18 +175,16 @@ static void store(struct wf_op *op, const char *user, const Wf__OidcSessionComma
         collect_teams_naming(op, &teams, user);
     }
     wf_groups_collect(op, &teams, wf_db_query(db, teams_of, "s", user));
-    sync_teams(op, &teams);
+    ask_guard(op, &teams, counted);
+    wf_groups_sync_teams(op, &teams);
 }
 
-void wf_groups_remember(struct wf_op *op, const Wf__OidcSessionCommand *c)
+void wf_groups_remove_user(struct wf_op *op, const char *user)
 {
-    if (wf_login_has_groups(c))
-        store(op, c->user, c);
-}
-
-void wf_groups_forget(struct wf_op *op, const char *user)
-{
-    store(op, user, NULL);
+    wf_demotions_forget(op, user);
+    wf_scim_remove_user(op, user);
+    store(op, user, NULL, false);
+    wf_demotions_review(op);
 }
 
 // --- roles ---
@@ -188,6 +209,23 @@ static bool is_last_admin(struct wf_op *op, const Wf__User *u)
 {
     return u->role == WF__ROLE__ADMIN &&
            (!wf_other_admins(op, u->name) || !has_other_person_as_admin(op, u->name));
+}
+
+static bool note_role(struct wf_op *op, const char *user, Wf__Role role)
+{
+    const Wf__User *u =
+        wf_has_schema(op, WF_SCHEMA_10) ? wf_user_read(&op->s->db, op->arena, user) : NULL;
+
+    return u && !is_last_admin(op, u) && wf_demotions_note_role(op, user, role);
+}
+
+// Returns the role below which a login cannot demote the user, whose groups give `role`.
+static Wf__Role least_at_login(struct wf_op *op, const char *user, Wf__Role role)
+{
+    const Wf__User *u =
+        wf_has_schema(op, WF_SCHEMA_10) ? wf_user_read(&op->s->db, op->arena, user) : NULL;
+
+    return u && !is_last_admin(op, u) ? wf_demotions_least_role(op, user, role) : WF__ROLE__VIEWER;
 }
 
 // Lowers the user's role, but not below least. If their groups give less, their single sign-on sessions end.
@@ -231,8 +269,33 @@ void wf_groups_check_loss(struct wf_op *op, const Wf__Oidc *o, const Wf__OidcSes
         c->group_role != WF__ROLE__UNSPECIFIED || o->default_role != WF__ROLE__UNSPECIFIED ||
         !has_signed_on(op, c->user))
         return;
-    wf_groups_forget(op, c->user);
-    demote(op, c->user, WF__ROLE__UNSPECIFIED, WF__ROLE__VIEWER);
+    store(op, c->user, NULL, note_role(op, c->user, WF__ROLE__VIEWER));
+    demote(op, c->user, WF__ROLE__UNSPECIFIED, least_at_login(op, c->user, WF__ROLE__VIEWER));
+    wf_demotions_review(op);
+}
+
+// From schema 10, wf_oidc_provision() leaves the step from responder to viewer to this function, because it depends on
+// the teams that the user still has.
+void wf_groups_remember(struct wf_op *op, const Wf__Oidc *o, const Wf__OidcSessionCommand *c)
+{
+    const char *display = op->display;
+    Wf__Role role = c->group_role ? c->group_role : o->default_role;
+    bool decides =
+        wf_has_schema(op, WF_SCHEMA_10) && wf_group_effect(&op->s->db, o, c) == WF_GROUPS_DECIDE;
+
+    if (wf_has_schema(op, WF_SCHEMA_10))
+        op->display = "Single sign-on";
+    bool counted = decides && note_role(op, c->user, role);
+    if (wf_login_has_groups(c)) {
+        store(op, c->user, c, counted);
+        wf_scim_end_withholding(op, c->user, "a login has shown the user's groups");
+    } else {
+        ask_guard(op, &(struct wf_group_names){0}, counted);
+    }
+    if (decides && role == WF__ROLE__VIEWER && least_at_login(op, c->user, role) == role)
+        demote(op, c->user, role, role);
+    wf_demotions_review(op);
+    op->display = display;
 }
 
 Wf__Role wf_groups_role(const Wf__Oidc *o, const char *const *groups, size_t n)
@@ -261,9 +324,7 @@ bool wf_groups_is_mapped(const Wf__Oidc *o, const char *group)
     return wf_groups_role(o, &group, 1) != WF__ROLE__UNSPECIFIED;
 }
 
-// Only the groups that were mapped at a user's last login are known, so a renamed group looks like a lost one.
-// A viewer is not paged. Whoever may be paged therefore stays a responder until their next login decides.
-static Wf__Role least_role(struct wf_op *op, const char *user)
+Wf__Role wf_groups_least_role(struct wf_op *op, const char *user)
 {
     return wf_db_int(&op->s->db, 0,
                      "SELECT 1 FROM named WHERE user = ?1 AND kind IN (?2, ?3, ?4)"
@@ -275,6 +336,8 @@ static Wf__Role least_role(struct wf_op *op, const char *user)
                : WF__ROLE__VIEWER;
 }
 
+// Only the groups that were mapped at a user's last login are known, so a renamed group looks like a lost one.
+// Whoever may be paged therefore stays a responder until their next login decides.
 static void lower_roles(struct wf_op *op, const Wf__Oidc *old, const Wf__Oidc *o)
 {
     struct wf_db *db = &op->s->db;
@@ -301,7 +364,7 @@ static void lower_roles(struct wf_op *op, const Wf__Oidc *old, const Wf__Oidc *o
             wf_db_query(db, "SELECT name FROM user_groups WHERE user = ?", "s", users.all[i]));
         Wf__Role role = mapped_role(o, groups.all, groups.n);
         if (role < mapped_role(old, groups.all, groups.n))
-            demote(op, users.all[i], role, least_role(op, users.all[i]));
+            demote(op, users.all[i], role, wf_groups_least_role(op, users.all[i]));
     }
 }
 
@@ -324,6 +387,11 @@ static Wf__Role stored_role(struct wf_op *op, const Wf__Oidc *o, const char *use
     Wf__Role role = wf_groups_role(o, groups.all, groups.n);
     wf_arena_back(op->arena, mark);
     return role;
+}
+
+static Wf__Role role_or_default(const Wf__Oidc *o, Wf__Role of_groups)
+{
+    return MAX(of_groups ? of_groups : o->default_role, WF__ROLE__VIEWER);
 }
 
 static void set_kept(struct wf_op *op, const char *user, bool kept)
@@ -352,11 +420,12 @@ static bool promote(struct wf_op *op, const char *user, Wf__Role role)
 static bool lower(struct wf_op *op, const Wf__Oidc *o, const char *user, Wf__Role of_groups)
 {
     Wf__User *u = wf_user_read(&op->s->db, op->arena, user);
-    Wf__Role wanted = MAX(of_groups ? of_groups : o->default_role, WF__ROLE__VIEWER);
+    Wf__Role wanted = role_or_default(o, of_groups);
 
     if (!u || u->kind != WF__ACTOR_KIND__USER || u->role == WF__ROLE__INGEST)
         return false;
-    Wf__Role least = is_last_admin(op, u) ? WF__ROLE__ADMIN : least_role(op, user);
+    Wf__Role least =
+        is_last_admin(op, u) ? WF__ROLE__ADMIN : wf_demotions_least_role(op, user, wanted);
     Wf__Role role = MIN(u->role, MAX(wanted, least));
     set_kept(op, user, role > wanted);
     if (role == u->role)
@@ -374,15 +443,38 @@ void wf_groups_review_kept(struct wf_op *op, const Wf__Oidc *o, const char *user
         op->s->hooks->roles_access_changed(op);
 }
 
-// A provider sends groups one at a time, so joining a group never lowers a role. Promotions come first, so that an
-// admin who is being replaced is not the last.
-static void move_users(struct wf_op *op, const Wf__Oidc *o, const struct move *moves, size_t n)
+static bool promote_users(struct wf_op *op, const struct move *moves, size_t n)
 {
     bool changed = false;
 
     for (size_t i = 0; i < n; i++)
         if (moves[i].after > moves[i].before)
             changed |= promote(op, moves[i].user, moves[i].after);
+    return changed;
+}
+
+// Returns true if a loss counts for the guard. Promotions come first, because they decide who is the last admin, and
+// whether a team keeps a responder.
+static bool note_moves(struct wf_op *op, const Wf__Oidc *o, const struct move *moves, size_t n)
+{
+    bool counted = false;
+
+    if (promote_users(op, moves, n))
+        op->s->hooks->roles_access_changed(op);
+    for (size_t i = 0; i < n; i++) {
+        Wf__Role role = role_or_default(o, moves[i].after);
+        if (moves[i].after < moves[i].before || role >= WF__ROLE__RESPONDER)
+            counted |= note_role(op, moves[i].user, role);
+    }
+    return counted;
+}
+
+// A provider sends groups one at a time, so joining a group never lowers a role. Promotions come first, so that an
+// admin who is being replaced is not the last.
+static void move_users(struct wf_op *op, const Wf__Oidc *o, const struct move *moves, size_t n)
+{
+    bool changed = promote_users(op, moves, n);
+
     for (size_t i = 0; i < n; i++)
         if (moves[i].after < moves[i].before)
             changed |= lower(op, o, moves[i].user, moves[i].after);
@@ -411,9 +503,12 @@ static void follow_scim(struct wf_op *op, const struct wf_group_names *users,
                           wf_db_query(db,
                                       "SELECT team FROM group_teams WHERE name = ? ORDER BY team",
                                       "s", groups->all[k]));
-    sync_teams(op, &teams); // first, because a team's member stays a responder
+    if (o && wf_has_schema(op, WF_SCHEMA_10))
+        ask_guard(op, &teams, note_moves(op, o, moves, users->n));
+    wf_groups_sync_teams(op, &teams); // first, because a team's member stays a responder
     if (o)
         move_users(op, o, moves, users->n);
+    wf_demotions_review(op);
 }
 
 void wf_groups_follow_scim(struct wf_op *op, const struct wf_group_names *users,
@@ -432,6 +527,7 @@ void wf_groups_follow_scim_user(struct wf_op *op, const char *user,
     collect_teams_naming(op, &teams, user);
     follow_scim(op, &(struct wf_group_names){&user, 1}, &groups, teams);
     wf_groups_review_kept(op, wf_oidc_read(&op->s->db, op->arena, NULL), user);
+    wf_demotions_review(op);
 }
 
 static void collect_scim_users(struct wf_op *op, struct wf_group_names *users)
@@ -477,6 +573,19 @@ static void remap_scim_roles(struct wf_op *op, const Wf__Oidc *old, const Wf__Oi
 
 // --- changed settings ---
 
+// Ends the demotions of the users to whom the settings give enough, or whose role no longer comes from groups.
+static void remap_demotions(struct wf_op *op, const Wf__Oidc *o)
+{
+    struct wf_group_names users = {0};
+
+    wf_demotions_collect_roles(op, &users);
+    for (size_t i = 0; i < users.n; i++)
+        if (!o || o->n_group_roles == 0 ||
+            role_or_default(o, stored_role(op, o, users.all[i])) >= WF__ROLE__RESPONDER)
+            wf_demotions_end_role(op, users.all[i]);
+    wf_demotions_review(op);
+}
+
 void wf_groups_remap(struct wf_op *op, const Wf__Oidc *old, const Wf__Oidc *o)
 {
     struct wf_db *db = &op->s->db;
@@ -501,7 +610,8 @@ void wf_groups_remap(struct wf_op *op, const Wf__Oidc *old, const Wf__Oidc *o)
         wf_db_run(db, "INSERT OR IGNORE INTO group_teams VALUES(?, ?)", "ss",
                   o->group_teams[i]->team, o->group_teams[i]->group);
     wf_groups_collect(op, &teams, wf_db_query(db, mapped_teams, ""));
-    sync_teams(op, &teams);
+    wf_groups_sync_teams(op, &teams);
     if (o && o->n_group_roles > 0)
         remap_scim_roles(op, same_provider ? old : NULL, o, &managed);
+    remap_demotions(op, o);
 }

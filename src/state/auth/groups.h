@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Each user's groups at the identity provider, and the roles and teams that follow from them. A user has a group if
 // their last single sign-on had it, or from schema 9 if SCIM says so. When SCIM removes a member, the login's word on
-// that group ends too. Schema 4: before it, these functions change nothing.
+// that group ends too. A loss that would stop pages may be held (state/auth/demotions.h). Schema 4: before it, these
+// functions change nothing.
 #ifndef WF_STATE_GROUPS_H
 #define WF_STATE_GROUPS_H
 
@@ -13,11 +14,11 @@ void wf_groups_check_teams(struct wf_op *op, const Wf__Oidc *o);
 bool wf_need_unmapped_team(struct wf_op *op, const char *team);
 
 // Stores the groups of a successful login, and updates the user's teams. A login without groups changes nothing.
-void wf_groups_remember(struct wf_op *op, const Wf__OidcSessionCommand *c);
+void wf_groups_remember(struct wf_op *op, const Wf__Oidc *o, const Wf__OidcSessionCommand *c);
 // If the login will be refused for lack of a group, ends the rights that the user's groups gave.
 void wf_groups_check_loss(struct wf_op *op, const Wf__Oidc *o, const Wf__OidcSessionCommand *c);
-// Ends the user's memberships by group.
-void wf_groups_forget(struct wf_op *op, const char *user);
+// Call when a user is removed. wf_scim_restore_groups() undoes it for the groups from SCIM.
+void wf_groups_remove_user(struct wf_op *op, const char *user);
 // Applies changed settings: lowers roles and updates teams. old and o may be NULL.
 void wf_groups_remap(struct wf_op *op, const Wf__Oidc *old, const Wf__Oidc *o);
 
@@ -34,6 +35,11 @@ struct wf_group_names {
 void wf_groups_add_name(struct wf_op *op, struct wf_group_names *to, const char *name);
 // Adds the first column of each row.
 void wf_groups_collect(struct wf_op *op, struct wf_group_names *to, sqlite3_stmt *q);
+
+// Gives these teams the members of their groups.
+void wf_groups_sync_teams(struct wf_op *op, const struct wf_group_names *teams);
+// Returns RESPONDER if a schedule, override, policy or team names the user, who may thus be paged. Otherwise VIEWER.
+Wf__Role wf_groups_least_role(struct wf_op *op, const char *user);
 
 // Lowers the user's role if SCIM has left it higher than their groups give, and the reason is gone. o may be NULL.
 void wf_groups_review_kept(struct wf_op *op, const Wf__Oidc *o, const char *user);

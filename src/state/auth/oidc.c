@@ -264,6 +264,9 @@ bool wf_oidc_provision(struct wf_op *op, const Wf__Oidc *o, const Wf__OidcSessio
         return true;
     if (role == WF__ROLE__UNSPECIFIED && o->n_group_roles > 0)
         return wf_oidc_refuse_groups(op, c);
+    if (u && role == WF__ROLE__VIEWER && wf_role_suffices(u->role, WF__ROLE__RESPONDER) &&
+        wf_has_schema(op, WF_SCHEMA_10))
+        role = WF__ROLE__RESPONDER; // wf_groups_remember() decides the rest
     if (u && (effect == WF_GROUPS_UNKNOWN || u->role == role || is_only_admin(op, u)))
         return true;
     if (!u) {
@@ -298,7 +301,8 @@ int wf_query_oidc(struct wf_state_reader *r, const Wf__GetOidcRequest *q, Protob
     answer->oidc = wf_oidc_read(r->db, &r->arena, NULL);
     answer->group_roles_pending = has_unseen_groups(r->db, answer->oidc);
     answer->n_recent_logins = wf_sent_groups_list(r->db, &r->arena, &answer->recent_logins);
-    answer->checks = answer->oidc ? wf_oidc_checks_summary(r->db, &r->arena) : NULL;
+    answer->checks =
+        answer->oidc && !answer->oidc->no_checks ? wf_oidc_checks_summary(r->db, &r->arena) : NULL;
     *out = &answer->base;
     return WF_OK;
 }

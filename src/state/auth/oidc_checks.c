@@ -5,6 +5,7 @@
 
 #include "state/auth/access.h"
 #include "state/auth/tokens.h"
+#include "state/core/db/marks.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
 #include "state/core/queries/reader.h"
@@ -35,9 +36,21 @@ static void store(struct wf_op *op, const char *user, const Wf__OidcRefreshToken
               doc.len);
 }
 
-void wf_oidc_checks_note_login(struct wf_op *op, const Wf__OidcSessionCommand *c)
+bool wf_is_disabled_at_provider(struct wf_db *db, const char *user)
 {
-    if (wf_has_schema(op, WF_SCHEMA_9) && is_storable(c->refresh_token))
+    return wf_mark(db, WF_MARK_DISABLED_AT_PROVIDER, user, "") != 0;
+}
+
+void wf_oidc_checks_enable_user(struct wf_op *op, const char *user)
+{
+    if (wf_is_disabled_at_provider(&op->s->db, user))
+        wf_mark_set(&op->s->db, WF_MARK_DISABLED_AT_PROVIDER, user, "", 0);
+}
+
+void wf_oidc_checks_note_login(struct wf_op *op, const Wf__Oidc *o, const Wf__OidcSessionCommand *c)
+{
+    wf_oidc_checks_enable_user(op, c->user);
+    if (wf_has_schema(op, WF_SCHEMA_9) && !o->no_checks && is_storable(c->refresh_token))
         store(op, c->user, c->refresh_token);
 }
 
@@ -49,7 +62,7 @@ void wf_oidc_checks_forget(struct wf_op *op, const char *user)
 
 void wf_oidc_checks_remap(struct wf_op *op, const Wf__Oidc *old, const Wf__Oidc *o)
 {
-    bool same = old && o && strcmp(old->issuer, o->issuer) == 0 &&
+    bool same = old && o && !o->no_checks && strcmp(old->issuer, o->issuer) == 0 &&
                 strcmp(old->client_id, o->client_id) == 0;
 
     if (!same && wf_has_schema(op, WF_SCHEMA_9))
@@ -58,10 +71,11 @@ void wf_oidc_checks_remap(struct wf_op *op, const Wf__Oidc *old, const Wf__Oidc 
 
 // Providers also refuse a token after a change of password, so nothing that a script uses may end. A session that was
 // opened with an API token, such as that of a wall display, lasts as long as that token.
-static void log_out(struct wf_op *op, const char *user)
+void wf_oidc_checks_log_out(struct wf_op *op, const char *user, const char *sentence)
 {
     struct wf_db *db = &op->s->db;
 
+    wf_oidc_checks_forget(op, user);
     wf_db_run(db,
               "UPDATE tokens SET revoked = 1 WHERE owner = ?1 AND revoked = 0 AND expires_at > ?2"
               " AND (method NOT IN (0, ?3) OR id IN (" CLI_LOGINS ")"
@@ -72,10 +86,27 @@ static void log_out(struct wf_op *op, const char *user)
         return;
     wf_tokens_end_provisional(op, user);
     wf_access_event(op, WF__ACCESS_OBJECT__SESSION, user, WF__ACCESS_ACTION__REVOKED,
+                    WF__ROLE__UNSPECIFIED, sentence);
+}
+
+static void log_out_refused(struct wf_op *op, const char *user)
+{
+    wf_oidc_checks_log_out(op, user,
+                           wf_arena_printf(op->arena,
+                                           "Single sign-on logged out %s, because the provider no "
+                                           "longer accepts their login",
+                                           user));
+}
+
+static void disable(struct wf_op *op, const char *user)
+{
+    log_out_refused(op, user);
+    wf_mark_set(&op->s->db, WF_MARK_DISABLED_AT_PROVIDER, user, "", 1);
+    wf_access_event(op, WF__ACCESS_OBJECT__ACCOUNT, user, WF__ACCESS_ACTION__REVOKED,
                     WF__ROLE__UNSPECIFIED,
                     wf_arena_printf(op->arena,
-                                    "Single sign-on logged out %s, because the provider no longer "
-                                    "accepts their login",
+                                    "Single sign-on turned off login by email for %s, because the "
+                                    "provider has disabled their account",
                                     user));
 }
 
@@ -105,8 +136,11 @@ void wf_oidc_check(struct wf_op *op, const Wf__OidcCheckCommand *c)
     } else if (c->step == WF__OIDC_CHECK_STEP__BEGIN) {
         begin(op, c->user);
     } else if (c->step == WF__OIDC_CHECK_STEP__REFUSED) {
+        log_out_refused(op, c->user);
+    } else if (c->step == WF__OIDC_CHECK_STEP__DISABLED && wf_has_schema(op, WF_SCHEMA_10)) {
+        disable(op, c->user);
+    } else if (c->step == WF__OIDC_CHECK_STEP__EXPIRED && wf_has_schema(op, WF_SCHEMA_10)) {
         wf_oidc_checks_forget(op, c->user);
-        log_out(op, c->user);
     } else if (c->step != WF__OIDC_CHECK_STEP__ACCEPTED) {
         postpone(op, c->user, WF_OIDC_CHECK_RETRY_MS, wf_arena_cut(op->arena, c->error, ERROR_MAX));
     } else if (is_storable(c->refresh_token)) {
@@ -159,4 +193,13 @@ Wf__OidcCheckCommand *wf_state_oidc_check_due(struct wf_state_reader *r, struct 
         wf_db_done(q);
     }
     return wf_reader_finish(r, WF_OK, NULL) == WF_OK ? c : NULL;
+}
+
+bool wf_state_oidc_checks_user(struct wf_state_reader *r, const char *user)
+{
+    bool has_token =
+        wf_schema_version(r->db) >= WF_SCHEMA_9 &&
+        wf_db_int(r->db, 0, "SELECT 1 FROM oidc_refresh_tokens WHERE user = ?", "s", user);
+
+    return wf_reader_finish(r, WF_OK, NULL) == WF_OK && has_token;
 }

@@ -233,4 +233,5 @@ void wf_oidc_remove_user(struct wf_op *op, const char *user)
               user);
     wf_sent_groups_forget(op, user);
     wf_oidc_checks_forget(op, user);
+    wf_oidc_checks_enable_user(op, user);
 }

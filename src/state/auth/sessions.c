@@ -354,8 +354,8 @@ static void begin_by_oidc(struct wf_op *op, const Wf__OidcSessionCommand *c)
     begin(op, &t);
     if (!wf_fits(op))
         return;
-    wf_groups_remember(op, c);
-    wf_oidc_checks_note_login(op, c);
+    wf_groups_remember(op, o, c);
+    wf_oidc_checks_note_login(op, o, c);
 }
 
 // A request id is remembered under the name that it was looked up by: the node's.

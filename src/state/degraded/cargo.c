@@ -173,6 +173,9 @@ static const struct {
     {"links", "0"},
     {"oidc_logins", "0"},
     {"oidc_refresh_tokens", "0"},
+    {"demotions", "0"},
+    {"scim_deleted", "0"},
+    {"scim_withheld", "0"},
     {"scim_keys", "0"},
     {"scim_resources", "0"},
     {"outbound", "0"},
@@ -318,6 +321,7 @@ static const char *rows_of(const char *table, enum wf_cargo_purpose purpose)
                                                {"settings_secrets", "1"},
                                                {"group_teams", "1"},
                                                {"user_groups", "1"},
+                                               {"demotions", "1"},
                                                {"requests", "0"},
                                                // Only alerts that arrive need these.
                                                {"early_answers", "0"},

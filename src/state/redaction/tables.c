@@ -136,7 +136,8 @@ static const struct wf_text_columns other_columns[] = {
 
     // What the identity provider has sent, and would send again. Erasing a user deletes their rows.
     {"scim_keys", .columns = "key"},
-    {"scim_resources", .columns = "name external_id json email display_name"},
+    {"scim_resources", .columns = "name external_id json email display_name time_zone"},
+    {"scim_deleted", .columns = "user external_id"},
 
     // Messages without prose. Addresses in them have a column of their own above, or are never shown.
     {"calendars", "doc", .type = &wf__calendar__descriptor},
@@ -224,6 +225,7 @@ static const struct wf_text_columns other_columns[] = {
     {"scim_group_names", .columns = "name"},
     {"scim_links", .columns = "user"},
     {"scim_token", .columns = "secret_hash created_by"},
+    {"demotions", .columns = "user team"},
     {"shown_groups", .columns = "name"},
     {"users_without_groups", .columns = "user"},
     {"open_alerts", .columns = "owner"},

@@ -7,9 +7,13 @@
 
 #include "base/limits/scim.h"
 #include "state/auth/oidc.h"
+#include "state/auth/scim_links.h"
 #include "state/core/db/rows.h"
 #include "state/core/refuse.h"
 #include "state/scim/resources.h"
+
+#define MEMBERS  "SELECT member FROM scim_members WHERE group_id = ?1"
+#define WITHHELD " UNION ALL SELECT member FROM scim_withheld WHERE group_id = ?1"
 
 enum { USERS_NAMED = 5 }; // in an event
 
@@ -33,6 +37,7 @@ static void add_member(struct group_change *c, int64_t member)
 {
     struct wf_db *db = &c->op->s->db;
 
+    wf_scim_settle_withheld(c->op, c->id, member);
     wf_db_run(db,
               "INSERT OR IGNORE INTO scim_members SELECT ?, id FROM scim_resources"
               " WHERE id = ? AND +is_group = 0",
@@ -47,6 +52,7 @@ static void remove_member(struct group_change *c, int64_t member)
 {
     struct wf_db *db = &c->op->s->db;
 
+    wf_scim_settle_withheld(c->op, c->id, member);
     wf_db_run(db, "DELETE FROM scim_members WHERE group_id = ? AND member = ?", "ii", c->id,
               member);
     if (sqlite3_changes(db->conn) == 0)
@@ -65,13 +71,16 @@ static int compare_ids(const void *left, const void *right)
 static void remove_others(struct group_change *c, const uint64_t *kept, size_t n_kept)
 {
     struct wf_db *db = &c->op->s->db;
-    size_t n = (size_t)wf_db_int(db, 0, "SELECT count(*) FROM scim_members WHERE group_id = ?", "i",
-                                 c->id);
+    bool withholds = wf_has_schema(c->op, WF_SCHEMA_10);
+    size_t n = (size_t)wf_db_int(db, 0,
+                                 withholds ? "SELECT count(*) FROM (" MEMBERS WITHHELD ")"
+                                           : "SELECT count(*) FROM (" MEMBERS ")",
+                                 "i", c->id);
     int64_t *members = wf_arena_calloc(c->op->arena, n + 1, sizeof *members);
 
     n = wf_rows_numbers(
         db,
-        wf_db_query(db, "SELECT member FROM scim_members WHERE group_id = ? ORDER BY member", "i",
+        wf_db_query(db, withholds ? MEMBERS WITHHELD " ORDER BY 1" : MEMBERS " ORDER BY 1", "i",
                     c->id),
         members, n + 1);
     for (size_t i = 0; i < n; i++)

@@ -113,13 +113,14 @@ bool wf_scim_store(struct wf_op *op, const struct wf_scim_row *row, const char *
                   "isi", (int64_t)row->is_group, row->name, row->id))
         return wf_refuse(op, WF_ALREADY_EXISTS, WF_WHY_NAME_EXISTS, "a %s with this %s exists",
                          row->is_group ? "group" : "user", field);
-    wf_db_run(
-        db,
-        "INSERT INTO scim_resources VALUES(NULL, ?1, ?2, ?3, ?4, 1, ?5, ?5, ?6, ?7, ?8, ?9, 0)"
-        " ON CONFLICT(id) DO UPDATE SET name = ?3, external_id = ?4, revision = revision + 1,"
-        " updated_at = ?5, json = ?6, email = ?7, display_name = ?8, active = ?9",
-        "iississsi", row->id, (int64_t)row->is_group, row->name, row->external_id, op->time,
-        row->json, row->email, row->display_name, (int64_t)row->active);
+    wf_db_run(db,
+              "INSERT INTO scim_resources(id, is_group, name, external_id, revision, created_at,"
+              " updated_at, json, email, display_name, active, members)"
+              " VALUES(?1, ?2, ?3, ?4, 1, ?5, ?5, ?6, ?7, ?8, ?9, 0)"
+              " ON CONFLICT(id) DO UPDATE SET name = ?3, external_id = ?4, revision = revision + 1,"
+              " updated_at = ?5, json = ?6, email = ?7, display_name = ?8, active = ?9",
+              "iississsi", row->id, (int64_t)row->is_group, row->name, row->external_id, op->time,
+              row->json, row->email, row->display_name, (int64_t)row->active);
     wf_db_run(db, "DELETE FROM scim_keys WHERE id = ?", "i", row->id);
     add_key(db, row->id, row->name);
     add_key(db, row->id, row->external_id);

@@ -162,6 +162,21 @@ static void read_users(struct wf_db *db, struct wf_arena *a, Wf__GetScimResponse
     }
 }
 
+static void read_unlinked(struct wf_db *db, struct wf_arena *a, Wf__GetScimResponse *answer)
+{
+    sqlite3_stmt *q = wf_db_query(
+        db,
+        "SELECT r.name FROM scim_links l CROSS JOIN scim_resources r USING(id)"
+        " WHERE l.user > '' AND active AND NOT EXISTS"
+        " (SELECT 1 FROM users u WHERE u.name = l.user AND kind = ?) ORDER BY l.user LIMIT ?",
+        "ii", (int64_t)WF__ACTOR_KIND__USER, (int64_t)UNMANAGED_SHOWN);
+
+    while (wf_db_next(db, q))
+        answer->unlinked_user_names =
+            wf_arena_grow(a, answer->unlinked_user_names, answer->n_unlinked_user_names++,
+                          wf_arena_text(a, wf_db_text(q, 0)));
+}
+
 static void read_mapping(struct wf_db *db, struct wf_arena *a, const Wf__Oidc *o, int64_t id,
                          Wf__ScimGroup *group)
 {
@@ -211,6 +226,7 @@ int wf_query_scim(struct wf_state_reader *r, const Wf__GetScimRequest *q, Protob
     if (wf_schema_version(r->db) >= WF_SCHEMA_9) {
         answer->token = read_token(r->db, &r->arena);
         read_users(r->db, &r->arena, answer);
+        read_unlinked(r->db, &r->arena, answer);
         read_groups(r->db, &r->arena, answer);
     }
     *out = &answer->base;

@@ -21,6 +21,7 @@
   import { me, nameOf } from '../shell/who.svelte';
   import { everybody, isPaged, roleName, roles, statuses, statusOf } from './people/accounts';
   import Deactivated from './people/Deactivated.svelte';
+  import Demoted from './people/Demoted.svelte';
   import Invite from './people/Invite.svelte';
   import Manage, { type Action } from './people/Manage.svelte';
   import Row from './people/Row.svelte';
@@ -68,6 +69,7 @@
   const held = $derived(
     sorted.map(({ user }) => user!).filter(({ deactivation }) => deactivation?.state === DepartureState.HELD),
   );
+  const demotions = $derived(sorted.flatMap(({ demotion }) => demotion ?? []));
   const shown = $derived.by(() => {
     const [text, wantedStatus, wantedRole] = [search.value, status.value, role.value];
     const wantedTeam = $teams.data?.find(({ name }) => name === team.value),
@@ -96,6 +98,7 @@
   </PageHead>
   <Problem text={$everybody.error} />
   {#if held.length}<Deactivated users={held} />{/if}
+  {#if demotions.length}<Demoted {demotions} />{/if}
   {#each missed.slice(0, WARNINGS) as account (account.user!.name)}
     {const name = $derived(account.user!.name)}
     <div class="notice fire">

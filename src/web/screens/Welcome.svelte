@@ -1,4 +1,4 @@
-<!-- Where an invitation leads: add or confirm a contact method, then test it. -->
+<!-- Where an invitation or a first login leads: add or confirm a contact method, then test it. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { returnPath } from '../forms/resource';

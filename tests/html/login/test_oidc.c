@@ -219,10 +219,12 @@ static void nothing_of_a_provider_breaks_a_header(void **state)
     assert_int_equal(wf_oidc_read_tokens(200, (struct wf_bytes){0}, &arena, &t, &err), WF_UNKNOWN);
 }
 
+static enum wf_oidc_refusal refusal;
+
 static int refresh(int status, const char *body)
 {
     const char *next;
-    return wf_oidc_read_refresh(status, bytes(body), &arena, &next, &err);
+    return wf_oidc_read_refresh(status, bytes(body), &arena, &next, &refusal, &err);
 }
 
 static void only_a_refusal_of_the_user_ends_sessions(void **state)
@@ -241,6 +243,36 @@ static void only_a_refusal_of_the_user_ends_sessions(void **state)
         "{\"id_token\":\"a\",\"refresh_token\":\"b\",\"refresh_expires_in\":1800}";
     assert_int_equal(wf_oidc_read_tokens(200, bytes(short_lived), &arena, &t, &err), WF_OK);
     assert_null(t.refresh);
+}
+
+static void expiry_is_told_from_a_disabled_account(void **state)
+{
+#define INVALID(more) "{\"error\":\"invalid_grant\"," more "}"
+#define SAYS(text)    INVALID("\"error_description\":\"" text "\"")
+    static const struct {
+        const char *body;
+        enum wf_oidc_refusal means;
+    } answers[] = {
+        {INVALID("\"error_codes\":[70043]"), WF_OIDC_EXPIRED},
+        {INVALID("\"error_codes\":[700082]"), WF_OIDC_EXPIRED},
+        {"{\"error\":\"interaction_required\",\"error_codes\":[50076]}", WF_OIDC_EXPIRED},
+        {"{\"error\":\"interaction_required\"}", WF_OIDC_NOT_REFUSED},
+        {INVALID("\"error_codes\":[70043,50057]"), WF_OIDC_DISABLED},
+        {INVALID("\"error_codes\":[50173]"), WF_OIDC_REFUSED}, // a changed password
+        {INVALID("\"error_codes\":\"50057\""), WF_OIDC_REFUSED},
+        {"{\"error\":\"invalid_client\",\"error_codes\":[50057]}", WF_OIDC_NOT_REFUSED},
+        {SAYS("User disabled"), WF_OIDC_DISABLED},
+        {SAYS("Offline session not active"), WF_OIDC_EXPIRED},
+        {SAYS("The refresh token is invalid or expired."), WF_OIDC_REFUSED}, // Okta, of anybody
+        {SAYS("Token has been expired or revoked."), WF_OIDC_REFUSED},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof answers / sizeof *answers; i++) {
+        refresh(400, answers[i].body);
+        if (refusal != answers[i].means)
+            fail_msg("%s means %d", answers[i].body, refusal);
+    }
 }
 
 // Returns the role that these claims get if "ops" are responders; -1: the login is refused.
@@ -303,6 +335,7 @@ int main(void)
         cmocka_unit_test(a_missing_list_of_groups_is_not_an_empty_one),
         cmocka_unit_test(nothing_of_a_provider_breaks_a_header),
         cmocka_unit_test(only_a_refusal_of_the_user_ends_sessions),
+        cmocka_unit_test(expiry_is_told_from_a_disabled_account),
     };
     settings.issuer = "https://id";
     settings.client_id = "us";

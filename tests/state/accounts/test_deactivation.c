@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "query/accounts/welcome.h"
 #include "state/accounts/accounts.h"
 #include "state/accounts/deactivation.h"
 #include "state/auth/deactivated.h"
@@ -664,11 +665,12 @@ static void an_invitee_may_log_in_by_email_instead(void **state)
        "'email':'noor@example.org','secret_hash':" HASH(Y) ",'encrypted_url':'AQ=='");
     ok(NULL, "open_session", "'link_hash':" HASH(Y) ",'secret_hash':" HASH(Z) ",'browser':'b'");
     assert_int_equal(COUNT("contacts WHERE user = 'noor' AND code = 0"), 1);
-    assert_true(wf_state_needs_welcome(rig.w.r, "noor"));
-    assert_false(wf_state_needs_welcome(rig.w.r, "sam"));
+    const Wf__CreateLoginLinkResponse *login =
+        response(&wf__create_login_link_response__descriptor);
+    assert_true(wf_state_needs_welcome(rig.w.r, login->session, false));
     skip_messages();
     contact("noor", "SMS", "");
-    assert_false(wf_state_needs_welcome(rig.w.r, "noor"));
+    assert_false(wf_state_needs_welcome(rig.w.r, login->session, false));
 }
 
 static int open_at_schema_8(void **state)

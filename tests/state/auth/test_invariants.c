@@ -325,6 +325,9 @@ static void a_new_mapping_takes_nobody_off_paging(void **state)
     assert_int_equal(role_of(session), 0);
     assert_int_equal(sams_role(), WF__ROLE__RESPONDER);
     sign_on(0);
+    assert_int_equal(sams_role(), WF__ROLE__RESPONDER);
+    assert_int_equal(recorded("ALT-1 cannot reach ada"), 1); // she is to confirm
+    ok("ada", "confirm_demotions", "'users':['sam']");
     assert_int_equal(sams_role(), VIEWER);
 }
 

@@ -1,118 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What SCIM and the checks with refresh tokens do to accounts, roles, teams and sessions.
-#include "paging_rig.h"
+#include "scim_rig.h"
 
-#include <stdio.h>
-
+#include "query/accounts/welcome.h"
 #include "state/auth/oidc_checks.h"
-#include "state/core/actors.h"
-
-#define HASH  "'%04dAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE='"
-#define TOKEN "'token_hash':" KEY
-#define OIDC  "'issuer':'https://id.example','client_id':'c','suffix':'@example.org'"
-#define MAPPING                                                                                    \
-    ",'group_roles':[{'group':'ops','role':'ROLE_RESPONDER'},{'group':'leads','role':'ROLE_ADMIN'" \
-    "}],"                                                                                          \
-    "'group_teams':[{'group':'ops','team':'sre'}]"
-#define NO_CLAIM "'sent':{'groups_claim':'GROUPS_CLAIM_MISSING'}"
-#define IN_LEADS                                                                                   \
-    "'group_role':'ROLE_ADMIN','groups':['leads'],'sent':{'groups_claim':'GROUPS_CLAIM_SENT'}"
-#define REFRESH              "'refresh_token':{'parts':['AQID']}"
-#define IS(actual, expected) assert_string_equal(actual, expected)
-
-enum { OPS = 100, LEADS = 101, HOUR = 3600 };
-
-static int secrets;
-
-static int number(const char *sql, const char *text)
-{
-    return (int)wf_db_int(&rig.w.s->db, 0, sql, "s", text);
-}
-
-static const char *text_of(const char *sql, const char *parameter)
-{
-    static char text[300];
-    sqlite3_stmt *q = wf_db_query(&rig.w.s->db, sql, "s", parameter);
-
-    (void)snprintf(text, sizeof text, "%s", wf_db_next(&rig.w.s->db, q) ? wf_db_text(q, 0) : "");
-    wf_db_done(q);
-    return text;
-}
-
-#define role_of(user)  number("SELECT role FROM users WHERE name = ?", user)
-#define email_of(user) text_of("SELECT email FROM login_emails WHERE user = ?", user)
-#define user_of(id)    text_of("SELECT user FROM scim_links WHERE id = CAST(? AS INTEGER)", #id)
-#define in_team(user)  number("SELECT 1 FROM named WHERE user = ? AND thing = 'sre'", user)
-
-static bool is_deactivated(const char *user)
-{
-    return wf_user_is_deactivated(&rig.w.s->db, user);
-}
-
-static int send_user(int id, const char *email, bool active, const char *more)
-{
-    bool create =
-        !wf_db_int(&rig.w.s->db, 0, "SELECT 1 FROM scim_resources WHERE id = ?", "i", (int64_t)id);
-
-    return ask(NULL, "scim",
-               TOKEN ",'id':%d,'create':%s,'user':{'user_name':'%d "
-                     "%s','emails':['%s'],'json':'{}','active':%s%s}",
-               id, create ? "true" : "false", id, email, email, active ? "true" : "false", more);
-}
-
-#define user(id, email, active) assert_int_equal(send_user(id, email, active, ""), WF_OK)
-
-static void group(int id, const char *name, const char *members)
-{
-    bool create =
-        !wf_db_int(&rig.w.s->db, 0, "SELECT 1 FROM scim_resources WHERE id = ?", "i", (int64_t)id);
-
-    ok(NULL, "scim", TOKEN ",'id':%d,'create':%s,'group':{'display_name':'%s'%s}", id,
-       create ? "true" : "false", name, members);
-}
-
-static const Wf__GetOidcResponse *settings(void)
-{
-    Wf__GetOidcRequest request = WF__GET_OIDC_REQUEST__INIT;
-
-    return query(&rig.w, &request.base);
-}
-
-// Returns the new session's number, or 0.
-static int sign_on(int account, const char *name, const char *more)
-{
-    return ask(NULL, "oidc_session",
-               "'secret_hash':" HASH ",'subject_hash':" HASH
-               ",'browser':'Edge','revision':%d,'user':'%s',%s",
-               ++secrets, account, (int)settings()->oidc->revision, name, more) == WF_OK
-               ? (int)rig.w.s->meta.tokens
-               : 0;
-}
-
-static bool works(int token)
-{
-    rig.w.token = (uint64_t)token;
-    return ask("-", "revoke_token", "'id':'none'") == WF_NOT_FOUND;
-}
-
-static int open_with_scim(void **state)
-{
-    rig_open(state);
-    ok("ada", "create_team", "'team':{'name':'sre'}");
-    ok("ada", "set_oidc", "'oidc':{" OIDC MAPPING "}");
-    ok("ada", "create_scim_token", "'secret_hash':" KEY);
-    return 0;
-}
-
-// The operators' alerts are tested in state.deactivation.
-static int close_with_messages(void **state)
-{
-    (void)state;
-    while (next_message())
-        continue;
-    rig_discard();
-    return 0;
-}
 
 static void an_address_finds_its_user_but_no_namesake(void **state)
 {
@@ -190,6 +81,8 @@ static void losing_a_group_stops_no_pages(void **state)
 {
     (void)state;
     steps(STEP("sam", 60));
+    for (int i = 0; i < 8; i++) // so that these three are too few for the guard
+        ok("ada", "grant_role", "'name':'r%d','role':'ROLE_RESPONDER'", i);
     user(1, "sam@example.org", true);
     user(2, "noor@example.org", true);
     user(3, "kim@example.org", true);
@@ -263,6 +156,7 @@ static void nobody_joins_a_private_incident(void **state)
     until(HOUR + 10);
     assert_int_equal(role_of("sam"), 0);
     user(1, "sam@example.org", true);
+    group(OPS, "ops", ",'added':[1]");
     assert_int_equal(role_of("sam"), WF__ROLE__RESPONDER);
     assert_int_equal(number(members, "chris"), 0);
 }
@@ -341,7 +235,103 @@ static void refresh_tokens_go_to_no_other_provider(void **state)
     assert_false(serial_of("sam"));
 }
 
-#define TEST(name) cmocka_unit_test_setup_teardown(name, open_with_scim, close_with_messages)
+static void an_expired_token_logs_nobody_out(void **state)
+{
+    (void)state;
+    int session = sign_on(1, "sam", NO_CLAIM "," REFRESH);
+    assert_int_equal(check_token("EXPIRED", serial_of("sam"), ""), WF_OK);
+    assert_true(works(session));
+    assert_true(settings()->checks->checked_users == 0 && settings()->checks->unchecked_users == 1);
+}
+
+static bool gets_login_link(const char *user)
+{
+    static const char links[] = "SELECT count(*) FROM tokens WHERE owner = ? AND method = 5";
+    int before = number(links, user);
+
+    ok(NULL, "email_login",
+       "'email':'%s@example.org','secret_hash':" HASH ",'encrypted_url':'AQ=='", user, ++secrets);
+    return number(links, user) > before;
+}
+
+static void somebody_whom_the_provider_has_disabled_gets_no_login_link(void **state)
+{
+    (void)state;
+    ok("ada", "create_provider",
+       "'provider':{'name':'mail','channel':'CHANNEL_EMAIL','url':'smtp://m.example',"
+       "'sender':'w@example.org'}");
+    ok("ada", "set_login_email", "'user':'sam','email':'sam@example.org'");
+    assert_true(sign_on(1, "sam", NO_CLAIM "," REFRESH));
+    assert_int_equal(check_token("REFUSED", serial_of("sam"), ""), WF_OK); // as for a new password
+    assert_true(gets_login_link("sam"));
+    int session = sign_on(1, "sam", NO_CLAIM "," REFRESH);
+    assert_int_equal(check_token("DISABLED", serial_of("sam"), ""), WF_OK);
+    assert_true(!works(session) && !gets_login_link("sam"));
+    assert_int_equal(number("SELECT count(*) FROM tokens WHERE owner = ? AND NOT revoked", "sam"),
+                     0);
+    assert_int_equal(role_of("sam"), WF__ROLE__RESPONDER);
+    assert_true(sign_on(1, "sam", NO_CLAIM) && gets_login_link("sam"));
+    user(1, "sam@example.org", true);
+    user(1, "sam@example.org", false);
+    assert_false(gets_login_link("sam"));
+}
+
+static void the_checks_can_be_turned_off(void **state)
+{
+    (void)state;
+    int session = sign_on(1, "sam", NO_CLAIM "," REFRESH);
+    ok("ada", "set_oidc", "'oidc':{" OIDC ",'no_checks':true}");
+    assert_true(works(session) && !serial_of("sam") && !settings()->checks);
+    assert_true(sign_on(1, "sam", NO_CLAIM "," REFRESH) && !serial_of("sam"));
+}
+
+// Whether the login that has just happened leads to Welcome.
+static bool is_welcomed(bool has_target)
+{
+    Wf__CreateLoginLinkResponse *login = wf__create_login_link_response__unpack(
+        NULL, rig.w.result->response.len, rig.w.result->response.data);
+    bool welcomed = wf_state_needs_welcome(rig.w.r, login->session, has_target);
+
+    protobuf_c_message_free_unpacked(&login->base, NULL);
+    return welcomed;
+}
+
+static void a_joiner_is_led_to_a_contact_method(void **state)
+{
+    (void)state;
+    user(1, "noor@example.org", true);
+    user(2, "kim@example.org", true);
+    assert_true(sign_on(2, "kim", NO_CLAIM) && !is_welcomed(false)); // a viewer
+    group(OPS, "ops", ",'added':[1]");
+    assert_true(sign_on(1, "noor", NO_CLAIM) && is_welcomed(false) && is_welcomed(true));
+    assert_true(sign_on(1, "noor", NO_CLAIM) && is_welcomed(false) && !is_welcomed(true));
+    contact("noor", "SMS", "");
+    assert_true(sign_on(1, "noor", NO_CLAIM) && !is_welcomed(false));
+}
+
+#define zone_of(user) text_of("SELECT time_zone FROM users WHERE name = ?", user)
+
+static void send_zone(const char *zone)
+{
+    char more[60];
+
+    (void)snprintf(more, sizeof more, ",'time_zone':'%s'", zone);
+    assert_int_equal(send_user(1, "noor@example.org", true, more), WF_OK);
+}
+
+static void the_time_zone_follows_the_provider_until_the_user_chooses_another(void **state)
+{
+    (void)state;
+    send_zone("Asia/Singapore");
+    IS(zone_of("noor"), "Asia/Singapore");
+    send_zone("");
+    send_zone("Europe/Oslo");
+    IS(zone_of("noor"), "Europe/Oslo");
+    ok("noor", "update_user", "'user':{'name':'noor','time_zone':'Europe/Lisbon'}");
+    send_zone("Europe/Oslo");
+    send_zone("Asia/Tokyo");
+    IS(zone_of("noor"), "Europe/Lisbon");
+}
 
 int main(void)
 {
@@ -359,6 +349,11 @@ int main(void)
         TEST(a_removed_user_stays_removed_and_can_be_erased),
         TEST(one_node_uses_a_refresh_token_and_late_results_are_ignored),
         TEST(refresh_tokens_go_to_no_other_provider),
+        TEST(an_expired_token_logs_nobody_out),
+        TEST(somebody_whom_the_provider_has_disabled_gets_no_login_link),
+        TEST(the_checks_can_be_turned_off),
+        TEST(a_joiner_is_led_to_a_contact_method),
+        TEST(the_time_zone_follows_the_provider_until_the_user_chooses_another),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -69,7 +69,9 @@ def people():
     check("Continue with <bdi>Example ID" in Browser(c, c.nodes[1]).page("/login").text, "the button")
     for node in range(3):
         browser, answer = log_in("root@example.com", node)
-        check(answer.status == 303 and answer.headers["location"] == "/i/1?a=b" and list(browser.cookies) == [KNOWN, COOKIE], answer.text)
+        check(answer.status == 303 and list(browser.cookies) == [KNOWN, COOKIE], answer.text)
+        # Only the first login stops to ask for a contact method.
+        check(answer.headers["location"] == ("/i/1?a=b" if node else "/welcome?next=%2Fi%2F1%3Fa%3Db"), answer.headers)
         check(browser.me()["actor"] == dict(name="root", kind="ACTOR_KIND_USER", role="ROLE_RESPONDER"), str(browser.me()))
     check(cli.ok("session", "list").count("oidc") == 3, "the list")
     shown = cli.ok("oidc", "show", "--json") + cli.ok("audit")

@@ -56,8 +56,8 @@ def accepted_round(users):
     check(provider.reuses == 0, "a spent refresh token was used")
 
 
-def set_provider(secret):
-    subprocess.run([*cli.argv, "oidc", "set", provider.url, "--client", CLIENT, "--suffix", "@example.com"],
+def set_provider(secret, *flags):
+    subprocess.run([*cli.argv, "oidc", "set", provider.url, "--client", CLIENT, "--suffix", "@example.com", *flags],
                    input=secret, text=True, env=cli.env, check=True, capture_output=True)
     c.settle()
 
@@ -112,6 +112,22 @@ def run():
     check(any("no longer accepts" in entry.get("message", "") for entry in audit), audit)
     ada.enabled = True
     check(works(log_in(ada)) and checks()["checkedUsers"] == 2, checks())
+
+    step("Entra ID's sign-in frequency logs nobody out, and its code for a disabled account ends login by email")
+    provider.fault = Response(400, {"error": "invalid_grant", "error_codes": [70043]})
+    next_round(7, "the expiry", lambda: "checkedUsers" not in checks())
+    check(works(other), "an expired token has ended a session")
+    provider.fault = None
+    log_in(bo)
+    provider.fault = Response(400, {"error": "invalid_grant", "error_codes": [50057]})
+    next_round(7, "the logout", lambda: not works(other))
+    provider.fault = None
+    check(pager.call("AccountService/ListAccounts", user="bo")["accounts"][0]["disabledAtProvider"], "not disabled")
+
+    step("with --no-checks, a login asks for no refresh token")
+    set_provider(SECRET, "--no-checks")
+    asked = Browser(c, c.leader()).page("/login/oidc", sec_fetch_site="same-origin").headers["location"]
+    check("offline_access" not in asked and works(log_in(bo)), asked)
 
 
 with TimedInitCluster() as c:

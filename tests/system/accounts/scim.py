@@ -146,7 +146,9 @@ class Journey:
         check(self.scim.send("GET", "/Users/" + self.id)["active"] is False, "the provider has lost the user")
 
     def come_back(self):
-        check(self.assign() == self.id and role_of(self.user) == "responder", users())
+        check(self.assign() == self.id and role_of(self.user) == "viewer", "a group from before has given a role")
+        self.scim.add(self.group, self.id)
+        check(role_of(self.user) == "responder", users())
         check(self.user in team(self.team) and who(self.browser) is None, "an old session works again")
         check(who(log_in(self.account)) == self.user, "she cannot log in")
         self.scim.change_email(self.id, f"n.{self.team}@example.com")
@@ -164,6 +166,29 @@ def namesakes(okta, entra):
     entra.scim.assign(entra.account.email, entra.full_name)
     check({"n.wizard", "noor.entra2"} <= users().keys() and not {okta.user, entra.user} & users().keys(), users())
     check(who(log_in(oidc.Account(entra.account.email))) == "noor.entra2", "the new colleague cannot log in")
+
+
+def corrections(scim):
+    step("an admin links a duplicate to the real account")
+    pager.call("AccessService/GrantRole", name="sam", role="ROLE_RESPONDER")
+    sam = scim.assign("s.adler@example.com", "Sam Adler")
+    cli.ok("user", "remove", "s.adler", "--yes")
+    check("s.adler@example.com" in cli.ok("scim", "show"), "nothing says that he has no user")
+    print(cli.ok("scim", "link", "s.adler@example.com", "sam", "--yes"))
+    scim.send("PUT", "/Users/" + sam, dict(scim.send("GET", "/Users/" + sam), timezone="asia/singapore"))
+    check(users()["sam"]["timeZone"] == "Asia/Singapore", users()["sam"])
+    scim.send("PUT", "/Users/" + sam, dict(scim.send("GET", "/Users/" + sam), timezone="Pacific Standard Time"))
+
+    step("he loses his group while he is on call, and is paged until an admin confirms")
+    scim.add(journeys[0].group, sam)
+    add_phone("sam")
+    pager.service(8, ("sam", 1800))
+    scim.remove(journeys[0].group, sam)
+    check(first_paged(8) == "sam" and "on-call" in cli.ok("user", "status", "sam"), cli.ok("user", "status", "sam"))
+    print(shown := cli.ok("user", "confirm-demotion", "--all", "--dry-run"))
+    check("sam becomes a viewer" in shown and role_of("sam") == "responder", shown)
+    cli.ok("user", "confirm-demotion", "--all", "--yes")
+    check(role_of("sam") == "viewer", users()["sam"])
 
 
 def mistake(scim):
@@ -198,6 +223,7 @@ with TimedInitCluster() as c:
                 step(f"{type(journey.scim).__name__}: {part.__name__.replace('_', ' ')}")
                 part()
         namesakes(journeys[0], journeys[2])
+        corrections(journeys[0].scim)
         mistake(journeys[1].scim)
     shown = cli.ok("scim", "show")
     print(shown)

@@ -130,6 +130,18 @@ def many():
     timed("delete the group", lambda: scim.send("DELETE", "/Groups/" + group, expect=204))
 
 
+def without_quorum():
+    step("without a quorum, the answer is the only one after which Okta tries again")
+    user = scim.assign("leaver@example.com", "Lee Ver")
+    c.settle()
+    for node in c.nodes[1:]:
+        node.process.kill()
+    change = json.dumps({"Operations": [{"op": "replace", "value": {"active": False}}]})
+    for method, body in ("PATCH", change), ("GET", None), ("PATCH", change):
+        answer = Browser(c, c.nodes[0]).open(method, "/scim/v2/Users/" + user, body, authorization="Bearer " + scim.token)
+        check(answer.status == 429 and answer.headers["retry-after"].isdigit(), (method, answer.status, answer.read()))
+
+
 with InitCluster() as c:
     c.start()
     cli = Cli(c)
@@ -139,3 +151,4 @@ with InitCluster() as c:
     discovery()
     errors()
     many()
+    without_quorum()

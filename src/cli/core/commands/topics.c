@@ -173,13 +173,13 @@ const struct wf_cli_group wf_cli_groups[] = {
                  "set ada responder --display-name 'Ada Lovelace'\nstatus\n"
                  "email ada ada@example.com\npropose ada --contact 'sms +15551230100 high'\n"
                  "confirm --contact 'sms +15551230100'\nremove ada --successor bo\n"
-                 "confirm-deactivation --all\nreactivate ada\n"
+                 "confirm-deactivation --all\nreactivate ada\nconfirm-demotion --all\n"
                  "erase ada --also 'A. Lovelace'", "users"},
         {"team", "create payments --member ada,bo", "teams"},
         {"login", "--user ada\nhttps://pager.example.com", NULL},
         {"session", "list", NULL},
         {"oidc", "set https://accounts.example.com --client watchfire", "sso"},
-        {"scim", "token", "provisioning"},
+        {"scim", "token\nlink kim@example.com kim", "provisioning"},
         {"token", "create ci --role responder\ncreate assistant --scope mcp:read", NULL},
         {"grant", "list --of ada", NULL},
         {"whoami", "", NULL},

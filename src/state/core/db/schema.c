@@ -724,5 +724,26 @@ wf_migration_step wf_schema_steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE probe_headers(probe TEXT NOT NULL, slot TEXT NOT NULL, plain TEXT NOT NULL,"
         " sealed BLOB NOT NULL, PRIMARY KEY(probe, slot)) STRICT, WITHOUT ROWID",
         "CREATE INDEX probe_headers_plain ON probe_headers(probe, slot) WHERE plain <> ''",
+        // state/auth/demotions.c
+        "CREATE TABLE demotions(user TEXT NOT NULL, team TEXT NOT NULL, at INTEGER NOT NULL,"
+        " reason INTEGER NOT NULL, PRIMARY KEY(user, team)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX demotions_of_team ON demotions(team)",
+        "CREATE INDEX demotions_held ON demotions(reason, at)",
+        // state/auth/scim_links.h
+        "CREATE TABLE scim_withheld(member INTEGER NOT NULL, group_id INTEGER NOT NULL,"
+        " PRIMARY KEY(member, group_id)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX scim_withheld_of ON scim_withheld(group_id)",
+        "INSERT INTO scim_withheld SELECT member, group_id FROM scim_links CROSS JOIN "
+        "scim_resources"
+        " USING(id) CROSS JOIN scim_members ON member = id WHERE NOT active"
+        " AND user NOT IN (SELECT name FROM users)",
+        "DELETE FROM scim_members WHERE member IN (SELECT member FROM scim_withheld)",
+        "UPDATE scim_resources SET members = (SELECT count(*) FROM scim_members WHERE group_id = "
+        "id)"
+        " WHERE is_group = 1",
+        // state/scim/matching.h, and the time zone that the provider has sent last
+        "CREATE TABLE scim_deleted(user TEXT PRIMARY KEY, external_id TEXT NOT NULL UNIQUE)"
+        " STRICT, WITHOUT ROWID",
+        "ALTER TABLE scim_resources ADD time_zone TEXT NOT NULL DEFAULT ''",
     },
 };

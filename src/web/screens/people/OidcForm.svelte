@@ -71,7 +71,7 @@
           key: 'noEmailLogin',
           inverted: true,
           label: 'Also allow login by emailed link',
-          hint: 'It works when the identity provider is down, but also for people who are locked out there.',
+          hint: 'It works when the identity provider is down, but also for people who are locked out there, unless it reports them as disabled.',
         },
       ],
     },
@@ -122,6 +122,13 @@
           hint: 'The default is 14 days. A value here also limits API tokens.',
         },
         { kind: 'text', key: 'hostedDomain', label: 'Google Workspace domain', placeholder: 'example.com' },
+        {
+          kind: 'toggle',
+          key: 'noChecks',
+          inverted: true,
+          label: 'Log out people who are disabled at the provider',
+          hint: 'This needs refresh tokens. With Keycloak, asking for them ends its own single sign-on session.',
+        },
         { kind: 'toggle', key: 'ignoreCase', label: 'Ignore case in the user name claim' },
         {
           kind: 'toggle',

@@ -12,15 +12,19 @@
   import SilentMode from '../me/SilentMode.svelte';
   import { isPaged, isPerson, roleName } from './accounts';
   import Deactivated from './Deactivated.svelte';
+  import Demoted from './Demoted.svelte';
   import EditProfile from './EditProfile.svelte';
+  import LinkScimUser from './LinkScimUser.svelte';
 
   const { account }: { account: Account } = $props();
   const user = $derived(account.user!),
     own = $derived(user.name === me.name);
-  let editing = $state(false);
+  let editing = $state(false),
+    linking = $state('');
   $effect(() => checkReachability([user.name]));
 </script>
 
+{#if account.demotion}<Demoted demotions={[account.demotion]} />{/if}
 {#if user.deactivation}<Deactivated users={[user]} />
 {:else if account.risk === RiskKind.UNREACHABLE}
   {const scheduled = $derived($unreachable.data?.has(user.name))}
@@ -53,6 +57,14 @@
           <dd>
             {account.email || 'Not set, so login by email is not possible'}
             {#if account.emailSuspended}<span class="badge fire">Suspended: set it again</span>{/if}
+            {#if account.disabledAtProvider}<span class="badge fire">Disabled at the identity provider</span>{/if}
+          </dd>
+        {/if}
+        {#if me.admin && account.scimUserName}
+          <dt>Identity provider</dt>
+          <dd>
+            {account.scimUserName}
+            <button class="link" onclick={() => (linking = account.scimUserName)}>Wrong person?</button>
           </dd>
         {/if}
         <dt>Time zone</dt>
@@ -69,3 +81,4 @@
 </div>
 
 {#if editing}<EditProfile {account} onclose={() => (editing = false)} />{/if}
+{#if linking}<LinkScimUser userName={linking} previous={user.name} onclose={() => (linking = '')} />{/if}

@@ -12,11 +12,13 @@
   import { resourceName } from '../../shell/names.svelte';
   import { nameOf } from '../../shell/who.svelte';
   import { changesAccess, roles } from './accounts';
+  import LinkScimUser from './LinkScimUser.svelte';
 
   const scim = client(ScimService);
   const status = query(() => scim.getScim({}), changesAccess);
   let asking = $state<'token' | 'off'>();
-  let secret = $state('');
+  let secret = $state(''),
+    linking = $state('');
 
   async function createToken() {
     secret = (await scim.createScimToken({})).secret;
@@ -30,7 +32,9 @@
   </header>
   <Problem text={$status.error} />
   {#if $status.data}
-    {const { token, url, managedUsers, unmanagedUsers, unmanagedUserCount, groups } = $derived($status.data)}
+    {const { token, url, managedUsers, unmanagedUsers, unmanagedUserCount, unlinkedUserNames, groups } = $derived(
+      $status.data,
+    )}
     <div class="body stack tight">
       <p>
         Okta or Entra ID creates users, keeps their groups current, and deactivates people who leave.
@@ -55,6 +59,17 @@
             {#if unmanagedUserCount > unmanagedUsers.length}and {unmanagedUserCount - unmanagedUsers.length} more{/if}
           </p>
         {/if}
+        {#if unlinkedUserNames.length}
+          <p><b>Active at the provider, but their user was removed:</b></p>
+          <ul class="boxed list" aria-label="People without a user">
+            {#each unlinkedUserNames as userName (userName)}
+              <li>
+                <p class="grow"><bdi>{userName}</bdi></p>
+                <button class="compact" onclick={() => (linking = userName)}>Link to a user…</button>
+              </li>
+            {/each}
+          </ul>
+        {/if}
         {#if groups.length}
           <ul class="boxed list" aria-label="Groups from SCIM">
             {#each groups as { displayName, memberCount, role, teams } (displayName)}
@@ -70,7 +85,9 @@
               </li>
             {/each}
           </ul>
-          <small>Map these groups above, under Roles by group and Teams by group.</small>
+          {#if groups.some(({ role, teams }) => !role && !teams.length)}<small>
+              Map these groups above, under Roles by group and Teams by group.
+            </small>{/if}
         {/if}
       {/if}
       <div class="row wrap">
@@ -96,6 +113,8 @@
   >
     <p>The token is revoked, so the provider can no longer deactivate people. Users keep their accounts and roles.</p>
   </Dialog>
+{:else if linking}
+  <LinkScimUser userName={linking} onclose={() => (linking = '')} />
 {:else if secret}
   <Secret
     title="SCIM token"

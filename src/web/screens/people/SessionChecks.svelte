@@ -20,8 +20,8 @@
       {/if}
       {#if checks.uncheckedUsers}
         <p class="notice warn" role="status">
-          {count(checks.uncheckedUsers, 'user')} cannot be checked, because their login brought no refresh token. Allow refresh
-          tokens at the provider.
+          {count(checks.uncheckedUsers, 'user')} cannot be checked, because their refresh token has expired, or their login
+          brought none. Allow long-lived refresh tokens at the provider.
         </p>
       {/if}
     </div>

@@ -247,6 +247,46 @@ static void many_leave(bool broken)
         provision(leavers[i], false, !broken);
 }
 
+// members: SCIM IDs.
+static void send_group(bool create, const char *members)
+{
+    command("fra-1", "scim",
+            "{'tokenHash':'%043d=','id':1,'create':%s,"
+            "'group':{'displayName':'sre','replaceMembers':true,'added':[%s]}}",
+            0, json_bool(create), members);
+}
+
+static void use_scim_groups(void)
+{
+    use_scim();
+    command("ricardo", "setOidc",
+            "{'oidc':{'issuer':'https://id.example','clientId':'c','suffix':'@example.org',"
+            "'groupRoles':[{'group':'sre','role':'ROLE_RESPONDER'}]}}");
+    send_group(true, "98,99,100");
+}
+
+static void group_emptied(bool broken)
+{
+    send_group(false, broken ? "" : "98,99,100");
+}
+
+static void on_call_loses_group(bool broken)
+{
+    set_steps(broken ? "{'users':['ada','bo']}" : "{'users':['ada']}");
+    send_group(false, broken ? "99,100" : "98,99,100");
+}
+
+static void leaver_returns(bool broken)
+{
+    if (!broken) {
+        send_group(false, "98,99,100");
+        return;
+    }
+    provision("bo", false, false);
+    call("AccountService/ConfirmDeactivations", "{'users':['bo']}");
+    provision("bo", false, true);
+}
+
 static void last_admin_leaves(bool broken)
 {
     provision("ricardo", false, !broken);
@@ -287,6 +327,9 @@ const struct problem_case people_cases[] = {
     CASE(OPERATORS_MISS_LOW_URGENCY, ADVICE, no_admin_email, "low-urgency"),
     CASE(CONTACTS_SUSPENDED, OWN_ALERT, contacts_suspended, "suspended"),
     CASE(DEACTIVATIONS_HELD, OWN_ALERT, many_leave, "Over a fifth", use_scim),
+    CASE(MANY_DEMOTIONS_HELD, OWN_ALERT, group_emptied, "Over a fifth", use_scim_groups),
+    CASE(DEMOTIONS_HELD, OWN_ALERT, on_call_loses_group, "still paged", use_scim_groups),
+    CASE(GROUPS_WITHHELD, OWN_ALERT, leaver_returns, "bo is back", use_scim_groups),
     CASE(LAST_ADMIN_KEPT, OWN_ALERT, last_admin_leaves, "last admin", use_scim),
     CASE(DUTIES_WITHOUT_SUCCESSOR, OWN_ALERT, duties_without_successor, "bo", use_scim),
     {0},
