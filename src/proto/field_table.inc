@@ -550,6 +550,13 @@ const struct wf_field_row wf_field_rows[] = {
 
     {"NotificationCount", "service", .text = WF_TEXT_NAME},
 
+    {"OffboardedDuty", "kind", .text = WF_TEXT_NAME},
+    {"OffboardedDuty", "name", .text = WF_TEXT_NAME},
+    {"OffboardedDuty", "successor", .text = WF_TEXT_NAME},
+
+    {"OffboardedPlace", "path", .text = WF_TEXT_NAME},
+    {"OffboardedPlace", "successor", .text = WF_TEXT_NAME},
+
     {"OfferRoleRequest", "expires_in", .not_drawn = INCIDENT_DETAIL},
     {"OfferRoleRequest", "group", .not_drawn = INCIDENT_DETAIL},
     {"OfferRoleRequest", "to", .traits = WF_REQUIRED},

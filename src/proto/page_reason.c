@@ -41,8 +41,8 @@ Wf__PageReason *wf_page_reason_copy(struct wf_arena *a, const Wf__PageReason *gi
 {
     static const Wf__PageReason empty = WF__PAGE_REASON__INIT;
     Wf__PageReason *r = wf_arena_alloc(a, sizeof *r);
-    const char **strings[] = {&r->name,          &r->role,     &r->requested_by,
-                              &r->reassigned_by, &r->moved_by, &r->team};
+    const char **strings[] = {&r->name,     &r->role, &r->requested_by, &r->reassigned_by,
+                              &r->moved_by, &r->team, &r->succeeds};
 
     *r = *given;
     r->base = empty.base;

@@ -15,6 +15,7 @@
 #include "query/audit/audit_log.h"
 #include "query/audit/evidence.h"
 #include "state/auth/access.h"
+#include "state/auth/former_users.h"
 #include "state/auth/grants.h"
 #include "state/auth/oidc.h"
 #include "state/auth/revoked.h"
@@ -390,12 +391,13 @@ static int query_user(struct wf_state_reader *r, const Wf__GetUserRequest *req,
                           wf_arena_cut(&r->arena, req->name, WF_USER_NAME_MAX));
 }
 
-static Wf__User *removed_user_row(struct wf_arena *a, sqlite3_stmt *q)
+static Wf__User *removed_user_row(struct wf_db *db, struct wf_arena *a, sqlite3_stmt *q)
 {
     Wf__User *u = WF_NEW(a, Wf__User, wf__user__init);
 
     u->name = wf_arena_text(a, wf_db_text(q, 0));
     u->display_name = wf_arena_text(a, wf_db_text(q, 1));
+    u->removal = wf_former_user_removal(db, a, u->name);
     return u;
 }
 
@@ -428,7 +430,8 @@ static int query_users(struct wf_state_reader *r, const Wf__ListUsersRequest *re
                           "sii", req->page_token, (int64_t)req->kind,
                           (int64_t)WF_LIST_SEARCH_ROWS + 1);
     while (wf_db_next(r->db, q) && !(page.more = wf_list_search_exhausted(&search))) {
-        Wf__User *u = req->removed ? removed_user_row(&r->arena, q) : wf_user_row(&r->arena, q);
+        Wf__User *u =
+            req->removed ? removed_user_row(r->db, &r->arena, q) : wf_user_row(&r->arena, q);
         if (wf_list_search_matches(&search, &u->base)) {
             wf_user_complete(r->db, &r->arena, u);
             if (!wf_page_take(&page, &u->base, 0))

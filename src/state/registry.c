@@ -2,6 +2,7 @@
 #include "state/registry.h"
 
 #include "state/accounts/deactivation.h"
+#include "state/auth/former_users.h"
 #include "state/apply.h"
 #include "state/change_sets/changes.h"
 #include "state/core/due.h"
@@ -190,6 +191,7 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_EXPIRY] = wf_expiry_fall_due,
     [WF_DUE_OFFBOARDING] = wf_deactivation_fall_due,
     [WF_DUE_GRACE] = wf_deactivation_check_grace,
+    [WF_DUE_RESTORABLE] = wf_former_user_drop_record,
     [WF_DUE_AWAITED] = wf_awaited_fall_due,
     [WF_DUE_MEMBER] = wf_liveness_fall_due,
     [WF_DUE_AUTO_POST] = wf_auto_post_fall_due,

@@ -4,6 +4,7 @@
 #include <glib.h>
 
 #include "cli/core/output/wrap.h"
+#include "proto/names.h"
 
 #define STATE(name) WF__DEPARTURE_STATE__##name
 
@@ -15,23 +16,31 @@ static void append_names(GString *text, const char *const *names, size_t n, size
         g_string_append_printf(text, " and %zu more", total - n);
 }
 
-static void print_duties(FILE *out, const Wf__RevokeRoleResponse *r)
+static void print_transfers(FILE *out, Wf__Transfer *const *transfers, size_t n)
 {
     g_autoptr(GString) line = g_string_new("");
 
-    for (size_t i = 0; i < r->n_transfers; i++) {
-        const Wf__Transfer *t = r->transfers[i];
+    for (size_t i = 0; i < n; i++) {
+        const Wf__Transfer *t = transfers[i];
         g_string_printf(line, "%-16s ", t->kind);
         append_names(line, t->names, t->n_names, t->count);
         if (*t->to)
             g_string_append_printf(line, " -> %s", t->to);
         wf_cli_put_clean(out, "  ", line->str, 0);
     }
+}
+
+static void print_duties(FILE *out, const Wf__RevokeRoleResponse *r)
+{
+    g_autoptr(GString) line = g_string_new("");
+
+    print_transfers(out, r->transfers, r->n_transfers);
     if (r->alert_count > 0)
-        (void)fputs("Acknowledged alerts that page again at once:\n", out);
+        (void)fputs("Open alerts that page again at once:\n", out);
     for (size_t i = 0; i < r->n_alerts; i++) {
         const Wf__HeldAlert *a = r->alerts[i];
-        g_string_printf(line, "%s (%s urgency) %s -> %s", a->id, a->urgent ? "high" : "low",
+        g_string_printf(line, "%s (%s, %s urgency) %s -> %s", a->id,
+                        a->unanswered ? "triggered" : "acknowledged", a->urgent ? "high" : "low",
                         a->summary, a->n_pages > 0 ? "" : "nobody");
         append_names(line, a->pages, a->n_pages, a->n_pages);
         wf_cli_put_clean(out, "  ", line->str, 0);
@@ -46,6 +55,19 @@ void wf_cli_print_offboarding(FILE *out, const Wf__RevokeRoleResponse *r)
 {
     (void)fputs(r->n_transfers > 0 ? "To transfer:\n" : "There is nothing to transfer.\n", out);
     print_duties(out, r);
+}
+
+void wf_cli_print_restoration(FILE *out, const Wf__RestoreUserResponse *r)
+{
+    (void)fprintf(out, "%s will have the role %s%s\n", r->user->name,
+                  wf_enum_name(&wf__role__descriptor, (int)r->user->role),
+                  r->n_restored > 0 ? ", and gets back:" : ".");
+    print_transfers(out, r->restored, r->n_restored);
+    if (r->more)
+        (void)fputs("  and more than the preview can list\n", out);
+    if (r->n_skipped > 0)
+        (void)fputs("Not restored, because they were changed, deleted or suspended since:\n", out);
+    print_transfers(out, r->skipped, r->n_skipped);
 }
 
 // Returns the names of the users in that state, or NULL. The caller frees them.

@@ -10,6 +10,7 @@
 #include "cli/core/runs.h"
 #include "cli/core/warnings/consequences.h"
 #include "cli/core/warnings/shift_report.h"
+#include "proto/fields.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/account.pb-c.h"
 
@@ -114,19 +115,27 @@ static int preview(struct wf_cli *cli, Wf__RevokeRoleRequest request)
     return code;
 }
 
-static int offboard(struct wf_cli *cli, Wf__RevokeRoleRequest request)
+// Repeats the request while its response has `more`, and shows the last response.
+static int call_to_end(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    int code = wf_cli_review(cli, &request.base, NULL);
+    int code = WF_CLI_EXIT_OK;
 
-    for (bool more = code == WF_CLI_EXIT_OK; more; request.request_id = "") {
+    for (bool more = true; more; *(const char **)wf_field_at(request, "request_id") = "") {
         ProtobufCMessage *response = NULL;
-        code = wf_cli_call(cli, &request.base, &response);
-        more = code == WF_CLI_EXIT_OK && ((Wf__RevokeRoleResponse *)response)->more;
+        code = wf_cli_call(cli, request, &response);
+        more = code == WF_CLI_EXIT_OK && wf_field_flag(response, "more");
         if (code == WF_CLI_EXIT_OK && !more)
             code = wf_cli_show(cli, response);
         protobuf_c_message_free_unpacked(response, NULL);
     }
     return code;
+}
+
+static int offboard(struct wf_cli *cli, Wf__RevokeRoleRequest request)
+{
+    int code = wf_cli_review(cli, &request.base, NULL);
+
+    return code == WF_CLI_EXIT_OK ? call_to_end(cli, &request.base) : code;
 }
 
 int wf_cli_run_offboard(struct wf_cli *cli)
@@ -151,6 +160,44 @@ int wf_cli_run_offboard(struct wf_cli *cli)
     code = preview(cli, *request);
     if (code == WF_CLI_EXIT_OK && !request->dry_run)
         code = offboard(cli, *request);
+    protobuf_c_message_free_unpacked(message, NULL);
+    return code;
+}
+
+// --- user restore --------------------------------------------------------------------------------
+
+static int preview_restoration(struct wf_cli *cli, Wf__RestoreUserRequest request)
+{
+    ProtobufCMessage *response = NULL;
+    bool only_preview = request.dry_run;
+
+    request.dry_run = true;
+    request.request_id = "";
+    int code = wf_cli_call(cli, &request.base, &response);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    if (wf_cli_for_people(cli))
+        wf_cli_print_restoration(only_preview ? cli->out : cli->err, (const void *)response);
+    if (only_preview)
+        code = wf_cli_show_with_shift_report(cli, response);
+    else
+        wf_cli_print_shift_report(cli, response);
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code;
+}
+
+int wf_cli_run_user_restore(struct wf_cli *cli)
+{
+    ProtobufCMessage *message;
+    int code = wf_cli_request(cli, &message);
+
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    Wf__RestoreUserRequest request = *(Wf__RestoreUserRequest *)message;
+    code = preview_restoration(cli, request);
+    if (code == WF_CLI_EXIT_OK && !request.dry_run &&
+        (code = wf_cli_confirm(cli)) == WF_CLI_EXIT_OK)
+        code = call_to_end(cli, &request.base);
     protobuf_c_message_free_unpacked(message, NULL);
     return code;
 }

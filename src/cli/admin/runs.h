@@ -12,6 +12,7 @@ int wf_cli_run_login(struct wf_cli *cli);
 int wf_cli_run_offboard(struct wf_cli *cli);
 int wf_cli_run_confirm_deactivation(struct wf_cli *cli);
 int wf_cli_run_confirm_demotion(struct wf_cli *cli);
+int wf_cli_run_user_restore(struct wf_cli *cli);
 int wf_cli_send_reactivate(struct wf_cli *cli, ProtobufCMessage *message);
 int wf_cli_run_user_email(struct wf_cli *cli);
 int wf_cli_send_user_invite(struct wf_cli *cli, ProtobufCMessage *message);

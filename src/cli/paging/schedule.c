@@ -113,6 +113,8 @@ int wf_cli_show_shifts(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__GetShiftsResponse *r = (const void *)response;
     int code = wf_cli_show(cli, response);
+    if (wf_cli_for_people(cli) && r->n_deactivated > 0)
+        wf_cli_line(cli, "Deactivated, and not paged: {deactivated}", response);
     if (!wf_cli_for_people(cli) || (r->n_layers < 2 && r->n_overrides == 0))
         return code;
     for (size_t i = 0; i < r->n_layers; i++) {

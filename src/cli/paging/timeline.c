@@ -11,6 +11,7 @@
 #include "cli/core/output/text.h"
 #include "cli/paging/runs.h"
 #include "proto/names.h"
+#include "proto/on_call_label.h"
 #include "proto/time.h"
 #include "watchfire/v1/availability.pb-c.h"
 #include "watchfire/v1/holiday.pb-c.h"
@@ -35,10 +36,15 @@ static void end_table(struct wf_cli *cli, struct wf_table *t, const char *title)
     wf_table_free(t);
 }
 
-static void put_users(struct wf_buf *out, const char *const *users, size_t n)
+static void put_users(struct wf_buf *out, const char *const *users, size_t n,
+                      const char *const *deactivated, size_t n_deactivated)
 {
-    for (size_t i = 0; i < n; i++)
+    for (size_t i = 0; i < n; i++) {
         wf_buf_printf(out, "%s%s", i > 0 ? ", " : "", users[i]);
+        for (size_t k = 0; k < n_deactivated; k++)
+            if (strcmp(users[i], deactivated[k]) == 0)
+                wf_buf_puts(out, WF_DEACTIVATED_LABEL);
+    }
     if (n == 0)
         wf_buf_puts(out, "NOBODY");
 }
@@ -93,7 +99,7 @@ static void add_shift(struct wf_table *t, const struct view *v, const Wf__Schedu
     if (s)
         *next = MIN(*next, wf_timestamp_ms(begun ? s->ends_at : s->starts_at));
     if (begun)
-        put_users(&text, s->users, s->n_users);
+        put_users(&text, s->users, s->n_users, lane->deactivated, lane->n_deactivated);
     if (begun && s->origin != WF__SHIFT_ORIGIN__ROTATION)
         wf_buf_puts(&text, s->origin == WF__SHIFT_ORIGIN__SWAP ? " (swap)" : " (override)");
     if (begun && has_conflict(v, lane->schedule, at, next))
@@ -254,12 +260,13 @@ int wf_cli_send_team_timeline(struct wf_cli *cli, ProtobufCMessage *request)
 
 // --- the handoff ---------------------------------------------------------------------------------
 
-static void print_users(struct wf_cli *cli, const char *label, const char *const *users, size_t n,
+static void print_users(struct wf_cli *cli, const Wf__Handoff *h, const char *label,
+                        const char *const *users, size_t n,
                         const Google__Protobuf__Timestamp *until)
 {
     WF_SCOPED_BUF(text, CELL_MAX);
 
-    put_users(&text, users, n);
+    put_users(&text, users, n, h->deactivated, h->n_deactivated);
     if (until)
         wf_buf_printf(&text, ", until %s",
                       WF_LOCAL_TEXT(wf_timestamp_ms(until), DAY_AND_TIME " %Z"));
@@ -333,11 +340,11 @@ int wf_cli_show_handoff(struct wf_cli *cli, const ProtobufCMessage *response)
     if (!wf_cli_for_people(cli) || !h)
         return wf_cli_show(cli, response);
     wf_cli_line(cli, "Handoff of {handoff.schedule}", response);
-    print_users(cli, "On call", h->users, h->n_users, h->ends_at);
+    print_users(cli, h, "On call", h->users, h->n_users, h->ends_at);
     if (h->n_previous > 0)
-        print_users(cli, "Before", h->previous, h->n_previous, NULL);
+        print_users(cli, h, "Before", h->previous, h->n_previous, NULL);
     if (h->n_next > 0)
-        print_users(cli, "Next", h->next, h->n_next, NULL);
+        print_users(cli, h, "Next", h->next, h->n_next, NULL);
     print_notes(cli, "Notes for this shift", h->notes, h->n_notes);
     print_notes(cli, "Notes for the next shift", h->outgoing_notes, h->n_outgoing_notes);
     print_incidents(cli, h);

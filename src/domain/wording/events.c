@@ -12,6 +12,8 @@ static const struct wf_phrase access[] = {
     {"@ added $ as *", "{?action=CREATED}{?object=USER}{actor} added {name:user} as {2:role}"},
     {"@ deactivated $", "{?action=DEACTIVATED}{actor} deactivated {name:user}"},
     {"@ reactivated $", "{?action=REACTIVATED}{actor} reactivated {name:user}"},
+    {"@ undid the offboarding of $",
+     "{?action=RESTORED}{actor} undid the offboarding of {name:user}"},
     {"@ removed $ and revoked their tokens*",
      "{?action=REVOKED}{?object=USER}{actor} removed {name:user} and revoked their "
      "tokens<{2:effects}>"},

@@ -462,7 +462,8 @@ static bool is_reason_news(const struct page *p)
     for (size_t i = 0; i < p->alert->n_people; i++)
         if (strcmp(p->alert->people[i]->user, p->d->page->user) == 0)
             r = p->alert->people[i]->reason;
-    return p->facts.asks || (r && (r->step != 1 || *r->reassigned_by || *r->moved_by));
+    return p->facts.asks ||
+           (r && (r->step != 1 || *r->reassigned_by || *r->moved_by || *r->succeeds));
 }
 
 static void add_answer(struct page *p, const char *link)

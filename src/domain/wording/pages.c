@@ -18,6 +18,7 @@
 static const struct wf_phrase page_reasons[] = {
     {NULL, "{?to_person}{?returned}the alert is still yours, and still open"},
     {NULL, "{?returned}still has the alert"},
+    {NULL, "in place of {succeeds:user}, who has left"},
     {NULL,
      "moved here by {moved_by:user}, step {step}<{?kind=ON_CALL}, on call in {name:schedule}>"},
     {NULL, "{?to_person}{?kind=NAMED}{!round_robin}step {step} of the escalation policy"},

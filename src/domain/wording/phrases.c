@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The parts that occur in several sentences.
 #include "domain/wording/rules.h"
+#include "proto/on_call_label.h"
 
 static const struct wf_phrase channels[] = {
     {"SMS", "SMS"},         {"PUSHOVER", "Pushover"},     {"BARK", "Bark"},
@@ -26,7 +27,12 @@ static const struct wf_phrase people[] = {
     {"$ (*)", "{1:user} ({2:reason})"},
     {0}};
 
-static const struct wf_phrase names[] = {{"$, *", "{1:user}, {2:names}"}, {"$", "{1:user}"}, {0}};
+static const struct wf_phrase names[] = {
+    {"$" WF_DEACTIVATED_LABEL ", *", "{1:user}" WF_DEACTIVATED_LABEL ", {2:names}"},
+    {"$, *", "{1:user}, {2:names}"},
+    {"$" WF_DEACTIVATED_LABEL, "{1:user}" WF_DEACTIVATED_LABEL},
+    {"$", "{1:user}"},
+    {0}};
 
 // Why a step pages nobody.
 static const struct wf_phrase gaps[] = {

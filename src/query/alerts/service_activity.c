@@ -7,6 +7,7 @@
 #include "base/limits/state.h"
 #include "proto/time.h"
 #include "proto/wire.h"
+#include "state/auth/deactivated.h"
 #include "state/core/db/rows.h"
 #include "state/core/queries/team_filter.h"
 #include "state/core/resources/things.h"
@@ -92,6 +93,8 @@ static const Wf__ServiceActivity *on_call_for(struct survey *s, const Wf__Servic
     entry->unreachable = round.n_people > 0 && !wf_can_be_paged(round.first);
     for (size_t i = 0; i < round.n_people && round.people[i]->step == round.people[0]->step; i++)
         entry->on_call[entry->n_on_call++] = wf_arena_text(s->arena, round.people[i]->reach->user);
+    wf_add_skipped_users(s->db, s->arena, entry->on_call, entry->n_on_call, &entry->deactivated,
+                         &entry->n_deactivated);
     return entry;
 }
 

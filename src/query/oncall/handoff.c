@@ -10,6 +10,7 @@
 #include "domain/pager/match/signal.h"
 #include "domain/pager/waiting.h"
 #include "proto/time.h"
+#include "state/auth/deactivated.h"
 #include "state/core/queries/audience.h"
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
@@ -77,6 +78,8 @@ static void read_shifts(struct survey *s)
             h->next = list[i]->users;
             h->n_next = list[i]->n_users;
         }
+    wf_add_skipped_users(s->db, s->a, h->users, h->n_users, &h->deactivated, &h->n_deactivated);
+    wf_add_skipped_users(s->db, s->a, h->next, h->n_next, &h->deactivated, &h->n_deactivated);
 }
 
 // --- services -----------------------------------------------------------------------------------

@@ -7,6 +7,7 @@
 #include "base/limits/schedules.h"
 #include "domain/pager/time/plan.h"
 #include "proto/time.h"
+#include "state/auth/deactivated.h"
 #include "state/auth/access.h"
 #include "state/core/queries/page.h"
 #include "state/core/queries/reader.h"
@@ -45,6 +46,8 @@ static void find_unreachable(struct wf_state_reader *r, struct wf_forecaster *f,
     for (size_t i = 0; i < people.n; i++)
         if (wf_user_unreachable(f, &r->arena, people.user[i]))
             o->unreachable[o->n_unreachable++] = people.user[i];
+    wf_add_skipped_users(r->db, &r->arena, people.user, people.n, &o->deactivated,
+                         &o->n_deactivated);
 }
 
 // The shift at that time, the one behind it, and the one behind that if it is a gap.
@@ -257,6 +260,9 @@ int wf_query_shifts(struct wf_state_reader *r, const Wf__GetShiftsRequest *q,
         until = last < until ? last : until;
     }
     answer->ends_at = wf_arena_time(&r->arena, until);
+    for (size_t i = 0; i < answer->n_shifts; i++)
+        wf_add_skipped_users(r->db, &r->arena, answer->shifts[i]->users, answer->shifts[i]->n_users,
+                             &answer->deactivated, &answer->n_deactivated);
     answer->n_risks =
         wf_risks_of_shifts(r->db, &r->arena, answer->shifts, answer->n_shifts, &answer->risks);
     answer->n_overrides =

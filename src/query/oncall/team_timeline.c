@@ -6,6 +6,7 @@
 
 #include "base/limits/schedules.h"
 #include "proto/time.h"
+#include "state/auth/deactivated.h"
 #include "state/auth/access.h"
 #include "state/core/queries/page.h"
 #include "state/core/db/rows.h"
@@ -118,8 +119,11 @@ static Wf__ScheduleLane *lane_of(struct wf_state_reader *r, const Wf__Schedule *
     lane->truncated = n > WF_SHIFTS_SHOWN_MAX;
     lane->n_shifts = MIN(n, WF_SHIFTS_SHOWN_MAX);
     lane->shifts = wf_reader_rows(r, lane->n_shifts + 1);
-    for (size_t i = 0; i < lane->n_shifts; i++)
+    for (size_t i = 0; i < lane->n_shifts; i++) {
         lane->shifts[i] = lane_shift(&r->arena, shifts[i], overrides);
+        wf_add_skipped_users(r->db, &r->arena, shifts[i]->users, shifts[i]->n_users,
+                             &lane->deactivated, &lane->n_deactivated);
+    }
     return lane;
 }
 

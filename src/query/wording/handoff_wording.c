@@ -9,7 +9,9 @@
 #include "domain/pager/time/dates.h"
 #include "base/text/words.h"
 #include "proto/names.h"
+#include "proto/on_call_label.h"
 #include "proto/time.h"
+#include "state/auth/deactivated.h"
 #include "state/core/resources/display_names.h"
 #include "state/core/resources/things.h"
 #include "state/oncall/shifts.h"
@@ -229,10 +231,22 @@ static const char *incidents_in_line(const struct wording *w, const char *schedu
     return wf_arena_text(w->a, line);
 }
 
+// Returns the display names of those who come on call.
+static const char *coming(const struct wording *w, const Wf__MessageFacts *f)
+{
+    const char *names = "";
+
+    for (size_t i = 0; i < f->n_to_users; i++)
+        names = wf_arena_printf(
+            w->a, "%s%s%s%s", names, i > 0 ? ", " : "", name_of(w, "user", f->to_users[i]),
+            wf_user_is_skipped(w->db, f->to_users[i]) ? WF_DEACTIVATED_LABEL : "");
+    return names;
+}
+
 static void word_change(const struct wording *w, const Wf__MessageFacts *f)
 {
     const Wf__Schedule *s = (void *)wf_thing_find(w->db, w->a, &wf_kind_schedule, f->id);
-    const char *names = f->n_to_users > 0 ? fill(w, f, "{to_users:user}") : "nobody";
+    const char *names = wf_text_or(coming(w, f), "nobody");
     const char *gone = fill(w, f, "{from_users:user}"), *schedule = name_of(w, "schedule", f->id);
     const char *user = f->n_to_users == 1 ? f->to_users[0] : NULL;
     Wf__Notice *n = w->n;
@@ -269,6 +283,10 @@ static void word_ending(const struct wording *w, const Wf__MessageFacts *f)
     const Wf__Handoff *h = wf_handoff_read(w->db, w->a, f->id, w->now);
     const char *numbers = counts(w, h);
 
+    for (size_t i = 0; i < f->n_to_users; i++)
+        if (wf_user_is_skipped(w->db, f->to_users[i]))
+            w->page->text = wf_arena_printf(w->a, "%s. %s is deactivated, and will not be paged",
+                                            w->page->text, name_of(w, "user", f->to_users[i]));
     w->page->text = wf_arena_printf(w->a, "%s. %s%s.", w->page->text,
                                     *numbers ? "You hand over " : "Nothing is open", numbers);
     add_loose_ends(w, h);

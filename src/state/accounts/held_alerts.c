@@ -31,17 +31,24 @@ static bool is_held_by(const Wf__Alert *m, const char *user)
            strcmp(m->acknowledged_by, user) == 0;
 }
 
+static Wf__HeldAlert *entry_for(struct wf_arena *a, const Wf__Alert *m)
+{
+    Wf__HeldAlert *entry = WF_NEW(a, Wf__HeldAlert, wf__held_alert__init);
+
+    entry->id = m->id;
+    entry->summary = m->signal->summary;
+    entry->urgent = m->urgency == WF__URGENCY__HIGH;
+    return entry;
+}
+
 static Wf__HeldAlert *describe(struct wf_op *op, Wf__Alert restarted)
 {
-    Wf__HeldAlert *held = WF_NEW(op->arena, Wf__HeldAlert, wf__held_alert__init);
+    Wf__HeldAlert *held = entry_for(op->arena, &restarted);
 
     restarted.step = restarted.round = 0;
     restarted.n_people = 0;
     struct wf_chosen paged =
         wf_forecast_next_step(&op->s->db, op->arena, &restarted, NULL, op->time).paged;
-    held->id = restarted.id;
-    held->summary = restarted.signal->summary;
-    held->urgent = restarted.urgency == WF__URGENCY__HIGH;
     held->pages = paged.user;
     held->n_pages = paged.n;
     return held;
@@ -71,6 +78,18 @@ void wf_held_alerts_report(struct wf_op *op, const char *user, Wf__RevokeRoleRes
         else
             wf_arena_back(op->arena, mark);
     }
+}
+
+void wf_held_alerts_report_unanswered(struct wf_op *op, const Wf__Alert *m, const char *successor,
+                                      Wf__RevokeRoleResponse *report)
+{
+    if (!is_preview(op) || report->alert_count++ >= SHOWN)
+        return;
+    Wf__HeldAlert *entry = entry_for(op->arena, m);
+
+    entry->unanswered = true;
+    entry->pages = wf_arena_grow(op->arena, NULL, entry->n_pages++, (void *)successor);
+    report->alerts = wf_arena_grow(op->arena, report->alerts, report->n_alerts++, entry);
 }
 
 // The timer's ID is the last alert that was looked at, a slash, and the user.

@@ -7,6 +7,9 @@
 
 // In a preview, fills in report->alerts, with whom each would page in the present state.
 void wf_held_alerts_report(struct wf_op *op, const char *user, Wf__RevokeRoleResponse *report);
+// Likewise, adds an alert that the user has not answered, and that goes to the successor (unanswered_alerts.h).
+void wf_held_alerts_report_unanswered(struct wf_op *op, const Wf__Alert *m, const char *successor,
+                                      Wf__RevokeRoleResponse *report);
 
 // Has the next ticks end the acknowledgements of a deactivated user, unless the user is held or active by then.
 void wf_held_alerts_release_soon(struct wf_op *op, const char *user);

@@ -10,9 +10,12 @@
 #include "proto/fields.h"
 #include "state/accounts/deactivation.h"
 #include "state/accounts/held_alerts.h"
+#include "state/accounts/offboarding_record.h"
 #include "state/accounts/successors.h"
+#include "state/accounts/unanswered_alerts.h"
 #include "state/accounts/unsubscribing.h"
 #include "state/auth/access.h"
+#include "state/auth/former_users.h"
 #include "state/auth/grants.h"
 #include "state/auth/leaving.h"
 #include "state/auth/principal.h"
@@ -41,8 +44,7 @@
 
 #define REMOVED "removed " // begins the kinds in a report that go to no successor
 
-enum { SCHEDULE_COST = 20 };    // in resources: its shifts are computed again
-enum { INCIDENT_COST = 10 };    // several events and notices
+enum { INCIDENT_COST = 10 };    // in resources: several events and notices
 enum { BYTES_PER_COST = 256 };  // a large team costs more: each name is a row
 enum { REPORTED_AHEAD = 2000 }; // resources left to later commands; only a dry run counts them all
 
@@ -216,6 +218,7 @@ static void transfer_resource(struct handover *h, const struct wf_kind *k, const
     bool removed = !e.transferred && wf_has_schema(op, WF_SCHEMA_4);
     if (!e.paged) // an ordinary edit would reactivate a suspended silence or probe
         kind.changed = NULL;
+    wf_offboarding_record_resource(op, h->leaver, k, resource);
     wf_thing_replace(op, &kind, resource,
                      wf_arena_printf(op->arena, "%s %s %s %s the %s %s", op->display,
                                      removed ? "removed" : "replaced", h->leaver,
@@ -275,25 +278,35 @@ static void transfer_override(struct handover *h, Wf__Override *o)
     wf_leaving_report_transfer(op, &h->report, "override", o->id, h->responder);
 }
 
-static void transfer_shifts(struct handover *h)
+static void transfer_schedule(struct handover *h, const char *name)
 {
     struct wf_op *op = h->op;
-    const char **schedules;
-    Wf__Override **overrides;
+    Wf__Override **before, **overrides;
+    bool taken = take_resource(h, &wf_kind_schedule, "schedule", name, WF_SCHEDULE_TRANSFER_COST);
 
-    for (size_t i = 0, n = wf_shifts_schedules_of(op, h->leaver, &schedules); i < n; i++) {
-        if (!take_resource(h, &wf_kind_schedule, "schedule", schedules[i], SCHEDULE_COST))
-            continue;
-        wf_swaps_user_leaves(op, schedules[i], h->leaver, h->responder);
-        wf_leaver_cover_limit(op, schedules[i], h->leaver, h->responder);
-        size_t count = wf_overrides_between(&op->s->db, op->arena, schedules[i], op->time,
-                                            INT64_MAX, &overrides);
-        for (size_t k = 0; k < count && *h->responder; k++)
-            transfer_override(h, overrides[k]);
-        transfer_resource(h, &wf_kind_schedule, "schedule", schedules[i]);
-        wf_requests_close_to(op, schedules[i], h->leaver);
-        wf_shifts_refresh(op, schedules[i]);
-    }
+    // The leaver's swaps end also if nobody takes their shifts.
+    if (!taken && (h->report.more || !wf_has_schema(op, WF_SCHEMA_10)))
+        return;
+    size_t n = wf_overrides_between(&op->s->db, op->arena, name, op->time, INT64_MAX, &before);
+    wf_swaps_user_leaves(op, name, h->leaver, h->responder);
+    wf_leaver_cover_limit(op, name, h->leaver, h->responder);
+    size_t left =
+        wf_overrides_between(&op->s->db, op->arena, name, op->time, INT64_MAX, &overrides);
+    for (size_t i = 0; i < left && *h->responder; i++)
+        transfer_override(h, overrides[i]);
+    if (taken)
+        transfer_resource(h, &wf_kind_schedule, "schedule", name);
+    wf_requests_close_to(op, name, h->leaver);
+    wf_shifts_refresh(op, name);
+    wf_offboarding_record_overrides(op, h->leaver, name, before, n);
+}
+
+static void transfer_shifts(struct handover *h)
+{
+    const char **schedules;
+
+    for (size_t i = 0, n = wf_shifts_schedules_of(h->op, h->leaver, &schedules); i < n; i++)
+        transfer_schedule(h, schedules[i]);
 }
 
 // --- incidents ----------------------------------------------------------------------------------
@@ -396,9 +409,10 @@ static void transfer_task(struct handover *h, uint64_t incident, uint32_t number
     mask.n_paths = 1;
     task.number = number;
     task.owner = inherits ? h->owner : "";
-    if (!take(h, inherits ? "incident task" : REMOVED "task assignment", request.incident_id,
-              h->owner, 1))
+    if (!take(h, inherits ? WF_DUTY_TASK : REMOVED "task assignment", request.incident_id, h->owner,
+              1))
         return;
+    wf_offboarding_record_work(op, h->leaver, WF_DUTY_TASK, request.incident_id, number, h->owner);
     op->private_incident = is_private ? incident : 0; // the request has no text
     wf_task_transfer(op, &request);
     op->private_incident = 0;
@@ -450,8 +464,11 @@ static void transfer_actions(struct handover *h)
         action.number = (uint32_t)(id % 1000);
         choose_for_incident(h, (uint64_t)id / 1000);
         action.owner = h->owner;
-        if (*h->owner && take(h, "action item", request.incident_id, h->owner, 1))
-            wf_action_update(op, &request);
+        if (!*h->owner || !take(h, WF_DUTY_ACTION, request.incident_id, h->owner, 1))
+            continue;
+        wf_offboarding_record_work(op, h->leaver, WF_DUTY_ACTION, request.incident_id,
+                                   action.number, h->owner);
+        wf_action_update(op, &request);
     }
 }
 
@@ -476,9 +493,12 @@ static void transfer_postmortems(struct handover *h)
         change.incident_id = due->incident_id;
         choose_for_incident(h, (uint64_t)after);
         change.owner = h->owner;
-        if (*h->owner && strcmp(due->owner, h->leaver) == 0 &&
-            take(h, "post-mortem", due->incident_id, h->owner, 1))
-            wf_postmortem_update(op, &request);
+        if (!*h->owner || strcmp(due->owner, h->leaver) != 0 ||
+            !take(h, WF_DUTY_POSTMORTEM, due->incident_id, h->owner, 1))
+            continue;
+        wf_offboarding_record_work(op, h->leaver, WF_DUTY_POSTMORTEM, due->incident_id, 0,
+                                   h->owner);
+        wf_postmortem_update(op, &request);
         op->display = display; // each update appends "(admin)"
     }
 }
@@ -501,8 +521,19 @@ static void notify_successor(const struct handover *h, const char *user, bool du
 // Removes the user, and adds the report to the answer.
 static void remove_user(struct handover *h, const Wf__RevokeRoleRequest *r)
 {
+    if (*r->successor)
+        wf_offboarding_record_account(h->op, r->name);
+    else
+        wf_former_user_drop_record(h->op, r->name);
+    wf_former_user_note_successor(h->op, r->name, h->automatic ? h->own_team_owner : h->responder,
+                                  WF_INHERITS_SHIFTS);
+    wf_former_user_note_successor(h->op, r->name, h->automatic ? h->own_team_owner : h->owner,
+                                  WF_INHERITS_RESOURCES);
     Wf__RevokeRoleResponse *answer = wf_role_revoke(h->op, r);
 
+    answer->alerts = h->report.alerts;
+    answer->n_alerts = h->report.n_alerts;
+    answer->alert_count = h->report.alert_count;
     wf_time_off_drop_user(h->op, r->name);
     wf_deactivation_forget(h->op, r->name);
     if (!h->automatic)
@@ -606,7 +637,11 @@ static bool has_shift_soon(struct wf_op *op, const char *user)
 static void offboard(struct handover *h, const Wf__RevokeRoleRequest *r)
 {
     struct wf_op *op = h->op;
+    const struct wf_alert_succession alerts = {
+        h->leaver, h->automatic ? h->own_team_owner : h->responder, h->automatic};
 
+    wf_offboarding_record_begin(op, h->leaver);
+    wf_unanswered_alerts_pass_on(op, &alerts, &h->budget, &h->report);
     if (wf_has_schema(op, WF_SCHEMA_4)) {
         transfer_roles(h);
         transfer_tasks(h);

@@ -6,6 +6,9 @@
 
 #include "state/core/machine.h"
 
+// What a schedule counts towards WF_TRANSFERS_MAX, because its shifts are computed again.
+enum { WF_SCHEDULE_TRANSFER_COST = 20 };
+
 void wf_user_remove(struct wf_op *op, const Wf__RevokeRoleRequest *r);
 
 // Offboards a deactivated user with the successors of state/accounts/successors.h, in any command or timer. It never

@@ -188,7 +188,7 @@ void wf_user_put(struct wf_op *op, const Wf__User *u)
               "siisii", u->name, (int64_t)u->kind, (int64_t)u->role, u->display_name,
               (int64_t)op->s->meta.last_seq + 1, op->time);
     if (!known)
-        wf_marks_drop(&op->s->db, WF_MARK_NAME_RESERVED, u->name);
+        wf_former_user_returned(&op->s->db, u->name);
     wf_marks_drop(&op->s->db, WF_MARK_WRITTEN, u->name);
     if (known && old.granted_role == WF__ROLE__ADMIN && u->role != WF__ROLE__ADMIN)
         revoke_join_tokens(op, u->name);

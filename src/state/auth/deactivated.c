@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/auth/deactivated.h"
 
+#include <string.h>
+
 #include "state/auth/oidc.h"
 #include "state/core/actors.h"
 #include "state/core/db/marks.h"
@@ -40,4 +42,23 @@ int wf_state_may_answer(struct wf_state_reader *r, const char *user, bool *out, 
     *out = wf_user_find(r->db, user, &u) && wf_role_suffices(u.role, WF__ROLE__RESPONDER);
     *held = u.held;
     return wf_reader_finish(r, WF_OK, err);
+}
+
+bool wf_user_is_skipped(struct wf_db *db, const char *user)
+{
+    struct wf_user_row u;
+
+    return wf_user_find(db, user, &u) && u.deactivated && !u.held;
+}
+
+void wf_add_skipped_users(struct wf_db *db, struct wf_arena *a, const char *const *users, size_t n,
+                          const char ***list, size_t *length)
+{
+    for (size_t i = 0; i < n; i++) {
+        size_t k = 0;
+        while (k < *length && strcmp((*list)[k], users[i]) != 0)
+            k++;
+        if (k == *length && wf_user_is_skipped(db, users[i]))
+            *list = wf_arena_grow(a, *list, (*length)++, (void *)users[i]);
+    }
 }

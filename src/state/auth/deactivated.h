@@ -15,4 +15,10 @@ bool wf_address_is_deactivated(struct wf_db *db, struct wf_arena *a, const char 
 int wf_state_may_answer(struct wf_state_reader *r, const char *user, bool *out, bool *held,
                         struct wf_err *err);
 
+// True if the user is deactivated and not held. They stay in their shifts, but pages skip them.
+bool wf_user_is_skipped(struct wf_db *db, const char *user);
+// Adds those of the users to a list, each once.
+void wf_add_skipped_users(struct wf_db *db, struct wf_arena *a, const char *const *users, size_t n,
+                          const char ***list, size_t *length);
+
 #endif

@@ -5,9 +5,11 @@
 
 #include "base/limits.h"
 #include "domain/pager/redactor.h"
+#include "state/auth/grants.h"
 #include "state/core/actors.h"
 #include "state/core/db/marks.h"
 #include "state/core/db/rows.h"
+#include "state/core/due.h"
 #include "state/core/refuse.h"
 
 enum {
@@ -85,4 +87,57 @@ bool wf_need_own_history(struct wf_op *op, const char *name, const char *display
                         "name, such as %s. If the same person is back, add them with watchfire "
                         "user set --returning",
                         name, wf_unused_user_name(op, name));
+}
+
+// --- successors ---------------------------------------------------------------------------------
+
+void wf_former_user_note_successor(struct wf_op *op, const char *user, const char *successor,
+                                   enum wf_inheritance what)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (*successor && wf_has_schema(op, WF_SCHEMA_10))
+        wf_mark_set(db, WF_MARK_SUCCESSOR, user, successor,
+                    wf_mark(db, WF_MARK_SUCCESSOR, user, successor) | what);
+}
+
+Wf__Removal *wf_former_user_removal(struct wf_db *db, struct wf_arena *a, const char *user)
+{
+    Wf__Removal *r = WF_NEW(a, Wf__Removal, wf__removal__init);
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT part, n FROM marks WHERE kind = ? AND name = ? ORDER BY part", "is",
+                    (int64_t)WF_MARK_SUCCESSOR, user);
+
+    while (wf_db_next(db, q)) {
+        char *successor = wf_arena_text(a, wf_db_text(q, 0));
+        int what = sqlite3_column_int(q, 1);
+        if (what & WF_INHERITS_RESOURCES)
+            r->successor = successor;
+        r->shifts_successors =
+            wf_arena_grow(a, r->shifts_successors, r->n_shifts_successors++, successor);
+        if (what & WF_INHERITS_SHIFTS) {
+            r->shifts_successors[r->n_shifts_successors - 1] = r->shifts_successors[0];
+            r->shifts_successors[0] = successor;
+        }
+    }
+    r->overrules_files =
+        wf_mark(db, WF_MARK_NAME_RESERVED, user, "") || wf_mark(db, WF_MARK_LEFT_LISTED, user, "");
+    return r;
+}
+
+void wf_former_user_returned(struct wf_db *db, const char *user)
+{
+    wf_marks_drop(db, WF_MARK_NAME_RESERVED, user);
+    wf_marks_drop(db, WF_MARK_SUCCESSOR, user);
+    wf_marks_drop(db, WF_MARK_LEFT_LISTED, user);
+}
+
+void wf_former_user_drop_record(struct wf_op *op, const char *user)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_10))
+        return;
+    wf_db_run(&op->s->db, "DELETE FROM offboarded_accounts WHERE user = ?", "s", user);
+    wf_db_run(&op->s->db, "DELETE FROM offboarded_duties WHERE user = ?", "s", user);
+    wf_due_set(op, WF_DUE_RESTORABLE, user, 0);
+    wf_grants_release(op, user);
 }

@@ -17,4 +17,22 @@ const char *wf_unused_user_name(struct wf_op *op, const char *name);
 bool wf_need_own_history(struct wf_op *op, const char *name, const char *display_name,
                          const char *email);
 
+// What a successor has taken over, as the bits of WF_MARK_SUCCESSOR.
+enum wf_inheritance {
+    WF_INHERITS_PLACE = 1,     // the user's place in some resource
+    WF_INHERITS_SHIFTS = 2,    // the on-call duties that no team owns
+    WF_INHERITS_RESOURCES = 4, // the resources that no team owns
+};
+// Notes that for files that still name the user. successor may be "". It does nothing before schema 10.
+void wf_former_user_note_successor(struct wf_op *op, const char *user, const char *successor,
+                                   enum wf_inheritance what);
+// Returns User.removal of a former user, in the arena.
+Wf__Removal *wf_former_user_removal(struct wf_db *db, struct wf_arena *a, const char *user);
+// Call when a user is created. Deletes what was noted about their name.
+void wf_former_user_returned(struct wf_db *db, const char *user);
+
+// Deletes the record from which an offboarding is undone (state/accounts/offboarding_record.h). It is also the handler of
+// WF_DUE_RESTORABLE.
+void wf_former_user_drop_record(struct wf_op *op, const char *user);
+
 #endif

@@ -341,6 +341,22 @@ void wf_grants_forget(struct wf_op *op, sqlite3_stmt *q)
     }
 }
 
+void wf_grant_retain(struct wf_op *op, const char *user, const char *id)
+{
+    wf_db_run(&op->s->db,
+              "INSERT OR IGNORE INTO grants SELECT NULL, 'kept/' || ? || '/' || id, ?, '', '', '',"
+              " 0, id, '', 0, 0, 1, 0 FROM grants WHERE id = ?",
+              "sis", user, (int64_t)WF_GRANT_SESSION, id);
+}
+
+void wf_grants_release(struct wf_op *op, const char *user)
+{
+    wf_grants_forget(op, wf_db_query(&op->s->db,
+                                     "SELECT id FROM grants WHERE id > 'kept/' || ?1 || '/'"
+                                     " AND id < 'kept/' || ?1 || '0' ORDER BY id",
+                                     "s", user));
+}
+
 int64_t wf_grant_for_quiet(struct wf_op *op, const Wf__Actor *by, const char *on)
 {
     static const char find[] = "SELECT n FROM grants WHERE id = ? AND NOT orphan";

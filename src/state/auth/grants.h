@@ -78,6 +78,10 @@ void wf_grant_source(struct wf_op *op, enum wf_grant_kind kind, const char *name
 // Call these when the things are deleted. q finds ids, and is ended.
 void wf_grant_forget(struct wf_op *op, enum wf_grant_kind kind, const char *name);
 void wf_grants_forget(struct wf_op *op, sqlite3_stmt *q);
+// Keeps the grant with that id in its tree after it is deleted with its user, so that a later revocation still makes it
+// an orphan. id may be "". The second function ends that for all grants of the user.
+void wf_grant_retain(struct wf_op *op, const char *user, const char *id);
+void wf_grants_release(struct wf_op *op, const char *user);
 
 // For state/alerts/quiet.h. Returns the number of the grant for all that this actor makes quiet with that routing key or
 // contact, or for NULL with the caller's access. When it becomes an orphan, WF_DUE_QUIET is due with that number.

@@ -127,24 +127,28 @@ bool wf_need_new_owner(struct wf_op *op, const char *user, const char *successor
                         user);
 }
 
-void wf_leaving_report_transfer(struct wf_op *op, Wf__RevokeRoleResponse *answer, const char *kind,
-                                const char *name, const char *to)
+void wf_leaving_add_transfer(struct wf_op *op, Wf__Transfer ***list, size_t *n, const char *kind,
+                             const char *name, const char *to)
 {
     size_t i = 0;
 
-    if (!wf_has_schema(op, WF_SCHEMA_9))
-        to = "";
-    while (i < answer->n_transfers && (strcmp(answer->transfers[i]->kind, kind) != 0 ||
-                                       strcmp(answer->transfers[i]->to, to) != 0))
+    while (i < *n && (strcmp((*list)[i]->kind, kind) != 0 || strcmp((*list)[i]->to, to) != 0))
         i++;
-    if (i == answer->n_transfers)
-        answer->transfers = wf_arena_grow(op->arena, answer->transfers, answer->n_transfers++,
-                                          WF_NEW(op->arena, Wf__Transfer, wf__transfer__init));
-    Wf__Transfer *t = answer->transfers[i];
+    if (i == *n)
+        *list = wf_arena_grow(op->arena, *list, (*n)++,
+                              WF_NEW(op->arena, Wf__Transfer, wf__transfer__init));
+    Wf__Transfer *t = (*list)[i];
     t->kind = kind;
     t->to = wf_arena_text(op->arena, to);
     if (t->count++ < SHOWN)
         t->names = wf_arena_grow(op->arena, t->names, t->n_names++, wf_arena_text(op->arena, name));
+}
+
+void wf_leaving_report_transfer(struct wf_op *op, Wf__RevokeRoleResponse *answer, const char *kind,
+                                const char *name, const char *to)
+{
+    wf_leaving_add_transfer(op, &answer->transfers, &answer->n_transfers, kind, name,
+                            wf_has_schema(op, WF_SCHEMA_9) ? to : "");
 }
 
 void wf_leaving_tell(struct wf_op *op, const char *user, Wf__RevokeRoleResponse *answer)

@@ -17,5 +17,8 @@ bool wf_need_new_owner(struct wf_op *op, const char *user, const char *successor
 // Counts a resource in answer->transfers. kind must outlive the command. to: who gets it, or "".
 void wf_leaving_report_transfer(struct wf_op *op, Wf__RevokeRoleResponse *answer, const char *kind,
                                 const char *name, const char *to);
+// The same for any list of transfers.
+void wf_leaving_add_transfer(struct wf_op *op, Wf__Transfer ***list, size_t *n, const char *kind,
+                             const char *name, const char *to);
 
 #endif

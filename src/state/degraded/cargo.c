@@ -171,6 +171,8 @@ static const struct {
     {"lapsed", "0"},
     {"ledger", "0"},
     {"links", "0"},
+    {"offboarded_accounts", "0"},
+    {"offboarded_duties", "0"},
     {"oidc_logins", "0"},
     {"oidc_refresh_tokens", "0"},
     {"demotions", "0"},

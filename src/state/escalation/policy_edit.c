@@ -134,6 +134,20 @@ static wf_unix_ms step_began(const Wf__Alert *m)
     return 0;
 }
 
+void wf_alert_add_beside(struct wf_op *op, struct wf_alert *a, const Wf__PagedPerson *other,
+                         const struct wf_chosen *c)
+{
+    wf_unix_ms began = step_began(a->m);
+    uint32_t step = a->m->step;
+
+    if (other->reason && other->reason->step > 0)
+        a->m->step = (uint32_t)other->reason->step; // the alert's history shows it
+    wf_alert_come_to(op, a, c, other->needed, op->time);
+    a->m->step = step;
+    if (wf_timestamp_ms(other->paged_at) != began)
+        keep_last(op, a->m, began);
+}
+
 static void page_new_people(struct wf_op *op, struct wf_alert *a, const Wf__Policy *policy,
                             const struct wf_policy_edit *edit)
 {

@@ -32,4 +32,8 @@ struct wf_policy_edit wf_policy_edit_plan(struct wf_db *db, struct wf_arena *are
 // Carries out that plan, if the policy has changed. The alert's print stays outdated if it cannot keep its place.
 void wf_policy_edit_follow(struct wf_op *op, struct wf_alert *a);
 
+// Pages people in the step of somebody whom the alert has come to. The alert keeps its step and its wait.
+void wf_alert_add_beside(struct wf_op *op, struct wf_alert *a, const Wf__PagedPerson *other,
+                         const struct wf_chosen *c);
+
 #endif

@@ -111,8 +111,13 @@ const char *wf_swap_open_half(struct wf_op *op, const char *id)
 // A deactivation can be undone, so it ends no swap. The offboarding that follows does.
 static bool is_gone(struct wf_op *op, const char *user)
 {
-    return !wf_may_hold(op, user, WF__INCIDENT_ROLE__UNSPECIFIED) &&
-           !wf_user_is_deactivated(&op->s->db, user);
+    struct wf_user_row row;
+
+    if (wf_may_hold(op, user, WF__INCIDENT_ROLE__UNSPECIFIED))
+        return false;
+    // While a user is being removed, they are still marked as deactivated.
+    return !wf_user_is_deactivated(&op->s->db, user) ||
+           (wf_has_schema(op, WF_SCHEMA_10) && !wf_user_find(&op->s->db, user, &row));
 }
 
 static bool is_broken(struct wf_op *op, const struct wf_override_effect *e)
@@ -242,6 +247,7 @@ void wf_swaps_user_leaves(struct wf_op *op, const char *schedule, const char *le
         if (!works && !(other_over && strcmp(half->instead_of, leaver) == 0))
             continue;
         if ((!other_begun && !has_begun(op, half->starts_at)) ||
+            (works && !*successor && wf_has_schema(op, WF_SCHEMA_10)) ||
             strcmp(works ? half->instead_of : half->user, successor) == 0)
             end_swap(op, half, other_begun, user_is_gone(op, leaver));
     }

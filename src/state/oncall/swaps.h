@@ -34,7 +34,7 @@ bool wf_swaps_remove_broken(struct wf_op *op, struct wf_arena *keep, struct wf_c
 void wf_swaps_end_broken(struct wf_op *op, const struct wf_coverage *c);
 
 // Call before a successor gets a leaver's overrides. Ends the leaver's swaps, except those that have begun: the
-// successor inherits what is still owed.
+// successor, if there is one, inherits what is still owed.
 void wf_swaps_user_leaves(struct wf_op *op, const char *schedule, const char *leaver,
                           const char *successor);
 // Call before the overrides of a deleted schedule are dropped.

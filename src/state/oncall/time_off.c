@@ -161,6 +161,20 @@ void wf_time_off_drop_user(struct wf_op *op, const char *user)
         wf_db_run(&op->s->db, "DELETE FROM time_off WHERE user = ?", "s", user);
 }
 
+bool wf_time_off_restore(struct wf_op *op, Wf__TimeOff *t)
+{
+    const char **schedules;
+    Wf__TimeOff **others;
+
+    if (wf_time_off_between(&op->s->db, op->arena, t->user, wf_timestamp_ms(t->starts_at),
+                            wf_timestamp_ms(t->ends_at), &others) > 0)
+        return false;
+    put(op, t);
+    for (size_t i = 0, n = wf_shifts_schedules_of(op, t->user, &schedules); i < n; i++)
+        wf_cover_watch(op, schedules[i]);
+    return true;
+}
+
 // --- changes ------------------------------------------------------------------------------------
 
 static bool need_own(struct wf_op *op, const char *user)

@@ -32,6 +32,8 @@ void wf_time_off_request(struct wf_op *op, const Wf__RequestTimeOffRequest *r);
 void wf_time_off_delete(struct wf_op *op, const Wf__DeleteTimeOffRequest *r);
 // Call when the user is removed.
 void wf_time_off_drop_user(struct wf_op *op, const char *user);
+// Stores time off again that was deleted with its user. False if it overlaps other time off of theirs.
+bool wf_time_off_restore(struct wf_op *op, Wf__TimeOff *t);
 
 // The API handler has filled in starts_at.
 int wf_query_time_off(struct wf_state_reader *r, const Wf__ListTimeOffRequest *q,

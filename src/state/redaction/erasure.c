@@ -4,6 +4,7 @@
 
 #include "state/auth/access.h"
 #include "state/auth/identifiers.h"
+#include "state/auth/former_users.h"
 #include "state/auth/scim_links.h"
 #include "state/core/actors.h"
 #include "state/core/db/marks.h"
@@ -291,6 +292,7 @@ void wf_user_erase(struct wf_op *op, const Wf__EraseUserCommand *c)
                   (int64_t)WF__CONFIG_CHANGED__THING_USER, c->name);
     if (wf_has_schema(op, WF_SCHEMA_9))
         wf_mark_set(b.db, WF_MARK_NAME_RESERVED, c->name, "", 1);
+    wf_former_user_drop_record(op, c->name);
     wf_redaction_start(&b);
     WF_ANSWER(op, Wf__EraseUserResponse, wf__erase_user_response__init)->job = b.job;
 }

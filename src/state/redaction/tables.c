@@ -12,6 +12,7 @@
 #include "state/outages/symptom_posts.h"
 #include "state/redaction/batch.h"
 #include "state/status_page/post_edit.h"
+#include "watchfire/internal/v1/offboarding.pb-c.h"
 
 enum { KEYS = 3 };
 enum { VALUE, INCIDENT, ALERT, SEQ, USER, PLACE, FIRST_KEY }; // of a selected row
@@ -120,6 +121,10 @@ static const struct column columns[] = {
     {INCIDENT_PART(BY2, "private_texts", "text", ", placeholder"), .treatment = PRIVATE, .since = WF_SCHEMA_6},
     {BY1("place_holds", "doc", "cause", OF_INCIDENT("incident"), "'INC-' || incident"), &wf__place_hold__descriptor,
      .treatment = LIVE, .since = WF_SCHEMA_10},
+    {BY1("offboarded_accounts", "doc", "user", OF_USER("user"), "'offboarded account of ' || user"), .treatment = REPORT,
+     .since = WF_SCHEMA_10},
+    {BY1("offboarded_duties", "doc", "id", "0, 0, seq, ''", "'former duties of ' || user"), &wf__offboarded_duty__descriptor,
+     .since = WF_SCHEMA_10},
 };
 
 // The other TEXT and BLOB columns, by the reason why the sweep above leaves them out.
@@ -218,6 +223,8 @@ static const struct wf_text_columns other_columns[] = {
     {"meta", .columns = "digest head cluster_id cluster_name"},
     {"named", .columns = "user thing"},
     {"noticed", .columns = "schedule"},
+    {"offboarded_accounts", .columns = "user"},
+    {"offboarded_duties", .columns = "user schedule"},
     {"oidc", .columns = "sealed"},
     {"oidc_links", .columns = "user subject email_grant"},
     {"oidc_logins", .columns = "user"},
@@ -387,6 +394,8 @@ static bool edit_row(struct wf_sweep_batch *b, const struct column *c, sqlite3_s
         row->value[row->len = 0] = '\0';
         return true;
     }
+    if (own && c->treatment == REPORT) // only in a preview: the erasure deletes the row
+        return false;
     if (c->treatment == RESULT || c->treatment == REPORT) {
         if (c->treatment == RESULT && names_erased_user(b, row))
             b->redactor.record = WF_RECORD_OWN;

@@ -174,6 +174,7 @@ const struct wf_cli_group wf_cli_groups[] = {
                  "email ada ada@example.com\npropose ada --contact 'sms +15551230100 high'\n"
                  "confirm --contact 'sms +15551230100'\nremove ada --successor bo\n"
                  "confirm-deactivation --all\nreactivate ada\nconfirm-demotion --all\n"
+                 "restore ada\n"
                  "erase ada --also 'A. Lovelace'", "users"},
         {"team", "create payments --member ada,bo", "teams"},
         {"login", "--user ada\nhttps://pager.example.com", NULL},

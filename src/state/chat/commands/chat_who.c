@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "state/auth/deactivated.h"
 #include "state/chat/commands/chat_who.h"
 
 #include <glib.h>
 #include <string.h>
 
 #include "base/text/words.h"
+#include "proto/on_call_label.h"
 #include "proto/post_label.h"
 #include "state/core/actors.h"
 #include "state/core/db/rows.h"
@@ -23,6 +25,13 @@ enum {
     NAME_SHOWN = 64,
 };
 
+static const char *label_of(struct wf_op *op, const char *user)
+{
+    return wf_has_schema(op, WF_SCHEMA_10) && wf_user_is_skipped(&op->s->db, user)
+               ? WF_DEACTIVATED_LABEL
+               : "";
+}
+
 static void say_on_call(struct wf_typed *t, const char *schedule)
 {
     struct wf_op *op = t->op;
@@ -32,7 +41,8 @@ static void say_on_call(struct wf_typed *t, const char *schedule)
 
     if (wf_shifts_find(&op->s->db, op->arena, schedule, &now, &shifts) > 0)
         for (size_t i = 0; i < shifts[0]->n_users; i++)
-            names = wf_arena_printf(op->arena, "%s%s%s", names, i ? ", " : "", shifts[0]->users[i]);
+            names = wf_arena_printf(op->arena, "%s%s%s%s", names, i ? ", " : "",
+                                    shifts[0]->users[i], label_of(op, shifts[0]->users[i]));
     wf_typed_say(t, "On call in %s: %s", schedule, *names ? names : "NOBODY");
 }
 
@@ -88,8 +98,9 @@ static const char *names_of(struct wf_op *op, const struct wf_chosen *people)
     const char *names = people->n > 0 ? "" : "NOBODY";
 
     for (size_t i = 0; i < people->n && i < PEOPLE_SHOWN; i++)
-        names = wf_arena_printf(op->arena, "%s%s%s", names, i > 0 ? ", " : "",
-                                wf_display_name(op, people->user[i]));
+        names =
+            wf_arena_printf(op->arena, "%s%s%s%s", names, i > 0 ? ", " : "",
+                            wf_display_name(op, people->user[i]), label_of(op, people->user[i]));
     return people->n > PEOPLE_SHOWN
                ? wf_arena_printf(op->arena, "%s and %zu more", names, people->n - PEOPLE_SHOWN)
                : names;
