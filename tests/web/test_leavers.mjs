@@ -48,7 +48,7 @@ await withServer(async (server) => {
   await manage(page, 'Noor Aziz', 'Offboard…');
   await page.getByLabel('On-call duties go to').fill('Felix');
   await page.keyboard.press('Enter');
-  await sees(dialog, '1 acknowledged alert will page again at once');
+  await sees(dialog, '1 open alert will page again at once');
   await sees(dialog, /High urgency · pages .?Felix Braun/);
   await sees(dialog.getByRole('listitem').filter({ hasText: '1 team' }), 'to Felix Braun');
   await look(page, 'offboard-with-alerts');
@@ -59,6 +59,31 @@ await withServer(async (server) => {
   await goTo(page, '/');
   await sees(page, /^Paging .?Felix Braun.?$/);
   assert.doesNotMatch(await page.getByRole('region', { name: 'On call now' }).innerText(), /until/);
+
+  step('the offboarding is undone, and Noor is on call again');
+  await goTo(page, '/people');
+  await sees(page.getByRole('region', { name: 'Recently offboarded' }), 'Can be undone until');
+  await look(page, 'people-offboarded');
+  await button(page, 'Undo the offboarding of Noor Aziz').click();
+  await sees(dialog, '1 contact method');
+  await look(page, 'undo-offboarding');
+  await submit(page, 'Undo offboarding');
+  await page.getByRole('region', { name: 'Recently offboarded' }).waitFor({ state: 'detached' });
+  assert.deepEqual((await call('ScheduleService/GetOnCall')).onCall[0].users, ['noor']);
+  await call('AccessService/RevokeRole', { name: 'noor', successor: 'ricardo', shiftsSuccessor: 'felix' });
+
+  step('while the identity provider has deactivated Felix, every screen that has him on call says so');
+  const { secret } = await call('ScimService/CreateScimToken');
+  await page.evaluate(
+    ([token, body]) => fetch('/scim/v2/Users', { method: 'POST', headers: { authorization: `Bearer ${token}` }, body }),
+    [secret, JSON.stringify({ userName: 'felix@example.org', active: false })],
+  );
+  for (const path of ['/', '/oncall', '/oncall/primary', '/services', '/policies/default']) {
+    await goTo(page, path);
+    await sees(page, /Felix Braun.? (\(deactivated\)|Deactivated)/);
+    await look(page, `deactivated${path.replaceAll('/', '-')}`);
+  }
+  await call('AccountService/ReactivateUsers', { users: ['felix'] });
 
   step('a namesake becomes a new user, and the same person is recognised');
   await paste('');

@@ -24,6 +24,7 @@
   import Demoted from './people/Demoted.svelte';
   import Invite from './people/Invite.svelte';
   import Manage, { type Action } from './people/Manage.svelte';
+  import Offboarded from './people/Offboarded.svelte';
   import Row from './people/Row.svelte';
   import Suspended from './people/Suspended.svelte';
 
@@ -170,6 +171,7 @@
       </Empty>
     </div>
   {/if}
+  {#if me.admin}<Offboarded />{/if}
 </main>
 
 {#if inviting.value !== 'no' && me.admin}<Invite onclose={() => (inviting.value = 'no')} />

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Who is at this screen, and what people are called.
 import { Role, type Actor } from '$proto/common_pb';
-import type { User } from '$proto/user_pb';
+import { DepartureState, type User } from '$proto/user_pb';
 import { callerName, overview, users } from '../api/cluster';
 import { setZone } from '../api/time';
 import { resourceName } from './names.svelte';
@@ -36,6 +36,10 @@ export const me = {
 // Also knows former users, and integration keys that acted on an alert.
 export const nameOf = (user: string) =>
   everybody.get(user)?.displayName || (everybody.size && !everybody.has(user) ? resourceName('user', user) : user);
+// A deactivated user stays in their shifts until the offboarding, but pages skip them. A held user is still paged.
+export const isSkipped = (user: string): boolean => everybody.get(user)?.deactivation?.state === DepartureState.DEACTIVATED;
+// The name of somebody who is on call.
+export const onCallName = (user: string): string => nameOf(user) + (isSkipped(user) ? ' (deactivated)' : '');
 // A person's colour class, p1 to p8. It depends only on their ID, so it stays when others join or leave.
 export const colourOf = (user: string) => `p${([...user].reduce((sum, c) => (sum * 31 + c.charCodeAt(0)) % 9973, 0) % 8) + 1}`;
 export const people = () => [...everybody.values()];

@@ -10,7 +10,7 @@
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { myTeams } from '../../shell/teams.svelte';
-  import { me, myName, nameOf } from '../../shell/who.svelte';
+  import { me, myName, onCallName } from '../../shell/who.svelte';
 
   const ROWS = 6;
   const schedules = client(ScheduleService),
@@ -50,7 +50,7 @@
             <b><Crew {users} /></b>
             <small class="two">
               <bdi>{displayName || schedule}</bdi>{until ? ` · until ${wallClock(moment(until))}` : ''}{next.length
-                ? `, then ${next.map(nameOf).map(isolate).join(', ')}`
+                ? `, then ${next.map(onCallName).map(isolate).join(', ')}`
                 : ''}
             </small>
           </a>

@@ -4,7 +4,7 @@
   import { local, MINUTE, moment, now, startOfDay, wallClock, zone } from '../../api/time';
   import { isolate } from '../../api/words';
   import Fault from '../../parts/Fault.svelte';
-  import { me, nameOf } from '../../shell/who.svelte';
+  import { me, onCallName } from '../../shell/who.svelte';
   import ShiftName from './ShiftName.svelte';
   import { cut, lanes, replaced, turnOf, type Turn } from './shifts';
 
@@ -18,7 +18,7 @@
 
   const day = new Intl.DateTimeFormat('en-GB', { weekday: 'short', day: 'numeric', timeZone: zone.value });
   const share = (ms: number) => `${(100 * (Math.min(Math.max(ms, from), until) - from)) / (until - from)}%`;
-  const names = (t: Turn) => t.users.map((user) => isolate(nameOf(user))).join(', ');
+  const names = (t: Turn) => t.users.map((user) => isolate(onCallName(user))).join(', ');
   const hint = (t: Turn) => `${names(t) || 'Nobody'}\n${local(t.from)} to ${local(t.until)}`;
   const overridden = (t: Turn) => !cut(final, t.until > $now ? Math.max(t.from, $now) : t.from, t.until).some((f) => f.users.includes(t.users[0]));
 </script>

@@ -5,7 +5,7 @@
 </script>
 
 <script lang="ts">
-  import { me, nameOf } from '../../shell/who.svelte';
+  import { isSkipped, me, nameOf, onCallName } from '../../shell/who.svelte';
 
   const { user, you = false }: { user: string; you?: boolean } = $props();
   const SLACK = 4;
@@ -17,11 +17,13 @@
     const shorter = others.length
       ? [`${words[0]} ${others.at(-1)}.`, words[0], first + others.at(-1)]
       : [[...name].slice(0, 2).join('')];
-    return [you && user === me.name ? `${name} (you)` : name, name, ...shorter];
+    return [you && user === me.name ? `${name} (you)` : onCallName(user), name, ...shorter];
   });
 </script>
 
-<b bind:clientWidth={width}><bdi>{forms.find((form) => ruler.measureText(form).width + SLACK <= width)}</bdi></b>
+<b bind:clientWidth={width} class={{ skipped: isSkipped(user) }}>
+  <bdi>{forms.find((form) => ruler.measureText(form).width + SLACK <= width)}</bdi>
+</b>
 
 <style>
   b {
@@ -30,5 +32,8 @@
     overflow: hidden;
     font-size: 0.75rem;
     white-space: nowrap;
+  }
+  .skipped {
+    text-decoration: line-through;
   }
 </style>

@@ -20,7 +20,7 @@
   submit={() => accounts.confirmDeactivations({ users })}
   {onclose}
 >
-  <p class="dim">The owners of their teams take over. This cannot be undone.</p>
+  <p class="dim">The owners of their teams take over. You can undo this for seven days.</p>
   <Problem text={preview.error} />
   {#each preview.data?.departures ?? [] as { user, offboarding } (user)}
     <section class="stack tight" aria-label={nameOf(user)}>

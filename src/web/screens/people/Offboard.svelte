@@ -31,7 +31,8 @@
 <Dialog title="Offboard {nameOf(name)}" verb="Transfer and offboard" {submit} {onclose}>
   <!-- svelte-ignore a11y_autofocus (a focused picker would open its list over the preview) -->
   <p class="dim" tabindex="-1" autofocus>
-    {name === me.name ? 'You lose' : 'This user loses'} access now. The history is kept, and nobody else is logged out.
+    {name === me.name ? 'You lose' : 'This user loses'} access now. The history is kept, and nobody else is logged out. An
+    admin can undo this for seven days.
   </p>
   <div class="fields">
     <div class="field">

@@ -15,7 +15,7 @@
   import { schedules, services, teams, type Option, type Source } from '../../forms/sources';
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
-  import { me, nameOf, people } from '../../shell/who.svelte';
+  import { me, nameOf, onCallName, people } from '../../shell/who.svelte';
   import TeamPages from '../alerts/TeamPages.svelte';
   import { dateIn, endsWithDay, zoneNote, zoneOf } from '../oncall/absence';
   import { accounts } from '../people/accounts';
@@ -107,7 +107,7 @@
     const onDuty = new Set(duty.flatMap(({ users }) => users));
     const aboutSchedule = (name: string) => {
       const users = duty.find(({ schedule }) => schedule === name)?.users;
-      return users ? `Schedule · ${users.map(nameOf).join(', ') || 'Nobody'} on call` : 'Schedule';
+      return users ? `Schedule · ${users.map(onCallName).join(', ') || 'Nobody'} on call` : 'Schedule';
     };
     const of = (i: number, sign: string, note: (name: string) => string) =>
       pages[i].items.map(({ name, displayName }) => ({

@@ -7,7 +7,7 @@ import { query } from '../../api/live';
 import { local, MINUTE, moment } from '../../api/time';
 import { isolate } from '../../api/words';
 import type { Api, Cell } from '../../forms/resource';
-import { nameOf } from '../../shell/who.svelte';
+import { onCallName } from '../../shell/who.svelte';
 import { shownCounts, STANDINGS } from '../alerts/counts';
 import { services } from './stages';
 
@@ -64,7 +64,7 @@ export function onCallCell(service: Service): Cell | string {
     others = onCall.length - PEOPLE_SHOWN;
   if (!onCall.length) return { text: 'Nobody on call', tone: 'fire' };
   const names =
-    onCall.slice(0, PEOPLE_SHOWN).map(nameOf).map(isolate).join(', ') + (others > 0 ? ` and ${others} more` : '');
+    onCall.slice(0, PEOPLE_SHOWN).map(onCallName).map(isolate).join(', ') + (others > 0 ? ` and ${others} more` : '');
   return unreachable ? { text: 'Cannot be paged', tone: 'fire', note: names } : names;
 }
 

@@ -6,7 +6,7 @@
   import { count } from '../../api/words';
   import Avatar from '../../parts/Avatar.svelte';
   import Icon from '../../parts/Icon.svelte';
-  import { me, nameOf } from '../../shell/who.svelte';
+  import { me, nameOf, onCallName } from '../../shell/who.svelte';
   import { daysOf } from '../oncall/absence';
   import ShiftName from '../oncall/ShiftName.svelte';
   import { coloursOf, names, period as inWords, schedulePath, titleOf, type Turn } from '../oncall/shifts';
@@ -183,7 +183,7 @@
         <div class="lane member">
           <div>
             <span class={{ you: user === me.name, fire: !user }}>
-              <bdi>{nameOf(user) || 'Nobody'}</bdi>{user === me.name ? ' (you)' : ''}
+              <bdi>{onCallName(user) || 'Nobody'}</bdi>{user === me.name ? ' (you)' : ''}
             </span>
           </div>
           {@render track(lane, own, user)}
