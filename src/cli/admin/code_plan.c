@@ -80,39 +80,6 @@ static void warn_of_losses(struct wf_apply_plan *p)
             "this deletes the status page's subscribers, even if it is only renamed.");
 }
 
-static bool creates_users(const struct wf_apply_plan *p)
-{
-    const GPtrArray *wanted = wf_setup_section(p->files, &wf__user__descriptor)->items;
-    GHashTable *stored = wf_setup_section(p->cluster, &wf__user__descriptor)->named;
-    for (unsigned i = 0; i < wanted->len; i++)
-        if (!g_hash_table_contains(stored, ((struct wf_item *)wanted->pdata[i])->name))
-            return true;
-    return false;
-}
-
-// This uses a plain read, so that a busy dry run cannot give a removed user their role back.
-static int keep_removals(struct wf_apply_plan *p, struct wf_cli *cli,
-                         const struct wf_manual_options *o)
-{
-    g_autoptr(GHashTable) removed = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    Wf__ListUsersRequest q = WF__LIST_USERS_REQUEST__INIT;
-    q.removed = true;
-    q.page_size = WF_PAGE_SIZE_MAX;
-    do {
-        Wf__ListUsersResponse *page = NULL;
-        int code = wf_cli_call_unless(cli, "/watchfire.v1.UserService/ListUsers", &q.base,
-                                      (ProtobufCMessage **)&page, WF_WHY_NONE);
-        if (!page)
-            return code;
-        for (size_t i = 0; i < page->n_users; i++)
-            g_hash_table_add(removed, g_strdup(page->users[i]->name));
-        q.page_token = wf_arena_text(&p->files->arena, page->next_page_token);
-        wf__list_users_response__free_unpacked(page, NULL);
-    } while (*q.page_token);
-    wf_keep_removals(p->files, p->cluster, removed, o);
-    return WF_CLI_EXIT_OK;
-}
-
 // Imported files match people by ID alone, so their login emails may be those of other people.
 static int keep_logins(struct wf_apply_plan *p, struct wf_cli *cli)
 {
@@ -173,7 +140,7 @@ int wf_apply_plan_make(struct wf_apply_plan *p, struct wf_cli *cli, struct wf_se
                                         .ctx = p};
     *p = (struct wf_apply_plan){
         .files = files, .cluster = cluster, .warnings = json_array(), .kept = json_array()};
-    int code = keep && creates_users(p) ? keep_removals(p, cli, &o) : WF_CLI_EXIT_OK;
+    int code = wf_apply_replace_leavers(p, cli, keep);
     if (code == WF_CLI_EXIT_OK)
         code = keep_logins(p, cli);
     if (code == WF_CLI_EXIT_OK && wf_service_windows_differ(files, cluster))

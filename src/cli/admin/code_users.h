@@ -5,6 +5,10 @@
 
 #include "cli/admin/code_plan.h"
 
+// Replaces the former users whom the files still name, with a warning for each place. keep: --keep-manual. Reports a
+// failure and returns an exit code.
+int wf_apply_replace_leavers(struct wf_apply_plan *p, struct wf_cli *cli, bool keep);
+
 // Warns of resources in the files that still name a user whom the plan deletes.
 void wf_apply_warn_of_named_leavers(struct wf_apply_plan *p);
 

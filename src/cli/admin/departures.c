@@ -59,8 +59,10 @@ void wf_cli_print_offboarding(FILE *out, const Wf__RevokeRoleResponse *r)
 
 void wf_cli_print_restoration(FILE *out, const Wf__RestoreUserResponse *r)
 {
-    (void)fprintf(out, "%s will have the role %s%s\n", r->user->name,
-                  wf_enum_name(&wf__role__descriptor, (int)r->user->role),
+    g_autofree char *role =
+        g_ascii_strdown(wf_enum_name(&wf__role__descriptor, (int)r->user->role), -1);
+
+    (void)fprintf(out, "%s will have the role %s%s\n", r->user->name, role,
                   r->n_restored > 0 ? ", and gets back:" : ".");
     print_transfers(out, r->restored, r->n_restored);
     if (r->more)

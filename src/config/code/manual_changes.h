@@ -37,12 +37,4 @@ bool wf_service_windows_differ(struct wf_setup *files, struct wf_setup *cluster)
 void wf_keep_adjusted_window(struct wf_setup *files, struct wf_setup *cluster,
                              const Wf__Maintenance *m, wf_unix_ms now);
 
-// Takes the users in the set of names `removed` out of the files' setup, with their contacts and overrides. A field
-// that would name such a user again keeps the cluster's value. Call it before wf_manual_changes().
-void wf_keep_removals(struct wf_setup *files, const struct wf_setup *cluster, GHashTable *removed,
-                      const struct wf_manual_options *o);
-
-// Returns the first of the users in that set of names whom a resource names, or NULL.
-const char *wf_find_named_user(const ProtobufCMessage *resource, GHashTable *users);
-
 #endif

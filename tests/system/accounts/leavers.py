@@ -1,6 +1,9 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""`apply --prune` offboards users, and its guard holds many leavers until an admin confirms."""
+"""`apply --prune` offboards users, and its guard holds many leavers until an admin confirms.
+
+Files that still name a leaver apply, and an offboarding can be undone.
+"""
 import json
 import pathlib
 import re
@@ -8,6 +11,7 @@ import re
 from harness.lib import Cli, check, rpc, step
 from harness.browser import Browser
 from harness.pager_cluster import Pager
+from harness.scim_clients import OktaCustomApp
 
 PEOPLE = ["ann", "bo", "cy", "dee", "wes"]
 
@@ -106,6 +110,66 @@ def many_leave():
     cli.ok("user", "invite", "wes", "--email", "wes@example.org", "--print")
 
 
+def named_in_files():
+    def setup(rotation, more=()):
+        layer = dict(users=rotation, unit="week", first_handover="2024-01-01T09:00")
+        path = pathlib.Path(c.home) / "named.yaml"
+        path.write_text(json.dumps(dict(
+            users=[dict(name=name) for name in ("eve", "fay", "gus", "hal")],
+            teams=[dict(name="cms", manager="fay", members=["eve", "fay"])],
+            schedules=[dict(name=name, time_zone="UTC", manager="eve", layers=[layer]) for name in ("cms", *more)],
+            policies=[dict(name="cms", steps=[dict(users=["eve"]), dict(users=["eve", "gus"])])])))
+        return str(path)
+
+    def stored(noun, name):
+        return json.loads(cli.ok(noun, "show", name, "--json"))[noun]
+
+    step("files that still name a leaver are no drift, and do not bring her back")
+    cli.ok("apply", setup(["eve", "fay", "gus"]), "-y")
+    c.person("eve", sms="+15551230102")
+    token = cli.ok("token", "create", "t", "--owner", "eve", "-q").strip()
+    cli.ok("user", "remove", "eve", "--successor", "fay", "--shifts-to", "gus", "-y")
+    print(out := cli.ok("apply", setup(["eve", "fay", "gus"]), "--dry-run", "--exit-code"))
+    out = " ".join(out.split())
+    check("user eve stays removed" in out and "schedule cms still names eve, who has left. gus takes their place" in out, out)
+
+    step("an edit of her rotation, and a new schedule, apply with her successors")
+    cli.ok("apply", setup(["hal", "eve", "fay", "gus"], ["new"]), "-y")
+    for name in ("cms", "new"):
+        schedule = stored("schedule", name)
+        check((schedule["layers"][0]["users"], schedule["manager"]) == (["hal", "gus", "fay", "gus"], "fay"), schedule)
+    check(cli("user", "show", "eve")[0] != 0, "the files have created her again")
+
+    step("an admin undoes the offboarding: she is paged again, but her token stays revoked")
+    print(listed := cli.ok("user", "offboarded"))
+    check(re.search(r"eve +responder", listed), listed)
+    print(preview := cli.ok("user", "restore", "eve", "--dry-run"))
+    check(re.search(r"contact method +SMS", preview) and re.search(r"schedule +cms", preview), preview)
+    print(cli.ok("user", "restore", "eve", "-y"))
+    check(stored("schedule", "cms")["layers"][0]["users"] == ["hal", "eve", "fay", "gus"], "she has not got her turn back")
+    check([step["users"] for step in stored("policy", "cms")["steps"]] == [["eve"], ["eve", "gus"]], "nor her steps")
+    check(cli("--token", token, "alert", "list")[0] != 0, "her old token works")
+    c.page("eve")
+    c.take("+15551230102")
+    code, _, err = cli("user", "restore", "eve", "-y")
+    check(code != 0 and "no offboarding that can be undone" in err, err)
+
+
+def shown_on_call():
+    step("every list of who is on call says that a deactivated user is not paged")
+    c.person("ivy", sms="+15551230103")
+    cli.ok("user", "email", "ivy", "ivy@example.org")
+    cli.ok("schedule", "create", "solo", "-z", "UTC", "-u", "ivy", "--every", "day", "--start", "2024-01-01T09:00")
+    token = json.loads(cli.ok("scim", "token", "--yes", "--json"))["secret"]
+    scim = OktaCustomApp(c, token)
+    scim.set_active(ivy := scim.assign("ivy@example.org", "Ivy Lane"), False)
+    for command in (("oncall", "now", "solo"), ("schedule", "shifts", "solo"), ("oncall", "handoff", "solo"),
+                    ("oncall", "timeline", "solo")):
+        print(out := cli.ok(*command))
+        check(re.search("(?i)deactivated|cannot be paged", out), out)
+    scim.set_active(ivy, True)
+
+
 with Pager() as c:
     c.start()
     cli = Cli(c)
@@ -115,5 +179,7 @@ with Pager() as c:
         tokens[person] = cli.ok("token", "create", "t", "--owner", person, "-q").strip()
     c.provider("sms", "sms")
     c.person("ann", sms="+15551230101")
+    shown_on_call()
     one_leaves()
     many_leave()
+    named_in_files()

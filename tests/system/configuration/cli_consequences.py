@@ -137,13 +137,19 @@ def removals():
     run("settings set --self-monitoring-policy operators")
     apply(FILES, "--prune --dry-run --exit-code", out="service watchfire")
 
-    step("--keep-manual keeps a removal, and the successor's shifts")
+    step("a removal and the successor's shifts stay")
     run("user remove bo --successor cy -y")
-    apply(FILES, "--dry-run", out="was removed")
+    apply(FILES, "--dry-run --exit-code", out="user bo stays removed")
     text = FILES + "contacts: [{name: bo, login_email: bo@example.org}]\nteams: [{name: new}]"
     apply(text, "--keep-manual -y", out="user bo stays removed")
-    apply(text, f"--keep-manual --dry-run --exit-code {viewer}", out="schedule ops keeps its layers")
+    apply(text, f"--keep-manual --dry-run --exit-code {viewer}", out="schedule ops still names bo")
     run("user show bo", NOT_FOUND)
+
+    step("a removed user whom the files did not list is created with a warning, unless --keep-manual is given")
+    run("user set di responder")
+    run("user remove di --successor cy -y")
+    apply("users: [{name: di}]", "--dry-run", out="was removed")
+    apply("users: [{name: di}]", "--keep-manual --dry-run --exit-code", out="user di stays removed")
     run("user set bo responder")
     apply(FILES.replace("{name: cy}", "{name: eve}"), "--keep-manual -y", out="1 to create, 1 to change")
 
