@@ -11,9 +11,9 @@
 #include "state/auth/access.h"
 #include "state/auth/former_users.h"
 #include "state/auth/grants.h"
-#include "state/auth/groups.h"
 #include "state/auth/leaving.h"
 #include "state/auth/login_email.h"
+#include "state/auth/scim_links.h"
 #include "state/auth/tokens.h"
 #include "state/auth/users.h"
 #include "state/contact_methods/contacts.h"
@@ -57,17 +57,22 @@ static void grant_role(struct wf_op *op, const Wf__User *former, Wf__Role role)
     wf_role_grant(op, &grant);
 }
 
-// An account that exists keeps its role, unless the user could not be on call with it.
-static void restore_role(struct wf_op *op, const Wf__User *former, const Wf__User *present)
+// An account that exists keeps its role, unless its groups from SCIM give more, or the user could not be on call with it.
+static void restore_role(struct wf_op *op, const Wf__User *former, bool is_new)
 {
-    if (!present) {
+    struct wf_user_row now;
+
+    if (is_new) {
         grant_role(op, former, former->role);
         wf_tokens_end_provisional(op, former->name);
-        wf_groups_forget(op, former->name); // which gives the teams of their SCIM groups
-    } else if (wf_role_suffices(former->role, WF__ROLE__RESPONDER) &&
-               !wf_role_suffices(present->role, WF__ROLE__RESPONDER)) {
-        grant_role(op, former, WF__ROLE__RESPONDER);
     }
+    if (!wf_fits(op))
+        return;
+    wf_scim_restore_groups(op, former->name);
+    if (wf_role_suffices(former->role, WF__ROLE__RESPONDER) &&
+        wf_user_find(&op->s->db, former->name, &now) &&
+        !wf_role_suffices(now.granted_role, WF__ROLE__RESPONDER))
+        grant_role(op, former, WF__ROLE__RESPONDER);
 }
 
 // Sets the fields that the account lacks. Only a new account gets the auditor permission.
@@ -144,7 +149,7 @@ static void restore_account(const struct wf_restoration *r, const Wf__Offboarded
     struct wf_op *op = r->op;
     const Wf__User *present = wf_user_read(&op->s->db, op->arena, r->user);
 
-    restore_role(op, former->user, present);
+    restore_role(op, former->user, !present);
     if (wf_fits(op))
         restore_profile(r, former->user, !present);
     if (wf_fits(op))

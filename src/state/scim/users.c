@@ -8,6 +8,7 @@
 #include "state/accounts/deactivation.h"
 #include "state/accounts/offboarding.h"
 #include "state/auth/access.h"
+#include "state/auth/former_users.h"
 #include "state/auth/groups.h"
 #include "state/auth/login_email.h"
 #include "state/auth/oidc_checks.h"
@@ -90,6 +91,7 @@ static void undo_return(struct wf_op *op, const Wf__ScimCommand *c, const char *
               " WHERE r.name = ?1), '') WHERE name = ?1",
               "s", user);
     wf_offboard_to_team_owners(op, user);
+    wf_former_user_drop_record(op, user); // it may have the namesake's contact methods
     if (!wf_scim_is_person(op, user))
         wf_mark_set(db, WF_MARK_NAME_RESERVED, user, "", 1);
 }

@@ -57,6 +57,20 @@ static void a_group_that_is_sent_before_the_return_counts(void **state)
     assert_true(role_of("kim") == WF__ROLE__ADMIN && !has_alert("returned/kim"));
 }
 
+static void undoing_the_offboarding_gives_the_groups_back(void **state)
+{
+    (void)state;
+    kim(1, true, FIRST);
+    group(OPS, "ops", ",'added':[1]");
+    kim(1, false, FIRST);
+    ok("ada", "confirm_deactivations", "'users':['kim']");
+    kim(1, true, FIRST);
+    assert_false(in_team("kim"));
+    ok("ada", "restore_user", "'name':'kim'");
+    assert_true(role_of("kim") == WF__ROLE__RESPONDER && in_team("kim") &&
+                !has_alert("returned/kim"));
+}
+
 static void that_holds_after_an_admins_removal_too(void **state)
 {
     (void)state;
@@ -207,6 +221,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(old_groups_give_nothing_until_they_are_sent_again),
         TEST(a_group_that_is_sent_before_the_return_counts),
+        TEST(undoing_the_offboarding_gives_the_groups_back),
         TEST(that_holds_after_an_admins_removal_too),
         TEST(and_for_somebody_who_left_before_the_upgrade),
         TEST(a_namesake_whose_id_arrives_late_gets_no_history),
