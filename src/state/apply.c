@@ -74,6 +74,7 @@
 #include "state/oncall/calendars.h"
 #include "state/oncall/overrides.h"
 #include "state/oncall/schedule.h"
+#include "state/oncall/shift_journal.h"
 #include "state/oncall/shift_report.h"
 #include "state/oncall/time_off.h"
 #include "state/outbound/queue.h"
@@ -93,6 +94,7 @@
 #include "state/responders/resolution.h"
 #include "state/self_monitoring/distress.h"
 #include "state/notices/handoff_notes.h"
+#include "state/notices/shift_news.h"
 #include "state/outbox/held_review.h"
 #include "state/outbox/outbox.h"
 #include "state/providers/provider.h"
@@ -280,6 +282,7 @@ static void run_rule(struct wf_op *op)
 // Acts on what the command has recorded after that event.
 static void follow_up(struct wf_op *op, uint64_t seq)
 {
+    wf_shift_news_send(op);
     send_pages(op, seq);
     if (op->s->meta.last_seq != seq && (op->s->contested || op->s->due_changed))
         wf_roles_heard(op, wf_incident_number(wf_target_of(request_of(op))));
@@ -309,8 +312,10 @@ static bool is_taken_back(const struct wf_op *op)
 static void run(struct wf_op *op)
 {
     uint64_t seq = op->s->meta.last_seq;
+    struct wf_shift_journal journal = {0};
     struct wf_undo undo;
 
+    op->journal = &journal;
     // A change set is often refused midway, and may be too large to apply twice.
     wf_undo_begin(op, &undo,
                   op->dry || op->cmd->request_case == WF__COMMAND__REQUEST_APPLY_CHANGES);
@@ -320,6 +325,8 @@ static void run(struct wf_op *op)
     if (op->s->after_rule)
         op->s->after_rule(op);
     wf_undo_end(op, !wf_fits(op) && is_taken_back(op));
+    wf_shift_journal_clear(&journal);
+    op->journal = NULL;
     if (!wf_fits(op) && !op->s->must_repeat)
         follow_up(op, seq); // for what the refusal has kept
 }

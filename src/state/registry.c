@@ -57,6 +57,7 @@
 #include "state/outbox/held_review.h"
 #include "state/notices/notices.h"
 #include "state/chat/messages/shift_chat.h"
+#include "state/notices/shift_news.h"
 #include "state/notices/shift_notices.h"
 #include "state/notices/shift_reminders.h"
 #include "state/notices/shift_warnings.h"
@@ -135,6 +136,7 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_PAGE] = wf_outbox_fall_due,
     [WF_DUE_ON_CALL] = wf_notices_fall_due,
     [WF_DUE_SHIFT_ENDING] = wf_shift_ending_fall_due,
+    [WF_DUE_SHIFT_NEWS] = wf_shift_news_fall_due,
     [WF_DUE_SHIFT_REMINDER] = wf_shift_reminders_fall_due,
     [WF_DUE_SYNTHETIC] = wf_synthetic_fall_due,
     [WF_DUE_TEST] = wf_contact_test_due,
@@ -261,6 +263,7 @@ const struct wf_hooks wf_state_hooks = {
     .shift_reminders_check = wf_shift_reminders_check,
     .shift_reminders_follow = wf_shift_reminders_follow,
     .notices_tell_of_shifts = wf_notices_tell_of_shifts,
+    .shift_news_send = wf_shift_news_send,
     .notify_cover = wf_notify_cover,
     .notify_time_off_conflict = wf_notify_time_off_conflict,
     .notify_shift_changes = wf_notify_shift_changes,

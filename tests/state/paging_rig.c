@@ -167,6 +167,7 @@ static bool send_one(const char *node)
     snprintf(provider, sizeof provider, "%s", d->page->attempts[m->attempt - 1]->provider);
     m->about_symptoms = d->page->notice_kind == WF__NOTICE_KIND__SYMPTOMS_WAITING ||
                         d->page->n_held_services > 0 || (d->page->post && d->page->post->cause);
+    m->about_shifts = d->page->notice_kind == WF__NOTICE_KIND__SHIFT_DIFFERENCE;
     if (d->page->outbound) // this reads again, which frees d
         describe_outbound(m, d->page->outbound->id, provider);
     rig.sending = m;
@@ -297,6 +298,12 @@ const struct message *next_message(void)
                             (messages[taken].routine && !rig.shows_routine)))
         taken++;
     return taken < sent ? &messages[taken++] : NULL;
+}
+
+void skip_shift_news(void)
+{
+    while (taken < sent && messages[taken].about_shifts)
+        taken++;
 }
 
 const struct message *got(const char *line)

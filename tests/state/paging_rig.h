@@ -18,6 +18,7 @@ struct message {
     char key[40];
     unsigned page, attempt, code;
     bool about_symptoms; // a quiet notice or a post that says which alerts wait for a cause
+    bool about_shifts;   // it only says that the recipient's shifts have changed
     bool routine;        // it repeats the last update of a user group
 };
 
@@ -80,6 +81,8 @@ void stall_until(int64_t s);
 // Takes the next message; NULL: there is none. got() asserts that its line is that.
 const struct message *next_message(void);
 const struct message *got(const char *line);
+// Takes the next messages for as long as they only say that somebody's shifts have changed.
+void skip_shift_news(void);
 // Counts the events that have this passage. Failures among them are named by that.
 unsigned recorded(const char *passage);
 Wf__Alert *alert(int number);

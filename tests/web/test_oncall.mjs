@@ -125,7 +125,7 @@ await withServer(async (server) => {
   assert.equal(await onCall(6), 'blake');
   await look(admin, 'override');
   await press(admin, 'Save override');
-  await notified('blake', 'created an override (Blake Turner off call)');
+  await notified('blake', 'took you off call');
   await blake.getByRole('link', { name: 'Platform', exact: true }).click();
   await press(blake, 'Fill gap');
   await press(blake, 'Save override');

@@ -52,7 +52,7 @@
     FLAG("turns-ahead", 0, "schedule.turns_ahead", NUMBER,                                         \
          "1: the primary's next person; -1: its previous person (" otherwise ")")
 #define DRY_RUN_FLAG FLAG("dry-run", 0, "dry_run", BOOL, "only show whose shifts would change")
-#define NOTIFY_FLAG  FLAG("notify", 0, "notify", BOOL, "notify the people whose shifts change")
+#define NOTIFY_FLAG  FLAG("notify", 0, "notify", BOOL, "no effect: people are always notified")
 #define REASON_FLAG  FLAG("reason", 'r', "reason", STRING, "reason, shown to colleagues")
 #define DISPLAY_FLAG FLAG("display", 'd', "schedule.display_name", STRING, "display name")
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "proto/arena.h"
+#include "domain/wording/changed_shifts.h"
 #include "domain/wording/rules.h"
 
 // Each part is a template (domain/wording/rules.h). Without a heading, the whole message is the heading.
@@ -11,6 +12,7 @@
 struct form {
     const char *label, *text, *subject, *heading, *lead, *button, *path, *sender, *why;
     const char *facts[5][2];
+    bool has_periods; // it says itself what MessageFacts.changed_periods has
 };
 
 #define NOTICE(kind, name, ...) [WF__NOTICE_KIND__##kind] = {.label = name, __VA_ARGS__}
@@ -204,7 +206,7 @@ static const struct form notices[] = {
             "{!to_users}Everybody in the schedule was asked. The first to accept takes the shift."),
     NOTICE(COVER_ACCEPTED, "Accepted",
            BY("accepted your " SWAP " request", PERIOD "< In return, you " RETURN ".>"),
-           .subject = WHO " covers for you, {days}",
+           .subject = WHO " covers for you, {days}", .has_periods = true,
            SHIFT("Open the schedule", {"In return", "You " RETURN})),
     NOTICE(COVER_DECLINED, "Declined",
            CHANGED("declined your " SWAP " request", PERIOD " The shift is still yours."),
@@ -219,7 +221,7 @@ static const struct form notices[] = {
            BY("cancelled a swap", PERIOD
               "< {from_users:user} has that shift again.>< {to_users:user} is on call again "
               "from " OTHER_PERIOD ".><{!other_starts_at} The other shift of the swap has ended.>"),
-           .subject = WHO " cancelled a swap, {days}",
+           .subject = WHO " cancelled a swap, {days}", .has_periods = true,
            .lead = "{from_users:user} has this shift again.<{!other_starts_at} The other shift of "
                    "the swap has ended.>",
            SHIFT("Open the schedule", {"Also undone", "{to_users:user} has " OTHER_PERIOD})),
@@ -239,7 +241,8 @@ static const struct form notices[] = {
     "{ends_at:moment}. <{?detail=UNDONE}{from_users:user} no longer replaces {to_users:user} "     \
     "from " OTHER_PERIOD ".><{?detail=WORKED}{from_users:user} has already worked " OTHER_PERIOD   \
     " for {to_users:user}><{?detail=RUNNING}{from_users:user} stays on call for {to_users:user} "  \
-    "until {other_ends_at:moment}><{!detail=UNDONE}, and gets no shift in return.>"
+    "until {other_ends_at:moment}><{!detail=UNDONE}, and gets no shift in return.>"                \
+    "< {other_number} more of your swaps ended too.>"
 #define THE_SWAP "The swap of {to_users:user} and {from_users:user} in {id:schedule} has ended"
     NOTICE(SWAP_ENDED, "Swap ended", .text = THE_SWAP ": " SWAP_CAUSE " " SWAP_OUTCOME,
            .subject = "Your swap in {id:schedule} has ended, {days}", .heading = THE_SWAP,
@@ -269,9 +272,22 @@ static const struct form notices[] = {
            .subject = "Fewer shifts in {id:schedule}", .sender = WHO, SHIFT("Open the schedule")),
     NOTICE(SHIFTS_CHANGED, "Shifts", CHANGED("changed your shifts", STARTING),
            .subject = "Your shifts in {id:schedule} have changed"),
-    NOTICE(SUCCESSOR, "Offboarding",
-           .text = WHO " has left. You take over their <{?number}on-call "
-                       "duties><{?number}{?other_number} and ><{?other_number}resources>.",
+#define DIFFERENCE                                                                                 \
+    WHO " <{?detail=ON}put you on call><{?detail=OFF}took you off call><{?detail=GAINED}gave you " \
+        "new shifts><{?detail=LOST}removed shifts of yours><{?detail=BOTH}changed your shifts>< "  \
+        "in {id:schedule}>"
+    NOTICE(SHIFT_DIFFERENCE, "Shifts", .text = DIFFERENCE "<{!detail=ON}{!detail=OFF}.>",
+           .heading = DIFFERENCE, .sender = WHO, LINK("Check your shifts", "/oncall</{id}>")),
+    NOTICE(SHIFT_DIFFERENCES_OMITTED, "Shifts",
+           .text = "Your shifts have changed again, too often for a message each time. Check them "
+                   "under On-call in the console.",
+           .heading = "Your shifts have changed again",
+           .lead = "There were too many changes to send a message for each.", .sender = "Watchfire",
+           LINK("Check your shifts", "/oncall")),
+#define SUCCESSION                                                                                 \
+    WHO "<{!from_users} has>< and {from_users:user} have> left. You take over their "              \
+        "<{?number}on-call duties><{?number}{?other_number} and ><{?other_number}resources>."
+    NOTICE(SUCCESSOR, "Offboarding", .text = SUCCESSION, .heading = SUCCESSION,
            .subject = "You take over from " WHO, LINK("Open on-call", "/oncall")),
     NOTICE(ROLES_INHERITED, "Handoff", .text = WHO " has left. Your roles in {id} are now: {text}.",
            .subject = "You take over from " WHO " in {id}", LINK("Open the incident", "/i/{id}")),
@@ -613,7 +629,11 @@ static const char *marked(struct wf_audience *to, const Wf__Page *page, const ch
 const char *wf_notice_text(struct wf_audience *to, const Wf__Page *page)
 {
     const struct form *f = notice_of(page);
-    return f ? marked(to, page, wf_template_apply(to, f->text, &page->facts->base)) : NULL;
+    const char *text = f ? wf_template_apply(to, f->text, &page->facts->base) : NULL;
+
+    if (text && !f->has_periods)
+        text = wf_append_changed_shifts(to, text, page->facts);
+    return marked(to, page, text);
 }
 
 struct source {
@@ -652,6 +672,8 @@ const char *wf_describe_notice(struct wf_audience *to, const Wf__Page *page, Wf_
     n->why = part(&s, f->why);
     for (size_t i = 0; i < sizeof f->facts / sizeof *f->facts && f->facts[i][0]; i++)
         wf_notice_add(to->arena, n, f->facts[i][0], part(&s, f->facts[i][1]));
+    if (page->facts && !f->has_periods)
+        wf_notice_add_changed_shifts(to, n, page->facts);
     if (page->kind == WF__PAGE_KIND__REPORT) {
         size_t first_line = strcspn(text, "\n");
         n->heading = wf_arena_copy(to->arena, text, first_line);

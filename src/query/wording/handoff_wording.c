@@ -213,6 +213,20 @@ static void add_briefing(const struct wording *w, const char *schedule, const ch
         w->page->text = wf_arena_printf(w->a, "%s%s", w->page->text, optional(w, ". ", numbers));
 }
 
+// The same for a message about changed shifts, which stands in for the handoff message.
+static void append_briefing(const struct wording *w, const char *schedule)
+{
+    const Wf__Handoff *h = wf_handoff_read(w->db, w->a, schedule, w->now);
+    const char *numbers = counts(w, h), *notes = add_notes(w, h);
+    const char *sentence = *numbers ? wf_arena_printf(w->a, " You take over %s.", numbers) : "";
+
+    add_loose_ends(w, h);
+    w->n->lead = wf_arena_printf(w->a, "%s%s", w->n->lead, sentence + (*sentence && !*w->n->lead));
+    w->page->text = wf_arena_printf(
+        w->a, "%s%s%s", w->page->text, sentence,
+        w->page->channel == WF__CHANNEL__SMS ? optional(w, " Note from ", notes) : "");
+}
+
 // --- the messages ---------------------------------------------------------------------------------
 
 // Returns "" if a value is missing.
@@ -382,6 +396,8 @@ void wf_word_handoff(struct wf_db *db, struct wf_audience *to, wf_unix_ms now,
         word_chat_line(&w, d->stored_text);
     } else if (page->notice_kind == WF__NOTICE_KIND__SHIFT_CHANGE) {
         word_change(&w, f);
+    } else if (*f->handoff_schedule) {
+        append_briefing(&w, f->handoff_schedule);
     } else if (page->notice_kind == WF__NOTICE_KIND__SHIFT_REMINDER) {
         const char *until =
             time_of(&w, shift_end(&w, f->id, page->user, wf_timestamp_ms(f->starts_at)));

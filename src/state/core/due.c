@@ -92,6 +92,7 @@ static bool settle_first(struct wf_op *op, sqlite3_stmt *q, bool pages_last)
     if (postponed == 0 && (!op->s->alone || op->s->hooks->alone_settles((int)kind)) &&
         wf_skips_enter_timer(op, (int)kind, id)) {
         op->s->hooks->timers[kind](op, id);
+        op->s->hooks->shift_news_send(op);
         wf_skips_leave(op);
     }
     if (kind == WF_DUE_ROSTER) // much work: a tick does WF_SHIFTS_STEP of these

@@ -15,7 +15,8 @@ Wf__MessageFacts *wf_facts_complete(struct wf_arena *a, const Wf__MessageFacts *
 {
     Wf__MessageFacts *f = WF_NEW(a, Wf__MessageFacts, wf__message_facts__init);
     const ProtobufCMessage base = f->base;
-    const char **texts[] = {&f->user, &f->user_label, &f->id, &f->other_id, &f->text, &f->detail};
+    const char **texts[] = {&f->user,   &f->user_label,      &f->id, &f->other_id, &f->text,
+                            &f->detail, &f->handoff_schedule};
 
     if (given)
         *f = *given;

@@ -19,6 +19,7 @@
 #include "state/outbox/outbox.h"
 #include "state/contact_methods/quiet_contact.h"
 #include "state/chat/messages/shift_chat.h"
+#include "state/notices/shift_news.h"
 #include "state/notices/shift_reminders.h"
 #include "state/notices/shift_warnings.h"
 #include "state/outages/stand_down.h"
@@ -187,12 +188,14 @@ static bool tell_user(struct wf_op *op, const char *user, Wf__PageKind kind, con
 bool wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind,
                      const struct wf_notice *notice)
 {
-    return tell_user(op, user, kind, "", notice);
+    return wf_shift_news_hold(op, user, "", notice) || tell_user(op, user, kind, "", notice);
 }
 
 void wf_notices_tell_of_shifts(struct wf_op *op, const char *user, const char *schedule,
                                const struct wf_notice *notice)
 {
+    if (wf_shift_news_hold(op, user, schedule, notice))
+        return;
     const Wf__Contact *match =
         wf_has_schema(op, WF_SCHEMA_9) && wf_notice_is_answer(op, notice->kind)
             ? wf_matched_contact(op, user)
@@ -237,10 +240,12 @@ bool wf_notices_assigned(struct wf_op *op, const char *user, const struct wf_not
     return to && wf_outbox_notice(op, to, WF__PAGE_KIND__REMINDER, "", notice);
 }
 
-static void tell(struct wf_op *op, const Wf__Shift *people, const struct wf_notice *notice)
+static void tell(struct wf_op *op, const Wf__Shift *people, bool come,
+                 const struct wf_notice *notice)
 {
     for (size_t u = 0; u < people->n_users; u++)
-        wf_notices_tell(op, people->users[u], WF__PAGE_KIND__ON_CALL, notice);
+        if (!wf_shift_news_had_handoff(op, notice->facts.id, people->users[u], come))
+            wf_notices_tell(op, people->users[u], WF__PAGE_KIND__ON_CALL, notice);
 }
 
 static void announce(struct wf_op *op, const Wf__Schedule *s, const Wf__Shift *now,
@@ -262,8 +267,8 @@ static void announce(struct wf_op *op, const Wf__Schedule *s, const Wf__Shift *n
         const struct wf_notice *change = WF_NOTICE(
             SHIFT_CHANGE, text, .id = s->name, .to_users = now->users, .n_to_users = now->n_users,
             .from_users = go->users, .n_from_users = go->n_users);
-        tell(op, come, change);
-        tell(op, go, change);
+        tell(op, come, true, change);
+        tell(op, go, false, change);
     }
 }
 
@@ -277,6 +282,7 @@ void wf_notices_fall_due(struct wf_op *op, const char *name)
 
     if (!s || !watched(op, s)) {
         forget(op, name);
+        wf_shift_news_forget_handoff(op, name);
         return;
     }
     size_t n = wf_shifts_find(db, op->arena, name, &asked, &shifts);
@@ -294,6 +300,7 @@ void wf_notices_fall_due(struct wf_op *op, const char *name)
     wf_due_set(op, WF_DUE_ON_CALL, name, wf_timestamp_ms(now->ends_at));
     if (announces(s) && come.n_users + go.n_users > 0)
         announce(op, s, now, &come, &go);
+    wf_shift_news_forget_handoff(op, name);
     wf_chat_groups_look_at(op, s);
     wf_handoff_notes_settle(op, name, s->notices ? &come : NULL);
     // Tests must not end in silence when nobody will ever come. Shifts are looked at each day.

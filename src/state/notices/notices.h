@@ -6,7 +6,8 @@
 //   (state/providers/condition.h).
 // - Who is on call is compared with who was at the last look. So a change is announced once,
 //   whatever caused it, and after a stall only the present is.
-// - Who comes or goes is told at their first contact that takes updates and is no phone call.
+// - Who comes or goes is told at their first contact that takes updates and is no phone call. If a command
+//   has moved the pager, its own message stands in for that (shift_news.h).
 #ifndef WF_STATE_NOTICES_H
 #define WF_STATE_NOTICES_H
 

@@ -249,10 +249,13 @@ void wf_notify_cover(struct wf_op *op, int event, Wf__Override *const *list, siz
         notify_closed(op, event, list, n);
         return;
     }
+    bool is_override =
+        !o->offered && event != WF_COVER_ACCEPTED && event != WF_COVER_SWAP_CANCELLED;
+    if (is_override && wf_has_schema(op, WF_SCHEMA_10))
+        return; // shift_news.h tells whoever gains or loses time
     if (!open_context(op, o->schedule, &c))
         return;
-    if (!o->offered && event != WF_COVER_ACCEPTED && event != WF_COVER_SWAP_CANCELLED &&
-        c.schedule->notices && wf_timestamp_ms(o->starts_at) <= op->time)
+    if (is_override && c.schedule->notices && wf_timestamp_ms(o->starts_at) <= op->time)
         return; // the handoff notification says it
     g_autoptr(GHashTable) notified = g_hash_table_new(g_str_hash, g_str_equal);
     struct wf_notice notice = cover_notice(event, list[0], n);

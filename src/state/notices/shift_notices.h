@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Notifies people of cover requests, overrides and schedule edits that affect them. The user who
-// made the change gets no message. Dry runs, change sets and schema 2 send nothing.
+// Notifies people of cover requests that affect them, and before schema 10 of overrides and schedule
+// edits (see shift_news.h). The user who made the change gets no message. Dry runs, change sets and schema 2 send nothing.
 #ifndef WF_STATE_SHIFT_NOTICES_H
 #define WF_STATE_SHIFT_NOTICES_H
 
@@ -13,7 +13,7 @@ void wf_notify_cover(struct wf_op *op, int event, Wf__Override *const *list, siz
 // Tells shifts->instead_of that a change has given them shifts during their time off, between these times.
 void wf_notify_time_off_conflict(struct wf_op *op, const Wf__Override *shifts, bool requested);
 
-// Notifies each user who gains or loses on-call time.
+// Before schema 10: notifies each user who gains or loses on-call time.
 void wf_notify_shift_changes(struct wf_op *op, const Wf__ShiftReport *report);
 
 #endif

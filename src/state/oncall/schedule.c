@@ -23,6 +23,7 @@
 #include "state/oncall/followers.h"
 #include "state/oncall/past.h"
 #include "state/oncall/schedule_names.h"
+#include "state/oncall/shift_journal.h"
 #include "state/oncall/shifts.h"
 
 static const wf_unix_ms DAY = 86400000;
@@ -220,8 +221,10 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     op->s->hooks->notices_changed(op, before, after);
     if (after && wf_has_schema(op, WF_SCHEMA_3) && !wf_has_schema(op, WF_SCHEMA_9))
         op->s->hooks->clock_keep(op, ((const Wf__Schedule *)after)->time_zone);
-    if (!after)
+    if (!after) {
+        wf_shift_journal_note_deleted(op, before);
         wf_calendars_drop_schedule(op, ((const Wf__Schedule *)before)->name);
+    }
     op->s->hooks->commanders_changed(op, before, after);
 }
 

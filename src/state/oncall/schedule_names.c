@@ -113,9 +113,9 @@ void wf_schedule_move_rows(struct wf_op *op, const char *from, const char *to)
         "UPDATE shifts SET schedule = ? WHERE schedule = ?",
         "UPDATE OR REPLACE noticed SET schedule = ? WHERE schedule = ?",
         "UPDATE OR REPLACE handoff_notes SET schedule = ? WHERE schedule = ?"};
-    static const enum wf_pager_mark marks[] = {WF_MARK_COMMANDERS,     WF_MARK_SHIFTS,
-                                               WF_MARK_STALE,          WF_MARK_COVER,
-                                               WF_MARK_COVER_REMINDED, WF_MARK_UNREACHABLE};
+    static const enum wf_pager_mark marks[] = {
+        WF_MARK_COMMANDERS,     WF_MARK_SHIFTS,      WF_MARK_STALE,       WF_MARK_COVER,
+        WF_MARK_COVER_REMINDED, WF_MARK_UNREACHABLE, WF_MARK_HANDOFF_TOLD};
     struct wf_db *db = &op->s->db;
 
     for (size_t i = 0; i < sizeof statements / sizeof *statements; i++)

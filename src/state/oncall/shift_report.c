@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/oncall/shift_report.h"
 
+#include <glib.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -14,6 +15,8 @@
 #include "state/core/db/rows.h"
 #include "state/oncall/cover_parts.h"
 #include "state/oncall/followers.h"
+#include "state/oncall/shift_journal.h"
+#include "state/oncall/shift_sweep.h"
 #include "state/oncall/time_off.h"
 
 enum {
@@ -169,6 +172,10 @@ void wf_shift_report_prepare(struct wf_op *op)
         if (c->apply_changes->n_batch == 0) // PlanChanges reports on all batches
             start(op);
         break;
+    case WF__COMMAND__REQUEST_CONFIRM_DEACTIVATIONS: // each offboarding adds its schedules
+        if (wf_has_schema(op, WF_SCHEMA_10))
+            start(op);
+        break;
     case WF__COMMAND__REQUEST_CREATE_SCHEDULE:
         watch(op, c->create_schedule->schedule ? c->create_schedule->schedule->name : NULL);
         break;
@@ -214,6 +221,7 @@ void wf_shift_report_rename(struct wf_op *op, const char *from, const char *to)
 {
     struct wf_watched *w;
 
+    wf_shift_journal_rename(op, from, to);
     if (!op->impacts)
         return;
     STAILQ_FOREACH(w, &op->impacts->changes.schedules, link)
@@ -222,48 +230,6 @@ void wf_shift_report_rename(struct wf_op *op, const char *from, const char *to)
 }
 
 // --- the comparison -----------------------------------------------------------------------------
-
-// The schedule before or after the command. Each side numbers its users differently.
-struct side {
-    const struct wf_coverage *c;
-    wf_people there[WF_PEOPLE_MAX];      // the same user on the other side
-    Wf__UserImpact *user[WF_PEOPLE_MAX]; // NULL: no change yet
-    wf_people who;                       // on call in the period that is being compared
-};
-
-static void link_users(struct side *a, struct side *b)
-{
-    for (unsigned i = 0; i < a->c->n_names; i++)
-        for (unsigned k = 0; k < b->c->n_names; k++)
-            if (strcmp(a->c->names[i], b->c->names[k]) == 0) {
-                a->there[i] |= WF_PERSON(k);
-                b->there[k] |= WF_PERSON(i);
-            }
-}
-
-// Sets s->who, and lowers *until to the next handoff.
-static void seek(struct side *s, wf_unix_ms at, wf_unix_ms *until)
-{
-    const struct wf_timeline *t = &s->c->shifts;
-    const struct wf_step *step = wf_timeline_at(t, at);
-    size_t next = step ? (size_t)(step - t->steps) + 1 : 0;
-
-    s->who = step ? step->who : 0;
-    if (next < t->n)
-        *until = MIN(*until, t->steps[next].at);
-}
-
-static size_t list_users(struct wf_arena *a, const struct wf_coverage *c, wf_people who,
-                         const char ***out)
-{
-    size_t n = 0;
-
-    *out = wf_arena_calloc(a, c->n_names + 1, sizeof **out);
-    for (unsigned i = 0; i < c->n_names; i++)
-        if (who & WF_PERSON(i))
-            (*out)[n++] = c->names[i];
-    return n;
-}
 
 static void add_time(struct wf_arena *a, Google__Protobuf__Duration **sum, int64_t ms)
 {
@@ -287,25 +253,19 @@ static Wf__UserImpact *impact_on(struct wf_arena *a, Wf__ScheduleImpact *m, cons
     return u;
 }
 
-// Counts a period for the users who are on call on one side only. False if there are none.
-static bool count_period(struct wf_arena *a, Wf__ScheduleImpact *m, struct side sides[2],
-                         wf_unix_ms at, wf_unix_ms until)
+// Counts the sweep's period for the users who are on call on that side only. users: by their numbers there.
+static void count_period(struct wf_arena *a, Wf__ScheduleImpact *m, const struct wf_shift_sweep *s,
+                         bool after, Wf__UserImpact **users)
 {
-    bool differs = false;
+    wf_people rest = s->sides[after].only;
 
-    for (int after = 0; after < 2; after++) {
-        struct side *s = &sides[after];
-        wf_people rest = s->who;
-        for (unsigned i = 0; rest; i++, rest >>= 1) {
-            if (!(rest & 1) || s->there[i] & sides[!after].who)
-                continue;
-            if (!s->user[i])
-                s->user[i] = impact_on(a, m, s->c->names[i], at);
-            add_time(a, after ? &s->user[i]->gained : &s->user[i]->lost, until - at);
-            differs = true;
-        }
+    for (unsigned i = 0; rest; i++, rest >>= 1) {
+        if (!(rest & 1))
+            continue;
+        if (!users[i])
+            users[i] = impact_on(a, m, s->sides[after].c->names[i], s->at);
+        add_time(a, after ? &users[i]->gained : &users[i]->lost, s->until - s->at);
     }
-    return differs;
 }
 
 // Widens *differing to the periods in which other people are on call.
@@ -313,24 +273,21 @@ static void compare_shifts(struct wf_arena *a, Wf__ScheduleImpact *m,
                            const struct wf_coverage *before, const struct wf_coverage *after,
                            struct wf_period *differing)
 {
-    struct side sides[2] = {{.c = before}, {.c = after}};
-    wf_unix_ms end = wf_timestamp_ms(m->compared->ends_at);
+    Wf__UserImpact *users[2][WF_PEOPLE_MAX] = {};
+    struct wf_shift_sweep s;
 
-    link_users(&sides[0], &sides[1]);
-    for (wf_unix_ms at = wf_timestamp_ms(m->compared->starts_at), until; at < end; at = until) {
-        until = end;
-        seek(&sides[0], at, &until);
-        seek(&sides[1], at, &until);
-        if (!count_period(a, m, sides, at, until))
-            continue;
-        *differing = (struct wf_period){MIN(differing->from, at), MAX(differing->until, until)};
+    wf_shift_sweep_begin(&s, before, after, wf_timestamp_ms(m->compared->starts_at));
+    while (wf_shift_sweep_next(&s)) {
+        count_period(a, m, &s, false, users[0]);
+        count_period(a, m, &s, true, users[1]);
+        *differing = (struct wf_period){MIN(differing->from, s.at), MAX(differing->until, s.until)};
         if (!before->exists || m->change_count++ >= CHANGES_SHOWN)
             continue;
         Wf__ShiftChange *c = WF_NEW(a, Wf__ShiftChange, wf__shift_change__init);
-        c->starts_at = wf_arena_time(a, at);
-        c->ends_at = wf_arena_time(a, until);
-        c->n_before = list_users(a, before, sides[0].who, &c->before);
-        c->n_after = list_users(a, after, sides[1].who, &c->after);
+        c->starts_at = wf_arena_time(a, s.at);
+        c->ends_at = wf_arena_time(a, s.until);
+        c->n_before = wf_coverage_names(a, before, s.sides[0].who, &c->before);
+        c->n_after = wf_coverage_names(a, after, s.sides[1].who, &c->after);
         m->changes = wf_arena_grow(a, m->changes, m->n_changes++, c);
     }
 }
@@ -395,7 +352,7 @@ Wf__ScheduleImpact *wf_shift_impact(const struct wf_op *op, struct wf_arena *a,
     m->compared->ends_at = wf_arena_time(a, MIN(before->ends, after->ends));
     compare_shifts(a, m, before, after, differing);
     compare_overrides(op, a, m, before, after);
-    m->n_never_on_call = list_users(a, after, after->never_on_call, &m->never_on_call);
+    m->n_never_on_call = wf_coverage_names(a, after, after->never_on_call, &m->never_on_call);
     return m;
 }
 
@@ -414,6 +371,39 @@ static Wf__ScheduleImpact *compare(struct wf_op *op, struct wf_watched *w,
     return m->n_users + m->n_overrides + m->n_never_on_call > 0 ? m : NULL;
 }
 
+// Adds the schedules whose shifts the command has rewritten, although wf_shift_report_prepare() did not foresee it.
+static void watch_rewritten(struct wf_op *op)
+{
+    g_autoptr(GHashTable) known = g_hash_table_new(g_str_hash, g_str_equal);
+    struct wf_watched *w;
+
+    STAILQ_FOREACH(w, &op->impacts->changes.schedules, link)
+    g_hash_table_add(known, (void *)w->name);
+    for (size_t i = 0; op->journal && i < op->journal->n_entries; i++) {
+        static const struct wf_coverage no_overrides = {};
+        const struct wf_journal_entry *e = op->journal->entries[i];
+        if (g_hash_table_contains(known, e->name))
+            continue;
+        w = wf_arena_calloc(&op->impacts->arena, 1, sizeof *w);
+        w->name = e->name;
+        w->before = &no_overrides;
+        STAILQ_INSERT_TAIL(&op->impacts->changes.schedules, w, link);
+    }
+}
+
+// The messages compare with the shifts that were stored, so the report does too.
+static void use_stored_shifts(struct wf_op *op, struct wf_watched *w)
+{
+    const struct wf_journal_entry *e = wf_shift_journal_find(op, w->name);
+
+    if (!e)
+        return;
+    struct wf_coverage *stored = wf_shifts_before(op, &op->impacts->arena, e);
+    stored->overrides = w->before->overrides;
+    stored->n_overrides = w->before->n_overrides;
+    w->before = stored;
+}
+
 static Wf__ShiftReport *build_report(struct wf_op *op)
 {
     struct wf_arena *a = &op->impacts->arena;
@@ -422,11 +412,14 @@ static Wf__ShiftReport *build_report(struct wf_op *op)
     size_t bytes = 0;
 
     op->impacts->work = 0;
+    watch_rewritten(op);
     r->omitted_schedules = wf_arena_calloc(a, OMITTED_SHOWN, sizeof *r->omitted_schedules);
     STAILQ_FOREACH(w, &op->impacts->changes.schedules, link)
     {
         const struct wf_coverage *after =
             w->before && bytes < BYTES_MAX ? evaluate(op, w->name) : NULL;
+        if (after)
+            use_stored_shifts(op, w);
         Wf__ScheduleImpact *m = after ? compare(op, w, after) : NULL;
         if (!after && r->omitted_count++ < OMITTED_SHOWN)
             r->omitted_schedules[r->n_omitted_schedules++] = w->name;
@@ -447,16 +440,27 @@ static bool wants_notifications(const Wf__Command *c)
            (c->request_case == WF__COMMAND__REQUEST_UPDATE_SCHEDULE && c->update_schedule->notify);
 }
 
+// A change set has decided in wf_shift_report_prepare(): its batches have no report.
+static bool needs_unforeseen_report(const struct wf_op *op)
+{
+    return op->response && op->journal && op->journal->n_entries > 0 &&
+           op->cmd->request_case != WF__COMMAND__REQUEST_APPLY_CHANGES &&
+           protobuf_c_message_descriptor_get_field_by_name(op->response->descriptor,
+                                                           "shift_report");
+}
+
 void wf_shift_report_finish(struct wf_op *op)
 {
     ProtobufCMessage *response = (ProtobufCMessage *)(uintptr_t)op->response;
 
+    if (needs_unforeseen_report(op))
+        start(op);
     if (!op->impacts)
         return;
     if (response && op->result.code == WF_OK) {
         Wf__ShiftReport *report = build_report(op);
         *(Wf__ShiftReport **)wf_field_at(response, "shift_report") = report;
-        if (wants_notifications(op->cmd))
+        if (!wf_has_schema(op, WF_SCHEMA_10) && wants_notifications(op->cmd))
             op->s->hooks->notify_shift_changes(op, report);
     }
     wf_arena_free(&op->impacts->arena);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Fills the ShiftReport of a response by evaluating each affected schedule before and after the
-// command. It only reads the state. Responses have no report before schema 3.
+// command. It only reads the state. Responses have no report before schema 3. From schema 10, any response
+// with the field shift_report has every schedule whose shifts were rewritten (shift_journal.h).
 #ifndef WF_STATE_SHIFT_REPORT_H
 #define WF_STATE_SHIFT_REPORT_H
 

@@ -24,6 +24,7 @@
 #include "state/oncall/overrides.h"
 #include "state/oncall/past.h"
 #include "state/oncall/schedule.h"
+#include "state/oncall/shift_journal.h"
 #include "state/oncall/swaps.h"
 #include "state/oncall/time_off_cover.h"
 
@@ -219,11 +220,9 @@ static bool name_crews(struct wf_arena *a, Wf__ShiftRow *row)
     return true;
 }
 
-static Wf__ShiftRow *unpack_row(struct wf_db *db, struct wf_arena *a, sqlite3_stmt *q)
+Wf__ShiftRow *wf_shift_row_unpack(struct wf_db *db, struct wf_arena *a, struct wf_bytes doc)
 {
-    Wf__ShiftRow *row =
-        wf_arena_unpack(a, &wf__shift_row__descriptor, (size_t)sqlite3_column_bytes(q, 0),
-                        sqlite3_column_blob(q, 0));
+    Wf__ShiftRow *row = wf_arena_unpack(a, &wf__shift_row__descriptor, doc.len, doc.data);
 
     if (row && !name_crews(a, row))
         row = NULL;
@@ -232,6 +231,12 @@ static Wf__ShiftRow *unpack_row(struct wf_db *db, struct wf_arena *a, sqlite3_st
         wf_fail(&db->fault, WF_DATA_LOSS, "shifts in the state file are damaged");
     }
     return row;
+}
+
+static Wf__ShiftRow *unpack_row(struct wf_db *db, struct wf_arena *a, sqlite3_stmt *q)
+{
+    return wf_shift_row_unpack(
+        db, a, (struct wf_bytes){sqlite3_column_blob(q, 0), (size_t)sqlite3_column_bytes(q, 0)});
 }
 
 // A row that is being made.
@@ -353,6 +358,7 @@ static void store(struct wf_op *op, const char *schedule, const struct wf_timeli
             list[n++] = (struct stint){at, NULL, who};
         s = s ? s + 1 : t->steps;
     }
+    wf_shift_journal_note(op, schedule);
     wf_db_run(&op->s->db, "DELETE FROM shifts WHERE schedule = ? AND starts_at >= ?", "si",
               schedule, row);
     for (size_t i = 0; i < n; i += ROW)
@@ -452,11 +458,15 @@ static void refresh_now(struct wf_op *op, const char *schedule, wf_unix_ms rest_
 
     if (!s || !plan)
         return;
+    uint32_t ends = plan->ends;
     if (rest_at != 0 && shorten(plan, op->time))
         wf_due_by(op, WF_DUE_ROSTER, schedule, rest_at);
     else
         wf_overrides_review(op, schedule);
     refresh(op, (Wf__Schedule *)s, plan);
+    if (plan->ends < ends)
+        wf_shift_journal_keep_rest(op, schedule, (wf_unix_ms)plan->ends * WF_MINUTE_MS,
+                                   (wf_unix_ms)ends * WF_MINUTE_MS);
 }
 
 void wf_shifts_refresh(struct wf_op *op, const char *schedule)

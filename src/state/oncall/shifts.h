@@ -91,6 +91,9 @@ struct wf_shifts_asked {
 size_t wf_shifts_find(struct wf_db *db, struct wf_arena *a, const char *schedule,
                       const struct wf_shifts_asked *q, Wf__Shift ***out);
 
+// Unpacks a row of the table shifts, and fills its crews' users. A damaged row is a failure of db, and NULL.
+Wf__ShiftRow *wf_shift_row_unpack(struct wf_db *db, struct wf_arena *a, struct wf_bytes doc);
+
 bool wf_shift_has(const Wf__Shift *s, const char *user);
 
 // The queries.

@@ -29,6 +29,7 @@
 #include "state/outbox/held_before_schema_8.h"
 #include "state/outbox/held_review.h"
 #include "state/notices/notices.h"
+#include "state/notices/shift_delivery.h"
 #include "state/outbox/page_about.h"
 #include "state/outbox/page_log.h"
 #include "state/providers/provider.h"
@@ -115,15 +116,16 @@ static void wait_for(struct wf_op *op, const Wf__Page *p, enum wf_awaits what, w
 
 // --- attempts -----------------------------------------------------------------------------------
 
-// Gives the page's alerts, or its answer, to the person's next contact method, once. The caller stores the page.
+// Gives the page's alerts, or its notice, to the person's next contact method, once. The caller stores the page.
 static void pass_on(struct wf_op *op, Wf__Page *p)
 {
-    bool answer = wf_notice_is_answer(op, p->notice_kind) && !op->s->alone;
+    bool shifts = wf_shift_message_falls_back(op, p);
+    bool notice = (shifts || wf_notice_is_answer(op, p->notice_kind)) && !op->s->alone;
 
-    if ((p->kind != WF__PAGE_KIND__ALERT && !answer) || p->passed_on)
+    if ((p->kind != WF__PAGE_KIND__ALERT && !notice) || p->passed_on)
         return;
     p->passed_on = true;
-    (answer ? wf_notices_pass_on : wf_waiting_pass_on)(op, p);
+    (shifts ? wf_shift_message_pass_on : notice ? wf_notices_pass_on : wf_waiting_pass_on)(op, p);
 }
 
 // Cancels the page unless it is still needed. True if it is.
@@ -311,7 +313,7 @@ static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
         pass_on(op, p);
     // Only these are worth coming late, or again and again.
     bool major = alert || p->post || p->kind == WF__PAGE_KIND__CLUSTER || is_lasting_email(op, p) ||
-                 wf_notice_is_answer(op, p->notice_kind);
+                 wf_notice_is_answer(op, p->notice_kind) || wf_page_has_shift_news(p);
     if (!provider || wf_chat_gives_up(p, pause) ||
         (spent && !major && p->n_attempts > WF_ATTEMPTS_MINOR)) {
         wf_page_log(op, p, 0, WF__PAGER_ACTION__GIVEN_UP, 0, "no provider is left to try");

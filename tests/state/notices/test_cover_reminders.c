@@ -31,6 +31,7 @@ static void day_shifts(void)
        "'time_zones':'a','starts':%d,'ends':%d,'layers':[{'minutes':[%d%s],'users':[0%s]},"
        "{'minutes':[%d],'users':[0]}]",
        now, now + LENGTH, UNTIL_NINE, minutes->str, users->str, LENGTH);
+    skip_shift_news();
 }
 
 static void told(int seconds, const char *user, const char *text)

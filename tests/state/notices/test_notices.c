@@ -73,10 +73,9 @@ static void assert_starts_at(int64_t s)
     put_tia_on_call(s);
     const Wf__Delivery *d = worded(next_message());
     (void)snprintf(expected, sizeof expected, "%.5s UTC", at(s) + strlen("2012-01-01T"));
-    assert_has(d->stored_text, "(Europe/Prague)");
     assert_has(d->page->text, expected);
-    assert_string_equal(d->notice->facts[0]->value, "Ops in Brno");
-    assert_has(d->notice->facts[1]->value, expected);
+    assert_has(d->notice->heading, "Ops in Brno");
+    assert_has(d->notice->facts[0]->value, expected);
 }
 
 static void a_shift_starts_in_the_first_of_two_equal_hours(void **state)
@@ -99,7 +98,7 @@ static void a_notice_shows_the_names_at_the_time_it_is_sent(void **state)
     const struct message *m = next_message();
     ok("ada", "update_schedule",
        "'schedule':{'name':'ops','display_name':'Night, 2012 (UTC).'},'update_mask':'displayName'");
-    assert_has(worded(m)->notice->subject, "Override created in Night, 2012 (UTC)., ");
+    assert_has(worded(m)->notice->subject, "put you on call in Night, 2012 (UTC).");
 }
 
 static void a_refusal_lists_the_resources_that_it_names(void **state)

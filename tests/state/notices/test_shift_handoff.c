@@ -35,6 +35,7 @@ static void schedule(const char *name, const char *more, int minutes, const char
        "'unit':1,'first_handover':'2012-01-01T00:18'}]%s}},'plan':{'time_zones':'2026a',"
        "'starts':%d,'ends':%d,'layers':[{'minutes':[%d,%d,%d,%d],'users':[%s]}]",
        name, more, first, first + 4 * minutes, minutes, minutes, minutes, minutes, turns);
+    skip_shift_news();
 }
 
 static void takes_updates(const char *user, const char *channel)
@@ -122,7 +123,7 @@ static void reminders_follow_overrides_and_settings(void **state)
        "'override':{'schedule':'ops','user':'chris','instead_of':'tia','starts_at':'%s',"
        "'ends_at':'%s'}",
        at(HOUR), at(HOUR + 1200));
-    assert_has(next_message()->line, "created an override");
+    assert_has(next_message()->line, "took you off call");
     until(2 * HOUR);
     got_reminder(3000, "tia", HOUR + 1200);
     // Its time has passed, so a new setting sends nothing, and the old setting is gone.
@@ -141,6 +142,7 @@ static void a_stall_sends_one_reminder_unless_the_shift_has_started(void **state
     got_reminder(3000, "tia", HOUR);
     stall_until(3 * HOUR + 60);
     ok("ada", "delete_schedule", "'name':'ops'");
+    skip_shift_news();
     until(2 * DAY);
 }
 

@@ -35,6 +35,7 @@ static void begin(void)
        "'unit':1,'first_handover':'2012-01-01T00:18'}]}},'plan':{'time_zones':'2026a',"
        "'starts':%d,'ends':%d,'layers':[{'minutes':[480,480,480],'users':[1,2,3]}]",
        first, first + 1440);
+    skip_shift_news();
 }
 
 // Returns the nth override or request, or NULL.
@@ -177,6 +178,7 @@ static void deleting_the_schedule_tells_the_asker(void **state)
     offer_swap("chris", 16);
     ok("ada", "delete_schedule", "'name':'ops'");
     told("You are no longer on call in that period");
+    told("in ops, which was deleted");
 }
 
 static int open_at_schema_4(void **state)

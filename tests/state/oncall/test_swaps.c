@@ -43,6 +43,7 @@ static void begin(void)
        "'schedule':{'name':'ops','time_zone':'UTC','layers':[{'users':['sam','tia','chris'],"
        "'unit':1,'first_handover':'2012-01-01T00:18'}]}}," PLAN,
        0, first, first + 1440, USUAL);
+    skip_shift_news();
 }
 
 // The layer gets those turns, in which 1 is sam, 2 tia, 3 chris and 4 ricardo.
@@ -179,6 +180,7 @@ CASE(an_edit_that_voids_one_half_ends_both_for_good)
     both_told("has ended: the rotation or another override has changed");
     edit(USUAL);
     on_call(17, "chris");
+    assert_string_equal(told("put you on call"), "chris ");
 }
 
 CASE(a_half_that_shrinks_ends_the_swap)
@@ -193,11 +195,12 @@ CASE(a_half_that_shrinks_ends_the_swap)
 CASE(a_handoff_that_moves_a_little_ends_no_swap)
 {
     swap();
-    edit("{'minutes':[510,480,450],'users':[1,2,3]}");
+    edit_with("{'minutes':[510,480,450],'users':[1,2,3]}", "'dry_run':true,");
     assert_int_equal(swaps_ended_by_last_edit(), 0);
+    edit("{'minutes':[510,480,450],'users':[1,2,3]}");
     on_call(9, "chris");
     on_call(17, "tia");
-    assert_string_equal(told(""), "");
+    assert_string_equal(told("has ended"), "");
 }
 
 CASE(a_half_that_is_being_worked_stays)
@@ -312,7 +315,7 @@ CASE(an_override_without_effect_is_marked_until_it_applies_again)
     assert_int_equal(shift_at(17)->origin, WF__SHIFT_ORIGIN__OVERRIDE);
     ok("ada", "grant_role", "'name':'ricardo','role':'ROLE_VIEWER'");
     assert_int_equal(entry(0)->no_effect, WF__NO_EFFECT__UNAVAILABLE);
-    assert_string_equal(told("created an override"), "chris ");
+    assert_string_equal(told("put you on call"), "chris ");
 }
 
 static void cover(const char *user, const char *instead_of, int from, int until)
@@ -321,7 +324,7 @@ static void cover(const char *user, const char *instead_of, int from, int until)
        "'override':{'schedule':'ops','user':'%s','instead_of':'%s','starts_at':'%s','ends_at':'%s'"
        "}",
        user, instead_of, at(from), at(until));
-    (void)told("created an override");
+    (void)told("");
 }
 
 CASE(an_offboarding_revives_no_override)
@@ -331,7 +334,7 @@ CASE(an_offboarding_revives_no_override)
     ok("ada", "revoke_role", "'name':'sam','successor':'tia'");
     on_call(9, "tia");
     assert_null(entry(0));
-    assert_string_equal(told("deleted an override"), "");
+    assert_string_equal(told("took you off call"), "");
 }
 
 CASE(cover_for_a_leaver_spares_the_successors_shift_before_it)
@@ -352,7 +355,7 @@ CASE(cover_for_a_leaver_ends_at_the_successors_shift)
     on_call(2, "chris");
     on_call(9, "tia");
     on_call(17, "tia");
-    assert_string_equal(told("deleted an override"), "chris ");
+    assert_string_equal(told("took you off call"), "chris ");
 }
 
 CASE(an_offboarding_keeps_the_order_of_overrides)

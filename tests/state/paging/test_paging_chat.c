@@ -178,7 +178,7 @@ static void b31_a_change_of_who_is_on_call_is_announced_once(void **state)
     contact("tia", "SLACK", ""); // takes no updates
     schedule(",'notices':true,'chat_channel':'#ops','chat_group':'S1'", "1,2,1,2");
     until(100);
-    got("0 sam SLACK On call in ops now: sam");
+    assert_non_null(strstr(next_message()->line, "0 sam SLACK Ada gave you new shifts in ops."));
     got("0 #ops On call in ops now: sam");
     got("0 S1 group: Us");
     ok("sam", "update_schedule", "'schedule':{'name':'ops','display_name':'Ops'}");

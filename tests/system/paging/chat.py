@@ -115,12 +115,13 @@ def behaviour_31():
        "--since %s --display '%s'" % (time.strftime("%Y-%m-%dT%H:%M", time.gmtime(time.time() - 86400)), TITLE))
     notice = r"On call in %s now: ada, until \w{3} \d+ \w{3}, \d\d:\d\d CES?T" % re.escape(TITLE)
     check(re.fullmatch(notice, c.take("#ops").text) and c.take("S1").text == "U0ADA", "notices")
-    check(re.fullmatch(notice + "\nOpen the schedule: <%s/oncall/ops>" % PUBLIC, c.take("U0ADA").text), "her notice")
+    notice = r"root gave you new shifts in %s\. You are on call from now until \w{3} \d+ \w{3}, \d\d:\d\d CES?T; .*" % re.escape(TITLE)
+    check(re.fullmatch(notice + "\nCheck your shifts: <%s/oncall/ops>" % PUBLIC, c.take("U0ADA").text), "her notice")
     name, url = re.search(r"(cal-\d+).*\n(.*)", wf("calendar create ops")).groups()
     before = ical_js(outsider(url)[1])["events"]
     c.call("ScheduleService/CreateOverride", override=dict(schedule="ops", user="ada", startsAt=before[1][1] + "Z",
                                                            endsAt=before[1][2] + "Z"))
-    check("created an override (ada on call)" in c.take("U0ADA").text, "ada is not notified of the override")
+    check("put you on call" in c.take("U0ADA").text, "ada is not notified of the override")
     text = outsider(url)[1]
     after = ical_js(text)["events"]
     check(max(map(len, text.encode().split(b"\r\n"))) <= 75, "a line is not folded")

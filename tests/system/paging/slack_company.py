@@ -94,6 +94,8 @@ with SlackCluster() as c:
     c.wf("schedule create primary -u fay,gil,hal --every week --timezone UTC --chat-channel '#pages' "
          "--start " +
          time.strftime("%Y-%m-%dT%H:%M", time.gmtime(time.time() - 86400)))
+    check("gave you new shifts in primary" in c.take("gil-topic").text, "gil is not told of the schedule")
+    slack.message(hal, "gave you new shifts in primary")
     form = slack.press(fay, slack.home(fay).item("On call now"), "Ask for cover").view
     starts = int(time.time()) + 30 * 60 + 20  # the loose ends are then due in 20 seconds
     slack.submit(fay, form, dict(From=starts, Until=starts + 3600))

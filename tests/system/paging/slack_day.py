@@ -141,7 +141,7 @@ def handoff():
     shows(slack.submit(cy, form, {}).text, "You are on call in primary until .*, instead of Ada")
     shows(slack.message(cy, "On call in primary now: Cy").content, "Do not retry batch 8812.*INC-2 SEV2")
     shows(slack.message("#payments", "On call in primary now: Cy").content, "INC-2 SEV2.*commander: Bob")
-    slack.message(ada, "On call in primary now: Cy", button="Leave a note")
+    slack.message(ada, "Cy took you off call in primary from now", button="Leave a note")
     shows(slack.command(bob, "who checkout").text, "Step 1: Cy")
 
 

@@ -75,6 +75,11 @@ static bool is_leaving(const Wf__Page *p)
 {
     if (p->notice_kind == WF__NOTICE_KIND__SHIFT_ENDING)
         return true;
+    if (p->facts && p->facts->n_changed_periods > 0) {
+        const Wf__ChangedPeriod *first = p->facts->changed_periods[0];
+        return first->immediate && !first->gained && first->n_other_users > 0 &&
+               strcmp(first->schedule, p->facts->id) == 0;
+    }
     if (p->notice_kind != WF__NOTICE_KIND__SHIFT_CHANGE || !p->facts || p->facts->n_to_users == 0)
         return false;
     for (size_t i = 0; i < p->facts->n_from_users; i++)

@@ -315,7 +315,7 @@ static void only_a_real_handoff_is_announced_and_only_in_chat(void **state)
     assert_string_equal(d->card->buttons[0]->command, "handoff ops note");
     assert_int_equal(wf_db_int(&rig.w.s->db, 0, "SELECT count(*) FROM pages WHERE kind = ?", "i",
                                (int64_t)WF__PAGE_KIND__ON_CALL),
-                     1);
+                     2); // the other told sam of the new schedule
     assert_has(type("sam", "handoff"), "1 open incident.\n\nOpen incidents:\nINC-1");
     assert_has(type("sam", "handoff note Mind the gap"), "Your note is saved for tia");
     press("sam", "handoff ops note");
