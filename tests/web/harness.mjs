@@ -317,7 +317,10 @@ class Cluster {
     await page.getByRole('button', { name: 'Log in as' }).click();
     await page.getByRole('navigation').first().waitFor();
     // A responder without a contact method is asked for one first.
-    if (path === '/' && page.url().endsWith('/welcome')) await page.getByRole('link', { name: 'Skip for now' }).click();
+    if (path === '/' && page.url().endsWith('/welcome')) {
+      await page.getByRole('link', { name: 'Skip for now' }).click();
+      await page.waitForURL(({ pathname }) => pathname === '/');
+    }
     return page;
   }
 

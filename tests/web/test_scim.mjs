@@ -66,7 +66,7 @@ await withServer(async (server) => {
   });
   await send(`Groups/${group.id}`, { displayName: 'on-call', members: [] }, 'PUT');
   await goTo(page, '/people');
-  await sees(page, 'lost groups at the identity provider');
+  await sees(page, 'Noor K. has lost groups at the identity provider');
   await look(page, 'demotion');
   await button(page, 'Review lost groups…').click();
   await sees(page, 'Leaves Site Reliability');
