@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "proto/time.h"
 #include "query/outages/silent_sources.h"
+#include "query/postmortems/follow_ups.h"
 #include "state/accounts/accounts.h"
 #include "state/accounts/deactivation.h"
 #include "query/accounts/offboardings.h"

@@ -5,6 +5,7 @@
 #include "state/auth/former_users.h"
 #include "state/apply.h"
 #include "state/change_sets/changes.h"
+#include "state/commander/resolution.h"
 #include "state/core/due.h"
 #include "state/core/methods.h"
 #include "state/core/near.h"
@@ -24,6 +25,7 @@
 #include "state/oncall/schedule.h"
 #include "state/oncall/shifts.h"
 #include "state/oncall/time_off_cover.h"
+#include "state/outages/symptom_services.h"
 #include "state/outbound/audience.h"
 #include "state/outbound/fan_out.h"
 #include "state/outbound/resend.h"
@@ -107,6 +109,7 @@
 #include "state/maintenance/maintenance_holds.h"
 #include "state/maintenance/maintenance.h"
 #include "state/outages/brief_refresh.h"
+#include "state/status_page/incident_times.h"
 #include "state/status_page/news.h"
 #include "state/status_page/returned.h"
 #include "state/status_page/site.h"
@@ -153,6 +156,7 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_ALL_CLEAR] = wf_all_clear_fall_due,
     [WF_DUE_UNREACHABLE] = wf_shift_warnings_fall_due,
     [WF_DUE_STAND_DOWN] = wf_stand_down_fall_due,
+    [WF_DUE_RESOLVING] = wf_resolution_fall_due,
     [WF_DUE_OLD_MERGE] = wf_old_merge_fall_due,
     [WF_DUE_CALL_LINK] = wf_call_link_fall_due,
     [WF_DUE_REMINDER] = wf_five_minutes_fall_due,
@@ -293,6 +297,9 @@ const struct wf_hooks wf_state_hooks = {
     .audience_pass_on = wf_audience_pass_on,
     .audience_record = wf_audience_record,
     .story_merge = wf_story_merge,
+    .times_share = wf_times_share,
+    .symptom_services_keep = wf_symptom_services_keep,
+    .action_update = wf_action_update,
     .added_components_update = wf_added_components_update,
     .customers_look = wf_customers_look,
     .support_in_words = wf_support_in_words,

@@ -58,17 +58,17 @@ await withServer(async (server) => {
 
   step('the dialog that resolves an incident offers its open tasks');
   await server.call('ricardo', 'IncidentService/DeclareIncident', { title: 'Card payments time out' });
-  for (const title of ['Add a timeout alert', 'Order pizza']) await cli('task', 'add', '1', title);
+  await cli('task', 'add', '1', 'Add a timeout alert');
   await page.goto('/i/1');
   await click(/^Resolve/);
-  await dialog.getByLabel('Order pizza').uncheck();
   await sees(page, 'Each gets a ticket');
   await look(page, 'resolve-with-tasks');
   await click('Resolve', dialog);
   await until('the ticket', () => issues.length);
+  await cli('task', 'add', '1', 'Order pizza');
   await page.goto('/i/1/review');
   await page.getByRole('link', { name: 'example/shop#1' }).waitFor();
-  await sees(page, 'The incident still has 1 open task');
+  await sees(page, 'No due date');
   await sees(page, 'no GitHub account was found');
 
   step("a team's action item shows the tracker's refusal");
@@ -99,10 +99,9 @@ await withServer(async (server) => {
   await click('Save', dialog);
   await page.getByRole('link', { name: 'example/shop#2' }).waitFor({ state: 'detached' });
 
-  step('the remaining task is kept later');
-  await click('Keep as action items');
-  await dialog.getByLabel('Order pizza').waitFor();
-  await click('Add action items', dialog);
+  step('the remaining task gets a due date later');
+  await click('Set due date: Order pizza');
+  await click('Set due date', dialog);
   await page.getByRole('link', { name: 'example/shop#3' }).waitFor();
   assert.deepEqual(
     issues.map(({ title }) => title),

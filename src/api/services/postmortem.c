@@ -60,7 +60,7 @@ static bool write_document(struct wf_api *api, struct wf_arena *a,
                                           .zone = wf_zone_named(q->read ? q->read->time_zone : "")};
 
     get.incident_id = q->incident_id;
-    get.with_alerts = true;
+    get.with_alerts = get.with_tasks = true;
     if (q->published)
         get.published = q->version ? q->version : WF__POSTMORTEM_VERSION__INTERNAL;
     get.read = q->format == WF__DOCUMENT_FORMAT__HTML ? q->read : NULL; // for its time zone

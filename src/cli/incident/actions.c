@@ -2,15 +2,12 @@
 #include "cli/incident/actions.h"
 
 #include <glib.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "base/limits/state.h"
 #include "base/text/date.h"
 #include "base/text/value.h"
 #include "cli/core/input/moment.h"
-#include "cli/core/input/typed.h"
-#include "cli/incident/runs.h"
 #include "domain/pager/due_date.h"
 #include "proto/fields.h"
 #include "proto/time.h"
@@ -145,73 +142,23 @@ int wf_cli_send_convert_tasks(struct wf_cli *cli, ProtobufCMessage *request)
     return code;
 }
 
-// --- resolving -----------------------------------------------------------------------------------
-
-// Lists the open tasks and asks. Returns their numbers if the user agrees, or NULL. The caller frees them.
-static uint32_t *ask_for_tasks(struct wf_cli *cli, const char *incident_id, size_t *n)
+int wf_cli_send_list_actions(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    Wf__GetBriefRequest request = WF__GET_BRIEF_REQUEST__INIT;
-    struct wf_printer preview = cli->printer;
+    Wf__ListActionsRequest *r = (Wf__ListActionsRequest *)request, trial = *r;
+    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
     ProtobufCMessage *response = NULL;
-    uint32_t *numbers = NULL;
+    int code = WF_CLI_EXIT_OK;
 
-    request.incident_id = incident_id;
-    if (wf_cli_look(cli, "/watchfire.v1.IncidentService/GetBrief", &request.base, &response,
-                    NULL) != WF_CLIENT_OK)
-        return NULL;
-    const Wf__GetBriefResponse *brief = (const void *)response;
-    preview.out = cli->err;
-    fflush(cli->out);
-    wf_print_named_list(&preview, response, "tasks", 0);
-    if (brief->n_tasks > 0 &&
-        wf_cli_agree(cli, "Keep these open tasks as action items, due in 14 days? [y/N] ")) {
-        numbers = g_new(uint32_t, brief->n_tasks);
-        for (*n = 0; *n < brief->n_tasks; ++*n)
-            numbers[*n] = brief->tasks[*n]->number;
+    trial.page_size = 1;
+    trial.with_tasks = true;
+    if (wf_cli_for_people(cli) &&
+        wf_cli_client(cli, &code)) { // a server before 0.9.0 refuses the fields
+        wf_cli_look(cli, "/watchfire.v1.PostmortemService/ListActions", &trial.base, &response,
+                    &err);
+        r->with_tasks = !wf_reason_is(err.reason, WF_WHY_UNKNOWN_FIELD);
+        r->without_drills = r->with_tasks && !r->all;
     }
+    wf_client_error_clear(&err);
     protobuf_c_message_free_unpacked(response, NULL);
-    return numbers;
-}
-
-static int convert(struct wf_cli *cli, Wf__ConvertTasksRequest *request)
-{
-    g_autofree char *id = g_uuid_string_random();
-    ProtobufCMessage *response = NULL;
-
-    request->request_id = id;
-    int code = wf_cli_call_unless(cli, "/watchfire.v1.PostmortemService/ConvertTasks",
-                                  &request->base, &response, WF_WHY_NOTHING_TO_CHANGE);
-    request->request_id = "";
-    if (response && wf_cli_for_people(cli))
-        wf_cli_show_converted_tasks(cli, response);
-    protobuf_c_message_free_unpacked(response, NULL);
-    return code;
-}
-
-int wf_cli_show_resolution_with_tasks(struct wf_cli *cli, const ProtobufCMessage *response)
-{
-    const Wf__Incident *inc = ((const Wf__ChangeIncidentStateResponse *)response)->incident;
-    Wf__ConvertTasksRequest request = WF__CONVERT_TASKS_REQUEST__INIT;
-    bool wanted = wf_cli_args_get(&cli->args, "keep-tasks") != NULL;
-    int code = wf_cli_show_resolution(cli, response);
-
-    if (code != WF_CLI_EXIT_OK || !inc || inc->open_tasks == 0)
-        return code;
-    request.incident_id = inc->id;
-    if (wanted)
-        return convert(cli, &request);
-    if (!wf_cli_for_people(cli) || inc->visibility == WF__INCIDENT_VISIBILITY__PRIVATE)
-        return code;
-    g_autofree uint32_t *agreed = !cli->yes && cli->terminal_in && wf_cli_was_typed(cli)
-                                      ? ask_for_tasks(cli, inc->id, &request.n_task_numbers)
-                                      : NULL;
-    request.task_numbers = agreed;
-    if (agreed) {
-        (void)convert(cli, &request); // the incident is resolved anyway
-        return code;
-    }
-    wf_cli_say(cli,
-               "Note: ", "the incident still has open tasks. You can keep them as action items.");
-    wf_cli_hint(cli, "watchfire action from-tasks {incident.id}", response);
-    return code;
+    return code == WF_CLI_EXIT_OK ? wf_cli_send(cli, request, wf_cli_show) : code;
 }

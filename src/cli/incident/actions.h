@@ -13,7 +13,7 @@ int wf_cli_send_add_action(struct wf_cli *cli, ProtobufCMessage *request);
 int wf_cli_send_update_action(struct wf_cli *cli, ProtobufCMessage *request);
 int wf_cli_send_convert_tasks(struct wf_cli *cli, ProtobufCMessage *request);
 
-// Shows a resolution, and then offers the incident's open tasks as action items.
-int wf_cli_show_resolution_with_tasks(struct wf_cli *cli, const ProtobufCMessage *response);
+// For a person, the list also has the open tasks of resolved incidents, and nothing of drills.
+int wf_cli_send_list_actions(struct wf_cli *cli, ProtobufCMessage *request);
 
 #endif

@@ -47,6 +47,10 @@ static void put_incident(const struct wf_cli *cli, const Wf__Incident *i)
                    *i->duplicate_of ? "Merged into {duplicate_of} {resolved_at}\n"
                                     : "Resolved {resolved_at}\n",
                    msg);
+    if (i->started_at)
+        put_filled(cli, "Began {started_at}\n", msg);
+    if (i->ended_at)
+        put_filled(cli, "Ended {ended_at}\n", msg);
     if (*i->call_url)
         put_filled(cli, "Call: {call_url}\n", msg);
     if (i->rotation)
@@ -56,6 +60,8 @@ static void put_incident(const struct wf_cli *cli, const Wf__Incident *i)
                    msg);
     if (i->n_services > 0)
         put_filled(cli, "Services: {services}\n", msg);
+    if (i->n_symptom_services > 0)
+        put_filled(cli, "Also affected: {symptom_services}\n", msg);
     if (i->n_component_groups > 0)
         put_filled(cli, "Components: {component_groups}\n", msg);
     if (i->impact)

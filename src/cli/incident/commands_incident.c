@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Command table: incidents and their state.
 #include "cli/core/commands/command_params.h"
-#include "cli/incident/actions.h"
 #include "cli/incident/details.h"
 #include "cli/incident/places.h"
 #include "cli/incident/runs.h"
 #include "cli/paging/declare.h"
 #include "cli/paging/runs.h"
 #include "cli/incident/merge.h"
-#include "cli/paging/triage.h"
 #include "watchfire/v1/incident.pb-c.h"
 
 #define REASON_ARG    OPT_ARG("REASON", "reason", TEXT, "the reason, saved in the event log")
@@ -17,6 +15,7 @@
 #define TO(state)     PRESETS({"to", state})
 #define BACK(a, b)    PRESETS({"from", a}, {"to", b})
 #define CHANGED       "{incident.id} is {incident.state}: {incident.title}"
+#define TIME_EXAMPLES "21:40, \"yesterday 21:40\", \"2h ago\""
 
 static const struct wf_cli_command commands[] = {
     {.noun = "incident",
@@ -80,16 +79,38 @@ static const struct wf_cli_command commands[] = {
     {.noun = "incident",
      .verb = "resolve",
      .alias = "close",
-     .summary = "Back to normal",
-     INCIDENT_CALL("ChangeIncidentState"),
-     .params = PARAMS(INCIDENT_ARG, REASON_ARG, EPOCH_FLAG, FILE_FLAG,
-                      FLAG("alerts", 0, NULL, BOOL, "also resolve its open alerts"),
-                      FLAG("keep-tasks", 0, NULL, BOOL, "keep its open tasks as action items")),
-     .presets = TO("RESOLVED"),
-     .run = wf_cli_run_incident_resolve,
-     .show = wf_cli_show_resolution_with_tasks,
+     .summary = "Resolve an incident, with its alerts and its last status post",
+     INCIDENT_CALL("ResolveIncident"),
+     .params =
+         PARAMS(INCIDENT_ARG, REASON_ARG, EPOCH_FLAG, FILE_FLAG,
+                FLAG("alerts", 0, "resolve_alerts", BOOL,
+                     "also resolve its open alerts, except those that only wait"),
+                FLAG("post", 0, "status_body", STRING,
+                     "tell customers so on the status page, with this text"),
+                FLAG("override", 0, "override_findings", BOOL, "post despite wording advice"),
+                FLAG("keep-tasks", 0, "set_due_dates", BOOL, "make its open tasks due in 14 days"),
+                FLAG("end", 0, "ended_at", PAST, "when it really ended: " TIME_EXAMPLES " (now)")),
+     .send = wf_cli_send_resolution,
      VIEW("incident", "id"),
      .done = CHANGED,
+     .next = "watchfire postmortem show {incident.id}"},
+    {.noun = "incident",
+     .verb = "record",
+     .summary = "Record an incident that is already over; nobody is notified",
+     INCIDENT_CALL("RecordIncident"),
+     .params = PARAMS(
+         ARG("TITLE", "title", TEXT, "one line, at most 200 bytes"),
+         NEED_FLAG("start", 0, "started_at", PAST, "when it began: " TIME_EXAMPLES),
+         NEED_FLAG("end", 0, "ended_at", PAST, "when it ended"),
+         FLAG("severity", 's', "severity", ENUM, "customer impact (sev3)"),
+         FLAG("service", 0, "services", LIST, "an affected service; may be repeated"),
+         FLAG("group", 'g', "component_groups", LIST,
+              "an affected status page component; may be repeated"),
+         FLAG("commander", 0, "commander", STRING, "its commander, who owns the post-mortem (you)"),
+         FILE_FLAG),
+     .show = wf_cli_show_incident_times,
+     VIEW("incident", "id"),
+     .done = "Recorded {incident.id} ({incident.severity}): {incident.title}",
      .next = "watchfire status post {incident.id} resolved TEXT\n"
              "watchfire postmortem show {incident.id}"},
     {.noun = "incident",
@@ -137,7 +158,7 @@ static const struct wf_cli_command commands[] = {
      .show = wf_cli_show_place_release},
     {.noun = "incident",
      UPDATE_VERB("incident", "id"),
-     .summary = "Change the title, severity, services or components",
+     .summary = "Change the title, severity, services, components, start or end",
      INCIDENT_CALL("UpdateIncident"),
      .params = PARAMS(
          KEY_ARG("INCIDENT", "incident.id", INCIDENT, "the incident, \"INC-42\" or 42"),
@@ -146,8 +167,11 @@ static const struct wf_cli_command commands[] = {
          FLAG("service", 0, "incident.services", LIST, "all affected services; may be repeated"),
          FLAG("group", 'g', "incident.component_groups", LIST,
               "all affected components; may be repeated"),
-         FLAG("call", 0, "incident.call_url", STRING, "call link to include in pages"), EPOCH_FLAG,
-         WITHOUT_QUORUM_FLAG),
+         FLAG("call", 0, "incident.call_url", STRING, "call link to include in pages"),
+         FLAG("start", 0, "incident.started_at", PAST, "when it really began: " TIME_EXAMPLES),
+         FLAG("end", 0, "incident.ended_at", PAST, "when it really ended, for a resolved incident"),
+         EPOCH_FLAG, WITHOUT_QUORUM_FLAG),
+     .show = wf_cli_show_incident_times,
      .done = "Updated {incident.id}: {incident.title}",
      .next = "watchfire incident show {incident.id}"},
     {.noun = "incident",

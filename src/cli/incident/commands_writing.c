@@ -274,7 +274,10 @@ const struct wf_cli_part wf_cli_writing = {
                  TEXT("BY", "opened_by"), AGO("CHANGED", "updated_at"), TEXT("URL", "url"))},
         {&wf__assigned_task__descriptor,
          COLUMNS(TEXT("INCIDENT", "incident_id"), NUMBER("#", "task.number"),
-                 AGO("CHANGED", "task.updated_at"), TEXT("TASK", "task.title"))},
+                 AGO("CHANGED", "task.updated_at"), TEXT("DUE", "task.due_date"),
+                 TEXT("OVERDUE", "task.overdue"), TEXT("TICKET", "task.ticket"),
+                 TEXT("TASK", "task.title"))},
         {&wf__task__descriptor,
          COLUMNS(NUMBER("#", "number"), TEXT("CLOSED", "closed"), TEXT("OWNER", "owner"),
-                 AGO("CHANGED", "updated_at"), TEXT("TASK", "title"))})};
+                 TEXT("TEAM", "team"), AGO("CHANGED", "updated_at"), TEXT("DUE", "due_date"),
+                 TEXT("OVERDUE", "overdue"), TEXT("TICKET", "ticket"), TEXT("TASK", "title"))})};

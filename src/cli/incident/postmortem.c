@@ -60,6 +60,8 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     bool as_published = wf_cli_args_get(&cli->args, "published") != NULL;
     wf_cli_line(cli, "Post-mortem of {incident_id} ({state}): {title}", &p->base);
     wf_cli_line(cli, "{owner} owns it. Resolved {resolved_at}", &p->base);
+    if (p->started_at)
+        wf_cli_line(cli, "The incident began {started_at}, and ended {ended_at}", &p->base);
     if (*p->waived_because)
         wf_cli_line(cli, "Skipped: {waived_because}", &p->base);
     if (p->published_at)
@@ -94,7 +96,16 @@ int wf_cli_send_postmortem(struct wf_cli *cli, ProtobufCMessage *request)
     get->with_alerts = wf_cli_for_people(cli);
     if (wf_cli_args_get(&cli->args, "published"))
         get->published = WF__POSTMORTEM_VERSION__INTERNAL;
-    return wf_cli_send(cli, request, show);
+    if (!(get->with_tasks = get->with_alerts))
+        return wf_cli_send(cli, request, show);
+    ProtobufCMessage *response = NULL;
+    int code = wf_cli_call_unless(cli, "/watchfire.v1.PostmortemService/GetPostmortem", request,
+                                  &response, WF_WHY_UNKNOWN_FIELD);
+    get->with_tasks = false; // for a server before 0.9.0
+    if (code == WF_CLI_EXIT_OK)
+        code = response ? show(cli, response) : wf_cli_send(cli, request, show);
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code;
 }
 
 int wf_cli_show_postmortem_export(struct wf_cli *cli, const ProtobufCMessage *response)

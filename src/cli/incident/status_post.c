@@ -4,7 +4,6 @@
 #include "cli/core/cli.h"
 #include "cli/core/without_quorum.h"
 #include "cli/incident/runs.h"
-#include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/status.pb-c.h"
 
 // Shows how the times were understood.
@@ -33,31 +32,6 @@ int wf_cli_show_status_edit(struct wf_cli *cli, const ProtobufCMessage *response
         show_outage_times(cli, p);
     }
     return code;
-}
-
-static bool is_open_on_status_page(struct wf_cli *cli, const char *incident_id)
-{
-    Wf__GetBriefRequest request = WF__GET_BRIEF_REQUEST__INIT;
-    ProtobufCMessage *response = NULL;
-    request.incident_id = incident_id;
-    bool open = wf_cli_look(cli, "/watchfire.v1.IncidentService/GetBrief", &request.base, &response,
-                            NULL) == WF_CLIENT_OK &&
-                ((const Wf__GetBriefResponse *)response)->status_entry;
-    protobuf_c_message_free_unpacked(response, NULL);
-    return open;
-}
-
-int wf_cli_show_resolution(struct wf_cli *cli, const ProtobufCMessage *response)
-{
-    const Wf__Incident *inc = ((const Wf__ChangeIncidentStateResponse *)response)->incident;
-    if (!wf_cli_for_people(cli) || !inc || !is_open_on_status_page(cli, inc->id))
-        return wf_cli_show(cli, response);
-    wf_cli_line(cli, cli->args.command->done, response);
-    wf_cli_say(cli, "Warning: ",
-               "the status page still shows this incident as ongoing. It stays open until you post "
-               "that it is resolved.");
-    wf_cli_hint(cli, cli->args.command->next, response);
-    return WF_CLI_EXIT_OK;
 }
 
 int wf_cli_show_status_post(struct wf_cli *cli, const ProtobufCMessage *response)

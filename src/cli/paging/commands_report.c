@@ -284,7 +284,7 @@ const struct wf_cli_part wf_cli_report = {
          COLUMNS(TEXT("FIGURE", "label"), TEXT("VALUE", "current.text"),
                  TEXT("BEFORE", "previous.text"))},
         {&wf__report_incident__descriptor,
-         COLUMNS(TEXT("INCIDENT", "incident_id"), UTC("DECLARED", "declared_at"),
+         COLUMNS(TEXT("INCIDENT", "incident_id"), UTC("BEGAN", "started_at"),
                  TEXT("SEVERITY", "severity"), TEXT("SERVICE", "service"),
                  TEXT("COUNTS AS", "text"), TEXT("TITLE", "title"))},
         {&wf__person_hours__descriptor, COLUMNS(TEXT("USER", "user"), TEXT("TOTAL", "total"))},

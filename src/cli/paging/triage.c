@@ -7,7 +7,6 @@
 #include "base/hash.h"
 #include "base/limits/alerts.h"
 #include "cli/core/input/request.h"
-#include "cli/paging/outage.h"
 #include "proto/arena.h"
 #include "proto/fields.h"
 #include "cli/core/input/typed.h"
@@ -277,31 +276,32 @@ int wf_cli_run_merge(struct wf_cli *cli)
     return wf_cli_selects_many(cli) ? wf_cli_run_bulk(cli) : wf_cli_default_run(cli);
 }
 
-int wf_cli_run_incident_resolve(struct wf_cli *cli)
+char **wf_cli_offer_alerts_of(struct wf_cli *cli, const char *incident_id, size_t *n)
 {
     Wf__ResolveAlertRequest single = WF__RESOLVE_ALERT_REQUEST__INIT;
     Wf__ListAlertsRequest q = WF__LIST_ALERTS_REQUEST__INIT;
-    bool wanted = wf_cli_args_get(&cli->args, "alerts") != NULL;
+    ProtobufCMessage *response = NULL;
+    int code = WF_CLI_EXIT_OK;
+    char **agreed = NULL;
     struct job j;
-    int code = wf_cli_run_shown(cli, cli->args.command->show);
-    bool tells = code == WF_CLI_EXIT_OK && wf_cli_for_people(cli);
-    if (tells && !wanted)
-        wf_cli_put_still_broken(cli, wf_cli_args_get(&cli->args, "INCIDENT"));
-    if (code != WF_CLI_EXIT_OK || (!wanted && !(wf_cli_for_people(cli) && cli->terminal_err)))
-        return code;
-    g_autofree char *id = g_uuid_string_random();
-    single.request_id = id;
-    q.incident_id = wf_cli_args_get(&cli->args, "INCIDENT");
+
+    q.incident_id = incident_id;
+    q.open = q.all_ids = q.count = q.problems_first = true;
+    q.page_size = PREVIEWED;
+    *n = 0;
+    if (!wf_cli_client(cli, &code) ||
+        wf_cli_look(cli, METHOD("ListAlerts"), &q.base, &response, NULL) != WF_CLIENT_OK)
+        return NULL;
     job_init(&j, cli, &single.base);
-    code = find(&j, &q);
-    if (j.n > 0 && (wanted || (!cli->yes && wf_cli_was_typed(cli) && agrees(&j))))
-        code = act(&j);
-    else if (j.n > 0)
-        wf_cli_hint(cli, "watchfire alert resolve --incident {INCIDENT}", NULL);
-    if (tells && wanted)
-        wf_cli_put_still_broken(cli, q.incident_id);
+    j.found = keep(&j, response);
+    *n = j.n = j.found->n_alert_ids;
+    if (j.n > 0 && !cli->yes && wf_cli_was_typed(cli) && agrees(&j)) {
+        agreed = g_new0(char *, j.n + 1);
+        for (size_t i = 0; i < j.n; i++)
+            agreed[i] = g_strdup(j.found->alert_ids[i]);
+    }
     wf_arena_free(&j.arena);
-    return wanted ? code : WF_CLI_EXIT_OK;
+    return agreed;
 }
 
 // Shows the first of the alerts, as the preview of a filter does.

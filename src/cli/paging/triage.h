@@ -13,8 +13,9 @@ int wf_cli_run_bulk(struct wf_cli *cli);
 int wf_cli_run_merge(struct wf_cli *cli);
 int wf_cli_run_silence_like(struct wf_cli *cli);
 int wf_cli_show_history(struct wf_cli *cli, const ProtobufCMessage *response);
-// Resolves an incident, and offers to resolve its open alerts.
-int wf_cli_run_incident_resolve(struct wf_cli *cli);
+// Counts an incident's open alerts in *n, and asks a person whether to resolve them. Returns their IDs if so, or else
+// NULL. The caller frees them with g_strfreev().
+char **wf_cli_offer_alerts_of(struct wf_cli *cli, const char *incident_id, size_t *n);
 // Takes a GetHeartbeatResponse, and resolves the alerts that its source has not repeated since it returned.
 int wf_cli_close_stale(struct wf_cli *cli, const ProtobufCMessage *response);
 

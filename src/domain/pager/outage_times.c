@@ -11,15 +11,19 @@ static bool is_ongoing(const Wf__Bulletin *b)
 // Gives each closing bulletin its period's end, and moves earlier bulletins back to that end.
 static void apply_ends(Wf__Bulletin *const *posts, size_t n)
 {
-    wf_unix_ms end = 0, latest = INT64_MAX;
+    wf_unix_ms end = 0, inherited = 0, latest = INT64_MAX;
 
     for (size_t i = 0; i < n; i++) {
         Wf__Bulletin *b = posts[i];
         bool closes = b->level == 0 && (i + 1 == n || posts[i + 1]->level != 0);
         if (b->level != 0)
-            end = 0;
-        else if (end == 0)
+            end = inherited = 0;
+        if (b->level == 0 && end == 0)
             end = b->outage_end_ms;
+        if (b->level == 0 && inherited == 0)
+            inherited = b->incident_end_ms;
+        if (closes && end == 0)
+            end = inherited;
         if (closes && end != 0)
             b->effective_ms = latest = MIN(end, latest);
         else if (b->at_ms > latest)
@@ -67,6 +71,8 @@ const Wf__Bulletin *wf_outage_apply_times(struct wf_arena *a, Wf__Bulletin *cons
 
     for (size_t i = 0; i < n && start == 0; i++)
         start = posts[i]->outage_start_ms;
+    for (size_t i = 0; i < n && start == 0; i++)
+        start = posts[i]->incident_start_ms;
     apply_ends(posts, n);
     if (start == 0)
         return NULL;
@@ -121,7 +127,8 @@ wf_unix_ms wf_story_corrected(const struct wf_story *s)
 bool wf_story_has_set_times(const struct wf_story *s)
 {
     for (size_t i = 0; i < s->n; i++)
-        if (s->posts[i]->outage_start_ms != 0 || s->posts[i]->outage_end_ms != 0)
+        if (s->posts[i]->outage_start_ms != 0 || s->posts[i]->outage_end_ms != 0 ||
+            s->posts[i]->incident_start_ms != 0 || s->posts[i]->incident_end_ms != 0)
             return true;
     return false;
 }

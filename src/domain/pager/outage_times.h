@@ -5,6 +5,7 @@
 // - The newest bulletin with outage_start_ms sets the start.
 // - A story that was reopened has several periods. Each period's end is set by the newest bulletin with outage_end_ms
 //   between that end and the next period.
+// - Without those, incident_start_ms and incident_end_ms count in the same way.
 // - Updates keep their times. A state that was posted outside the corrected period counts for no time.
 // - Maintenance has the times of its newest bulletin.
 // - A story that begins with its resolution has an outage only if the start is set (wf_story.unposted).
@@ -32,7 +33,7 @@ wf_unix_ms wf_story_began(const struct wf_story *s);
 wf_unix_ms wf_story_ended(const struct wf_story *s);
 // Returns when the story's times were last corrected, or 0.
 wf_unix_ms wf_story_corrected(const struct wf_story *s);
-// True if somebody has set the story's start or an end.
+// True if somebody has set the story's start or an end, also through its incident.
 bool wf_story_has_set_times(const struct wf_story *s);
 
 // A time during which the story was open.

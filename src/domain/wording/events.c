@@ -196,7 +196,9 @@ static const struct wf_phrase cluster[] = {
     {0}};
 
 static const struct wf_phrase *const by_kind[] = {
-    ON(DECLARED, {NULL, "{actor} declared {id}: {title_placeholder} ({severity})"},
+    ON(DECLARED,
+       {NULL, "{?recorded_afterwards}{actor} recorded {id} afterwards: {title} ({severity})"},
+       {NULL, "{actor} declared {id}: {title_placeholder} ({severity})"},
        {NULL, "{actor} declared {id}: {title} ({severity})"}),
     ON(ANNOUNCED, {NULL, "{actor} announced {id}: {title} ({severity})"}),
     ON(PRIVACY, {NULL, "{?action=MEMBERS_ADDED}{actor} added {users:user} to {/incident_id}"},
@@ -262,6 +264,7 @@ static const struct wf_phrase *const by_kind[] = {
        {"@ left task *", "{actor} unassigned task {number}: {title}"},
        {"@ gave task *", "{actor} assigned task {number} to {owner:user}: {title}"}),
     ON(ACTION,
+       {"@ made task $ due on *", "{actor} made task {task_number} due on {due_date}: {title}"},
        {"@ $ action $ (*, by $): *",
         "{!owner}{actor} {1} action {number} (team {team:team}, by {4}): {title}"},
        {"@ $ action $ (*, by $): *",

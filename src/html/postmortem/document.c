@@ -171,7 +171,7 @@ static const char *status(const struct writer *w, const Wf__Postmortem *p, bool 
 
 static void markdown_facts(const struct writer *w, const Wf__Postmortem *p)
 {
-    struct local_time from = local(w, p->declared_at), to = local(w, p->resolved_at);
+    struct local_time from = local(w, p->started_at), to = local(w, p->ended_at);
     char published[STATUS_SIZE], line[LINE_SIZE];
 
     snprintf(line, sizeof line, "Post-mortem of %s, from %s %s to %s %s UTC. Owner: %s. %s.",
@@ -204,8 +204,8 @@ static void html_facts(const struct writer *w, const Wf__Postmortem *p)
              status(w, p, false, published));
     put(w, w->f->paragraph, line);
     wf_buf_puts(w->out, "<dl class=\"stats\">");
-    html_time(w, "Declared", p->declared_at);
-    html_time(w, "Resolved", p->resolved_at);
+    html_time(w, "Began", p->started_at);
+    html_time(w, "Ended", p->ended_at);
     html_fact(w, "Owner", p->owner);
     wf_buf_puts(w->out, "</dl>\n");
 }
@@ -266,7 +266,7 @@ static const char *actor_of(const Wf__TimelineLine *l)
 // HTML shows a date only where it changes.
 static void timeline(const struct writer *w, const Wf__Postmortem *p)
 {
-    struct local_time before = local(w, p->declared_at);
+    struct local_time before = local(w, p->started_at);
     char when[LINE_SIZE];
 
     begin_table(w, "Timeline", (const char *const[]){before.zone, "Who", "What", NULL});
@@ -330,7 +330,7 @@ static void actions(const struct writer *w, const Wf__Postmortem *p)
         (const char *const[]){"State", "Owner", w->f == &html ? "Due" : "By", "Action", NULL});
     for (size_t i = 0; i < p->n_actions; i++) {
         const Wf__Action *x = p->actions[i];
-        const char *due = WF_UTC_TEXT(wf_due_date_of(x), WF_DUE_DATE_FORMAT);
+        const char *due = x->due_at ? WF_UTC_TEXT(wf_due_date_of(x), WF_DUE_DATE_FORMAT) : "";
         const char *state = x->overdue                           ? "OVERDUE"
                             : x->state == WF__ACTION_STATE__OPEN ? "open"
                             : x->state == WF__ACTION_STATE__DONE ? "done"

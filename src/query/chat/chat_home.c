@@ -279,6 +279,13 @@ static void add_requests(struct home *h)
 
 // --- tasks, shifts and incidents ----------------------------------------------------------------
 
+static const char *due_text(struct wf_arena *a, const Wf__Task *t)
+{
+    return *t->due_date
+               ? wf_arena_printf(a, "%s %s · ", t->overdue ? "Overdue since" : "Due", t->due_date)
+               : "";
+}
+
 static void add_tasks(struct home *h)
 {
     Wf__AssignedTask **tasks;
@@ -289,7 +296,7 @@ static void add_tasks(struct home *h)
         const Wf__AssignedTask *row = tasks[i];
         Wf__ChatCard *card =
             add_item(h, row->task->title,
-                     wf_arena_printf(h->a, "%s: %s", row->incident_id,
+                     wf_arena_printf(h->a, "%s%s: %s", due_text(h->a, row->task), row->incident_id,
                                      wf_shorten(h->a, row->incident_title, TITLE_SHOWN)),
                      wf_arena_printf(h->a, "/i/%s", row->incident_id));
         if (card)

@@ -11,6 +11,7 @@
 #include "state/core/queries/reader.h"
 #include "state/incident/incident.h"
 #include "state/incident/tasks.h"
+#include "state/postmortems/actions.h"
 
 // A task's key has its incident in the upper half, and its number in the lower half.
 static sqlite3_stmt *select_below(struct wf_db *db, const char *user, int64_t key)
@@ -40,6 +41,7 @@ static Wf__AssignedTask *task_of_row(struct wf_db *db, struct wf_arena *a, sqlit
     row->task->title = wf_arena_text(a, wf_db_text(q, 2));
     row->task->owner = user;
     row->task->updated_at = wf_arena_time(a, sqlite3_column_int64(q, 3));
+    wf_task_describe(db, a, (uint64_t)sqlite3_column_int64(q, 0), row->task);
     return row;
 }
 

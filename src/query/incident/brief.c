@@ -13,7 +13,7 @@
 #include "state/incident/duplicates.h"
 #include "state/incident/membership.h"
 #include "state/incident/notes.h"
-#include "state/incident/tasks.h"
+#include "state/postmortems/actions.h"
 #include "state/responders/muster.h"
 #include "query/outages/outage.h"
 #include "state/responders/participants.h"
@@ -106,7 +106,7 @@ void wf_brief_fill(struct wf_state_reader *r, uint64_t incident, Wf__GetBriefRes
     b->unreached_cut = unreached.cut;
     b->n_members = wf_incident_members(db, a, b->incident, &b->members);
     b->customers = wf_customer_summary(db, a, b->incident);
-    b->n_tasks = wf_tasks_open(db, a, incident, &b->tasks);
+    b->n_tasks = wf_tasks_described(db, a, incident, &b->tasks);
     b->n_merged_responders = wf_merged_responders(db, a, b->incident, &b->merged_responders);
     tickets(db, a, (int64_t)incident, b);
     links(db, a, (int64_t)incident, b);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "query/outages/outage_summary.h"
+#include "query/postmortems/follow_ups.h"
 #include "state/core/events/events.h"
 #include "state/core/private_texts.h"
 #include "state/core/queries/reader.h"
@@ -82,6 +83,9 @@ int wf_query_postmortem(struct wf_state_reader *r, const Wf__GetPostmortemReques
         answer->outage_summary = wf_outage_summary(r, number, WF_SUMMARY_FULL);
     answer->public_url = wf_postmortem_public_url(r->db, a, p);
     p->n_actions = wf_actions_of(r->db, a, number, &p->actions);
+    if (q->with_tasks)
+        wf_follow_ups_add_tasks(r->db, a, p);
+    wf_postmortem_add_times(a, inc, p);
     answer->postmortem = p;
     *out = &answer->base;
     return WF_OK;

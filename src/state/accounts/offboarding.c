@@ -399,7 +399,7 @@ static void transfer_task(struct handover *h, uint64_t incident, uint32_t number
     bool is_private = wf_incident_is_private(&op->s->db, incident);
 
     choose_for_incident(h, incident);
-    if (!*h->owner)
+    if (!*h->owner || wf_task_action(&op->s->db, incident, number)) // see transfer_actions()
         return;
     bool inherits = !is_private || wf_incident_has_member(&op->s->db, incident, h->owner);
     request.incident_id = wf_arena_printf(op->arena, "INC-%lld", (long long)incident);

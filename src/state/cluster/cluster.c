@@ -22,6 +22,7 @@
 #include "state/customers/promise.h"
 #include "state/incident/activity.h"
 #include "state/incident/incident.h"
+#include "state/incident/times.h"
 #include "state/integrations/key_settings.h"
 #include "state/oncall/shifts.h"
 #include "state/outbound/opt_in.h"
@@ -150,6 +151,8 @@ void wf_cluster_migrate(struct wf_op *op, const Wf__MigrateCommand *c)
     if (before_10 && wf_has_schema(op, WF_SCHEMA_10)) {
         wf_routing_keys_migrated(op);
         wf_probe_headers_migrated(op);
+        wf_actions_become_tasks(op);
+        wf_incident_times_migrated(op);
     }
 }
 

@@ -20,13 +20,13 @@
 #include "state/core/private_texts.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
-#include "state/core/resources/update.h"
 #include "state/incident/activity.h"
 #include "state/incident/duplicates.h"
 #include "state/incident/notes.h"
 #include "state/incident/private_writes.h"
 #include "state/incident/roles.h"
 #include "state/incident/spooled_post.h"
+#include "state/incident/times.h"
 
 uint64_t wf_need_incident_at(struct wf_op *op, const char *field, const char *id)
 {
@@ -208,8 +208,7 @@ bool wf_need_command(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch)
 
 // --- declare ------------------------------------------------------------------------------------
 
-// Checks the facts of an incident.
-static void check_facts(struct wf_op *op, const Wf__Incident *inc)
+void wf_incident_check_facts(struct wf_op *op, const Wf__Incident *inc)
 {
     wf_need_line(op, "title", inc->title, 1, WF_TITLE_MAX);
     if (inc->severity == 0)
@@ -243,8 +242,7 @@ static const char *add_provisional_id(struct wf_op *op, Wf__Incident *inc)
     return id;
 }
 
-// Pages and lists quote the title, so it does without the hash.
-static void set_title_aside(Wf__Incident *inc)
+void wf_incident_set_title_aside(Wf__Incident *inc)
 {
     if (!wf_is_private(inc))
         return;
@@ -276,7 +274,7 @@ void wf_incident_open(struct wf_op *op, Wf__Incident *inc, const char *commander
     Wf__Event *e =
         wf_event_new(op, WF__EVENT__WHAT_DECLARED, "%s declared %s: %s (%s)", op->display, inc->id,
                      inc->title, wf_enum_name(&wf__severity__descriptor, (int)inc->severity));
-    set_title_aside(inc);
+    wf_incident_set_title_aside(inc);
     e->declared = inc;
     wf_post_record(op, number, wf_event_append(op, number, e));
     wf_role_event(op, inc, inc->roles[0], WF__ROLE_ACTION__TAKEN, "", commander, "declared");
@@ -311,7 +309,7 @@ static Wf__Incident *merge_declaration(struct wf_op *op, const Wf__DeclareIncide
     inc->severity = post->severity <= WF__SEVERITY__SEV4 ? (Wf__Severity)post->severity : 0;
     inc->services = post->services;
     inc->n_services = post->n_services;
-    check_facts(op, inc);
+    wf_incident_check_facts(op, inc);
     if (!wf_need_recipient(&trial, "first_responder", commander, WF__INCIDENT_ROLE__COMMANDER))
         commander = op->actor->name;
     if (!wf_fits(op) ||
@@ -353,7 +351,7 @@ void wf_incident_declare(struct wf_op *op, const Wf__DeclareIncidentRequest *r)
         return;
     if (inc->severity == 0)
         inc->severity = WF__SEVERITY__SEV3;
-    check_facts(op, inc);
+    wf_incident_check_facts(op, inc);
     if (r->first_responder[0] == '\0' && op->actor->kind != WF__ACTOR_KIND__USER)
         wf_refuse_field(op, WF_WHY_NOT_A_PERSON, "first_responder", 0,
                         "a service account cannot command an incident: name the first responder");
@@ -436,6 +434,7 @@ static void enter(struct wf_op *op, Wf__Incident *inc, int to)
         inc->resolved_at = wf_arena_time(op->arena, op->time);
         inc->next_sitrep_due_at = NULL;
         inc->rotation = NULL;
+        op->s->hooks->symptom_services_keep(op, inc);
         if (!wf_is_private(inc))
             op->s->hooks->postmortem_begin(op, inc);
         wf_roles_settle(op, inc, "the incident was resolved");
@@ -444,12 +443,15 @@ static void enter(struct wf_op *op, Wf__Incident *inc, int to)
             wf_db_int(&op->s->db, 0, "SELECT 1 FROM providers", ""))
             wf_due_set(op, WF_DUE_STAND_DOWN, inc->id, op->time);
     } else if (was_over) {
+        wf_incident_drop_end(op->arena, inc);
         inc->resolved_at = NULL;
         inc->duplicate_of = "";
         inc->reopened_at = wf_arena_time(op->arena, op->time);
         inc->next_sitrep_due_at =
             wf_arena_time(op->arena, op->time + op->s->hooks->drill_sitrep_s(op, inc) * 1000);
     }
+    if (was_over || inc->resolved_at)
+        op->s->hooks->times_share(op, inc);
 }
 
 // Changes the state of the incident and appends the event, which is announced to everybody.
@@ -465,6 +467,7 @@ static void go(struct wf_op *op, Wf__Incident *inc, int to, const char *announce
     change->to = (Wf__IncidentState)to;
     change->reason = reason;
     change->by_admin = op->by_admin;
+    change->ended_at = inc->resolved_at ? inc->ended_at : NULL;
     change->duplicate_of =
         to == WF__INCIDENT_STATE__RESOLVED ? inc->duplicate_of : change->duplicate_of;
     change->into_resolved =
@@ -613,7 +616,9 @@ static void pass_on(struct wf_op *op, const Wf__Incident *inc, Wf__Incident *oth
         if (wf_group_place(other->component_groups, *n, inc->component_groups[i]) == *n)
             other->component_groups = wf_arena_grow(op->arena, other->component_groups, (*n)++,
                                                     (void *)inc->component_groups[i]);
-    if (add_services(op, inc, other) || *n > had)
+    wf_unix_ms start = wf_incident_start(other);
+    op->s->hooks->times_share(op, other);
+    if (add_services(op, inc, other) || *n > had || wf_incident_start(other) != start)
         wf_incident_store(op, other);
 }
 
@@ -644,61 +649,6 @@ void wf_incident_close_as_duplicate(struct wf_op *op, Wf__Incident *inc, Wf__Inc
     op->s->hooks->customers_look(op, other);
     wf_note_append(op, wf_incident_number(other->id),
                    wf_arena_printf(op->arena, "%s was the same as this: %s", inc->id, inc->title));
-}
-
-// --- facts --------------------------------------------------------------------------------------
-
-static const char *const facts[] = {"title",    "severity", "services", "component_groups",
-                                    "call_url", NULL};
-
-// Lists the changed facts for the event's sentence, such as "title: Checkout fails, services".
-static const char *changes(struct wf_op *op, const Wf__Incident *inc, uint32_t changed)
-{
-    const char *what = "";
-
-    for (int i = 0; facts[i]; i++) {
-        const char *value = "", *between = what[0] != '\0' ? ", " : "";
-        if ((changed & 1u << i) == 0)
-            continue;
-        if (i == 0)
-            value = inc->title;
-        if (i == 1)
-            value = wf_enum_name(&wf__severity__descriptor, (int)inc->severity);
-        what = wf_arena_printf(op->arena, "%s%s%s%s%s", what, between,
-                               i == 3   ? "component groups"
-                               : i == 4 ? "call link"
-                                        : facts[i],
-                               value[0] != '\0' ? ": " : "", value);
-    }
-    return what;
-}
-
-void wf_incident_update(struct wf_op *op, const Wf__UpdateIncidentRequest *r)
-{
-    if (!wf_need_message(op, "incident", r->incident) ||
-        wf_need_incident_at(op, "incident.id", r->incident->id) == 0)
-        return;
-    Wf__Incident *inc = wf_incident_load(op, r->incident->id);
-    if (!inc)
-        return;
-    if (wf_is_private(inc))
-        inc->title = inc->title_placeholder;
-    uint32_t changed = wf_update(op, &inc->base, &r->incident->base, r->update_mask, facts);
-    if (inc->drill && inc->title[0] != '\0')
-        inc->title = wf_drill_marked(op->arena, inc->title);
-    op->within = "incident.";
-    check_facts(op, inc);
-    if (!wf_fits(op) || !wf_need_command(op, inc, r->command_epoch) ||
-        !wf_need_change(op, changed != 0, inc->id))
-        return;
-    Wf__Event *e = wf_event_new(op, WF__EVENT__WHAT_UPDATED, "%s corrected %s: %s", op->display,
-                                inc->id, changes(op, inc, changed));
-    set_title_aside(inc);
-    e->updated = inc;
-    wf_event_append(op, wf_incident_number(inc->id), e);
-    op->s->hooks->added_components_update(op, inc);
-    wf_incident_store(op, inc);
-    WF_ANSWER_INCIDENT(op, inc, Wf__UpdateIncidentResponse, wf__update_incident_response__init);
 }
 
 const char *wf_drill_marked(struct wf_arena *a, const char *text)

@@ -90,7 +90,12 @@ void wf_incident_end(struct wf_op *op, Wf__Incident *inc, const char *done);
 
 void wf_incident_declare(struct wf_op *op, const Wf__DeclareIncidentRequest *r);
 void wf_incident_change_state(struct wf_op *op, const Wf__ChangeIncidentStateRequest *r);
-void wf_incident_update(struct wf_op *op, const Wf__UpdateIncidentRequest *r);
+
+// Checks the title, severity, services, components and call link.
+void wf_incident_check_facts(struct wf_op *op, const Wf__Incident *inc);
+// Moves a private incident's hidden title to title_placeholder. Pages and lists quote the title, so it does without
+// the hash.
+void wf_incident_set_title_aside(Wf__Incident *inc);
 
 // The two halves of a merge (state/responders/incident_merge.h). The first checks the request, and returns the
 // duplicate, or NULL after refusing. The second resolves and stores the duplicate.

@@ -20,6 +20,10 @@ static bool is_same_task(const void *request, const Wf__Event *e)
 {
     const Wf__UpdateTaskRequest *r = request;
 
+    if (e->what_case == WF__EVENT__WHAT_ACTION)
+        return r->task && r->task->number == e->action->task_number &&
+               e->action->change != WF__ACTION_CHANGE__TICKET &&
+               e->action->change != WF__ACTION_CHANGE__OVERDUE;
     return r->task && r->task->number == e->task->number;
 }
 
@@ -85,7 +89,8 @@ static const struct write_rule {
     int events[2]; // the kinds of events that can change it
     bool (*matches)(const void *request, const Wf__Event *e); // NULL: all of them do
     bool changed_by_merge;                                    // a duplicate brings its components
-    bool follows_merge; // the write goes to the incident that was kept
+    bool follows_merge;   // the write goes to the incident that was kept
+    bool second_since_10; // older logs ignore events[1]
 } rules[] = {
     {.request = &wf__update_incident_request__descriptor,
      .what = "the details",
@@ -96,7 +101,8 @@ static const struct write_rule {
      .events = {EVENT(IMPACT)}},
     {.request = &wf__update_task_request__descriptor,
      .what = "this task",
-     .events = {EVENT(TASK)},
+     .events = {EVENT(TASK), EVENT(ACTION)},
+     .second_since_10 = true,
      .matches = is_same_task},
     {.request = &wf__update_vendor_ticket_request__descriptor,
      .what = "this vendor ticket",
@@ -155,12 +161,13 @@ static const Wf__Event *find_change(struct wf_op *op, const struct write_rule *r
 {
     struct wf_db *db = &op->s->db;
     struct wf_arena_mark mark = wf_arena_here(op->arena);
+    bool has_second =
+        rule->events[1] && (!rule->second_since_10 || wf_has_schema(op, WF_SCHEMA_10));
     sqlite3_stmt *q = wf_db_query(db,
                                   "SELECT seq FROM events WHERE incident = ? AND seq > ? AND kind "
                                   "IN (?, ?) ORDER BY seq DESC",
                                   "iiii", (int64_t)wf_incident_number(inc->id), read_seq,
-                                  (int64_t)rule->events[0],
-                                  (int64_t)(rule->events[1] ? rule->events[1] : rule->events[0]));
+                                  (int64_t)rule->events[0], (int64_t)rule->events[has_second]);
 
     while (wf_db_next(db, q)) {
         const Wf__Event *e = wf_event_read(db, op->arena, (uint64_t)sqlite3_column_int64(q, 0));

@@ -7,6 +7,8 @@
 #include "base/limits.h"
 #include "base/limits/state.h"
 #include "state/auth/access.h"
+#include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/core/events/events.h"
 #include "state/core/hooks.h"
 #include "state/core/private_texts.h"
@@ -46,10 +48,19 @@ static int64_t count_open(struct wf_db *db, uint64_t incident)
         "i", (int64_t)incident);
 }
 
-static uint32_t next_number(struct wf_db *db, uint64_t incident)
+uint32_t wf_task_next_number(struct wf_db *db, uint64_t incident)
 {
     return 1 + (uint32_t)wf_db_int(db, 0, "SELECT max(number) FROM tasks WHERE incident = ?", "i",
                                    (int64_t)incident);
+}
+
+uint32_t wf_task_action(struct wf_db *db, uint64_t incident, uint32_t number)
+{
+    if (wf_schema_version(db) < WF_SCHEMA_10)
+        return 0;
+    return (uint32_t)wf_db_int(db, 0,
+                               "SELECT action_number FROM tasks WHERE incident = ? AND number = ?",
+                               "ii", (int64_t)incident, (int64_t)number);
 }
 
 size_t wf_tasks_room(struct wf_db *db, uint64_t incident)
@@ -80,6 +91,17 @@ size_t wf_tasks_open(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf
     return n;
 }
 
+size_t wf_tasks_without_due_date(struct wf_db *db, struct wf_arena *a, uint64_t incident,
+                                 Wf__Task ***out)
+{
+    size_t n = 0, all = wf_tasks_open(db, a, incident, out);
+
+    for (size_t i = 0; i < all; i++)
+        if (wf_task_action(db, incident, (*out)[i]->number) == 0)
+            (*out)[n++] = (*out)[i];
+    return n;
+}
+
 void wf_task_add(struct wf_op *op, const Wf__AddTaskRequest *r)
 {
     uint64_t incident = wf_need_incident(op, r->incident_id);
@@ -99,7 +121,7 @@ void wf_task_add(struct wf_op *op, const Wf__AddTaskRequest *r)
         return;
     Wf__Task *t = WF_NEW(op->arena, Wf__Task, wf__task__init);
     Wf__AddTaskResponse *answer = WF_ANSWER(op, Wf__AddTaskResponse, wf__add_task_response__init);
-    t->number = next_number(&op->s->db, incident);
+    t->number = wf_task_next_number(&op->s->db, incident);
     t->title = r->title;
     t->owner = r->owner;
     const char *owner = wf_display_name(op, r->owner);
@@ -205,6 +227,27 @@ static void store_change(struct wf_op *op, uint64_t incident, const Wf__Task *be
               (int64_t)t->number);
 }
 
+// Passes a checked change on to the action item, which then updates the task's row.
+static void update_action(struct wf_op *op, const char *incident_id, const Wf__Task *before,
+                          Wf__Task *t)
+{
+    Wf__UpdateActionRequest r = WF__UPDATE_ACTION_REQUEST__INIT;
+    Google__Protobuf__FieldMask mask = GOOGLE__PROTOBUF__FIELD_MASK__INIT;
+    Wf__Action change = WF__ACTION__INIT;
+    const char *paths[] = {"owner", "state"};
+
+    change.number = t->action_number;
+    change.owner = t->owner;
+    change.state = t->closed ? WF__ACTION_STATE__DONE : WF__ACTION_STATE__OPEN;
+    mask.paths = paths;
+    mask.n_paths = t->closed != before->closed ? 2 : 1;
+    r.incident_id = incident_id;
+    r.action = &change;
+    r.update_mask = &mask;
+    op->s->hooks->action_update(op, &r);
+    t->updated_at = wf_arena_time(op->arena, op->time);
+}
+
 static void update(struct wf_op *op, const Wf__UpdateTaskRequest *r, bool notifies_former_owner)
 {
     static const char *const fields[] = {"owner", "closed", NULL};
@@ -225,6 +268,12 @@ static void update(struct wf_op *op, const Wf__UpdateTaskRequest *r, bool notifi
         !wf_need_change(op, changed != 0,
                         wf_arena_printf(op->arena, "task %u of %s", t->number, r->incident_id)))
         return;
+    if ((t->action_number = wf_task_action(&op->s->db, incident, t->number)) != 0) {
+        update_action(op, r->incident_id, &before, t);
+        if (wf_fits(op))
+            WF_ANSWER(op, Wf__UpdateTaskResponse, wf__update_task_response__init)->task = t;
+        return;
+    }
     Wf__UpdateTaskResponse *answer =
         WF_ANSWER(op, Wf__UpdateTaskResponse, wf__update_task_response__init);
     store_change(op, incident, &before, t);
@@ -257,6 +306,18 @@ void wf_tasks_unassign(struct wf_op *op, uint64_t incident, const char *user)
     }
 }
 
+void wf_task_follow_action(struct wf_op *op, const Wf__Action *x)
+{
+    wf_db_run(
+        &op->s->db,
+        "INSERT INTO tasks(incident, number, title, owner, closed, at, added_by, action_number)"
+        " VALUES(?1, ?2, ?3, ?4, ?5, ?6, '', ?7) ON CONFLICT DO UPDATE"
+        " SET title = ?3, owner = ?4, closed = ?5, at = ?6, action_number = ?7"
+        " WHERE (title, owner, closed, action_number) <> (?3, ?4, ?5, ?7)",
+        "iissiii", (int64_t)wf_incident_number(x->incident_id), (int64_t)x->task_number, x->title,
+        x->owner, (int64_t)(x->state != WF__ACTION_STATE__OPEN), op->time, (int64_t)x->number);
+}
+
 void wf_task_close_as_action(struct wf_op *op, uint64_t incident, Wf__Task *task, uint32_t action)
 {
     task->closed = true;
@@ -272,7 +333,7 @@ void wf_task_move(struct wf_op *op, uint64_t from, uint64_t to, const Wf__Task *
     struct wf_db *db = &op->s->db;
     Wf__Task *t = wf_arena_clone(op->arena, &task->base);
 
-    t->number = next_number(db, to);
+    t->number = wf_task_next_number(db, to);
     wf_db_run(db,
               "INSERT INTO tasks(incident, number, title, owner, closed, at, added_by)"
               " SELECT ?, ?, title, owner, 0, ?, added_by FROM tasks"

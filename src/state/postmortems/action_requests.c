@@ -90,6 +90,17 @@ static bool is_chosen(const Wf__ConvertTasksRequest *r, uint32_t number)
     return r->n_task_numbers == 0;
 }
 
+size_t wf_tasks_to_convert(struct wf_op *op, uint64_t incident, const Wf__ConvertTasksRequest *r,
+                           Wf__Task ***out)
+{
+    size_t n = 0, all = wf_tasks_without_due_date(&op->s->db, op->arena, incident, out);
+
+    for (size_t i = 0; i < all; i++)
+        if (is_chosen(r, (*out)[i]->number))
+            (*out)[n++] = (*out)[i];
+    return n;
+}
+
 static bool can_own(const struct wf_op *op, const char *user)
 {
     struct wf_op trial = *op; // takes the refusal that does not count
@@ -122,18 +133,15 @@ void wf_tasks_convert(struct wf_op *op, const Wf__ConvertTasksRequest *r)
 {
     const Wf__Postmortem *p = wf_postmortem_load(op, "incident_id", r->incident_id);
     Wf__Task **tasks;
-    size_t n = 0;
 
     if (!p || !wf_need_range(op, "task_numbers", r->n_task_numbers, 0, WF_TASKS_MAX))
         return;
     uint64_t incident = wf_incident_number(p->incident_id);
-    size_t n_open = wf_tasks_open(&op->s->db, op->arena, incident, &tasks);
-    for (size_t i = 0; i < n_open; i++)
-        if (is_chosen(r, tasks[i]->number))
-            tasks[n++] = tasks[i];
+    size_t n = wf_tasks_to_convert(op, incident, r, &tasks);
     if (n == 0) {
-        wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_NOTHING_TO_CHANGE, "%s has no %sopen tasks",
-                  p->incident_id, r->n_task_numbers > 0 ? "such " : "");
+        wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_NOTHING_TO_CHANGE, "%s has no %sopen tasks%s",
+                  p->incident_id, r->n_task_numbers > 0 ? "such " : "",
+                  wf_has_schema(op, WF_SCHEMA_10) ? " without a due date" : "");
         return;
     }
     Wf__Action **actions = (Wf__Action **)wf_arena_calloc(op->arena, n, sizeof *actions);
@@ -149,7 +157,8 @@ void wf_tasks_convert(struct wf_op *op, const Wf__ConvertTasksRequest *r)
             return;
     }
     for (size_t i = 0; i < n; i++) {
-        wf_task_close_as_action(op, incident, tasks[i], actions[i]->number);
+        if (!wf_has_schema(op, WF_SCHEMA_10))
+            wf_task_close_as_action(op, incident, tasks[i], actions[i]->number);
         wf_action_create(op, actions[i]);
     }
     Wf__ConvertTasksResponse *answer =

@@ -7,5 +7,8 @@
 
 void wf_action_set_ticket(struct wf_op *op, const Wf__SetActionTicketRequest *r);
 void wf_tasks_convert(struct wf_op *op, const Wf__ConvertTasksRequest *r);
+// Returns the tasks that the request would give a due date, in the arena.
+size_t wf_tasks_to_convert(struct wf_op *op, uint64_t incident, const Wf__ConvertTasksRequest *r,
+                           Wf__Task ***out);
 
 #endif

@@ -10,8 +10,6 @@
 #include "state/auth/access.h"
 #include "state/core/due.h"
 #include "state/core/events/events.h"
-#include "state/core/queries/page.h"
-#include "state/core/queries/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
@@ -19,6 +17,7 @@
 #include "state/core/resources/things.h"
 #include "state/core/resources/update.h"
 #include "state/incident/incident.h"
+#include "state/incident/tasks.h"
 #include "state/notices/notices.h"
 #include "state/postmortems/postmortem.h"
 #include "state/trackers/tickets.h"
@@ -42,7 +41,7 @@ static const char *due_date(struct wf_arena *a, const Wf__Action *x, const char 
 }
 
 // Action items from before schema 10 were stored without their date.
-static void complete(struct wf_db *db, struct wf_arena *a, Wf__Action *x)
+void wf_action_complete(struct wf_db *db, struct wf_arena *a, Wf__Action *x)
 {
     wf_ticket_complete(db, wf_action_id(x), x);
     if (!*x->due_date)
@@ -55,7 +54,7 @@ Wf__Action *wf_action_read(struct wf_db *db, struct wf_arena *a, int64_t id)
                                 wf_db_query(db, "SELECT doc FROM actions WHERE id = ?", "i", id));
 
     if (x && wf_schema_version(db) >= WF_SCHEMA_10)
-        complete(db, a, x);
+        wf_action_complete(db, a, x);
     else if (x)
         wf_ticket_complete(db, id, x);
     return x;
@@ -72,6 +71,8 @@ void wf_action_store(struct wf_op *op, const Wf__Action *x)
     if (wf_has_schema(op, WF_SCHEMA_9))
         wf_db_run(&op->s->db, "UPDATE actions SET team = ?, closed_at = ? WHERE id = ?", "sii",
                   x->team, x->closed_at ? wf_timestamp_ms(x->closed_at) : 0, wf_action_id(x));
+    if (wf_has_schema(op, WF_SCHEMA_10) && x->task_number != 0)
+        wf_task_follow_action(op, x);
 }
 
 void wf_action_record(struct wf_op *op, Wf__Action *x, Wf__ActionChange change, const char *text)
@@ -252,7 +253,14 @@ bool wf_action_prepare(struct wf_op *op, Wf__Action *x, uint32_t skip, const cha
 
 void wf_action_create(struct wf_op *op, Wf__Action *x)
 {
-    record_and_remind(op, x, WF__ACTION_CHANGE__CREATED, by_caller(op, x, "added"));
+    const char *text = by_caller(op, x, "added");
+
+    if (wf_has_schema(op, WF_SCHEMA_10) && x->task_number != 0)
+        text = wf_arena_printf(op->arena, "%s made task %u due on %s: %s", op->display,
+                               x->task_number, x->due_date, x->title);
+    else if (wf_has_schema(op, WF_SCHEMA_10))
+        x->task_number = wf_task_next_number(&op->s->db, wf_incident_number(x->incident_id));
+    record_and_remind(op, x, WF__ACTION_CHANGE__CREATED, text);
     if (x->ticket)
         wf_ticket_begin(op, wf_action_id(x), x->ticket);
     notify_owner(op, x);
@@ -375,6 +383,22 @@ void wf_actions_migrated(struct wf_op *op)
     }
 }
 
+void wf_actions_become_tasks(struct wf_op *op)
+{
+    struct wf_db *db = &op->s->db;
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+
+    for (int64_t id = 0;
+         (id = wf_db_int(db, 0, "SELECT id FROM actions WHERE id > ? ORDER BY id", "i", id));) {
+        Wf__Action *x = wf_action_read(db, op->arena, id);
+        if (x && x->task_number == 0)
+            x->task_number = wf_task_next_number(db, (uint64_t)id / PER_INCIDENT);
+        if (x)
+            wf_action_store(op, x);
+        wf_arena_back(op->arena, mark);
+    }
+}
+
 // --- reading ------------------------------------------------------------------------------------
 
 size_t wf_actions_of(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__Action ***out)
@@ -389,47 +413,29 @@ size_t wf_actions_of(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf
             n++;
     wf_db_done(q);
     for (size_t i = 0; i < n; i++)
-        complete(db, a, (*out)[i]);
+        wf_action_complete(db, a, (*out)[i]);
     return n;
 }
 
-// A page's token is the id of the last action before it. A page ends early if few actions fit the filter.
-int wf_query_actions(struct wf_state_reader *r, const Wf__ListActionsRequest *req,
-                     ProtobufCMessage **out, struct wf_err *err)
+void wf_task_describe(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__Task *t)
 {
-    Wf__ListActionsResponse *answer =
-        WF_NEW(&r->arena, Wf__ListActionsResponse, wf__list_actions_response__init);
-    int64_t states = req->overdue ? 0
-                     : req->all   ? WF__ACTION_STATE__DROPPED
-                                  : WF__ACTION_STATE__OPEN;
-    struct wf_page page;
-    int rc = wf_page_begin(&page, req->page_size, req->page_token, err);
+    uint32_t number = wf_task_action(db, incident, t->number);
+    const Wf__Action *x = number != 0 ? wf_action_read(db, a, id_of(incident, number)) : NULL;
 
-    if (rc != WF_OK)
-        return rc;
-    answer->actions = wf_reader_rows(r, page.size);
-    int64_t after = wf_db_int(r->db, 0, "SELECT due_at FROM actions WHERE id = ?", "i", page.below);
-    sqlite3_stmt *q = wf_db_query(r->db,
-                                  "SELECT doc, id, state <= ?3 AND ?4 IN ('', owner) FROM actions"
-                                  " WHERE (due_at, id) > (?1, ?2) ORDER BY due_at, id",
-                                  "iiis", after, page.below, states, req->owner);
-    for (int seen = 0; wf_db_next(r->db, q) && !(page.more = seen == WF_SCAN_ROWS); seen++) {
-        if (!sqlite3_column_int(q, 2)) {
-            page.last = sqlite3_column_int64(q, 1);
-            continue;
-        }
-        Wf__Action *x = wf_row_doc(r->db, &r->arena, &wf__action__descriptor, q);
-        if (x && *req->team && strcmp(x->team, req->team) != 0) {
-            page.last = sqlite3_column_int64(q, 1);
-            continue;
-        }
-        if (!x || !wf_page_take(&page, &x->base, sqlite3_column_int64(q, 1)))
-            break;
-        complete(r->db, &r->arena, x);
-        answer->actions[answer->n_actions++] = x;
-    }
-    wf_db_done(q);
-    answer->next_page_token = wf_page_next(&page, &r->arena);
-    *out = &answer->base;
-    return WF_OK;
+    if (!x)
+        return;
+    t->action_number = number;
+    t->due_date = x->due_date;
+    t->overdue = x->overdue;
+    t->team = x->team;
+    t->ticket = x->ticket ? x->ticket->key : "";
+}
+
+size_t wf_tasks_described(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__Task ***out)
+{
+    size_t n = wf_tasks_open(db, a, incident, out);
+
+    for (size_t i = 0; i < n; i++)
+        wf_task_describe(db, a, incident, (*out)[i]);
+    return n;
 }

@@ -7,6 +7,7 @@
 //   owner is notified and reminded.
 // - When its date passes while it is open it becomes overdue, which is an event. Its owner is reminded
 //   then and each week.
+// - From schema 10, each is also one of its incident's tasks (state/incident/tasks.h).
 #ifndef WF_STATE_ACTIONS_H
 #define WF_STATE_ACTIONS_H
 
@@ -18,6 +19,8 @@ void wf_action_fall_due(struct wf_op *op, const char *id);
 
 // Fills the columns that schema 9 has added.
 void wf_actions_migrated(struct wf_op *op);
+// For schema 10: gives each action item its row among the tasks.
+void wf_actions_become_tasks(struct wf_op *op);
 
 // Returns the ID of the action's row.
 int64_t wf_action_id(const Wf__Action *x);
@@ -42,7 +45,12 @@ void wf_action_tell_refusal(struct wf_op *op, const Wf__Action *x);
 // Lists an incident's actions by number, in the arena. Returns how many there are.
 size_t wf_actions_of(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__Action ***out);
 
-int wf_query_actions(struct wf_state_reader *r, const Wf__ListActionsRequest *q,
-                     ProtobufCMessage **out, struct wf_err *err);
+// Adds what a stored action item lacks: its ticket's present state, and for older ones the date.
+void wf_action_complete(struct wf_db *db, struct wf_arena *a, Wf__Action *x);
+
+// Sets the fields that a task has as an action item.
+void wf_task_describe(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__Task *t);
+// Like wf_tasks_open(), with those fields.
+size_t wf_tasks_described(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__Task ***out);
 
 #endif

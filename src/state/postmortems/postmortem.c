@@ -19,6 +19,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/resources/update.h"
 #include "state/incident/incident.h"
+#include "state/incident/times.h"
 #include "state/notices/notices.h"
 #include "state/postmortems/actions.h"
 #include "state/postmortems/postmortem_history.h"
@@ -613,6 +614,12 @@ void wf_postmortem_waive(struct wf_op *op, const Wf__WaivePostmortemRequest *r)
 
 // --- reading ------------------------------------------------------------------------------------
 
+void wf_postmortem_add_times(struct wf_arena *a, const Wf__Incident *inc, Wf__Postmortem *p)
+{
+    p->started_at = wf_arena_time(a, wf_incident_start(inc));
+    p->ended_at = inc->ended_at ? inc->ended_at : p->resolved_at;
+}
+
 void wf_postmortem_overview(struct wf_db *db, Wf__GetOverviewResponse *o)
 {
     o->postmortems_owed = (uint32_t)wf_db_int(
@@ -641,14 +648,15 @@ int wf_query_postmortems(struct wf_state_reader *r, const Wf__ListPostmortemsReq
                                   "i", page.below);
     while (wf_db_next(r->db, q)) {
         int64_t id = sqlite3_column_int64(q, 0);
-        Wf__Postmortem *p =
-            wf_postmortem_read(r->db, a, wf_incident_read(r->db, a, (uint64_t)id, false));
+        const Wf__Incident *inc = wf_incident_read(r->db, a, (uint64_t)id, false);
+        Wf__Postmortem *p = wf_postmortem_read(r->db, a, inc);
         // Counted with its parts, which have been read.
         if (!p || !wf_page_take(&page, &p->base, id))
             break;
         *p = with_only(*p, 0);
         p->n_timeline_seqs = 0;
         answer->postmortems[answer->n_postmortems++] = p;
+        wf_postmortem_add_times(a, inc, p);
     }
     wf_db_done(q);
     answer->next_page_token = wf_page_next(&page, a);

@@ -44,6 +44,8 @@ void wf_postmortem_overview(struct wf_db *db, Wf__GetOverviewResponse *o);
 // Returns the address of the public version, or "".
 const char *wf_postmortem_public_url(struct wf_db *db, struct wf_arena *a, const Wf__Postmortem *p);
 
+// Sets started_at and ended_at, which only readers get.
+void wf_postmortem_add_times(struct wf_arena *a, const Wf__Incident *inc, Wf__Postmortem *p);
 int wf_query_postmortem(struct wf_state_reader *r, const Wf__GetPostmortemRequest *q,
                         ProtobufCMessage **out, struct wf_err *err);
 int wf_query_postmortems(struct wf_state_reader *r, const Wf__ListPostmortemsRequest *q,

@@ -75,7 +75,8 @@ struct wf_merge_plan wf_merge_plan(struct wf_db *db, struct wf_arena *a,
                                    const Wf__Incident *duplicate, const Wf__Incident *kept)
 {
     struct wf_merge_plan plan = {.duplicate = duplicate, .kept = kept};
-    size_t open_tasks = wf_tasks_open(db, a, wf_incident_number(duplicate->id), &plan.tasks);
+    size_t open_tasks =
+        wf_tasks_without_due_date(db, a, wf_incident_number(duplicate->id), &plan.tasks);
     size_t room = wf_tasks_room(db, wf_incident_number(kept->id));
     Wf__Alert **own;
 

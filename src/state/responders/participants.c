@@ -110,11 +110,13 @@ static void add_paged(struct search *s, const Wf__Incident *inc, enum wf_pager_m
     s->alerts_read += (unsigned)n;
 }
 
+// The owner of an action item that was added afterwards has taken no part.
 static void add_task_owners(struct search *s, const Wf__Incident *inc)
 {
-    sqlite3_stmt *q =
-        wf_db_query(s->db, "SELECT owner, closed AND moved_to = 0 FROM tasks WHERE incident = ?",
-                    "i", (int64_t)wf_incident_number(inc->id));
+    sqlite3_stmt *q = wf_db_query(s->db,
+                                  "SELECT owner, closed AND moved_to = 0 FROM tasks WHERE incident "
+                                  "= ? AND (added_by <> '' OR action_number = 0)",
+                                  "i", (int64_t)wf_incident_number(inc->id));
 
     while (wf_db_next(s->db, q))
         add(s, wf_db_text(q, 0), sqlite3_column_int(q, 1) ? HAS_WORKED : WAS_ASKED);

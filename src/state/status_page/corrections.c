@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/status_page/corrections.h"
 
-#include "base/text/date.h"
 #include "domain/pager/outage_times.h"
 #include "proto/time.h"
 #include "state/core/refuse.h"
+#include "state/incident/times.h"
 #include "state/status_page/post_edit.h"
 #include "state/status_page/shown.h"
 #include "state/status_page/site.h"
@@ -12,9 +12,6 @@
 
 #define START_FIELD "outage.started_at"
 #define END_FIELD   "outage.ended_at"
-
-// How long before its incident an outage may begin. An earlier time is almost certainly a mistyped year.
-static const int64_t EARLIEST_MS = INT64_C(180) * 86400000;
 
 // A request's times, and the entry that they are for.
 struct correction {
@@ -25,18 +22,15 @@ struct correction {
     size_t period; // whose end it is
 };
 
-static const char *time_text(struct wf_arena *a, wf_unix_ms t)
-{
-    return wf_arena_text(a, WF_UTC_TEXT(t, "%Y-%m-%d %H:%M:%S UTC"));
-}
-
 static const char *one_time_text(struct wf_arena *a, const char *name,
                                  const Google__Protobuf__Timestamp *now,
                                  const Google__Protobuf__Timestamp *before)
 {
-    const char *text = wf_arena_printf(a, "%s %s", name, time_text(a, wf_timestamp_ms(now)));
+    const char *text =
+        wf_arena_printf(a, "%s %s", name, wf_incident_time_text(a, wf_timestamp_ms(now)));
 
-    return before ? wf_arena_printf(a, "%s (was %s)", text, time_text(a, wf_timestamp_ms(before)))
+    return before ? wf_arena_printf(a, "%s (was %s)", text,
+                                    wf_incident_time_text(a, wf_timestamp_ms(before)))
                   : text;
 }
 
@@ -55,26 +49,6 @@ const char *wf_correction_text(struct wf_arena *a, const Wf__OutageTimes *times,
 
 // --- checks -------------------------------------------------------------------------------------
 
-static bool need_past(struct wf_op *op, const Wf__Incident *inc, const char *field,
-                      const char *name, const Google__Protobuf__Timestamp *time)
-{
-    wf_unix_ms t = wf_timestamp_ms(time);
-
-    if (!time)
-        return true;
-    if (t > op->time)
-        return wf_refuse_field(
-            op, WF_WHY_OUT_OF_RANGE, field, 0,
-            "the outage's %s, %s, is in the future: check its date and time zone", name,
-            time_text(op->arena, t));
-    if (t <= 0 || t < wf_timestamp_ms(inc->declared_at) - EARLIEST_MS)
-        return wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, field, 0,
-                               "the outage's %s, %s, is over 180 days before %s was declared: "
-                               "check its date",
-                               name, time_text(op->arena, t), inc->id);
-    return true;
-}
-
 static bool need_order(struct wf_op *op, const char *field, wf_unix_ms start, wf_unix_ms end)
 {
     if (start == 0 || end == 0 || start < end)
@@ -82,14 +56,15 @@ static bool need_order(struct wf_op *op, const char *field, wf_unix_ms start, wf
     return wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, field, 0,
                            "the outage would end at %s, which is not after its start at %s: "
                            "check both times",
-                           time_text(op->arena, end), time_text(op->arena, start));
+                           wf_incident_time_text(op->arena, end),
+                           wf_incident_time_text(op->arena, start));
 }
 
 // The checks that need no entry.
 static bool need_possible(struct wf_op *op, const Wf__Incident *inc, const Wf__OutageTimes *times)
 {
-    return need_past(op, inc, START_FIELD, "start", times->started_at) &&
-           need_past(op, inc, END_FIELD, "end", times->ended_at) &&
+    return wf_need_incident_time(op, inc, START_FIELD, "the outage's start", times->started_at) &&
+           wf_need_incident_time(op, inc, END_FIELD, "the outage's end", times->ended_at) &&
            need_order(op, END_FIELD, wf_timestamp_ms(times->started_at),
                       wf_timestamp_ms(times->ended_at));
 }
@@ -113,7 +88,7 @@ static bool need_fit(struct wf_op *op, const Wf__Incident *inc, const struct cor
         return wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, END_FIELD, 0,
                                "the outage was posted again at %s: choose an earlier end, or edit "
                                "a later post",
-                               time_text(op->arena, own[1].from));
+                               wf_incident_time_text(op->arena, own[1].from));
     return need_order(op, START_FIELD, c->start,
                       first && c->end != 0 ? c->end : c->periods[0].to) &&
            need_order(op, END_FIELD, first && c->start != 0 ? c->start : own->from, c->end);
@@ -187,7 +162,7 @@ static bool post_keeps_component(struct wf_op *op, const Wf__Incident *inc,
                                  const Wf__StatusPost *post)
 {
     if (!wf_has_schema(op, WF_SCHEMA_9) || inc->drill || !inc->resolved_at || op->spooled ||
-        (!post->outage && !post->states))
+        (!post->outage && !post->states && !inc->recorded_afterwards))
         return true;
     const Wf__Bulletin *draft = draft_of(op, inc, post);
     return need_component(op, wf_story_whole(&op->s->db, op->arena, draft->story, draft).unposted);

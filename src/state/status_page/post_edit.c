@@ -226,6 +226,8 @@ void wf_story_withdraw_post(struct wf_op *op, const Wf__Incident *inc, const Wf_
     wf_story_revised(op, (int64_t)b->story);
     if (b->outage_start_ms != 0)
         wf_story_mark_revised(op, (int64_t)b->story, b->outage_start_ms);
+    if (b->incident_start_ms != 0)
+        wf_story_mark_revised(op, (int64_t)b->story, b->incident_start_ms);
     wf_db_run(db, "UPDATE bulletins SET story = -1, doc = x'' WHERE id = ?", "i",
               (int64_t)b->number);
     if (!before || (post->title[0] != '\0' && strcmp(before->title, b->title) != 0))

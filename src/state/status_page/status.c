@@ -15,6 +15,7 @@
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
 #include "state/incident/spooled_post.h"
+#include "state/incident/times.h"
 #include "state/status_page/added_components.h"
 #include "state/status_page/components.h"
 #include "state/status_page/corrections.h"
@@ -232,6 +233,14 @@ static void publish_spooled(struct wf_op *op, const Wf__Incident *inc,
     wf_story_post_spooled(op, inc, post);
 }
 
+// A duplicate's posts may be in the story of the incident that was kept.
+static void share_times(struct wf_op *op, const Wf__Incident *inc)
+{
+    wf_incident_share_times(op, inc->id);
+    if (*inc->duplicate_of)
+        wf_incident_share_times(op, wf_incident_survivor(&op->s->db, op->arena, inc)->id);
+}
+
 // Returns the times for an event's description, or "" if times is NULL.
 static const char *outage_clause(struct wf_op *op, const Wf__OutageTimes *times,
                                  const Wf__StatusPost *post)
@@ -278,6 +287,8 @@ void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c)
     wf_post_record(op, incident, e->seq);
     wf_added_components_posted(op, inc, post);
     op->s->hooks->customers_look(op, inc);
+    if (post->outage || inc->started_at || inc->ended_at)
+        share_times(op, inc);
     answer(op, post);
 }
 
@@ -320,6 +331,7 @@ static void record_change(struct wf_op *op, const Wf__Incident *inc, Wf__StatusP
               "iii", (int64_t)wf_event_append(op, incident, e), (int64_t)incident,
               (int64_t)post->number);
     op->s->hooks->customers_look(op, inc);
+    share_times(op, inc);
 }
 
 void wf_status_edit(struct wf_op *op, const Wf__EditStatusPostCommand *c)

@@ -12,6 +12,7 @@
 #include "state/core/events/events.h"
 #include "state/incident/incident.h"
 #include "state/status_page/added_components.h"
+#include "state/status_page/incident_times.h"
 #include "state/status_page/news.h"
 #include "state/status_page/returned.h"
 #include "state/status_page/shown.h"
@@ -68,6 +69,7 @@ Wf__Bulletin *wf_bulletin_after(struct wf_arena *a, const Wf__Bulletin *before)
         b->components_only = false;
         b->merged_story = 0;
         b->outage_start_ms = b->outage_end_ms = b->corrected_ms = b->effective_ms = 0;
+        b->incident_start_ms = b->incident_end_ms = 0;
     }
     return b;
 }
@@ -221,6 +223,9 @@ Wf__Bulletin *wf_story_draft(struct wf_db *db, struct wf_arena *a, const Wf__Inc
     b->states = post->states;
     wf_bulletin_keep_level(db, a, before, b);
     b->next_ms = wf_timestamp_ms(post->next_update_at);
+    wf_times_give_bulletin(inc, b);
+    if (inc->recorded_afterwards && !before) // as for any outage that is added afterwards
+        b->same = b->level == 0;
     if (post->outage)
         set_outage_times(b, post,
                          before ? before->level != 0 : was_withdrawn_while_open(db, a, inc));

@@ -18,6 +18,9 @@ export const roomOf = (id: string) => `/i/${numberOf(id)}`;
 export const idOf = (name: string) => `INC-${numberOf(name)}`;
 
 export const isOpen = (incident: Incident) => incident.state !== IncidentState.RESOLVED;
+// After corrections. An open incident has the end 0.
+export const startOf = (incident?: Incident) => moment(incident?.startedAt ?? incident?.declaredAt);
+export const endOf = (incident?: Incident) => moment(incident?.endedAt ?? incident?.resolvedAt);
 
 export const isPrivate = (incident: Incident) => incident.visibility === IncidentVisibility.PRIVATE;
 // The user gets placeholders instead of its texts.

@@ -22,13 +22,14 @@
     {#each items as item, row (row)}
       <tr>
         {#each columns as column, i (i)}
-          {const { text, note, href, tone } = $derived(cellOf(column, item))}
+          {const { text, note, href, tone, button } = $derived(cellOf(column, item))}
           <td
             class={{ name: i === 0, wide: column.wide || !text, full: note }}
-            data-label={i && !tone ? `${column.label}:` : undefined}
+            data-label={i && !tone && !button ? `${column.label}:` : undefined}
           >
             {#if i === 0}<b><a {href} data-row><bdi>{text}</bdi></a></b>
             {:else if tone}<span class="badge {tone}">{text}</span>
+            {:else if button}<button class="compact" aria-label={button.label} onclick={button.run}>{text}</button>
             {:else if href}<a class="link" {href}><bdi>{text}</bdi></a>
             {:else}<bdi>{text}</bdi>{/if}
             {#if note}<small><bdi>{note}</bdi></small>{/if}
@@ -51,6 +52,9 @@
     content: '';
     position: absolute;
     inset: 0;
+  }
+  button {
+    position: relative; /* above the row's link */
   }
   @media (max-width: 47.99rem) {
     td {

@@ -24,6 +24,7 @@ export interface Cell {
   keywords?: string; // not shown, but found by the search
   href?: string;
   tone?: Tone; // makes it a badge
+  button?: { label: string; run: () => unknown }; // makes it a button, with that accessible name
 }
 
 export interface Column<T> {

@@ -7,7 +7,7 @@
     value?: string;
     choices?: [value: string, label: string][];
     // groups: those of the status site. Like services, it has one name on each line, and its own label.
-    type?: 'url' | 'number' | 'date' | 'groups' | 'services' | 'hidden';
+    type?: 'url' | 'number' | 'date' | 'datetime-local' | 'groups' | 'services' | 'hidden';
     path?: string; // for the update mask of an edit
     optional?: boolean;
     pattern?: string;
@@ -25,12 +25,18 @@
     verb: string;
     fields: Field[];
     // Shown below the fields, for example to name the recipients. It is loaded on demand.
-    extra?: { load: () => Promise<{ default: import('svelte').Component<never> }>; props: (...answers: string[]) => object };
+    extra?: {
+      load: () => Promise<{ default: import('svelte').Component<never> }>;
+      props: (...answers: string[]) => object;
+    };
     planned?: (...answers: string[]) => import('./sending.svelte').Planned | undefined; // see <WithoutQuorum>
   } & ({ submit: (...answers: string[]) => Promise<unknown>; edits?: never } | { edits: Edits });
 
   // For what cannot be taken back.
-  export const typeNumber = (number: string): Field => ({ label: `This cannot be undone. Type ${number} to confirm`, pattern: number });
+  export const typeNumber = (number: string): Field => ({
+    label: `This cannot be undone. Type ${number} to confirm`,
+    pattern: number,
+  });
 </script>
 
 <script lang="ts">
@@ -55,27 +61,42 @@
   }
 </script>
 
-<Dialog title={ask.title} verb={ask.verb} planned={ask.planned?.(...given)} noDraft={ask.fields[0]?.type === 'hidden'} {edit} {submit} {onclose}>
+<Dialog
+  title={ask.title}
+  verb={ask.verb}
+  planned={ask.planned?.(...given)}
+  noDraft={ask.fields[0]?.type === 'hidden'}
+  {edit}
+  {submit}
+  {onclose}
+>
   {#if edit}<IncidentConflicts {edit} />{/if}
   {#if ask.text}<p>{ask.text}</p>{/if}
   {#each ask.fields as { label, choices, type, optional, pattern }, i (i)}
     {#if type === 'groups'}
       {#await import('./Groups.svelte') then { default: Groups }}
-        {#key edit?.merges}<Groups chosen={lines(answers[i])} onchange={(groups) => (answers[i] = groups.join('\n'))} />{/key}
+        {#key edit?.merges}<Groups
+            chosen={lines(answers[i])}
+            onchange={(groups) => (answers[i] = groups.join('\n'))}
+          />{/key}
       {:catch}
         <p class="dim">The components could not be loaded.</p>
       {/await}
     {:else if type === 'services'}
       {#await import('../forms/ServicesField.svelte') then { default: ServicesField }}
-        {#key edit?.merges}<ServicesField initial={lines(answers[i])} onchange={(names) => (answers[i] = names.join('\n'))} />{/key}
+        {#key edit?.merges}<ServicesField
+            initial={lines(answers[i])}
+            onchange={(names) => (answers[i] = names.join('\n'))}
+          />{/key}
       {:catch}
         <p class="dim">The services could not be loaded.</p>
       {/await}
     {:else if choices && type !== 'hidden'}
       <Choose {label} {choices} required={!optional} bind:value={answers[i]} />
     {:else if type !== 'hidden'}
-      <label>{label}{optional && !label.endsWith(')') ? ' (optional)' : ''}
-        <input bind:value={answers[i]} {type} {pattern} required={!optional} autocomplete="off" dir="auto">
+      <label>
+        {label}{optional && !label.endsWith(')') ? ' (optional)' : ''}
+        <input bind:value={answers[i]} {type} {pattern} required={!optional} autocomplete="off" dir="auto" />
       </label>
     {/if}
   {/each}

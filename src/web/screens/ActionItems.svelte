@@ -1,17 +1,21 @@
 <!-- The action items of all post-mortems, earliest due date first. -->
 <script lang="ts">
-  import { PostmortemService, type Action } from '$proto/postmortem_pb';
+  import { ActionState, PostmortemService, type Action } from '$proto/postmortem_pb';
   import { client } from '../api/client';
   import { roomOf } from '../api/incident';
   import List from '../forms/List.svelte';
   import type { Column } from '../forms/resource';
   import PageHead from '../parts/PageHead.svelte';
+  import Problem from '../parts/Problem.svelte';
   import Segments from '../parts/Segments.svelte';
+  import { Sending } from '../parts/sending.svelte';
   import { param } from '../shell/router.svelte';
-  import { myName } from '../shell/who.svelte';
+  import { me, myName } from '../shell/who.svelte';
   import { actionOwner, actionStatus } from './review/status';
   import { dueText } from './review/due';
+  import { setDone } from './review/finish';
 
+  const sending = new Sending();
   const show = param('show', 'open');
   const filter = $derived(show.value);
   const plurals: Record<string, string> = {
@@ -32,6 +36,16 @@
     { label: 'Status', cell: actionStatus },
     { label: 'Owner', cell: actionOwner },
     { label: 'Due', cell: dueText },
+    {
+      label: 'Close',
+      cell: (action) =>
+        me.responds && action.state === ActionState.OPEN
+          ? {
+              text: 'Done',
+              button: { label: `Done: ${action.title}`, run: () => sending.run(() => setDone(action, true)) },
+            }
+          : '',
+    },
   ];
 
   async function page(pageToken: string) {
@@ -40,6 +54,8 @@
       all: filter === 'all',
       overdue: filter === 'overdue',
       owner,
+      withTasks: true,
+      withoutDrills: filter !== 'all',
       pageToken,
       pageSize: 500,
     });
@@ -55,8 +71,14 @@
       bind:value={show.value}
     />
   </PageHead>
+  <Problem text={sending.error} />
   {#key filter}
-    <List plural={plurals[filter] ?? 'action items'} {page} {columns} concerns={({ what }) => what.case === 'action'}>
+    <List
+      plural={plurals[filter] ?? 'action items'}
+      {page}
+      {columns}
+      concerns={({ what }) => ['action', 'task', 'stateChanged'].includes(what.case ?? '')}
+    >
       {#snippet empty()}<p>Action items are the follow-up work of a post-mortem.</p>
         <a class="button" href="/postmortems">View post-mortems</a>{/snippet}
     </List>

@@ -13,13 +13,20 @@
   import Paper from './review/Paper.svelte';
 
   let { name }: { name: string } = $props();
-  const id = idOf(untrack(() => name)), brief = briefOf(id);
+  const id = idOf(untrack(() => name)),
+    brief = briefOf(id);
   const answer = query(
-    () => client(PostmortemService).getPostmortem({ incidentId: id, withAlerts: true }).catch((error) => {
-      if (reasonOf(error) !== 'NO_POSTMORTEM') throw error;
-      return null;
-    }),
-    ({ incidentId, what }) => incidentId === id || (what.case === 'pager' && [PagerAction.NOTED, PagerAction.RESOLVED].includes(what.value.action)));
+    () =>
+      client(PostmortemService)
+        .getPostmortem({ incidentId: id, withAlerts: true, withTasks: true })
+        .catch((error) => {
+          if (reasonOf(error) !== 'NO_POSTMORTEM') throw error;
+          return null;
+        }),
+    ({ incidentId, what }) =>
+      incidentId === id ||
+      (what.case === 'pager' && [PagerAction.NOTED, PagerAction.RESOLVED].includes(what.value.action)),
+  );
 </script>
 
 <main class="page">
@@ -29,11 +36,17 @@
     <PageHead title="Post-mortem of {id}" parent={['Post-mortems', '/postmortems']} />
     <Problem text={$answer.error ?? $brief.error} />
     {#if $answer.data === null}
-      <div class="card"><Empty title="No post-mortem yet" text="Resolving the incident creates it."><a class="button" href={roomOf(id)}>View incident</a></Empty></div>
+      <div class="card">
+        <Empty title="No post-mortem yet" text="Resolving the incident creates it.">
+          <a class="button" href={roomOf(id)}>View incident</a>
+        </Empty>
+      </div>
     {/if}
   {/if}
 </main>
 
 <style>
-  main { max-width: 57rem; }
+  main {
+    max-width: 57rem;
+  }
 </style>

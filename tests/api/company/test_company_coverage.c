@@ -70,6 +70,10 @@ static const struct omission methods[] = {
      "AddVendorTicket UpdateVendorTicket UpdateImpact AddTask UpdateTask CorrectEvent "
      "UpdatePostmortem "
      "PublishPostmortem WaivePostmortem AddAction UpdateAction SetActionTicket ConvertTasks"},
+    {"It runs the rules of ChangeIncidentState and ResolveAlert, which are drawn. state.resolution "
+     "tests it.",
+     "ResolveIncident"},
+    {"It pages nobody, which query.incident_times checks.", "RecordIncident"},
     {"It informs customers, stakeholders or other programs, and not responders.",
      "CreateCustomer UpdateCustomer DeleteCustomer RecordOutreach "
      "CreateSite UpdateSite DeleteSite RenameComponent CreateSubscriber "

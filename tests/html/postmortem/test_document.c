@@ -29,7 +29,7 @@ static void write_one(struct wf_buf *out, Wf__DocumentFormat format, const char 
     p.incident_id = "INC-4";
     p.owner = line.actor = action.owner = "ada";
     p.title = p.apology = p.what_happened = line.text = action.title = text;
-    p.declared_at = p.resolved_at = p.published_at = line.at = action.due_at = &at;
+    p.started_at = p.ended_at = p.published_at = line.at = action.due_at = &at;
     p.state = WF__POSTMORTEM_STATE__PUBLISHED;
     p.edited = edited;
     action.overdue = true;

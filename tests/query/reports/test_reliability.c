@@ -256,6 +256,18 @@ static int service_column(const struct scripted *s)
     return s->kind == PRIVATE || !s->service ? 0 : !strcmp(s->service, "web") ? 1 : 2;
 }
 
+// INC-1 also has the services of the duplicates that were merged into it.
+static void add_to_services(double *by_service, const struct scripted *s, double amount)
+{
+    bool affects[3] = {};
+
+    affects[service_column(s)] = true;
+    for (int i = 0; s == script && i < INCIDENTS; i++)
+        affects[service_column(&script[i])] |= script[i].kind == MERGED;
+    for (size_t i = 0; i < G_N_ELEMENTS(affects); i++)
+        by_service[i] += affects[i] * amount;
+}
+
 // 0: the incident is not open in that minute.
 static int severity_in(const struct scripted *s, int minute)
 {
@@ -300,7 +312,7 @@ static void count_steps(const struct scripted *s, int from, int to, const char *
         x->value[FIGURE(INCIDENTS)][0]++;
         x->value[FIGURE(INCIDENTS)]
                 [s->at[CHANGE] ? MIN(s->severity, s->later_severity) : s->severity]++;
-        x->value[FIGURE(SERVICE_INCIDENTS)][service_column(s)]++;
+        add_to_services(x->value[FIGURE(SERVICE_INCIDENTS)], s, 1);
         if (s->at[ALERT])
             x->declare[x->n_declare++] = s->at[DECLARE] - s->at[ALERT];
     }
@@ -327,7 +339,7 @@ static struct expected calculate(int from, int to, const char *team)
                 continue;
             x.value[FIGURE(INCIDENT_TIME)][0] += 60;
             x.value[FIGURE(INCIDENT_TIME)][severity] += 60;
-            x.value[FIGURE(SERVICE_TIME)][service_column(s)] += 60;
+            add_to_services(x.value[FIGURE(SERVICE_TIME)], s, 60);
             down[minute] |= severity <= 2;
         }
     }

@@ -93,11 +93,11 @@ static void only_a_change_of_the_same_thing_is_a_conflict(void **state)
 static void tasks_conflict_by_their_number(void **state)
 {
     (void)state;
-    begin();
+    begin(); // its action items are the tasks 1 and 2
     unsigned long long read_seq = newest_seq();
-    ok("sam", "update_task", ONE ",'task':{'number':1,'owner':'sam'},'read_seq':%llu", read_seq);
-    ok("tia", "update_task", ONE ",'task':{'number':2,'owner':'tia'},'read_seq':%llu", read_seq);
-    ask("tia", "update_task", ONE ",'task':{'number':1,'owner':'tia'},'read_seq':%llu", read_seq);
+    ok("sam", "update_task", ONE ",'task':{'number':3,'owner':'sam'},'read_seq':%llu", read_seq);
+    ok("tia", "update_task", ONE ",'task':{'number':4,'owner':'tia'},'read_seq':%llu", read_seq);
+    ask("tia", "update_task", ONE ",'task':{'number':3,'owner':'tia'},'read_seq':%llu", read_seq);
     refused(&rig.w, "STALE_REVISION", "sam has changed this task of INC-1");
 }
 

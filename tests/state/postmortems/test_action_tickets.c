@@ -217,7 +217,7 @@ static void open_tasks_become_action_items(void **state)
     ask("sam", "convert_tasks", ONE ",'tracker':'none'");
     assert_int_equal(incident(&rig.w, INC)->open_tasks, 3);
     ok("sam", "convert_tasks", ONE ",'task_numbers':[1,3]");
-    assert_int_equal(incident(&rig.w, INC)->open_tasks, 1);
+    assert_int_equal(incident(&rig.w, INC)->open_tasks, 3);
     assert_string_equal(action(1)->owner, "sam");
     assert_string_equal(action(2)->owner, "ricardo");
     assert_string_equal(action(2)->title, "Third");

@@ -68,6 +68,5 @@ with Cluster(1) as c:
     incident = cli.ok("alert", "declare", "1", "-q").strip()
     cli.ok("alert", "attach", "2", incident)
     check("Resolve 2 alerts?" in cli.interrupted("incident", "resolve", incident, after="[y/N]")[1], "no offer")
-    cli.ok("incident", "reopen", incident, "not fixed")
     wf(f"incident resolve {incident} --alerts", "Resolved 2 alerts")
     check(numbers("--open") == [3, 4, 5, 6, 7, 8, 31], "other alerts are resolved")

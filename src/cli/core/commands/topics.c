@@ -78,7 +78,9 @@ const struct wf_cli_group wf_cli_groups[] = {
         {"incident", "declare 'Checkout is failing' --severity sev1\n"
                      "hold 42 --match region=eu-west-1\n"
                      "release 42\n"
-                     "resolve 42", "incidents"},
+                     "resolve 42 --alerts --post 'Checkout works again.'\n"
+                     "update 42 --start 21:40 --end 22:05\n"
+                     "record 'Search was down' --start 02:00 --end 03:30", "incidents"},
         {"brief", "42", NULL},
         {"ic", "offer 42 ada\n"
                "accept 42", "commander"},

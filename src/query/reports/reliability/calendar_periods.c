@@ -7,6 +7,8 @@
 #include "domain/pager/affected.h"
 #include "proto/fields.h"
 #include "proto/time.h"
+#include "state/core/db/marks.h"
+#include "state/core/db/rows.h"
 #include "state/core/events/event_store.h"
 
 enum { YEAR = 12, QUARTER = 3, DATE = 10, SHOWN_BYTES = 40 };
@@ -45,10 +47,25 @@ static void set_names(struct wf_arena *a, struct months months, Wf__ReliabilityP
     }
 }
 
+// An incident may begin before the cluster. Its whole month then counts, as on the status page.
+static wf_unix_ms history_begins(struct wf_db *db, const struct wf_zone *zone)
+{
+    wf_unix_ms founded = wf_event_time(db, 1);
+    wf_unix_ms first =
+        wf_db_int(db, 0, "SELECT min(CAST(part AS INTEGER)) FROM marks WHERE kind = ?", "i",
+                  (int64_t)WF_MARK_INCIDENT_TIMES);
+
+    return first != 0 && first < founded
+               ? wf_zone_when(zone, wf_site_month_start(wf_site_month(wf_zone_shows(zone, first))))
+               : founded;
+}
+
 // Counts at most `elapsed` of the months. That is measured on the wall clock, like the months themselves.
-static struct wf_calendar_period period_of(struct wf_tally *t, const struct wf_zone *zone,
+static struct wf_calendar_period period_of(struct wf_tally *t,
+                                           const struct wf_calendar_periods *both,
                                            struct months months, int64_t elapsed)
 {
+    const struct wf_zone *zone = &both->zone;
     struct wf_arena *a = &t->r->arena;
     wf_local_ms starts = wf_site_month_start(months.first);
     wf_local_ms ends = wf_site_month_start(months.first + months.length);
@@ -60,7 +77,7 @@ static struct wf_calendar_period period_of(struct wf_tally *t, const struct wf_z
     p.from = wf_zone_when(zone, starts);
     p.until = wf_zone_when(zone, ends);
     set_names(a, months, p.m);
-    wf_unix_ms founded = wf_event_time(t->r->db, 1);
+    wf_unix_ms founded = both->history_begins;
     wf_unix_ms counted_from = founded > p.from && founded < p.until ? founded : p.from;
     p.m->starts_at = wf_arena_time(a, counted_from);
     p.m->ends_at = wf_arena_time(a, p.until);
@@ -109,12 +126,13 @@ int wf_calendar_periods_read(struct wf_calendar_periods *p, struct wf_tally *t, 
                      wf_site_month_start(months.first + months.length) + WF_DAY_MS, &p->zone,
                      err) != WF_OK)
         return (int)err->code;
-    p->current = period_of(t, &p->zone, months, elapsed);
+    p->history_begins = history_begins(t->r->db, &p->zone);
+    p->current = period_of(t, p, months, elapsed);
     if (p->current.m->partial) { // the clock may show this hour for the second time
         p->current.until = now;
         p->current.m->ends_at = wf_arena_time(a, now);
     }
-    p->previous = period_of(t, &p->zone, before, p->current.m->partial ? elapsed : INT64_MAX);
+    p->previous = period_of(t, p, before, p->current.m->partial ? elapsed : INT64_MAX);
     divide(p, t, months);
     return WF_OK;
 }

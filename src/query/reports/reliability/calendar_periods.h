@@ -16,6 +16,7 @@ struct wf_calendar_periods {
     struct wf_calendar_period current, previous;
     const char *time_zone;
     struct wf_zone zone;
+    wf_unix_ms history_begins;
     // The current period's days or weeks: their dates, and their starts followed by its end.
     size_t n_columns;
     const char *dates[WF_PERIOD_COLUMNS_MAX];

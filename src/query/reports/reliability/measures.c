@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "query/reports/reliability/measures.h"
 
-#include <string.h>
-
 #include "domain/pager/affected.h"
 #include "state/core/db/rows.h"
-#include "state/core/events/event_store.h"
 #include "state/incident/incident.h"
 #include "state/status_page/site_facts.h"
 #include "state/status_page/stories.h"
@@ -50,7 +47,8 @@ static void read_site(struct wf_measures *m, struct interval time)
         &t->r->arena, m->site.n_stories + 1, sizeof(void *));
     for (size_t i = 0; i < m->site.n_stories; i++) {
         const struct wf_story *s = &m->site.stories[i];
-        bool is_older = wf_story_ended(s) != 0 && s->posts[0]->at_ms < time.from;
+        bool is_older =
+            wf_story_ended(s) != 0 && MAX(s->posts[0]->at_ms, wf_story_ended(s)) < time.from;
         if (is_older || !has_lowered_uptime(&m->site, s))
             continue;
         m->told_of[i] = incident_of(m, s);
@@ -58,10 +56,12 @@ static void read_site(struct wf_measures *m, struct interval time)
     }
 }
 
-int wf_measures_init(struct wf_measures *m, struct wf_tally *t, wf_unix_ms from, wf_unix_ms until,
-                     struct wf_err *err)
+int wf_measures_init(struct wf_measures *m, struct wf_tally *t,
+                     const struct wf_calendar_periods *periods, struct wf_err *err)
 {
-    *m = (struct wf_measures){.founded = wf_event_time(t->r->db, 1),
+    wf_unix_ms from = periods->previous.from, until = periods->current.until;
+
+    *m = (struct wf_measures){.founded = periods->history_begins,
                               .posted = g_hash_table_new(NULL, NULL)};
     wf_past_incidents_init(&m->past, t);
     if (t->all)
@@ -116,7 +116,7 @@ static int64_t count_actions(const struct wf_past_incident *inc, Wf__ActionState
     for (size_t i = 0; i < inc->n_actions; i++)
         n += inc->actions[i]->state == state &&
              is_in(time,
-                   state == WF__ACTION_STATE__OPEN ? inc->resolved_at : inc->actions[i]->closed_at);
+                   state == WF__ACTION_STATE__OPEN ? inc->ended_at : inc->actions[i]->closed_at);
     return part_if_any(n);
 }
 
@@ -124,9 +124,9 @@ static int64_t part_of_incident(const struct wf_measures *m, const struct wf_pas
                                 const Wf__ReliabilityRow *row, struct interval time)
 {
     Wf__Severity only = row->severity, mildest = only ? only : WF__SEVERITY__SEV4;
-    bool declared = is_in(time, inc->declared_at), resolved = is_in(time, inc->resolved_at);
+    bool declared = is_in(time, inc->started_at), resolved = is_in(time, inc->ended_at);
 
-    if (*row->subject && !(inc->service && strcmp(inc->service->m.name, row->subject) == 0))
+    if (*row->subject && !wf_past_incident_affects(inc, row->subject))
         return NO_PART;
     switch (row->figure) {
     case WF__RELIABILITY_FIGURE__INCIDENT_TIME:

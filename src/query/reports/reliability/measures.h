@@ -5,6 +5,7 @@
 #define WF_STATE_REPORTS_MEASURES_H
 
 #include "domain/pager/bulletin.h"
+#include "query/reports/reliability/calendar_periods.h"
 #include "query/reports/reliability/past_incidents.h"
 
 struct wf_measures {
@@ -15,9 +16,9 @@ struct wf_measures {
     const struct wf_past_incident **told_of; // for each story of the site: its incident, or NULL
 };
 
-// Reads what the figures between these times need. Call wf_measures_clear() also after a failure.
-int wf_measures_init(struct wf_measures *m, struct wf_tally *t, wf_unix_ms from, wf_unix_ms until,
-                     struct wf_err *err);
+// Reads what the figures of both periods need. Call wf_measures_clear() also after a failure.
+int wf_measures_init(struct wf_measures *m, struct wf_tally *t,
+                     const struct wf_calendar_periods *periods, struct wf_err *err);
 void wf_measures_clear(struct wf_measures *m);
 
 struct wf_incident_share {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "query/reports/reliability/past_incidents.h"
 
+#include <string.h>
+
 #include "proto/time.h"
 #include "state/core/db/marks.h"
 #include "state/core/db/rows.h"
@@ -10,6 +12,8 @@
 #include "state/incident/duplicates.h"
 #include "state/incident/incident.h"
 #include "state/alerts/alert_scan.h"
+#include "state/incident/times.h"
+#include "state/outages/symptom_services.h"
 #include "state/postmortems/actions.h"
 #include "query/reports/alert_facts.h"
 
@@ -52,6 +56,23 @@ static void end_span(struct replay *r)
     r->open = NULL;
 }
 
+// Cuts the incident's time off at a corrected end, or extends its last span to it.
+static void move_end(struct wf_past_incident *inc, wf_unix_ms end)
+{
+    for (size_t i = 0; i < inc->n_spans; i++) {
+        inc->spans[i]->from = MIN(inc->spans[i]->from, end);
+        inc->spans[i]->until = i + 1 == inc->n_spans ? end : MIN(inc->spans[i]->until, end);
+    }
+}
+
+static void move_start(struct wf_past_incident *inc, wf_unix_ms start)
+{
+    for (size_t i = 0; i < inc->n_spans; i++) {
+        inc->spans[i]->from = i == 0 ? start : MAX(inc->spans[i]->from, start);
+        inc->spans[i]->until = MAX(inc->spans[i]->until, start);
+    }
+}
+
 // A change after the resolution is a correction, and so applies to the whole incident.
 static void change_severity(struct replay *r, Wf__Severity severity)
 {
@@ -81,6 +102,8 @@ static void replay_event(struct replay *r, const Wf__Event *e)
     if (e->what_case != WF__EVENT__WHAT_STATE_CHANGED)
         return;
     bool resolves = e->state_changed->to == WF__INCIDENT_STATE__RESOLVED;
+    if (e->state_changed->ended_at)
+        move_end(r->inc, wf_timestamp_ms(e->state_changed->ended_at));
     if (resolves && r->open)
         end_span(r);
     else if (!resolves && !r->open)
@@ -178,16 +201,38 @@ static int64_t ms_to_declare(struct wf_tally *t, const Wf__Incident *m, wf_unix_
     return opened != 0 ? declared_at - opened : -1;
 }
 
-static void read_services(struct wf_tally *t, const Wf__Incident *m, struct wf_past_incident *inc)
+static void add_service(struct wf_tally *t, const char *name, struct wf_past_incident *inc)
 {
-    inc->passes = t->all;
-    for (size_t i = 0; !wf_is_private(m) && i < m->n_services; i++) {
-        const struct wf_tally_row *service = wf_tally_service(t, m->services[i]);
-        const struct wf_tally_term *term = wf_tally_term_at(service, inc->declared_at);
-        inc->service = inc->service ? inc->service : service;
-        inc->passes |= term->chosen;
-        inc->has_team |= term->team != NULL;
-    }
+    const struct wf_tally_row *service = wf_tally_service(t, name);
+    const struct wf_tally_term *term = wf_tally_term_at(service, inc->declared_at);
+
+    if (!wf_past_incident_affects(inc, service->m.name))
+        inc->services =
+            wf_arena_grow(&t->r->arena, inc->services, inc->n_services++, (void *)service);
+    inc->passes |= term->chosen;
+    inc->has_team |= term->team != NULL;
+}
+
+bool wf_past_incident_affects(const struct wf_past_incident *inc, const char *service)
+{
+    for (size_t i = 0; i < inc->n_services; i++)
+        if (strcmp(inc->services[i]->m.name, service) == 0)
+            return true;
+    return false;
+}
+
+static void read_services(struct wf_past_incidents *past, Wf__Incident m,
+                          struct wf_past_incident *inc)
+{
+    inc->passes = past->t->all;
+    if (wf_is_private(&m))
+        return;
+    if (m.n_symptom_services == 0 || !m.resolved_at) // also if it was resolved before schema 10
+        wf_symptom_services_add(past->t->r->db, &past->scratch, &m);
+    for (size_t i = 0; i < m.n_services; i++)
+        add_service(past->t, m.services[i], inc);
+    for (size_t i = 0; i < m.n_symptom_services; i++)
+        add_service(past->t, m.symptom_services[i], inc);
 }
 
 static void read_actions(struct wf_past_incidents *past, struct wf_past_incident *inc)
@@ -215,12 +260,18 @@ static struct wf_past_incident *read_counted(struct wf_past_incidents *past, con
     inc->title = wf_is_private(m) ? WF_PRIVATE_TEXT : wf_arena_text(&t->r->arena, m->title);
     inc->declared_at = wf_timestamp_ms(m->declared_at);
     inc->resolved_at = wf_timestamp_ms(m->resolved_at);
+    inc->started_at = wf_incident_start(m);
+    inc->ended_at = wf_incident_end_time(m);
     inc->ms_to_declare = ms_to_declare(t, m, read_earlier_duplicates(past, m, inc));
     inc->postmortem_is_due =
         wf_db_int(t->r->db, 0, "SELECT state FROM postmortems WHERE incident = ?", "i",
                   (int64_t)number) == WF__POSTMORTEM_STATE__DRAFT;
-    read_services(t, m, inc);
+    read_services(past, *m, inc);
     read_events(past, inc, m->severity);
+    if (m->ended_at)
+        move_end(inc, inc->ended_at);
+    if (m->started_at)
+        move_start(inc, inc->started_at);
     read_actions(past, inc);
     return inc;
 }
@@ -304,6 +355,13 @@ int wf_past_incidents_read(struct wf_past_incidents *past, wf_unix_ms from, wf_u
                     "ii", from, until),
         err);
 
+    if (rc == WF_OK)
+        rc = add_selected(past,
+                          wf_db_query(db,
+                                      "SELECT CAST(substr(name, 5) AS INTEGER) FROM marks"
+                                      " WHERE kind = ? AND n >= ? AND CAST(part AS INTEGER) < ?",
+                                      "iii", (int64_t)WF_MARK_INCIDENT_TIMES, from, until),
+                          err);
     if (rc == WF_OK)
         rc = add_selected(past, select_with_closed_actions(past->t, from, until), err);
     if (rc == WF_OK)

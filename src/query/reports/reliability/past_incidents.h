@@ -22,12 +22,15 @@ struct wf_past_action {
 struct wf_past_incident {
     uint64_t number;
     const char *title;
-    const struct wf_tally_row *service; // its first service; NULL if it has none, or is private
-    bool passes;                        // the tally's filter, with the teams at its declaration
+    const struct wf_tally_row *
+        *services; // that it names, and then those that waited; none if it is private
+    size_t n_services;
+    bool passes; // the tally's filter, with the teams at its declaration
     bool has_team;
     Wf__Severity worst;
     wf_unix_ms declared_at;
-    wf_unix_ms resolved_at;  // 0 while it is open
+    wf_unix_ms resolved_at;          // 0 while it is open
+    wf_unix_ms started_at, ended_at; // the same after corrections
     int64_t ms_to_declare;   // negative: none of its alerts had opened before the declaration
     wf_unix_ms published_at; // when its post-mortem was first published, or 0
     bool postmortem_is_due;
@@ -37,6 +40,8 @@ struct wf_past_incident {
         *actions; // that pass the filter: by their own team, or else with the incident
     size_t n_actions;
 };
+
+bool wf_past_incident_affects(const struct wf_past_incident *inc, const char *service);
 
 struct wf_past_incidents {
     struct wf_tally *t;

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "domain/pager/outage_times.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/core/queries/page.h"
@@ -183,6 +184,19 @@ static int most_incidents_first(const void *a, const void *b)
     return strcmp(x->time->subject, y->time->subject);
 }
 
+static void rank_service(struct reliability *r, const struct wf_tally_row *service,
+                         GHashTable *seen, GArray *ranking)
+{
+    if (!g_hash_table_add(seen, (void *)service))
+        return;
+    struct ranked_service s = {
+        measured_row(r, WF__RELIABILITY_FIGURE__SERVICE_INCIDENTS, 0, service->m.name),
+        measured_row(r, WF__RELIABILITY_FIGURE__SERVICE_TIME, 0, service->m.name)};
+    if (number_of(s.incidents->current) > 0 || number_of(s.time->current) > 0 ||
+        number_of(s.incidents->previous) > 0)
+        g_array_append_val(ranking, s);
+}
+
 static void add_services(struct reliability *r)
 {
     g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
@@ -191,15 +205,9 @@ static void add_services(struct reliability *r)
 
     for (unsigned i = 0; i < all->len; i++) {
         const struct wf_past_incident *inc = all->pdata[i];
-        if (!inc->passes || !inc->service || !g_hash_table_add(seen, (void *)inc->service))
-            continue;
-        const char *name = inc->service->m.name;
-        struct ranked_service s = {
-            measured_row(r, WF__RELIABILITY_FIGURE__SERVICE_INCIDENTS, 0, name),
-            measured_row(r, WF__RELIABILITY_FIGURE__SERVICE_TIME, 0, name)};
-        if (number_of(s.incidents->current) > 0 || number_of(s.time->current) > 0 ||
-            number_of(s.incidents->previous) > 0)
-            g_array_append_val(ranking, s);
+        for (size_t k = 0; inc->passes && k < inc->n_services; k++)
+            if (wf_tally_term_at(inc->services[k], inc->declared_at)->chosen || r->t->all)
+                rank_service(r, inc->services[k], seen, ranking);
     }
     g_array_sort(ranking, most_incidents_first);
     g_array_set_size(ranking, MIN(ranking->len, SERVICES_LISTED));
@@ -223,10 +231,42 @@ static uint32_t count_without_team(const struct reliability *r)
 
     for (unsigned i = 0; i < all->len; i++) {
         const struct wf_past_incident *inc = all->pdata[i];
-        n += !inc->passes && !inc->has_team && inc->declared_at >= r->periods.current.from &&
-             inc->declared_at < r->periods.current.until;
+        n += !inc->passes && !inc->has_team && inc->started_at >= r->periods.current.from &&
+             inc->started_at < r->periods.current.until;
     }
     return n;
+}
+
+static const char *length_text(struct reliability *r, int64_t ms)
+{
+    return wf_reliability_value_text(r->a, WF__RELIABILITY_UNIT__SECONDS, (double)ms / 1000);
+}
+
+// Explains the incidents whose outage on the status page has other times, although somebody has set times.
+static void add_notes_of_outages(struct reliability *r)
+{
+    enum { NOTES_MAX = 10, SAME_MS = 60 * 1000 };
+    const struct wf_measures *m = &r->measures;
+    const struct wf_calendar_period *now = &r->periods.current;
+
+    for (size_t i = 0, n = 0; i < m->site.n_stories && n < NOTES_MAX; i++) {
+        const struct wf_story *s = &m->site.stories[i];
+        const struct wf_past_incident *inc = m->told_of[i];
+        if (!inc || inc->ended_at <= now->from || inc->started_at >= now->until ||
+            !wf_story_has_set_times(s) || wf_story_ended(s) == 0)
+            continue;
+        wf_unix_ms began = wf_story_began(s), ended = wf_story_ended(s);
+        if (ABS(began - inc->started_at) < SAME_MS && ABS(ended - inc->ended_at) < SAME_MS)
+            continue;
+        add_note(
+            r, wf_arena_printf(
+                   r->a,
+                   "INC-%" G_GUINT64_FORMAT
+                   " lasted %s. Its outage on the status page has times of its own, and lasted %s.",
+                   inc->number, length_text(r, inc->ended_at - inc->started_at),
+                   length_text(r, ended - began)));
+        n++;
+    }
 }
 
 static void add_notes(struct reliability *r)
@@ -274,6 +314,7 @@ static int make_report(struct reliability *r, bool csv, struct wf_err *err)
              WF__RELIABILITY_FIGURE__ACTIONS_OPEN);
     add_services(r);
     add_notes(r);
+    add_notes_of_outages(r);
     if (rc == WF_OK && csv && !(report->csv = wf_reliability_csv(r->a, report)))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "the server is out of memory: try again");
     return rc;
@@ -302,7 +343,9 @@ static Wf__ReportIncident *listed(struct reliability *r, const Wf__ReliabilityRo
     m->severity = inc->worst;
     m->declared_at = wf_arena_time(r->a, inc->declared_at);
     m->resolved_at = inc->resolved_at != 0 ? wf_arena_time(r->a, inc->resolved_at) : NULL;
-    m->service = inc->service ? inc->service->m.name : "";
+    m->started_at = wf_arena_time(r->a, inc->started_at);
+    m->ended_at = inc->ended_at != 0 ? wf_arena_time(r->a, inc->ended_at) : NULL;
+    m->service = inc->n_services > 0 ? inc->services[0]->m.name : "";
     m->value = (double)amount;
     m->text = wf_reliability_share_text(r->a, row, m->value);
     return m;
@@ -388,7 +431,7 @@ int wf_reliability_report(struct wf_tally *t, const char *user, const ProtobufCM
 
     if (rc != WF_OK)
         return rc;
-    rc = wf_measures_init(&r.measures, t, r.periods.previous.from, r.periods.current.until, err);
+    rc = wf_measures_init(&r.measures, t, &r.periods, err);
     if (rc == WF_OK && request->descriptor == &wf__get_reliability_report_request__descriptor) {
         rc = make_report(&r, ((const Wf__GetReliabilityReportRequest *)request)->csv, err);
         *out = &r.report->base;

@@ -19,7 +19,7 @@ static const struct {
     const char *label, *description;
 } figures[] = {
     FIGURE(INCIDENTS, COUNT, "Incidents",
-           "Declared in the period, each under the highest severity that it reached."),
+           "Begun in the period, each under the highest severity that it reached."),
     FIGURE(INCIDENT_TIME, SECONDS, "Incident hours",
            "The time that incidents were open in the period, added up, under the severity that "
            "each had at the time."),
@@ -27,7 +27,7 @@ static const struct {
            "Median time from an incident's first alert to its declaration. Incidents without an "
            "earlier alert are left out."),
     FIGURE(TIME_TO_RESOLVE, SECONDS, "Time to resolve",
-           "Median time from declaration to resolution, of the incidents resolved in the period. "
+           "Median time from start to end, of the incidents that ended in the period. "
            "The pause before a reopening is left out."),
     FIGURE(UPTIME, PERCENT, "Uptime",
            "The share of time with no SEV1 or SEV2 incident open, whether or not customers were "
@@ -50,7 +50,7 @@ static const struct {
     FIGURE(ACTIONS_OPEN, COUNT, "Actions still open",
            "Open today, of the incidents resolved in the period."),
     FIGURE(SERVICE_INCIDENTS, COUNT, "Incidents by service",
-           "An incident counts for the first service that it names."),
+           "An incident counts for each service that it names, or whose alerts waited in it."),
     FIGURE(SERVICE_TIME, SECONDS, "Incident hours by service",
            "The time that the service's incidents were open in the period."),
 };

@@ -19,19 +19,30 @@ void wf_chat_offer_tasks(struct wf_typed *t, const Wf__Incident *inc)
 
     if (!wf_has_schema(t->op, WF_SCHEMA_9))
         return;
-    size_t n = wf_tasks_open(&t->op->s->db, a, wf_incident_number(inc->id), &tasks);
+    bool stay_open = wf_has_schema(t->op, WF_SCHEMA_10);
+    size_t n = wf_tasks_without_due_date(&t->op->s->db, a, wf_incident_number(inc->id), &tasks);
     if (n == 0)
         return;
-    wf_typed_say(t, "%zu task%s still open:", n, n == 1 ? " is" : "s are");
+    if (stay_open)
+        wf_typed_say(t,
+                     n == 1 ? "%zu task stays open as a follow-up:"
+                            : "%zu tasks stay open as follow-ups:",
+                     n);
+    else
+        wf_typed_say(t, "%zu task%s still open:", n, n == 1 ? " is" : "s are");
     for (size_t i = 0; i < n && i < SHOWN; i++) {
         wf_typed_say(t, "%u. %s", tasks[i]->number, tasks[i]->title);
         numbers = wf_arena_printf(a, "%s %u", numbers, tasks[i]->number);
     }
-    wf_typed_say(t, "To keep %s, due in 14 days: keep %s",
-                 n == 1 ? "it as an action item" : "them as action items", inc->id);
+    if (stay_open)
+        wf_typed_say(t, "To make %s due in 14 days, with reminders: keep %s",
+                     n == 1 ? "it" : "them", inc->id);
+    else
+        wf_typed_say(t, "To keep %s, due in 14 days: keep %s",
+                     n == 1 ? "it as an action item" : "them as action items", inc->id);
     if (t->chat == WF__CHANNEL__SLACK) // a later press takes no task that was added since
-        wf_chat_button(a, wf_typed_card(t), "Keep as action items", "keep %s%s", inc->id,
-                       n <= SHOWN ? numbers : "");
+        wf_chat_button(a, wf_typed_card(t), stay_open ? "Set due date" : "Keep as action items",
+                       "keep %s%s", inc->id, n <= SHOWN ? numbers : "");
 }
 
 void wf_verb_keep(struct wf_typed *t)
@@ -55,8 +66,12 @@ void wf_verb_keep(struct wf_typed *t)
     const Wf__ConvertTasksResponse *done = wf_typed_ask(t, WF__COMMAND__REQUEST_CONVERT_TASKS, &r);
     for (size_t i = 0; done && i < done->n_actions && i < SHOWN; i++) {
         const Wf__Action *x = done->actions[i];
-        wf_typed_say(t, "Task %u is now action item %u of %s%s: %s", x->task_number, x->number,
-                     inc->id, x->ticket ? ", and gets a ticket" : "", x->title);
+        if (wf_has_schema(t->op, WF_SCHEMA_10))
+            wf_typed_say(t, "Task %u of %s is due on %s%s: %s", x->task_number, inc->id,
+                         x->due_date, x->ticket ? ", and gets a ticket" : "", x->title);
+        else
+            wf_typed_say(t, "Task %u is now action item %u of %s%s: %s", x->task_number, x->number,
+                         inc->id, x->ticket ? ", and gets a ticket" : "", x->title);
     }
     if (done && done->n_actions > SHOWN)
         wf_typed_say(t, "%zu more tasks are action items too.", done->n_actions - SHOWN);

@@ -751,5 +751,7 @@ wf_migration_step wf_schema_steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE offboarded_duties(id INTEGER PRIMARY KEY, user TEXT NOT NULL,"
         " schedule TEXT NOT NULL, seq INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
         "CREATE INDEX offboarded_duties_of ON offboarded_duties(user, schedule)",
+        // state/incident/tasks.h
+        "ALTER TABLE tasks ADD action_number INTEGER NOT NULL DEFAULT 0",
     },
 };

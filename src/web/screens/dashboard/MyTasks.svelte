@@ -4,14 +4,22 @@
   import { incidents } from '../../api/cluster';
   import { roomOf } from '../../api/incident';
   import { query } from '../../api/live';
+  import { utcDate } from '../../api/time';
+  import Problem from '../../parts/Problem.svelte';
+  import { Sending } from '../../parts/sending.svelte';
+  import { me } from '../../shell/who.svelte';
 
   const SHOWN = 5;
-  const EVENTS = ['task', 'stateChanged', 'updated', 'privacy'];
+  const EVENTS = ['task', 'action', 'stateChanged', 'updated', 'privacy'];
   const answer = query(
     () => incidents.listAssignedTasks({}),
     ({ what }) => EVENTS.includes(what.case ?? ''),
   );
-  const tasks = $derived($answer.data?.tasks ?? []);
+  const sending = new Sending();
+  // What is overdue comes first.
+  const tasks = $derived(($answer.data?.tasks ?? []).toSorted((a, b) => +!!b.task?.overdue - +!!a.task?.overdue));
+  const finish = (incidentId: string, number = 0): unknown =>
+    sending.run(() => incidents.updateTask({ incidentId, task: { number, closed: true } }));
   let all = $state(false);
 </script>
 
@@ -21,12 +29,23 @@
       <h2>Your tasks</h2>
       <span class="count">{tasks.length}{$answer.data?.nextPageToken ? '+' : ''}</span>
     </header>
+    <Problem text={sending.error} />
     <ul class="list">
-      {#each all ? tasks : tasks.slice(0, SHOWN) as { incidentId, incidentTitle, task }, i (i)}
+      {#each all ? tasks : tasks.slice(0, SHOWN) as { incidentId, incidentTitle, task } (`${incidentId} ${task?.number}`)}
         <li>
           <a class="grow" href="{roomOf(incidentId)}?tab=tasks" data-row>
-            <b class="two"><bdi>{task?.title}</bdi></b><small>{incidentId} · <bdi>{incidentTitle}</bdi></small>
+            <b class="two"><bdi>{task?.title}</bdi></b><small>
+              {#if task?.dueDate}{task.overdue ? 'Overdue since' : 'Due'} {utcDate(Date.parse(task.dueDate))} ·{/if}
+              {incidentId} · <bdi>{incidentTitle}</bdi>
+            </small>
           </a>
+          {#if me.responds}<button
+              class="compact"
+              aria-label="Done: {task?.title}"
+              onclick={() => finish(incidentId, task?.number)}
+            >
+              Done
+            </button>{/if}
         </li>
       {/each}
     </ul>

@@ -1,7 +1,7 @@
 <!-- Open incidents, and resolved ones that the status page still shows as open. -->
 <script lang="ts">
   import type { GetOverviewResponse } from '$proto/incident_pb';
-  import { isPrivate, roomOf, severityLook, stateLook, stateOf, visibilityOf } from '../../api/incident';
+  import { isPrivate, roomOf, severityLook, startOf, stateLook, stateOf, visibilityOf } from '../../api/incident';
   import { age, duration, moment, now } from '../../api/time';
   import Deadlines from '../../parts/Deadlines.svelte';
   import Icon from '../../parts/Icon.svelte';
@@ -52,7 +52,7 @@
               </div>
               <div>
                 <dt>Duration</dt>
-                <dd>{duration($now - moment(incident.declaredAt))}</dd>
+                <dd>{duration($now - startOf(incident))}</dd>
               </div>
               <Deadlines {incident} {status} />
             </dl>

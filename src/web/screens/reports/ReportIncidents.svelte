@@ -93,7 +93,7 @@
                   </small>
                 </td>
                 <td>SEV{incident.severity}</td>
-                <td><When at={incident.declaredAt} /></td>
+                <td><When at={incident.startedAt ?? incident.declaredAt} /></td>
                 {#if hasParts}<td class="num" data-label={part}>{incident.text}</td>{/if}
               </tr>
             {/each}

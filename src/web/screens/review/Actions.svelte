@@ -1,12 +1,12 @@
 <!-- What has to be done so that it does not happen again. -->
 <script lang="ts">
   import type { Incident } from '$proto/incident_pb';
-  import { ActionState, PostmortemService, type Action, type Postmortem } from '$proto/postmortem_pb';
+  import { ActionState, type Postmortem } from '$proto/postmortem_pb';
   import { TrackerService } from '$proto/tracker_pb';
-  import { client, revisionOf } from '../../api/client';
+  import { client } from '../../api/client';
   import { query } from '../../api/live';
   import { localDate, moment } from '../../api/time';
-  import { changes, count } from '../../api/words';
+  import { changes } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
   import Person from '../../parts/Person.svelte';
   import Problem from '../../parts/Problem.svelte';
@@ -17,6 +17,7 @@
   import { actionStatus } from './status';
   import Ticket from './Ticket.svelte';
   import { dueText } from './due';
+  import { setDone } from './finish';
 
   // Returns the function that opens a dialog.
   type Ask = (choose: (all: typeof import('./questions')) => Questionnaire | Promise<Questionnaire>) => () => unknown;
@@ -24,16 +25,6 @@
   let { postmortem, incident, ask }: { postmortem: Postmortem; incident: Incident; ask: Ask } = $props();
   const sending = new Sending();
   const trackers = query(() => client(TrackerService).listTrackers({ pageSize: 1 }), changes('tracker'));
-
-  const finish = (action: Action, { incidentId, number } = action) =>
-    sending.run(() =>
-      client(PostmortemService).updateAction({
-        incidentId,
-        readSeq: revisionOf(action),
-        action: { number, state: ActionState.DONE },
-        updateMask: { paths: ['state'] },
-      }),
-    );
 </script>
 
 <section class="stack tight" aria-label="Action items">
@@ -44,7 +35,7 @@
       </button>{/if}
   </div>
   <ul>
-    {#each postmortem.actions as action (action.number)}
+    {#each postmortem.actions as action (`${action.number} ${action.taskNumber}`)}
       {const open = $derived(action.state === ActionState.OPEN)}
       {const { text, tone } = $derived(actionStatus(action))}
       <li class="row wrap">
@@ -53,24 +44,38 @@
           <small>
             {#if action.owner}<Person user={action.owner} quiet /> ·{/if}
             {#if action.team}Team <bdi>{resourceName('team', action.team)}</bdi> ·{/if}
-            {open ? 'Due' : 'Closed'}
+            {!open ? 'Closed' : action.dueAt ? 'Due' : ''}
             {open ? dueText(action) : localDate(moment(action.closedAt))}
           </small>
           {#if action.ticket}<Ticket ticket={action.ticket} />{/if}
         </div>
         {#if me.responds}
           <div class="actions">
-            {#if open}<button class="compact" aria-label="Done: {action.title}" onclick={() => finish(action)}>
+            {#if open}<button
+                class="compact"
+                aria-label="Done: {action.title}"
+                onclick={() => sending.run(() => setDone(action, true))}
+              >
                 Done
               </button>{/if}
-            <button
-              class="compact plain"
-              aria-label="Edit: {action.title}"
-              onclick={ask((all) => all.editAction(action))}
-            >
-              Edit
-            </button>
-            {#if action.ticket || $trackers.data?.trackers.length}
+            {#if action.number}
+              <button
+                class="compact plain"
+                aria-label="Edit: {action.title}"
+                onclick={ask((all) => all.editAction(action))}
+              >
+                Edit
+              </button>
+            {:else if open}
+              <button
+                class="compact plain"
+                aria-label="Set due date: {action.title}"
+                onclick={ask((all) => all.setDueDate(incident, action))}
+              >
+                Set due date
+              </button>
+            {/if}
+            {#if action.number && (action.ticket || $trackers.data?.trackers.length)}
               <button
                 class="compact plain"
                 aria-label="Ticket: {action.title}"
@@ -86,12 +91,6 @@
       <li class="dim">No action items yet.</li>
     {/each}
   </ul>
-  {#if incident.openTasks && incident.resolvedAt && me.responds}
-    <div class="notice">
-      <p>The incident still has {count(incident.openTasks, 'open task')}.</p>
-      <button class="compact" onclick={ask((all) => all.keepTasks(incident))}>Keep as action items</button>
-    </div>
-  {/if}
   <Problem text={sending.error} />
 </section>
 

@@ -4,6 +4,7 @@
   import type { OutageSummary } from '$proto/alert_pb';
   import type { Incident } from '$proto/incident_pb';
   import type { Postmortem } from '$proto/postmortem_pb';
+  import { startOf } from '../../api/incident';
   import { duration, isoDate, local, localDate, moment, timeOfDay, zoneName } from '../../api/time';
   import Markdown from '../../parts/Markdown.svelte';
   import { resourceName } from '../../shell/names.svelte';
@@ -23,12 +24,14 @@
     children: Snippet; // ends the internal version
   }
   const { postmortem, incident, texts, isPublic, defaultTitle, outage, children }: Props = $props();
-  const declared = $derived(moment(incident.declaredAt));
+  const began = $derived(startOf(incident));
   const affected = $derived(
-    incident.services.map((id) => resourceName('service', id)).join(', ') || incident.componentGroups.join(', '),
+    [...new Set([...incident.services, ...incident.symptomServices])]
+      .map((id) => resourceName('service', id))
+      .join(', ') || incident.componentGroups.join(', '),
   );
   const withoutAll = (text: string) => text.replace(/^@all: (.*)/, (_, said: string) => said.replace(' -> ', ' → '));
-  const dayBefore = (i: number) => isoDate(i ? moment(postmortem.timeline[i - 1].at) : declared);
+  const dayBefore = (i: number) => isoDate(i ? moment(postmortem.timeline[i - 1].at) : began);
 </script>
 
 <article class="card">
@@ -45,11 +48,11 @@
       </div>
       <div>
         <dt>Duration</dt>
-        <dd>{duration(moment(postmortem.resolvedAt) - declared)}</dd>
+        <dd>{duration(moment(postmortem.endedAt ?? postmortem.resolvedAt) - began)}</dd>
       </div>
       <div>
-        <dt>Declared</dt>
-        <dd>{local(declared)}</dd>
+        <dt>Began</dt>
+        <dd>{local(began)}</dd>
       </div>
       <div>
         <dt>Commander</dt>
@@ -72,7 +75,7 @@
     {/if}
     {#if postmortem.timeline.length}
       <section class="stack tight" aria-label="Timeline">
-        <h2>Timeline <span class="dim">{zoneName(declared)}</span></h2>
+        <h2>Timeline <span class="dim">{zoneName(began)}</span></h2>
         <ol>
           {#each postmortem.timeline as line, i (line.seq || line)}
             {const at = $derived(moment(line.at))}

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A table of incidents, for the incident list and for reports.
 import { IncidentState, type Incident } from '$proto/incident_pb';
-import { isOpen, roomOf, stateOf, visibilityOf } from '../../api/incident';
+import { endOf, isOpen, roomOf, startOf, stateOf, visibilityOf } from '../../api/incident';
 import { clock, duration, local, moment, wallClock } from '../../api/time';
 import type { Cell, Column } from '../../forms/resource';
 import { nameOf } from '../../shell/who.svelte';
@@ -38,10 +38,6 @@ export const incidentColumns: Column<Incident>[] = [
   { label: 'Severity', cell: severity },
   { label: 'State', cell: status },
   { label: 'Incident commander', cell: ({ commander }) => nameOf(commander) },
-  { label: 'Declared', cell: ({ declaredAt }) => local(moment(declaredAt)) },
-  {
-    label: 'Duration',
-    cell: (incident) =>
-      duration((isOpen(incident) ? clock() : moment(incident.resolvedAt)) - moment(incident.declaredAt)),
-  },
+  { label: 'Began', cell: (incident) => local(startOf(incident)) },
+  { label: 'Duration', cell: (incident) => duration((endOf(incident) || clock()) - startOf(incident)) },
 ];

@@ -6,4 +6,4 @@ import { isoDate, moment, utcDate } from '../../api/time';
 // "2027-01-20". A server of an earlier release sends only the time.
 export const dueDay = ({ dueDate, dueAt }: Action) => dueDate || isoDate(moment(dueAt));
 // "Wed 20 January".
-export const dueText = (action: Action) => utcDate(Date.parse(dueDay(action)));
+export const dueText = (action: Action) => (action.dueAt ? utcDate(Date.parse(dueDay(action))) : 'No due date');

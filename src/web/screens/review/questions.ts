@@ -49,8 +49,7 @@ const actionFields = (teams: Choices, owner?: string, day?: string): Field[] => 
   { label: 'Due date', type: 'date', value: day, path: 'due_at' },
 ];
 
-export async function addAction({ id: incidentId, drill, visibility }: Incident): Promise<Questionnaire> {
-  const [teams, trackers] = await Promise.all([readTeams(), readTrackers()]);
+function ticketField({ drill, visibility }: Incident, trackers: Choices): Field {
   const usual: Choices =
     drill || visibility
       ? [['', 'No ticket']]
@@ -58,13 +57,19 @@ export async function addAction({ id: incidentId, drill, visibility }: Incident)
           ['', 'In the team’s or the shared tracker'],
           [NO_TICKET, 'No ticket'],
         ];
+  return { label: 'New ticket', type: shownIf(trackers), choices: [...usual, ...openIn(trackers)], optional: true };
+}
+
+export async function addAction(incident: Incident): Promise<Questionnaire> {
+  const [teams, trackers] = await Promise.all([readTeams(), readTrackers()]);
+  const incidentId = incident.id;
   return {
     title: 'Add action item',
     text: 'Another owner is notified without being paged, if they have a suitable contact method.',
     verb: 'Add',
     fields: [
       ...actionFields(teams, me.name, isoDate(clock() + 14 * DAY)),
-      { label: 'New ticket', type: shownIf(trackers), choices: [...usual, ...openIn(trackers)], optional: true },
+      ticketField(incident, trackers),
       { label: 'Or link a ticket (key or URL)', type: shownIf(trackers), optional: true },
     ],
     submit: (title, owner, team, day, tracker, ticket) =>
@@ -150,21 +155,32 @@ export async function changeTicket(shown: Action): Promise<Questionnaire> {
   };
 }
 
-// Tasks that somebody has closed meanwhile are no error.
-export const convertTasks = (incidentId: string, taskNumbers: number[]) =>
-  service.convertTasks({ incidentId, taskNumbers }).catch((error: unknown) => {
-    if (reasonOf(error) !== 'NOTHING_TO_CHANGE') throw error;
-  });
-
-export function keepTasks(incident: Incident): Questionnaire {
-  let tasks: number[] = [];
-  const onchange = (numbers: number[]) => void (tasks = numbers);
+export async function setDueDate(
+  incident: Incident,
+  { taskNumber, title, owner }: Pick<Action, 'taskNumber' | 'title' | 'owner'>,
+): Promise<Questionnaire> {
+  const [teams, trackers] = await Promise.all([readTeams(), readTrackers()]);
   return {
-    title: `Open tasks of ${incident.id}`,
-    verb: 'Add action items',
-    fields: [],
-    extra: { load: () => import('../room/OpenTasks.svelte'), props: () => ({ incident, onchange }) },
-    submit: async () => tasks.length && convertTasks(incident.id, tasks),
+    title: `Due date of task ${taskNumber}`,
+    text: owner ? title : `${title}. It has no assignee, so it goes to the team, or else to the post-mortem’s owner.`,
+    verb: 'Set due date',
+    fields: [
+      { label: 'Due date', type: 'date', value: isoDate(clock() + 14 * DAY) },
+      { label: 'Team', type: shownIf(teams), choices: [['', 'No team'], ...teams], optional: true },
+      ticketField(incident, trackers),
+    ],
+    submit: (day, team, tracker) =>
+      withDate(day, (dueDate) =>
+        service.convertTasks({
+          incidentId: incident.id,
+          taskNumbers: [taskNumber],
+          dueAt: endOf(day),
+          dueDate,
+          team,
+          tracker: tracker === NO_TICKET ? '' : tracker,
+          noTicket: tracker === NO_TICKET,
+        }),
+      ),
   };
 }
 

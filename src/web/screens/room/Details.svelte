@@ -20,15 +20,23 @@
   {#if url}<a href={url} target="_blank" rel="noreferrer"><bdi>{text}</bdi></a>{:else}{text}{/if}
 {/snippet}
 
-<dl class="facts">
-  {#if incident.services.length}
-    <dt>Services</dt>
+{#snippet services(label: string, ids: string[])}
+  {#if ids.length}
+    <dt>{label}</dt>
     <dd>
-      {#each incident.services as id, i (i)}{i ? ', ' : ''}<a href="/services/{encodeURIComponent(id)}">
+      {#each ids as id, i (i)}{i ? ', ' : ''}<a href="/services/{encodeURIComponent(id)}">
           <bdi>{resourceName('service', id)}</bdi>
         </a>{/each}
     </dd>
   {/if}
+{/snippet}
+
+<dl class="facts">
+  {@render services('Services', incident.services)}
+  {@render services(
+    'Also affected',
+    incident.symptomServices.filter((id) => !incident.services.includes(id)),
+  )}
   {#if incident.componentGroups.length}
     <dt>Components</dt>
     <dd><bdi>{incident.componentGroups.join(', ')}</bdi></dd>

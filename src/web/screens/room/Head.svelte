@@ -3,8 +3,18 @@
   import type { Snippet } from 'svelte';
   import type { Incident } from '$proto/incident_pb';
   import type { StatusPost } from '$proto/status_pb';
-  import { isOpen, isPrivate, roomOf, severityLook, stateLook, stateOf, visibilityOf } from '../../api/incident';
-  import { duration, local, moment, now } from '../../api/time';
+  import {
+    endOf,
+    isOpen,
+    isPrivate,
+    roomOf,
+    severityLook,
+    startOf,
+    stateLook,
+    stateOf,
+    visibilityOf,
+  } from '../../api/incident';
+  import { duration, local, now } from '../../api/time';
   import Avatar from '../../parts/Avatar.svelte';
   import Deadlines from '../../parts/Deadlines.svelte';
   import Icon from '../../parts/Icon.svelte';
@@ -24,7 +34,7 @@
   const { incident, status, promised, brief = false, severities = [], states = [], children }: Props = $props();
   const open = $derived(isOpen(incident));
   const acting = $derived(incident.roles.at(0)?.acting);
-  const lasted = $derived(duration((open ? $now : moment(incident.resolvedAt)) - moment(incident.declaredAt)));
+  const lasted = $derived(duration((endOf(incident) || $now) - startOf(incident)));
 </script>
 
 {#snippet choice(label: string, text: string, look: string, actions: Action[])}
@@ -71,12 +81,12 @@
     </div>
     <div class="wide">
       <dt>Duration</dt>
-      <dd>{lasted} <span class="dim since">since {local(moment(incident.declaredAt))}</span></dd>
+      <dd>{lasted} <span class="dim since">since {local(startOf(incident))}</span></dd>
     </div>
     {#if open}<Deadlines {incident} {status} {promised} />{:else}
       <div class="deadline">
-        <dt>Resolved</dt>
-        <dd>{local(moment(incident.resolvedAt))}</dd>
+        <dt>{incident.endedAt ? 'Ended' : 'Resolved'}</dt>
+        <dd>{local(endOf(incident))}</dd>
       </div>
     {/if}
   </dl>

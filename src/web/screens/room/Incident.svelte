@@ -172,6 +172,7 @@
       me.responds && asks('Add a link', `link add ${n} URL`, (q) => q.addLink(incident)),
       me.responds && asks('Record impact', `impact set ${n}`, (q) => q.setImpact(incident)),
       leads && asks('Edit incident', `incident update ${n}`, (q) => q.edit(incident)),
+      leads && asks('Correct start and end', `incident update ${n} --start TIME`, (q) => q.correctTimes(incident)),
       leads &&
         works &&
         others(incident).length > 0 &&

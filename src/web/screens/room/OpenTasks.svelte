@@ -1,5 +1,5 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
-<!-- Offers an incident's open tasks as action items. -->
+<!-- The tasks that stay open when an incident is resolved, and the offer to give them a due date. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Incident, Task } from '$proto/incident_pb';
@@ -12,54 +12,48 @@
 
   const { incident, onchange }: { incident: Incident; onchange: (numbers: number[]) => void } = $props();
   let tasks = $state.raw<Task[]>([]),
-    chosen = $state<number[]>([]),
-    opensTickets = $state(false),
-    failed = $state(false);
+    checked = $state(untrack(() => !incident.drill)),
+    opensTickets = $state(false);
+  const undated = $derived(isPrivate(incident) ? [] : tasks.filter(({ actionNumber }) => !actionNumber));
 
-  const tick = (task: number, on: boolean) => (chosen = on ? [...chosen, task] : chosen.filter((one) => one !== task));
-
-  // Read once, so that a task that is added while the dialog is open is not converted unseen.
-  async function load() {
+  // Read once, so that a task that is added while the dialog is open gets no due date unseen.
+  async function load(): Promise<void> {
     tasks = (await incidents.getBrief({ incidentId: incident.id })).tasks;
-    chosen = incident.drill && !incident.resolvedAt ? [] : tasks.map(({ number }) => number);
     if (!tasks.length || incident.drill || incident.visibility) return;
     opensTickets = (await client(TrackerService).listTrackers({})).trackers.some(({ disabled }) => !disabled);
   }
-  untrack(() => isPrivate(incident) || load().catch(() => (failed = !tasks.length)));
-  $effect(() => onchange([...chosen]));
+  // Without the list, the tasks stay open all the same.
+  untrack(() => load().catch(() => {}));
+  $effect(() => onchange(checked ? undated.map(({ number }) => number) : []));
 </script>
 
-{#if isPrivate(incident)}
-  <small>
-    Its {count(incident.openTasks, 'open task')} can become action items once the incident is opened to everyone.
-  </small>
-{:else if tasks.length}
-  <fieldset class="stack tight">
-    <legend>Keep open tasks as action items</legend>
-    <div class="tasks stack tight">
-      {#each tasks as { number, title, owner } (number)}
-        <label class="tick">
-          <input type="checkbox" bind:checked={() => chosen.includes(number), (on) => tick(number, on)} />
-          <span>
-            <bdi>{title}</bdi>
-            {#if owner}<bdi class="dim">· {nameOf(owner)}</bdi>{/if}
-          </span>
-        </label>
-      {/each}
-    </div>
-    <small>
-      They are due in 14 days.
-      {#if opensTickets}Each gets a ticket in its team’s or the shared issue tracker, if there is one.{/if}
-    </small>
-  </fieldset>
-{:else if failed}
-  <small>The incident's tasks could not be loaded, and stay open.</small>
-{/if}
+<div class="stack tight">
+  <b>
+    {count(incident.openTasks, 'task')}
+    {incident.openTasks === 1 ? 'stays open as a follow-up' : 'stay open as follow-ups'}
+  </b>
+  <ul>
+    {#each tasks as { number, title, owner } (number)}
+      <li>
+        <bdi>{title}</bdi>
+        {#if owner}<bdi class="dim">· {nameOf(owner)}</bdi>{/if}
+      </li>
+    {/each}
+  </ul>
+  {#if undated.length}
+    <label class="tick"><input type="checkbox" bind:checked /> Set a due date in 14 days</label>
+    {#if checked && opensTickets}
+      <small>Each gets a ticket in its team’s or the shared issue tracker, if there is one.</small>
+    {/if}
+  {/if}
+</div>
 
 <style>
-  .tasks {
-    max-height: 14rem;
+  ul {
+    max-height: 10rem;
+    padding-left: var(--s5);
     overflow-y: auto;
     overflow-wrap: anywhere;
+    list-style: disc;
   }
 </style>

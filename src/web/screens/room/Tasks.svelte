@@ -4,7 +4,7 @@
   import type { GetBriefResponse, Incident, Task } from '$proto/incident_pb';
   import type { Event } from '$proto/log_pb';
   import { incidents } from '../../api/cluster';
-  import { duration, moment, now } from '../../api/time';
+  import { duration, moment, now, utcDate } from '../../api/time';
   import Avatar from '../../parts/Avatar.svelte';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
@@ -20,17 +20,21 @@
     ask?: Ask;
     add?: Snippet; // the header's button
     rows?: Snippet; // further list items
+    inRows?: number[]; // the tasks that those show, because they have a due date
+    setDue?: (task: Task) => void;
   }
-  const { brief, incident, events, ask, add, rows }: Props = $props();
+  const { brief, incident, events, ask, add, rows, inRows = [], setDue }: Props = $props();
   const sending = new Sending();
   // A task's newest event counts, because a closed task can be reopened.
   const newest = $derived(
     new Map(events.flatMap(({ what }) => (what.case === 'task' ? [[what.value.number, what.value] as const] : []))),
   );
-  const tasks = $derived([
-    ...brief.tasks,
-    ...[...newest.values()].filter(({ closed, number }) => closed && !brief.tasks.some((t) => t.number === number)),
-  ]);
+  const tasks = $derived(
+    [
+      ...brief.tasks,
+      ...[...newest.values()].filter(({ closed, number }) => closed && !brief.tasks.some((t) => t.number === number)),
+    ].filter(({ number }) => !inRows.includes(number)),
+  );
   const untold = $derived(unnotified.incidentId === incident.id ? unnotified.task : undefined);
 
   // The box changes when the cluster has closed or reopened the task.
@@ -74,6 +78,12 @@
             <bdi class={{ done: task.closed }}>{task.title}</bdi>
             <small>
               Task {task.number}
+              {#if task.dueDate}· Due {utcDate(Date.parse(task.dueDate))}
+              {:else if setDue && !task.closed}·
+                <button class="link" aria-label="Set due date: {task.title}" onclick={() => setDue(task)}>
+                  Set due date
+                </button>
+              {/if}
               {#if task.closed && ask}·
                 <button class="link" aria-label="Reopen: {task.title}" onclick={(click) => toggle(click, task)}>
                   Reopen

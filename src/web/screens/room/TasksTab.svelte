@@ -1,16 +1,17 @@
 <!-- An incident's work in one list. The brief shows only <Tasks>, which keeps post-mortems out of its first load. -->
 <script lang="ts">
-  import type { GetBriefResponse, Incident } from '$proto/incident_pb';
+  import type { GetBriefResponse, Incident, Task } from '$proto/incident_pb';
   import type { Event } from '$proto/log_pb';
   import { ActionState, PostmortemService, type Action } from '$proto/postmortem_pb';
-  import { client, reasonOf, revisionOf } from '../../api/client';
+  import { client, reasonOf } from '../../api/client';
   import { roomOf } from '../../api/incident';
   import { query } from '../../api/live';
   import { localDate, moment } from '../../api/time';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
-  import { addAction, editAction } from '../review/questions';
+  import { setDone } from '../review/finish';
+  import { addAction, editAction, setDueDate } from '../review/questions';
   import { actionOwner, actionStatus } from '../review/status';
   import Ticket from '../review/Ticket.svelte';
   import type { Ask } from './command';
@@ -38,18 +39,11 @@
     ...(postmortem ? [{ label: 'Action item', run: () => ask?.(() => addAction(incident)) }] : []),
   ]);
 
-  function finish(click: MouseEvent, action: Action) {
-    const { incidentId, number } = action;
+  function toggle(click: MouseEvent, action: Action): void {
     click.preventDefault();
-    void sending.run(() =>
-      postmortems.updateAction({
-        incidentId,
-        readSeq: revisionOf(action),
-        action: { number, state: ActionState.DONE },
-        updateMask: { paths: ['state'] },
-      }),
-    );
+    void sending.run(() => setDone(action, action.state !== ActionState.OPEN));
   }
+  const setDue = (task: Task): void => ask?.(() => setDueDate(incident, { ...task, taskNumber: task.number }));
 </script>
 
 {#snippet add()}
@@ -75,15 +69,17 @@
             type="checkbox"
             aria-label="Done: {action.title}"
             checked={action.state === ActionState.DONE}
-            disabled={closed || !ask}
-            onclick={(click) => finish(click, action)}
+            disabled={!ask}
+            onclick={(click) => toggle(click, action)}
           />
         </label>
         <span class="grow">
           <bdi class={{ closed }}>{action.title}</bdi>
           {#if action.overdue}<span class={['badge', tone]}>{text}</span>{/if}
           <small>
-            Action item · <bdi>{actionOwner(action)}</bdi> · {closed ? text : 'Due'}
+            {action.taskNumber ? `Task ${action.taskNumber}` : 'Action item'} · <bdi>{actionOwner(action)}</bdi> · {closed
+              ? text
+              : 'Due'}
             {closed ? localDate(moment(action.closedAt)) : dueText(action)}
           </small>
           {#if action.ticket}<Ticket ticket={action.ticket} />{/if}
@@ -105,6 +101,8 @@
   {events}
   {ask}
   {add}
+  inRows={postmortem?.actions.map(({ taskNumber }) => taskNumber)}
+  setDue={postmortem && ask ? setDue : undefined}
   rows={incident.duplicateOf || postmortem?.actions.length ? rows : undefined}
 />
 

@@ -2,6 +2,7 @@
 // The start and end of an outage on the status page, and what the console proposes for them.
 import type { GetBriefResponse } from '$proto/incident_pb';
 import { StatusKind, type StatusPost } from '$proto/status_pb';
+import { endOf, startOf } from '../../api/incident';
 import { moment } from '../../api/time';
 
 export const RESOLVED_TEXT = 'This incident is resolved. We are sorry for the trouble.';
@@ -16,6 +17,7 @@ export function outageStart({ incident, alerts, statusOutage }: GetBriefResponse
   const firstAlert = Math.min(...alerts.map(({ triggeredAt }) => moment(triggeredAt))),
     declared = moment(incident?.declaredAt),
     shown = moment(statusOutage?.startedAt);
+  if (incident?.startCorrected) return { shown, proposed: startOf(incident), source: 'The incident began' };
   // An alert or a declaration that came after the first post does not show when the outage began.
   return firstAlert <= (shown || moment(incident?.resolvedAt))
     ? { shown, proposed: firstAlert, source: 'First alert' }
@@ -24,8 +26,8 @@ export function outageStart({ incident, alerts, statusOutage }: GetBriefResponse
 
 export const outageEnd = ({ incident, statusOutage }: GetBriefResponse): OutageTime => ({
   shown: moment(statusOutage?.endedAt),
-  proposed: moment(incident?.resolvedAt),
-  source: 'Resolved',
+  proposed: incident?.endCorrected ? endOf(incident) : moment(incident?.resolvedAt),
+  source: incident?.endCorrected ? 'The incident ended' : 'Resolved',
 });
 
 // True if the entry was reopened, or all its components recovered while it was open.

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // The room's small dialogs: what each asks, and the call that it makes. They are loaded when the first one opens.
-import { Code, ConnectError } from '@connectrpc/connect';
 import { AlertService } from '$proto/alert_pb';
 import { ActorKind, Role } from '$proto/common_pb';
 import {
@@ -12,7 +11,6 @@ import {
   type VendorTicket,
 } from '$proto/incident_pb';
 import { PostKind } from '$proto/stakeholder_pb';
-import { StatusKind, StatusService } from '$proto/status_pb';
 import { client, revisionOf } from '../../api/client';
 import { incidents } from '../../api/cluster';
 import { isPrivate, numberOf, roleInWords, roomOf, severities } from '../../api/incident';
@@ -25,9 +23,11 @@ import { go } from '../../shell/router.svelte';
 import { me, nameOf, people } from '../../shell/who.svelte';
 import { asCommander, edges, others } from './command';
 import { commandersFirst } from './commanders';
+import { resolve } from './resolve';
 import { noteAssignment } from './unnotified.svelte';
 
 export { default as Questions } from '../../parts/Questions.svelte';
+export { correctTimes } from './times';
 
 type Choices = NonNullable<Field['choices']>;
 
@@ -54,44 +54,21 @@ const readBrief = (incidentId: string) => incidents.getBrief({ incidentId });
 const versionsOf = (incident: Incident, answersOf: (incident: Incident) => string[]) =>
   versions(incident, async () => (await incidents.getIncident({ incidentId: incident.id })).incident, answersOf);
 
-async function resolveAlerts(ids: string[]) {
-  await (await import('../alerts/bulk')).resolveAll(ids);
-}
-
-// The post would be refused after the resolution, so its wording is checked before.
-async function checkWording(body: string) {
-  const finding = (await client(StatusService).checkStatusDraft({ body })).findings.at(0);
-  if (finding)
-    throw new ConnectError(`Change “${finding.text}” in the text for customers. ${finding.advice}`, Code.InvalidArgument);
-}
-
 // isPublic: the incident has an open entry on the status page.
 export function changeState(incident: Incident, to: IncidentState, isPublic: boolean): Questionnaire {
+  if (to === IncidentState.RESOLVED) return resolve(incident, isPublic);
   const [, verb] = edges[incident.state].find(([state]) => state === to)!;
-  let alerts: string[] = [],
-    tasks: number[] = [],
-    body = '',
-    posted = false,
-    changed = false; // after a failure, only the rest is repeated
-  const onalerts = to === IncidentState.RESOLVED ? (ids: string[]) => void (alerts = ids) : undefined;
-  const ontasks = to === IncidentState.RESOLVED ? (numbers: number[]) => void (tasks = numbers) : undefined;
-  const onpost = to === IncidentState.RESOLVED && isPublic ? (text: string) => void (body = text) : undefined;
   return {
     title: `${incident.id}: ${verb}`,
     verb,
     text: incident.state === IncidentState.RESOLVED ? 'You become the incident commander.' : undefined,
     fields: [{ label: 'Reason', optional: true }],
-    extra: { load: () => import('./StateChange.svelte'), props: () => ({ incident, onalerts, ontasks, onpost }) },
-    planned: () => ({ incidentId: incident.id, postKind: RAISES[to] }),
-    async submit(reason) {
-      if (body && !posted) await checkWording(body);
-      if (!changed) await incidents.changeIncidentState({ ...asCommander(incident), from: incident.state, to, reason });
-      changed = true;
-      if (body && !posted) await client(StatusService).postStatus({ ...asCommander(incident), kind: StatusKind.RESOLVED, body });
-      posted ||= body !== '';
-      if (alerts.length) await resolveAlerts(alerts);
-      if (tasks.length) await (await import('../review/questions')).convertTasks(incident.id, tasks);
+    extra: {
+      load: () => import('./Recipients.svelte'),
+      props: () => ({ incidentId: incident.id, drill: incident.drill, visibility: incident.visibility }),
     },
+    planned: () => ({ incidentId: incident.id, postKind: RAISES[to] }),
+    submit: (reason) => incidents.changeIncidentState({ ...asCommander(incident), from: incident.state, to, reason }),
   };
 }
 
@@ -104,7 +81,9 @@ export async function attachAlert({ id }: Incident): Promise<Questionnaire> {
   return {
     title: 'Attach an alert',
     verb: 'Attach',
-    fields: [{ label: 'Alert', choices: [['', choices.length ? 'Choose an alert' : 'No other alert is open'], ...choices] }],
+    fields: [
+      { label: 'Alert', choices: [['', choices.length ? 'Choose an alert' : 'No other alert is open'], ...choices] },
+    ],
     submit: (alertId) => api.attachAlert({ alertId, incidentId: id }),
   };
 }
@@ -141,7 +120,11 @@ export async function offerRole(incident: Incident, own?: RoleAssignment): Promi
     planned,
     text,
     verb: 'Offer',
-    fields: [to, { label: 'Role', choices: roles, value: String(IncidentRole.OPS_LEAD) }, { label: 'Operations group', optional: true }],
+    fields: [
+      to,
+      { label: 'Role', choices: roles, value: String(IncidentRole.OPS_LEAD) },
+      { label: 'Operations group', optional: true },
+    ],
     submit: (to, role, group) => send(to, +role, group),
   };
 }
@@ -194,9 +177,15 @@ export const assignTask = ({ id }: Incident, task: Task): Questionnaire => ({
   verb: 'Assign',
   fields: [owner(task.owner || me.name)],
   edits: {
-    ...versions(task, async () => (await readBrief(id)).tasks.find(({ number }) => number === task.number), ({ owner }) => [owner]),
+    ...versions(
+      task,
+      async () => (await readBrief(id)).tasks.find(({ number }) => number === task.number),
+      ({ owner }) => [owner],
+    ),
     save: (change, owner) =>
-      incidents.updateTask({ ...change, incidentId: id, task: { number: task.number, owner } }).then(noteAssignment(id)),
+      incidents
+        .updateTask({ ...change, incidentId: id, task: { number: task.number, owner } })
+        .then(noteAssignment(id)),
   },
 });
 
@@ -215,14 +204,16 @@ export const addTicket = ({ id }: Incident): Questionnaire => ({
 
 export function updateTicket({ id }: Incident, shown: VendorTicket): Questionnaire {
   const { vendor, ticket } = shown;
-  const read = async () => (await readBrief(id)).vendorTickets.find((one) => one.vendor === vendor && one.ticket === ticket);
+  const read = async () =>
+    (await readBrief(id)).vendorTickets.find((one) => one.vendor === vendor && one.ticket === ticket);
   return {
     title: `Ticket ${ticket} with ${vendor}`,
     verb: 'Record state',
     fields: [{ label: 'State, in the vendor’s words', path: 'state' }],
     edits: {
       ...versions(shown, read, ({ state }) => [state]),
-      save: (change, state) => incidents.updateVendorTicket({ ...change, incidentId: id, ticket: { vendor, ticket, state } }),
+      save: (change, state) =>
+        incidents.updateVendorTicket({ ...change, incidentId: id, ticket: { vendor, ticket, state } }),
     },
   };
 }
@@ -255,7 +246,11 @@ export const setImpact = (incident: Incident): Questionnaire => ({
   edits: {
     ...versionsOf(incident, ({ impact }) => [`${impact?.customersAffected ?? 0}`, `${impact?.supportTickets ?? 0}`]),
     save: (change, customers, tickets) =>
-      incidents.updateImpact({ ...change, incidentId: incident.id, impact: { customersAffected: +customers, supportTickets: +tickets } }),
+      incidents.updateImpact({
+        ...change,
+        incidentId: incident.id,
+        impact: { customersAffected: +customers, supportTickets: +tickets },
+      }),
   },
 });
 
@@ -268,7 +263,11 @@ export const changeSeverity = (incident: Incident, severity: number): Questionna
   edits: {
     ...versionsOf(incident, (one) => [`${one.severity}`]),
     save: (change) =>
-      incidents.updateIncident({ ...change, commandEpoch: asCommander(incident).commandEpoch, incident: { id: incident.id, severity } }),
+      incidents.updateIncident({
+        ...change,
+        commandEpoch: asCommander(incident).commandEpoch,
+        incident: { id: incident.id, severity },
+      }),
   },
 });
 
@@ -293,7 +292,10 @@ export const edit = (incident: Incident): Questionnaire => ({
 });
 
 function mergeChoices(incident: Incident, suggested?: string): Choices {
-  const choices: Choices = others(incident).map(({ id, title, resolvedAt }) => [id, `${id} ${title}${resolvedAt ? ' (resolved)' : ''}`]);
+  const choices: Choices = others(incident).map(({ id, title, resolvedAt }) => [
+    id,
+    `${id} ${title}${resolvedAt ? ' (resolved)' : ''}`,
+  ]);
   return suggested && !choices.some(([id]) => id === suggested) ? [[suggested, suggested], ...choices] : choices;
 }
 
@@ -301,7 +303,10 @@ export const merge = (incident: Incident, suggested?: string): Questionnaire => 
   title: `Merge ${incident.id}`,
   text: 'This incident is closed as a duplicate. The other incident takes over its work, components and recipients.',
   verb: 'Merge',
-  fields: [{ label: 'Into', value: suggested, choices: mergeChoices(incident, suggested) }, typeNumber(numberOf(incident.id))],
+  fields: [
+    { label: 'Into', value: suggested, choices: mergeChoices(incident, suggested) },
+    typeNumber(numberOf(incident.id)),
+  ],
   extra: { load: () => import('./MergePreview.svelte'), props: (into) => ({ incident, into }) },
   submit: (into) => incidents.mergeIncident({ ...asCommander(incident), into }).then(() => go(roomOf(into))),
 });

@@ -71,16 +71,17 @@ static void resolving_offers_the_open_tasks_as_action_items(void **state)
     reply("ricardo", "declare The API is down");
     reply("ricardo", "task Add a disk alert");
     reply("ricardo", "task Call the vendor");
-    assert_string_equal(reply("ricardo", "resolve INC-1"),
-                        "INC-1 is resolved.\n2 tasks are still open:\n1. Add a disk alert\n"
-                        "2. Call the vendor\n"
-                        "To keep them as action items, due in 14 days: keep INC-1");
+    assert_string_equal(
+        reply("ricardo", "resolve INC-1"),
+        "INC-1 is resolved.\n2 tasks stay open as follow-ups:\n1. Add a disk alert\n"
+        "2. Call the vendor\n"
+        "To make them due in 14 days, with reminders: keep INC-1");
     type("sam", "keep INC-1 all");
     refused(&rig.w, "REQUIRED", "the numbers of the tasks");
     assert_string_equal(reply("ricardo", "keep INC-1 2"),
-                        "Task 2 is now action item 1 of INC-1: Call the vendor");
+                        "Task 2 of INC-1 is due on 2012-07-14: Call the vendor");
     assert_string_equal(reply("ricardo", "keep INC-1"),
-                        "Task 1 is now action item 2 of INC-1: Add a disk alert");
+                        "Task 1 of INC-1 is due on 2012-07-14: Add a disk alert");
 }
 
 static void an_incident_goes_from_its_declaration_to_its_end(void **state)

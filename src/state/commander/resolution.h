@@ -6,5 +6,7 @@
 #include "state/core/machine.h"
 
 void wf_incident_resolve_all(struct wf_op *op, const Wf__ResolveIncidentCommand *c);
+// Resolves more of the alerts for which one entry had no time.
+void wf_resolution_fall_due(struct wf_op *op, const char *id);
 
 #endif

@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/commander/resolution.h"
+
+#include <inttypes.h>
+
+#include "base/limits/alerts.h"
+#include "base/limits/state.h"
+#include "state/alerts/alerts.h"
+#include "state/core/db/marks.h"
+#include "state/core/db/rows.h"
+#include "state/core/due.h"
+#include "state/core/events/events.h"
+#include "state/core/incident_ids.h"
+#include "state/core/private_texts.h"
+#include "state/core/refuse.h"
+#include "state/core/resources/things.h"
+#include "state/escalation/escalation.h"
+#include "state/incident/details.h"
+#include "state/incident/duplicates.h"
+#include "state/incident/incident.h"
+#include "state/incident/private_writes.h"
+#include "state/incident/tasks.h"
+#include "state/outages/cause_ids.h"
+#include "state/postmortems/action_requests.h"
+#include "state/postmortems/actions.h"
+#include "state/services/restriction.h"
+#include "state/status_page/status.h"
+
+enum { IDS_MAX = 1000, FAILURES_MAX = 100, ALERTS_PER_ENTRY = 100 };
+
+// --- alerts -------------------------------------------------------------------------------------
+
+static bool belongs_to(struct wf_op *op, const Wf__Alert *m, const Wf__Incident *inc)
+{
+    struct wf_db *db = &op->s->db;
+
+    return m->state != WF__ALERT_STATE__RESOLVED && *m->service && *m->incident_id &&
+           wf_incident_leads_to(db, op->arena,
+                                wf_incident_resolve(db, wf_incident_number(m->incident_id)),
+                                wf_incident_number(inc->id));
+}
+
+static bool only_waits(const Wf__Alert *m)
+{
+    return wf_cause_of_hold(m->hold) != 0;
+}
+
+static bool is_restricted(struct wf_op *op, const Wf__Alert *m)
+{
+    struct wf_db *db = &op->s->db;
+
+    return op->actor->role != WF__ROLE__ADMIN &&
+           wf_restricted_by(db, op->arena,
+                            (void *)wf_thing_find(db, op->arena, &wf_kind_service, m->service), m,
+                            op->actor->name);
+}
+
+static void add_failure(struct wf_op *op, int64_t number, Wf__ResolveIncidentResponse *out)
+{
+    struct wf_op trial = *op; // takes the refusal
+    struct wf_alert a;
+
+    if (out->n_alert_failures == FAILURES_MAX || !wf_alert_load(&trial, number, &a) ||
+        wf_need_unrestricted(&trial, &a, op->actor, "resolve"))
+        return;
+    Wf__BulkFailure *f = WF_NEW(op->arena, Wf__BulkFailure, wf__bulk_failure__init);
+    f->alert_id = a.m->id;
+    f->reason = trial.detail.reason;
+    f->message = trial.result.messages[0];
+    out->alert_failures = wf_arena_grow(op->arena, out->alert_failures, out->n_alert_failures++, f);
+}
+
+static void choose(struct wf_op *op, const Wf__Incident *inc, int64_t number,
+                   Wf__ResolveIncidentResponse *out)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    struct wf_db *db = &op->s->db;
+    const char *part = wf_arena_printf(op->arena, "%" PRId64, number);
+    const Wf__Alert *m = wf_alert_read(db, op->arena, number);
+    bool restricted = false;
+
+    if (m && belongs_to(op, m, inc) && !wf_mark(db, WF_MARK_RESOLVING, inc->id, part)) {
+        if (only_waits(m)) {
+            out->alerts_waiting++;
+        } else if (!(restricted = is_restricted(op, m))) {
+            wf_mark_set(db, WF_MARK_RESOLVING, inc->id, part, number);
+            out->alerts_resolved++;
+        }
+    }
+    wf_arena_back(op->arena, mark);
+    if (restricted)
+        add_failure(op, number, out);
+}
+
+// This comes before the resolution, which ends the commander's rights to restricted alerts and the waiting.
+static void choose_alerts(struct wf_op *op, const Wf__Incident *inc,
+                          const Wf__ResolveIncidentRequest *r, Wf__ResolveIncidentResponse *out)
+{
+    for (size_t i = 0; i < r->n_alert_ids; i++)
+        choose(op, inc, wf_alert_number(r->alert_ids[i]), out);
+    // An incident lists only its newest alerts.
+    for (int64_t number = 0;
+         r->n_alert_ids == 0 &&
+         (number = wf_db_int(&op->s->db, 0,
+                             "SELECT id FROM open_alerts CROSS JOIN alerts USING (id)"
+                             " WHERE id > ? AND instr(doc, CAST('INC-' AS BLOB)) ORDER BY id",
+                             "i", number));)
+        choose(op, inc, number, out);
+}
+
+static void resolve_chosen(struct wf_op *op, const Wf__Incident *inc, const Wf__Actor *by)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t numbers[ALERTS_PER_ENTRY + 1];
+    size_t n = wf_rows_numbers(db,
+                               wf_db_query(db, "SELECT n FROM marks WHERE kind = ? AND name = ?",
+                                           "is", (int64_t)WF_MARK_RESOLVING, inc->id),
+                               numbers, ALERTS_PER_ENTRY + 1);
+    size_t i = 0;
+
+    for (; i < n && i < ALERTS_PER_ENTRY && (i == 0 || op->s->people < WF_ENTRY_PEOPLE); i++) {
+        struct wf_alert a;
+        wf_mark_set(db, WF_MARK_RESOLVING, inc->id,
+                    wf_arena_printf(op->arena, "%" PRId64, numbers[i]), 0);
+        if (wf_alert_load(op, numbers[i], &a) && belongs_to(op, a.m, inc))
+            wf_alert_answer(op, &a, by, WF__ANSWER__RESOLVE, 0);
+        op->work++;
+    }
+    if (i < n)
+        wf_due_set(op, WF_DUE_RESOLVING, inc->id, op->time + 1);
+}
+
+void wf_resolution_fall_due(struct wf_op *op, const char *id)
+{
+    struct wf_db *db = &op->s->db;
+    uint64_t number = wf_incident_number(id);
+    const Wf__Incident *inc = wf_incident_read(db, op->arena, number, false);
+    const Wf__Event *e = wf_event_read(
+        db, op->arena,
+        (uint64_t)wf_db_int(
+            db, 0, "SELECT seq FROM events WHERE incident = ? AND kind = ? ORDER BY seq DESC", "ii",
+            (int64_t)number, (int64_t)WF__EVENT__WHAT_STATE_CHANGED));
+
+    if (inc && inc->resolved_at && e && e->actor)
+        resolve_chosen(op, inc, e->actor);
+    else // it was reopened
+        wf_marks_drop(db, WF_MARK_RESOLVING, id);
+}
+
+// --- the other parts, each false after refusing -------------------------------------------------
+
+static bool change_state(struct wf_op *op, const Wf__ResolveIncidentRequest *r)
+{
+    Wf__ChangeIncidentStateRequest change = WF__CHANGE_INCIDENT_STATE_REQUEST__INIT;
+
+    change.incident_id = r->incident_id;
+    change.command_epoch = r->command_epoch;
+    change.from = r->from;
+    change.to = WF__INCIDENT_STATE__RESOLVED;
+    change.reason = r->reason;
+    if (op->private_incident == 0 || wf_hide_request(op, &change.base))
+        wf_incident_change_state(op, &change);
+    return wf_fits(op);
+}
+
+static bool set_end(struct wf_op *op, const Wf__ResolveIncidentRequest *r)
+{
+    Wf__UpdateIncidentRequest update = WF__UPDATE_INCIDENT_REQUEST__INIT;
+    Wf__Incident change = WF__INCIDENT__INIT;
+
+    if (!r->ended_at)
+        return true;
+    change.id = r->incident_id;
+    change.ended_at = r->ended_at;
+    update.incident = &change;
+    wf_incident_update(op, &update);
+    op->within = "";
+    return wf_fits(op);
+}
+
+static bool post(struct wf_op *op, const Wf__ResolveIncidentCommand *c,
+                 Wf__ResolveIncidentResponse *out)
+{
+    Wf__PostStatusCommand command = WF__POST_STATUS_COMMAND__INIT;
+    Wf__PostStatusRequest r = WF__POST_STATUS_REQUEST__INIT;
+
+    if (!*c->request->status_body)
+        return true;
+    r.incident_id = c->request->incident_id;
+    r.kind = WF__STATUS_KIND__RESOLVED;
+    r.body = c->request->status_body;
+    r.override_findings = c->request->override_findings;
+    command.request = &r;
+    command.findings = c->findings;
+    command.n_findings = c->n_findings;
+    wf_status_post(op, &command);
+    if (wf_fits(op))
+        out->post = ((const Wf__PostStatusResponse *)op->response)->post;
+    return wf_fits(op);
+}
+
+// A private incident has no action items. Its tasks stay open like any others.
+static bool set_due_dates(struct wf_op *op, const Wf__Incident *inc,
+                          const Wf__ResolveIncidentRequest *r)
+{
+    Wf__ConvertTasksRequest convert = WF__CONVERT_TASKS_REQUEST__INIT;
+    Wf__Task **tasks;
+
+    convert.incident_id = inc->id;
+    convert.task_numbers = r->task_numbers;
+    convert.n_task_numbers = r->n_task_numbers;
+    if (r->set_due_dates && !wf_is_private(inc) &&
+        wf_tasks_to_convert(op, wf_incident_number(inc->id), &convert, &tasks) > 0)
+        wf_tasks_convert(op, &convert);
+    return wf_fits(op);
+}
+
+// The dispatcher takes everything back if a part is refused.
+void wf_incident_resolve_all(struct wf_op *op, const Wf__ResolveIncidentCommand *c)
+{
+    Wf__ResolveIncidentResponse *out =
+        WF_NEW(op->arena, Wf__ResolveIncidentResponse, wf__resolve_incident_response__init);
+    const Wf__ResolveIncidentRequest *r = c->request;
+    const Wf__Incident *inc;
+
+    if (!wf_need_message(op, "request", r) || !(inc = wf_incident_load(op, r->incident_id)) ||
+        !wf_need_range(op, "alert_ids", r->n_alert_ids, 0, IDS_MAX) ||
+        !wf_need_range(op, "task_numbers", r->n_task_numbers, 0, WF_TASKS_MAX) ||
+        !wf_need_command(op, inc, r->command_epoch))
+        return;
+    wf_marks_drop(&op->s->db, WF_MARK_RESOLVING, inc->id);
+    if (r->resolve_alerts && !inc->resolved_at)
+        choose_alerts(op, inc, r, out);
+    if (!change_state(op, r) || !set_end(op, r) || !post(op, c, out) || !set_due_dates(op, inc, r))
+        return;
+    uint64_t number = wf_incident_number(inc->id);
+    resolve_chosen(op, inc, op->actor);
+    out->incident = wf_incident_read(&op->s->db, op->arena, number, true);
+    out->n_tasks = wf_tasks_described(&op->s->db, op->arena, number, &out->tasks);
+    op->response = &out->base;
+}

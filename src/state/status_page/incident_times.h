@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// Shares one start and one end between an incident and its outage on the status page. From schema 10.
+//
+// - A time that somebody has set on one of the two also holds for the other, unless that has one of its own.
+// - Once either time of the incident is corrected, the outage takes both. Until then it has the times of its posts.
+// - An incident without a set start begins with its earliest duplicate.
+// - A time is not shared if the outage or the incident would then end before it begins.
+#ifndef WF_STATE_STATUS_PAGE_INCIDENT_TIMES_H
+#define WF_STATE_STATUS_PAGE_INCIDENT_TIMES_H
+
+#include "state/core/machine.h"
+
+// Updates the stored bulletins, and the times in inc, which the caller then stores.
+void wf_times_share(struct wf_op *op, Wf__Incident *inc);
+// Gives a new bulletin, whose level is set, the incident's times.
+void wf_times_give_bulletin(const Wf__Incident *inc, Wf__Bulletin *b);
+
+#endif
