@@ -77,10 +77,13 @@ void wf_unanswered_alerts_pass_on(struct wf_op *op, const struct wf_alert_succes
                                "SELECT alert FROM " WF_PAGED_TO
                                " AND alert > ? ORDER BY alert >> 12, alert",
                                "si", s->leaver, number)) != 0) {
+        struct wf_arena_mark mark = wf_arena_here(op->arena);
         Wf__PagedPerson *p = wf_alert_load(op, number, &a) ? wf_alert_person(a.m, s->leaver) : NULL;
         const char *successor = waits_for(&a, p) ? successor_for(op, s, &a, p) : "";
-        if (!*successor)
+        if (!*successor) {
+            wf_arena_back(op->arena, mark);
             continue;
+        }
         wf_held_alerts_report_unanswered(op, a.m, successor, report);
         report->more |= *budget <= 0;
         if (report->more && !op->dry)

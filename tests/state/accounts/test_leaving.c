@@ -3,6 +3,7 @@
 #include "leaving_rig.h"
 
 #include "state/alerts/alerts.h"
+#include "state/core/db/schema.h"
 #include "watchfire/v1/shift.pb-c.h"
 
 // --- the three ways to leave ---
@@ -170,6 +171,25 @@ CASE(a_storm_is_passed_on_in_several_commands)
     assert_int_equal(COUNT("paged WHERE user = 'ricardo'"), ALERTS);
 }
 
+CASE(old_logs_keep_the_swap_and_skip_the_successor)
+{
+    int current = world_schema;
+
+    world_schema = WF_SCHEMA_9;
+    rig_discard();
+    rig_open_in_memory();
+    rotation("");
+    swap_shifts();
+    by_provider("tia");
+    assert_string_equal(shifts_in("ops"), "sam chris chris sam ");
+    rig_discard();
+    rig_open_in_memory();
+    world_schema = current;
+    page_sam("'schedules':['ops']");
+    by_admin("sam");
+    assert_string_equal(pages(), "chris SMS ALT-1;");
+}
+
 // --- who is shown on call ---
 
 static const char *who(const char *about)
@@ -227,6 +247,7 @@ int main(void)
         TEST(an_alert_that_a_colleague_has_answered_stays_quiet),
         TEST(the_preview_lists_the_unanswered_alert),
         STORIES(a_storm_is_passed_on_in_several_commands),
+        STORIES(old_logs_keep_the_swap_and_skip_the_successor),
         TEST(a_deactivated_user_is_marked_wherever_they_are_on_call),
     };
     wf_arena_init_sure(&arena);

@@ -7,7 +7,7 @@ import { client } from '../../api/client';
 import { clock, DAY, duration, fromField, isoDate, localDate, moment, startOfDay, timeOfDay, wire } from '../../api/time';
 import { changes, changesRoles, isolate } from '../../api/words';
 import { resourceName } from '../../shell/names.svelte';
-import { colourOf, nameOf, onCallName, people } from '../../shell/who.svelte';
+import { colourOf, isSkipped, nameOf, onCallName, people } from '../../shell/who.svelte';
 
 export const schedules = client(ScheduleService);
 export const DAYS = 14;
@@ -67,7 +67,7 @@ export const period = (from: number, until: number) => `${from <= clock() && clo
 export const periodOf = (s: Span) => period(moment(s.startsAt), moment(s.endsAt));
 export const overlaps = (a: Span, b: Span) => moment(a.startsAt) < moment(b.endsAt) && moment(b.startsAt) < moment(a.endsAt);
 export const names = (users: string[]) => users.map((user) => isolate(onCallName(user))).join(' and ') || 'Nobody';
-export const responders = (except = '') => people().filter((user) => user.kind === ActorKind.USER && user.role >= Role.RESPONDER && user.name !== except)
+export const responders = (except = '') => people().filter((user) => user.kind === ActorKind.USER && user.role >= Role.RESPONDER && user.name !== except && !isSkipped(user.name))
   .map(({ name }): [string, string] => [name, nameOf(name)]);
 export const schedulePath = (name: string) => `/oncall/${name}${name === 'new' ? '?view' : ''}`;
 

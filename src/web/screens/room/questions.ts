@@ -20,7 +20,7 @@ import { lines } from '../../api/words';
 import { versions } from '../../parts/questionEdit';
 import { typeNumber, type Field, type Questionnaire } from '../../parts/Questions.svelte';
 import { go } from '../../shell/router.svelte';
-import { me, nameOf, people } from '../../shell/who.svelte';
+import { isSkipped, me, nameOf, people } from '../../shell/who.svelte';
 import { asCommander, edges, others } from './command';
 import { commandersFirst } from './commanders';
 import { resolve } from './resolve';
@@ -47,6 +47,7 @@ const RAISES: Record<number, PostKind> = {
 export const responders = (): Choices =>
   people()
     .filter(({ kind, role }) => kind === ActorKind.USER && role >= Role.RESPONDER && role <= Role.ADMIN)
+    .filter(({ name }) => !isSkipped(name))
     .map(({ name }): [string, string] => [name, nameOf(name)])
     .sort((a, b) => a[1].localeCompare(b[1]));
 
