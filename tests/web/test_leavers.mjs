@@ -65,6 +65,7 @@ await withServer(async (server) => {
   await sees(page.getByRole('region', { name: 'Recently offboarded' }), 'Can be undone until');
   await look(page, 'people-offboarded');
   await button(page, 'Undo the offboarding of Noor Aziz').click();
+  await sees(dialog, 'They are on call at once');
   await sees(dialog, '1 contact method');
   await look(page, 'undo-offboarding');
   await submit(page, 'Undo offboarding');

@@ -113,6 +113,8 @@ CASE(the_user_is_paged_again_as_before)
 
     assert_int_equal(ask("tia", "restore_user", "'name':'sam'"), WF_PERMISSION_DENIED);
     ok("ada", "restore_user", "'name':'sam','dry_run':true");
+    const Wf__RestoreUserResponse *r = response(&wf__restore_user_response__descriptor);
+    assert_string_equal(r->shift_report->schedules[0]->changes[0]->after[0], "sam");
     assert_int_equal(state_of("sam"), STATE(OFFBOARDED));
 
     assert_string_equal(restore("sam"), "");
