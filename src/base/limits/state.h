@@ -131,7 +131,7 @@
 // Groups that single sign-on maps to roles. There are only four roles.
 #define WF_OIDC_GROUPS_MAX 100
 // Resources that one offboarding command transfers, so that it delays no page.
-#define WF_TRANSFERS_MAX   500
+#define WF_TRANSFERS_MAX 500
 // For so long, an offboarding can be undone: a mistake on a Friday may be noticed only at the next weekly handoff.
 #define WF_RESTORE_DAYS    7
 #define WF_OIDC_CLIENT_MAX 255
