@@ -52,7 +52,7 @@ BUGS = (
     (29, "domain/pager/time/rota.c", "turn + layer->moved", "turn"),
     (30, "state/oncall/overrides.c", "if (collides(op, o, list[i]))", "if (0)"),
     (31, "state/notices/notices.c", "come.n_users + go.n_users > 0", "1"),
-    (29, "state/oncall/shifts.c", "if (o->taken &&", "if (0 &&"),
+    (29, "state/oncall/stacking.c", "if (o->taken &&", "if (0 &&"),
     (32, "state/alerts/alerts.c", "WHERE owner = ? AND key", "WHERE ? <> '' AND key"),
     (32, "state/alert_rules/route.c", "WHERE service = ?1 AND key", "WHERE 0 AND key"),
     (33, "state/integrations/routing_keys.c", "if (item->action == WF__INTAKE_ACTION__TRIGGER)", "if (1)"),

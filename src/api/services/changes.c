@@ -44,8 +44,8 @@ static int plan_schedule(const struct wf_staging *g, Wf__StagedChange *s, struct
     if (rc == WF_OK && c->action == WF__CONFIG_ACTION__UPDATED)
         before = *((Wf__GetScheduleResponse *)found)->schedule;
     if (rc == WF_OK || rc == WF_NOT_FOUND)
-        rc = wf_plan_change(g->reader, s->change->config->schedule, &before, g->now, g->arena,
-                            &s->plan, err);
+        rc = wf_plan_change(g->reader, s->change->config->schedule, &before, s->change->immediately,
+                            g->now, g->arena, &s->plan, err);
     return rc == WF_OK ? rc : wf_wrap(err, rc, "schedule %.63s", get.name);
 }
 

@@ -18,6 +18,7 @@
 #include "domain/pager/time/rota.h"
 #include "proto/fields.h"
 #include "proto/time.h"
+#include "query/oncall/covered_turn.h"
 #include "query/oncall/zone_use.h"
 
 static const wf_unix_ms HOUR = 3600000, DAY = 24 * 3600000;
@@ -30,12 +31,18 @@ struct planned {
     Wf__PlannedLayer layers[2 * WF_LAYERS_MAX], *list[2 * WF_LAYERS_MAX];
     char time_zones[WF_ZONES_VERSION_SIZE];
     size_t handovers, handovers_max;
+    struct wf_timeline days; // of all layers, see wf_rota_days()
+    // Set by the caller if the edit waits for the next handoff.
+    struct wf_state_reader *reader;
+    const char *stored_name;
 };
 
 static void planned_free(struct planned *p)
 {
     for (size_t i = 0; i < p->m.n_layers; i++)
         free(p->layers[i].minutes);
+    free(p->m.skipped);
+    wf_timeline_free(&p->days);
 }
 
 // Whether there is something to plan. What is wrong with the rules is the state's to say, which
@@ -55,7 +62,15 @@ struct horizon {
     const char *zone, *zone_before; // of the schedule
     wf_unix_ms now, from, until;
     const Wf__TemporaryRules *temporary;
+    bool skips_days; // some layer does
 };
+
+// Skipped days are always planned from here on, so that timelines of the past show them too.
+static wf_unix_ms skips_from(const struct horizon *h)
+{
+    enum { DAYS_BACK = 92 };
+    return h->now / WF_MINUTE_MS * WF_MINUTE_MS - DAYS_BACK * DAY;
+}
 
 // Reads the layer's clock. *clock_before is the one that it had before the change.
 static int read_clocks(const struct horizon *h, const Wf__Layer *layer, const Wf__Layer *before,
@@ -63,7 +78,8 @@ static int read_clocks(const struct horizon *h, const Wf__Layer *layer, const Wf
 {
     const char *name = *layer->time_zone ? layer->time_zone : h->zone;
     const char *name_before = before && *before->time_zone ? before->time_zone : h->zone_before;
-    int rc = wf_zone_read(name, h->from - DAY, h->until + DAY, clock, err);
+    int rc = wf_zone_read(name, (h->skips_days ? skips_from(h) : h->from) - DAY, h->until + DAY,
+                          clock, err);
 
     if (rc == WF_OK &&
         (!before || strcmp(name, name_before) == 0 ||
@@ -87,6 +103,48 @@ static void clip(const struct horizon *h, bool temporary, struct wf_timeline *t)
     *t = out;
 }
 
+static void add_days(struct planned *p, const struct horizon *h, const Wf__Layer *layer,
+                     const struct wf_zone *clock, bool temporary)
+{
+    struct wf_timeline days = {0}, all = {0};
+    wf_rota_days(layer, clock, skips_from(h), h->until, &days);
+    if (h->temporary)
+        clip(h, temporary, &days);
+    wf_timeline_stack(&all, &p->days, &days, WF_JOINS);
+    wf_timeline_free(&days);
+    wf_timeline_free(&p->days);
+    p->days = all;
+}
+
+static int write_skipped(struct planned *p, struct wf_err *err)
+{
+    p->m.skipped = p->days.failed ? NULL : calloc(p->days.n + 1, sizeof *p->m.skipped);
+    if (!p->m.skipped)
+        return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
+                              "the server is out of memory: try again");
+    for (size_t i = 0; i < p->days.n; i++)
+        if ((p->days.steps[i].who == WF_ROTA_SKIPS) == (p->m.n_skipped % 2 == 0))
+            p->m.skipped[p->m.n_skipped++] = (uint32_t)(p->days.steps[i].at / WF_MINUTE_MS);
+    if (p->m.n_skipped % 2 == 1)
+        p->m.skipped[p->m.n_skipped++] = p->m.ends + 1;
+    return WF_OK;
+}
+
+// True if the edit removes the user who has the turn, and others cover the rest of it. The state keeps that turn
+// (state/oncall/kept_shifts.h), so the user's successor must get the next one.
+static bool removes_covered_user(const struct planned *p, const struct horizon *h,
+                                 const Wf__Layer *before, const struct wf_zone *clock_before,
+                                 const Wf__Layer *after)
+{
+    wf_unix_ms ends;
+    const char *user = wf_rota_turn(before, clock_before, h->now, &ends);
+    for (size_t i = 0; i < after->n_users; i++)
+        if (strcmp(after->users[i], user) == 0)
+            return false;
+    return *user && !wf_rota_restarts(before, after) &&
+           wf_state_turn_is_covered(p->reader, p->stored_name, user, h->now, ends);
+}
+
 static int plan_layer(struct planned *p, const struct horizon *h, const Wf__Layer *layer,
                       const Wf__Layer *before, bool temporary, struct wf_err *err)
 {
@@ -98,7 +156,13 @@ static int plan_layer(struct planned *p, const struct horizon *h, const Wf__Laye
     if (rc != WF_OK)
         return rc;
     wf__planned_layer__init(out);
-    l.moved = out->moved = before ? wf_rota_moved(before, &clock_before, layer, &clock, h->now) : 0;
+    l.moved = before ? wf_rota_moved(before, &clock_before, layer, &clock, h->now) : 0;
+    if (before && p->reader && removes_covered_user(p, h, before, &clock_before, layer) &&
+        *wf_rota_turn(&l, &clock, h->now, &(wf_unix_ms){0}))
+        l.moved = (uint32_t)((l.moved + l.n_users - 1) % l.n_users);
+    out->moved = l.moved;
+    if (h->skips_days)
+        add_days(p, h, layer, &clock, temporary);
     wf_rota_turns(&l, &clock, h->from, h->until, &t);
     if (h->temporary)
         clip(h, temporary, &t);
@@ -162,13 +226,28 @@ static int plan_layers(struct planned *p, const struct horizon *h, Wf__Layer *co
     return rc;
 }
 
+static bool skips_days(Wf__Layer *const *layers, size_t n)
+{
+    for (size_t i = 0; i < n; i++)
+        if (layers[i]->n_skip_days > 0)
+            return true;
+    return false;
+}
+
 // Plan a schedule from one time until another, in whole minutes. before: its rules until now, or
 // NULL. On failure there is nothing to free.
 static int plan(const Wf__Schedule *s, const Wf__Schedule *before, wf_unix_ms now, wf_unix_ms from,
                 wf_unix_ms until, struct planned *p, struct wf_err *err)
 {
     const Wf__TemporaryRules *t = s->temporary, *was = before ? before->temporary : NULL;
-    struct horizon h = {s->time_zone, (before ? before : s)->time_zone, now, from, until, t};
+    struct horizon h = {s->time_zone,
+                        (before ? before : s)->time_zone,
+                        now,
+                        from,
+                        until,
+                        t,
+                        skips_days(s->layers, s->n_layers) ||
+                            (t && skips_days(t->layers, t->n_layers))};
     wf__schedule_plan__init(&p->m);
     p->m.revision = before ? before->revision : 0;
     p->m.starts = (uint32_t)(from / WF_MINUTE_MS);
@@ -185,6 +264,8 @@ static int plan(const Wf__Schedule *s, const Wf__Schedule *before, wf_unix_ms no
     if (rc == WF_OK && t)
         rc = plan_layers(p, &h, t->layers, t->n_layers, was ? was->layers : NULL,
                          was ? was->n_layers : 0, true, err);
+    if (rc == WF_OK && h.skips_days)
+        rc = write_skipped(p, err);
     if (rc != WF_OK)
         planned_free(p);
     return rc;
@@ -264,10 +345,11 @@ static int check_tzdata(struct wf_state_reader *reader, const char *name, wf_uni
 }
 
 int wf_plan_change(struct wf_state_reader *reader, const Wf__Schedule *s,
-                   const Wf__Schedule *before, wf_unix_ms now, struct wf_arena *a,
+                   const Wf__Schedule *before, bool immediately, wf_unix_ms now, struct wf_arena *a,
                    Wf__SchedulePlan **out, struct wf_err *err)
 {
-    struct planned p = {.handovers = 0};
+    struct planned p = {.reader = immediately ? NULL : reader,
+                        .stored_name = before ? before->name : ""};
     bool no_zone = *s->time_zone && lacks_zone(s->time_zone, now, &p);
     bool planned = *s->time_zone && !no_zone && can_plan(s->layers, s->n_layers) &&
                    (!s->temporary || can_plan(s->temporary->layers, s->temporary->n_layers));
@@ -295,13 +377,14 @@ int wf_plan_change(struct wf_state_reader *reader, const Wf__Schedule *s,
 // Propose the request with the plan for the schedule as it will be; NULL: without.
 static void propose(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                     const ProtobufCMessage *request, const Wf__Schedule *s,
-                    const Wf__Schedule *before)
+                    const Wf__Schedule *before, bool immediately)
 {
     Wf__SchedulePlan *made = NULL;
     struct wf_arena arena;
     struct wf_err err;
     wf_arena_init(&arena, WF_CALL_MEMORY_MAX);
-    if (s && wf_plan_change(api->reader, s, before, wf_api_time(api), &arena, &made, &err) != WF_OK)
+    if (s && wf_plan_change(api->reader, s, before, immediately, wf_api_time(api), &arena, &made,
+                            &err) != WF_OK)
         wf_api_fail(api, call, &err);
     else
         wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who,
@@ -312,7 +395,7 @@ static void propose(struct wf_api *api, struct wf_call *call, const struct wf_pr
 void wf_create_schedule(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
 {
     const Wf__CreateScheduleRequest *q = (const void *)wf_call_request(call);
-    propose(api, call, who, &q->base, q->schedule, NULL);
+    propose(api, call, who, &q->base, q->schedule, NULL, true);
 }
 
 // Apply what the request changes of the rules. False: nothing.
@@ -344,6 +427,11 @@ static const Wf__Schedule *advanced(struct wf_arena *a, const Wf__Schedule *befo
     return copy ? copy : before;
 }
 
+static bool is_immediate(const Wf__UpdateScheduleRequest *q)
+{
+    return q->immediately || q->advance_layer > 0;
+}
+
 int wf_plan_request(struct wf_state_reader *reader, ProtobufCMessage *request, wf_unix_ms now,
                     struct wf_arena *a, Wf__SchedulePlan **out, struct wf_err *err)
 {
@@ -353,7 +441,7 @@ int wf_plan_request(struct wf_state_reader *reader, ProtobufCMessage *request, w
     if (!given)
         return WF_OK;
     if (request->descriptor != &wf__update_schedule_request__descriptor)
-        return wf_plan_change(reader, given, NULL, now, a, out, err);
+        return wf_plan_change(reader, given, NULL, true, now, a, out, err);
     get.name = given->name;
     int rc = wf_state_query(reader, &get.base, &found, err);
     if (rc != WF_OK)
@@ -362,8 +450,10 @@ int wf_plan_request(struct wf_state_reader *reader, ProtobufCMessage *request, w
     Wf__Schedule s = *before;
     wf_complete_follow_request(reader, a, before, now, (void *)request);
     before = advanced(a, before, (const void *)request);
-    return merge(&s, (const void *)request) ? wf_plan_change(reader, &s, before, now, a, out, err)
-                                            : WF_OK;
+    return merge(&s, (const void *)request)
+               ? wf_plan_change(reader, &s, before, is_immediate((const void *)request), now, a,
+                                out, err)
+               : WF_OK;
 }
 
 // The state is as new as the request: the rules that stay are those that it meets.
@@ -393,7 +483,7 @@ static void update(struct wf_api *api, struct wf_call *call, const struct wf_pri
         q = copy;
     }
     propose(api, call, who, &q->base, before && merge(&s, q) ? &s : NULL,
-            advanced(&arena, before, q));
+            advanced(&arena, before, q), is_immediate(q));
     wf_arena_free(&arena);
 }
 

@@ -14,9 +14,9 @@ struct wf_state_reader;
 
 // Makes Command.plan for a schedule as it will be, in the arena. before: as it is, or NULL. *out is
 // NULL if the rules are wrong, which the state will say. Fails with OLD_TIME_ZONES if this node's
-// older tzdata would move the stored handoffs.
+// older tzdata would move the stored handoffs. immediately: as in UpdateScheduleRequest.
 int wf_plan_change(struct wf_state_reader *reader, const Wf__Schedule *s,
-                   const Wf__Schedule *before, wf_unix_ms now, struct wf_arena *a,
+                   const Wf__Schedule *before, bool immediately, wf_unix_ms now, struct wf_arena *a,
                    Wf__SchedulePlan **out, struct wf_err *err);
 
 // The same for a request to create or update a schedule. For other requests, *out stays as it is.

@@ -152,6 +152,8 @@ int wf_apply_plan_make(struct wf_apply_plan *p, struct wf_cli *cli, struct wf_se
         wf_apply_warn_of_named_leavers(p);
     wf_diff_make(&p->diff, files, cluster, o.prune, o.now);
     wf_apply_allow_credential_loss(p, cli);
+    for (unsigned i = 0; i < p->diff.changes->len && wf_cli_args_get(&cli->args, "now"); i++)
+        ((Wf__Change *)p->diff.changes->pdata[i])->immediately = true;
     warn_of_losses(p);
     return code;
 }

@@ -34,6 +34,7 @@ static const struct wf_cli_command commands[] = {
               "the files no longer list"),
          FLAG("delete-in-use", 0, NULL, BOOL,
               "allow deleting used integration keys, subscribers and probes' credentials"),
+         FLAG("now", 0, NULL, BOOL, "edits of schedules take effect now, not at the next handoff"),
          FLAG("reason", 0, NULL, STRING,
               "for the audit log, such as the commit and its author (WATCHFIRE_REASON)"),
          FLAG("batches", 0, NULL, BOOL,

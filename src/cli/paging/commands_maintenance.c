@@ -23,7 +23,7 @@
         CLEARABLE_FLAG("hours", "maintenance.hours", FORM, "none",                                 \
                        "repeat weekly: \"sat 02:00-04:00\"; with --monthly: 22:00-02:00"),         \
         FLAG("timezone", 'z', "maintenance.time_zone", STRING,                                     \
-             "time zone of the repetition: \"Europe/Prague\""),                                    \
+             "time zone of its times and hours: \"Europe/Prague\""),                               \
         PERSON_OWNER_FLAGS("maintenance")
 #define NAME_ARG ARG("NAME", "name", STRING, "its name")
 #define WINDOW_FLAG                                                                                \

@@ -53,6 +53,7 @@
          "1: the primary's next person; -1: its previous person (" otherwise ")")
 #define DRY_RUN_FLAG FLAG("dry-run", 0, "dry_run", BOOL, "only show whose shifts would change")
 #define NOTIFY_FLAG  FLAG("notify", 0, "notify", BOOL, "no effect: people are always notified")
+#define NOW_FLAG     FLAG("now", 0, "immediately", BOOL, "take effect now, not at the next handoff")
 #define REASON_FLAG  FLAG("reason", 'r', "reason", STRING, "reason, shown to colleagues")
 #define DISPLAY_FLAG FLAG("display", 'd', "schedule.display_name", STRING, "display name")
 
@@ -93,7 +94,7 @@ static const struct wf_cli_command commands[] = {
      .run = wf_cli_run_schedule},
     {.noun = "schedule",
      UPDATE_VERB("schedule", "name"),
-     .summary = "Change a schedule; the current user stays on call",
+     .summary = "Change a schedule; whoever is on call stays until the handoff",
      SCHEDULE_CALL("UpdateSchedule"),
      .params = PARAMS(
          KEY_ARG("SCHEDULE", "schedule.name", STRING, "schedule name"),
@@ -108,7 +109,7 @@ static const struct wf_cli_command commands[] = {
          DISPLAY_FLAG, NOTICE_FLAGS,
          CLEARABLE_FLAG("former-name", "schedule.former_names", LIST, "none",
                         "the earlier names that still refer to it"),
-         NOTIFY_FLAG, DRY_RUN_FLAG),
+         NOW_FLAG, NOTIFY_FLAG, DRY_RUN_FLAG),
      .done = "Updated {schedule.name}",
      .next = "watchfire schedule shifts {schedule.name}",
      .send = wf_cli_send_schedule_update},
@@ -129,7 +130,7 @@ static const struct wf_cli_command commands[] = {
                       NEED_FLAG("user", 'u', "schedule.layers.users", LIST,
                                 "users, in rotation order; - is an empty turn"),
                       LAYER_FLAGS("schedule.layers", NEED_FLAG), STACK_FLAGS,
-                      FLAG("below", 0, NULL, STRING, "not on top, but below this layer"),
+                      FLAG("below", 0, NULL, STRING, "not on top, but below this layer"), NOW_FLAG,
                       NOTIFY_FLAG, DRY_RUN_FLAG),
      VIEW("schedule", "name"),
      .done = "Added the layer to {schedule.name}",
@@ -141,7 +142,7 @@ static const struct wf_cli_command commands[] = {
      SCHEDULE_CALL("UpdateSchedule"),
      .presets = PRESETS({"update_mask.paths", "layers"}),
      .params = PARAMS(KEY_ARG("SCHEDULE", "schedule.name", STRING, "schedule name"),
-                      ARG("LAYER", NULL, STRING, "its name, or its number starting at 1"),
+                      ARG("LAYER", NULL, STRING, "its name, or its number starting at 1"), NOW_FLAG,
                       NOTIFY_FLAG, DRY_RUN_FLAG),
      VIEW("schedule", "name"),
      .done = "Removed the layer from {schedule.name}",
@@ -175,9 +176,10 @@ static const struct wf_cli_command commands[] = {
      .verb = "follow",
      .summary = "Replace a schedule's layers by following a primary's rotation",
      SCHEDULE_CALL("UpdateSchedule"),
-     .params = PARAMS(KEY_ARG("SCHEDULE", "schedule.name", STRING, "the secondary schedule"),
-                      ARG("PRIMARY", "schedule.follows", STRING, "the schedule to follow"),
-                      TURNS_AHEAD_FLAG("as its shifts are now"), NOTIFY_FLAG, DRY_RUN_FLAG),
+     .params =
+         PARAMS(KEY_ARG("SCHEDULE", "schedule.name", STRING, "the secondary schedule"),
+                ARG("PRIMARY", "schedule.follows", STRING, "the schedule to follow"),
+                TURNS_AHEAD_FLAG("as its shifts are now"), NOW_FLAG, NOTIFY_FLAG, DRY_RUN_FLAG),
      VIEW("schedule", "name"),
      .done = "{schedule.name} follows {schedule.follows}. Turns ahead: {schedule.turns_ahead}",
      .next = "watchfire schedule shifts {schedule.name}",
@@ -293,7 +295,9 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(
          ARG("SCHEDULE", "override.schedule", STRING, "schedule name"),
          OPT_ARG("USER", "override.user", STRING, "user who goes on call"),
-         FLAG("instead-of", 'i', "override.instead_of", STRING, "user who is replaced"),
+         FLAG("instead-of", 'i', "override.instead_of", STRING,
+              "user who is replaced (whoever is on call)"),
+         FLAG("add", 0, NULL, BOOL, "add the user to those on call, and replace nobody"),
          FLAG("from", 0, "override.starts_at", WHEN, "start: 18:00, 8h, 2026-12-24T18:00 (now)"),
          NEED_FLAG("until", 0, "override.ends_at", WHEN, "end"),
          FLAG("reason", 'r', "override.reason", STRING, "reason, shown to colleagues"),
@@ -301,7 +305,7 @@ static const struct wf_cli_command commands[] = {
      VIEW("override", "id"),
      .done = "Created override {override.id}, from {override.starts_at} until {override.ends_at}",
      .next = "watchfire oncall cancel {override.id}",
-     .run = wf_cli_run_schedule},
+     .send = wf_cli_send_override},
     {.noun = "oncall",
      .verb = "restore",
      .alias = "cancel",
@@ -451,9 +455,9 @@ const struct wf_cli_part wf_cli_schedule = {
                  TEXT("JOINS", "joins"), UTC("STARTS", "starts_at"), UTC("ENDS", "ends_at"))},
         {&wf__hours__descriptor,
          COLUMNS(TEXT("FROM", "starts"), TEXT("UNTIL", "ends"), TEXT("DAYS", "weekdays"))},
-        {&wf__shift__descriptor,
-         COLUMNS(UTC("FROM", "starts_at"), UTC("UNTIL", "ends_at"),
-                 {.header = "ON CALL", .path = "users", .empty = "nobody"})},
+        {&wf__shift__descriptor, COLUMNS(UTC("FROM", "starts_at"), UTC("UNTIL", "ends_at"),
+                                         {.header = "ON CALL", .path = "users", .empty = "nobody"},
+                                         TEXT("SKIPPED", "skipped"))},
         {&wf__user_shift__descriptor,
          COLUMNS(TEXT("SCHEDULE", "schedule"), UTC("FROM", "starts_at"), UTC("UNTIL", "ends_at"))},
         {&wf__schedule_lane__descriptor,

@@ -19,7 +19,7 @@
         CLEARABLE_FLAG("monthly", "silence.monthly", STRING, "none",                               \
                        "only on this day of each month: \"second tuesday\", \"day 15\""),          \
         FLAG("zone", 'z', "silence.time_zone", STRING,                                             \
-             "time zone of the hours: \"Europe/Prague\""),                                         \
+             "time zone of its times and hours: \"Europe/Prague\""),                               \
         FLAG("comment", 0, "silence.comment", STRING, "why"), PERSON_OWNER_FLAGS("silence"),       \
         FLAG("dry-run", 0, "dry_run", BOOL, "only show what it would suppress"),                   \
         FLAG("display", 'd', "silence.display_name", STRING, "display name")

@@ -27,8 +27,21 @@ static void show_other_half(struct wf_cli *cli, const Wf__DeleteOverrideResponse
                     &r->already_served->base);
 }
 
-static void show_ended_feeds(struct wf_cli *cli, const Wf__DeleteScheduleResponse *r)
+static void show_passed_on(struct wf_cli *cli, const Wf__DeleteOverrideResponse *r)
 {
+    for (size_t i = 0; i < r->n_passed_on; i++)
+        wf_cli_line(cli,
+                    *r->passed_on[i]->user
+                        ? "This also cancels {id}, which passed the shift on to {user}"
+                        : "This also cancels {id}, which took {instead_of} off call",
+                    &r->passed_on[i]->base);
+}
+
+static void show_after_deletion(struct wf_cli *cli, const Wf__DeleteScheduleResponse *r)
+{
+    for (size_t i = 0; i < r->n_detached_followers; i++)
+        fprintf(cli->out, "The follower %s keeps its shifts, with layers of its own\n",
+                r->detached_followers[i]);
     for (size_t i = 0; i < r->n_ended_calendars; i++)
         wf_cli_line(cli, "This ends the calendar feed {id} of {owner}",
                     &r->ended_calendars[i]->base);
@@ -39,10 +52,13 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     const ProtobufCFieldDescriptor *gaps =
         protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "gaps");
     int code = wf_cli_show_with_shift_report(cli, response);
-    if (wf_cli_for_people(cli) && response->descriptor == &wf__delete_override_response__descriptor)
+    if (wf_cli_for_people(cli) &&
+        response->descriptor == &wf__delete_override_response__descriptor) {
         show_other_half(cli, (const void *)response);
+        show_passed_on(cli, (const void *)response);
+    }
     if (wf_cli_for_people(cli) && response->descriptor == &wf__delete_schedule_response__descriptor)
-        show_ended_feeds(cli, (const void *)response);
+        show_after_deletion(cli, (const void *)response);
     if (!wf_cli_for_people(cli) || !gaps || !wf_field_is_set(gaps, response))
         return code;
     struct wf_printer p = cli->printer;
@@ -59,6 +75,20 @@ int wf_cli_run_schedule(struct wf_cli *cli)
     return wf_cli_run_shown(cli, show);
 }
 
+int wf_cli_send_override(struct wf_cli *cli, ProtobufCMessage *request)
+{
+    Wf__CreateOverrideRequest *create = (Wf__CreateOverrideRequest *)request;
+    bool adds = wf_cli_args_get(&cli->args, "add") != NULL;
+
+    if (adds && *create->override->instead_of)
+        return wf_cli_report_local(cli,
+                                   &(struct wf_err){.code = WF_INVALID_ARGUMENT,
+                                                    .msg = "give --add or --instead-of, not both"});
+    cli->yes |= wf_cli_is_dry_run(cli);
+    create->replace = !adds && !*create->override->instead_of;
+    return wf_cli_send(cli, request, show);
+}
+
 static void print_valid_overrides(struct wf_cli *cli, const Wf__GetShiftsResponse *r)
 {
     Wf__GetShiftsResponse valid = WF__GET_SHIFTS_RESPONSE__INIT;
@@ -71,6 +101,10 @@ static void print_valid_overrides(struct wf_cli *cli, const Wf__GetShiftsRespons
         return;
     fputs("\nOverrides:\n", cli->out);
     wf_print_named_list(&cli->printer, &valid.base, "overrides", 2);
+    for (size_t i = 0; i < valid.n_overrides; i++)
+        if (list[i]->n_passed_on_to > 0)
+            wf_cli_line(cli, "  {user} has passed on hours of {id} to {passed_on_to}",
+                        &list[i]->base);
 }
 
 static void print_overrides_without_effect(struct wf_cli *cli, const Wf__GetShiftsResponse *r)
@@ -214,7 +248,7 @@ static int restack(const struct wf_cli_args *args, const Wf__Schedule *old, stru
 
 static bool changes_layers(const Google__Protobuf__FieldMask *mask)
 {
-    for (size_t i = 0; i < mask->n_paths; i++)
+    for (size_t i = 0; mask && i < mask->n_paths; i++)
         if (strcmp(mask->paths[i], "layers") == 0)
             return true;
     return false;

@@ -3,9 +3,9 @@
 #include <glib.h>
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
 #include "cli/core/cli.h"
+#include "cli/core/input/zone_scope.h"
 #include "cli/core/output/wrap.h"
 #include "cli/core/warnings/shift_report.h"
 #include "cli/paging/runs.h"
@@ -145,24 +145,14 @@ static int find_zone(struct wf_cli *cli, const Wf__RequestTimeOffRequest *asked,
 // Reads the command line again, as if it had been typed in that zone.
 static int request_in_zone(struct wf_cli *cli, const char *name, ProtobufCMessage **request)
 {
-    g_autoptr(GTimeZone) zone = g_time_zone_new_identifier(name);
-    g_autofree char *own = g_strdup(g_getenv("TZ"));
+    WF_ZONE_SCOPE(scope);
     struct wf_err err;
 
-    if (!zone) {
-        wf_fail(&err, WF_FAILED_PRECONDITION,
-                "this machine does not know the user's time zone, %s: install tzdata", name);
-        return wf_cli_report_local(cli, &err);
-    }
-    g_setenv("TZ", name, true);
-    tzset();
-    int code = wf_cli_request(cli, request);
-    if (own)
-        g_setenv("TZ", own, true);
-    else
-        g_unsetenv("TZ");
-    tzset();
-    return code;
+    if (wf_zone_scope_enter(&scope, name))
+        return wf_cli_request(cli, request);
+    wf_fail(&err, WF_FAILED_PRECONDITION,
+            "this machine does not know the user's time zone, %s: install tzdata", name);
+    return wf_cli_report_local(cli, &err);
 }
 
 int wf_cli_send_time_off(struct wf_cli *cli, ProtobufCMessage *request)

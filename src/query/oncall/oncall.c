@@ -17,6 +17,7 @@
 #include "state/oncall/schedule.h"
 #include "state/oncall/schedule_names.h"
 #include "state/oncall/shifts.h"
+#include "state/oncall/skipped_days.h"
 #include "state/policies/conflicts.h"
 #include "state/policies/policy.h"
 #include "state/policies/risks.h"
@@ -77,6 +78,11 @@ static Wf__OnCall *on_call(struct wf_state_reader *r, struct wf_forecaster *f, c
         o->n_next = list[next]->n_users;
         o->next_at = list[next]->starts_at;
     }
+    if (o->n_users == 0) {
+        const struct wf_timeline skips = wf_skipped_days(r->db, &r->arena, schedule);
+        const struct wf_step *day = wf_timeline_at(&skips, at);
+        o->skipped = day && day->who;
+    }
     find_unreachable(r, f, o);
     return o;
 }
@@ -90,7 +96,7 @@ static void look_ahead(struct wf_state_reader *r, Wf__OnCall *o, const char *use
     o->display_name = s ? s->display_name : "";
     o->n_own = wf_shifts_find(r->db, &r->arena, o->schedule, &q, &o->own);
     q.which = WF_SHIFTS_GAPS;
-    o->n_gaps = wf_shifts_find(r->db, &r->arena, o->schedule, &q, &o->gaps);
+    o->n_gaps = wf_shifts_and_skips(r->db, &r->arena, o->schedule, &q, &o->gaps);
     o->n_paging_gaps = wf_paging_gaps(r->db, &r->arena, o->schedule,
                                       (struct wf_period){q.from, q.until}, q.max, &o->paging_gaps);
     size_t n = wf_overrides_between(r->db, &r->arena, o->schedule, q.from, q.until, &o->offers);
@@ -251,7 +257,7 @@ int wf_query_shifts(struct wf_state_reader *r, const Wf__GetShiftsRequest *q,
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
                               "ends_at must be later than starts_at");
     *out = &answer->base;
-    answer->n_shifts = wf_shifts_find(
+    answer->n_shifts = wf_shifts_and_skips(
         r->db, &r->arena, s->name,
         &(struct wf_shifts_asked){.from = from, .until = until, .max = WF_SHIFTS_SHOWN_MAX},
         &answer->shifts);

@@ -14,6 +14,7 @@
 #include "state/core/resources/things.h"
 #include "state/oncall/overrides.h"
 #include "state/oncall/shifts.h"
+#include "state/oncall/skipped_days.h"
 #include "state/oncall/swaps.h"
 #include "state/policies/policy.h"
 
@@ -84,6 +85,7 @@ static Wf__LaneShift *lane_shift(struct wf_arena *a, const Wf__Shift *s, struct 
     out->ends_at = s->ends_at;
     out->users = s->users;
     out->n_users = s->n_users;
+    out->skipped = s->skipped;
     out->origin = WF__SHIFT_ORIGIN__ROTATION;
     for (size_t i = all.n; i-- > 0;) { // the last one counts
         const Wf__Override *o = all.items[i];
@@ -107,7 +109,7 @@ static Wf__ScheduleLane *lane_of(struct wf_state_reader *r, const Wf__Schedule *
     Wf__ScheduleLane *lane = WF_NEW(&r->arena, Wf__ScheduleLane, wf__schedule_lane__init);
     struct override_list overrides;
     Wf__Shift **shifts;
-    size_t n = wf_shifts_find(r->db, &r->arena, s->name, &asked, &shifts);
+    size_t n = wf_shifts_and_skips(r->db, &r->arena, s->name, &asked, &shifts);
 
     lane->schedule = s->name;
     lane->display_name = s->display_name;

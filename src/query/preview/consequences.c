@@ -217,7 +217,7 @@ static void compare_user(struct wf_survey_diff *c)
 
 // --- schedules ---
 
-// The times at which the schedule no longer has anybody, within a timeline unless that is NULL.
+// The times at which the schedule no longer has anybody, within a timeline.
 static struct wf_periods new_gaps(struct wf_survey_diff *c, const struct wf_timeline *within)
 {
     wf_unix_ms end = MIN(c->is->coverage->ends, c->was ? c->was->coverage->ends : INT64_MAX);
@@ -228,7 +228,7 @@ static struct wf_periods new_gaps(struct wf_survey_diff *c, const struct wf_time
         wf_timeline_set(&gaps, at,
                         !wf_coverage_at(c->is->coverage, at, &until) &&
                             (!c->was || wf_coverage_at(c->was->coverage, at, &until)) &&
-                            (!within || wf_value_at(within, at, &until)));
+                            wf_value_at(within, at, &until));
     WF_ASSERT(!gaps.failed);
     return wf_periods_of(c->op->arena, &gaps);
 }
@@ -236,7 +236,9 @@ static struct wf_periods new_gaps(struct wf_survey_diff *c, const struct wf_time
 static void find_gap(struct wf_survey_diff *c)
 {
     struct wf_periods all =
-        c->was && c->was->coverage == c->is->coverage ? (struct wf_periods){0} : new_gaps(c, NULL);
+        c->was && c->was->coverage == c->is->coverage
+            ? (struct wf_periods){0}
+            : new_gaps(c, wf_outlook_unskipped(&c->after->outlook, c->is->name));
 
     if (all.n == 0)
         return;

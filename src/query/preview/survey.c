@@ -191,7 +191,7 @@ static void survey_hotline(struct surveyor *v, struct wf_surveyed *item)
 
 static bool same_coverage(const struct wf_coverage *a, const struct wf_coverage *b)
 {
-    bool same = a->exists == b->exists && a->ends == b->ends &&
+    bool same = a->exists == b->exists && a->ends == b->ends && a->kept_until == b->kept_until &&
                 a->never_on_call == b->never_on_call && a->n_names == b->n_names &&
                 wf_timelines_equal(&a->shifts, &b->shifts) && a->n_overrides == b->n_overrides;
 

@@ -110,7 +110,7 @@ static void refresh_with_followers(struct wf_op *op, const char *name)
 
     if (!s || !plan)
         return;
-    wf_followers_update(op, s, plan);
+    wf_followers_update(op, s, plan, WF_PLAN_NO_EDIT);
     wf_shifts_refresh(op, name);
 }
 

@@ -146,6 +146,7 @@ struct part {
     const Wf__ImportRecord *record;
     bool listed;             // see Change.listed
     bool delete_credentials; // see Change.delete_credentials
+    bool immediately;        // see Change.immediately
     bool stays;              // the user whom it deletes is the last admin
     Wf__ConfigAction action;
     ProtobufCMessage *thing;    // may be NULL
@@ -162,6 +163,7 @@ static void begin(struct part *p, const struct wf_op *op, const Wf__StagedChange
     p->contacts = s->change ? s->change->contacts : NULL;
     p->record = s->change ? s->change->import_record : NULL;
     p->delete_credentials = s->change && s->change->delete_credentials;
+    p->immediately = s->change && s->change->immediately;
     p->op.cmd = &p->cmd;
     p->cmd.plan = s->plan;
     p->cmd.clock = s->clock;
@@ -309,6 +311,8 @@ static void update(struct part *p)
     *(void **)wf_field_at(r, "update_mask") = &mask;
     if (is_a(p, &wf__probe__descriptor))
         ((Wf__UpdateProbeRequest *)r)->delete_credentials = p->delete_credentials;
+    if (is_a(p, &wf__schedule__descriptor))
+        ((Wf__UpdateScheduleRequest *)r)->immediately = p->immediately;
     p->op.s->hooks->apply_part(&p->op);
 }
 

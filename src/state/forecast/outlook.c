@@ -10,6 +10,7 @@
 #include "state/core/db/rows.h"
 #include "state/core/resources/things.h"
 #include "state/oncall/holidays.h"
+#include "state/oncall/skipped_days.h"
 #include "state/responders/commanders.h"
 #include "state/self_monitoring/owners.h"
 #include "state/alert_rules/clocks.h"
@@ -473,7 +474,7 @@ static const struct wf_timeline *gaps_in(struct wf_outlook *o, const char *const
     return *known = any ? t : &never;
 }
 
-const struct wf_timeline *wf_outlook_gaps(struct wf_outlook *o, const char *schedule)
+static const struct wf_timeline *empty_times(struct wf_outlook *o, const char *schedule)
 {
     const char *target = wf_arena_printf(&o->arena, "schedule/%s", schedule);
     const struct wf_timeline *own = gaps_in(o, &schedule, 1, &always), *gaps = NULL;
@@ -488,6 +489,44 @@ const struct wf_timeline *wf_outlook_gaps(struct wf_outlook *o, const char *sche
                                   gaps_in(o, (*step)->schedules, (*step)->n_schedules,
                                           wf_outlook_needed(o, p->name)));
     return gaps ? gaps : own;
+}
+
+const struct wf_timeline *wf_outlook_unskipped(struct wf_outlook *o, const char *schedule)
+{
+    const struct wf_timeline skipped = wf_skipped_days(o->forecaster.db, &o->arena, schedule);
+    const char *target = wf_arena_printf(&o->arena, "schedule/%s", schedule);
+    wf_unix_ms end = o->period.until;
+
+    if (skipped.n == 0)
+        return &always;
+    g_autoptr(GPtrArray) levels = g_ptr_array_new();
+    g_autoptr(GPtrArray) needed = g_ptr_array_new();
+    for (const Wf__Policy *p = NULL; NEXT_USER(o, target, POLICY, policy, p);) {
+        g_ptr_array_add(levels, (void *)wf_outlook_policy(o, p, WF__URGENCY__HIGH));
+        g_ptr_array_add(needed, (void *)wf_outlook_needed(o, p->name));
+    }
+    struct wf_timeline *t = new_timeline(o);
+    for (wf_unix_ms at = o->period.from, until = end; at < end; at = until, until = end) {
+        bool counts = !wf_value_at(&skipped, at, &until);
+        for (unsigned i = 0; !counts && i < levels->len; i++)
+            counts = wf_value_at(needed->pdata[i], at, &until) &&
+                     wf_value_at(levels->pdata[i], at, &until) == WF_REACH_NONE;
+        wf_timeline_set(t, at, counts);
+    }
+    return t;
+}
+
+const struct wf_timeline *wf_outlook_gaps(struct wf_outlook *o, const char *schedule)
+{
+    const struct wf_timeline *empty = empty_times(o, schedule);
+    const struct wf_timeline *counted =
+        empty == &never ? &always : wf_outlook_unskipped(o, schedule);
+
+    if (counted == &always)
+        return empty;
+    struct wf_timeline *t = new_timeline(o);
+    wf_timeline_stack(t, empty, counted, WF_WITHIN);
+    return t;
 }
 
 // --- patterns ---

@@ -54,8 +54,10 @@ const struct wf_timeline *wf_outlook_add_maintenance(struct wf_outlook *o,
 const struct wf_timeline *wf_outlook_route(struct wf_outlook *o, const Wf__Route *route);
 // 1 while the policy can get urgent alerts; always if nothing uses it yet.
 const struct wf_timeline *wf_outlook_needed(struct wf_outlook *o, const char *policy);
+// 0 on the days that the schedule skips on purpose, unless one of its policies would then page nobody.
+const struct wf_timeline *wf_outlook_unskipped(struct wf_outlook *o, const char *schedule);
 // 1 while nobody is on call in the schedule, unless each step that pages it has another schedule with
-// somebody, or is not needed then.
+// somebody, or is not needed then. Only the times of wf_outlook_unskipped() count.
 const struct wf_timeline *wf_outlook_gaps(struct wf_outlook *o, const char *schedule);
 
 // True if services use the policy or schedule, but none for which wf_service_is_live() holds.

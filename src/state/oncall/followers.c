@@ -6,9 +6,12 @@
 
 #include "base/limits/state.h"
 #include "domain/pager/time/follow.h"
+#include "proto/arena.h"
 #include "proto/fields.h"
 #include "state/core/refuse.h"
+#include "state/core/resources/ownership.h"
 #include "state/core/resources/things.h"
+#include "state/oncall/kept_shifts.h"
 #include "state/oncall/schedule.h"
 #include "state/oncall/shifts.h"
 
@@ -80,18 +83,82 @@ static Wf__Schedule *find_schedule(struct wf_op *op, const char *name)
 }
 
 void wf_followers_update(struct wf_op *op, const Wf__Schedule *primary,
-                         const Wf__SchedulePlan *plan)
+                         const Wf__SchedulePlan *plan, enum wf_plan_cause cause)
 {
     for (const char *name = ""; (name = wf_follower_after(op, primary->name, name));) {
         Wf__Schedule *s = find_schedule(op, name);
         if (!s)
             return; // the state is damaged, and the node stops
-        const Wf__FollowedRules *before = s->followed;
+        const Wf__Schedule before = *s;
         s->followed = wf_follow_rules(op->arena, primary, s);
-        if (!before || !wf_messages_equal(&before->base, &s->followed->base))
+        if (!before.followed || !wf_messages_equal(&before.followed->base, &s->followed->base))
             wf_thing_derive(op, &wf_kind_schedule, &s->base);
+        if (cause == WF_PLAN_EDITED)
+            wf_kept_shifts_update(op, &before, s, plan);
+        else if (cause == WF_PLAN_EDITED_NOW)
+            (void)wf_kept_shifts_end(op, s);
         wf_shifts_plan(op, s, plan);
     }
+}
+
+// --- detaching ----------------------------------------------------------------------------------
+
+// Returns a shallow copy of the follower that has the followed layers as its own.
+static Wf__Schedule detached(const Wf__Schedule *follower)
+{
+    Wf__Schedule s = wf_rules_of(follower);
+
+    s.follows = "";
+    s.turns_ahead = 0;
+    s.followed = NULL;
+    return s;
+}
+
+bool wf_follower_may_be_detached(struct wf_op *op, const ProtobufCMessage *thing)
+{
+    static const char *const fields[] = {"follows", "turns_ahead", "layers", "temporary", NULL};
+    const Wf__Schedule *s = (const Wf__Schedule *)thing;
+
+    if (!wf_has_schema(op, WF_SCHEMA_10) || !*s->follows ||
+        op->cmd->request_case != WF__COMMAND__REQUEST_UPDATE_SCHEDULE)
+        return false;
+    const Wf__UpdateScheduleRequest *r = op->cmd->update_schedule;
+    const Wf__Schedule *primary = find_schedule(op, s->follows);
+    const Wf__Schedule wanted = detached(s);
+    size_t n = r->update_mask ? r->update_mask->n_paths : 0;
+    unsigned named = 0;
+    for (size_t i = 0; i < n; i++) {
+        unsigned k = 0;
+        while (fields[k] && strcmp(fields[k], r->update_mask->paths[i]) != 0)
+            k++;
+        if (!fields[k] || !wf_field_equal(protobuf_c_message_descriptor_get_field_by_name(
+                                              thing->descriptor, fields[k]),
+                                          &wanted.base, &r->schedule->base))
+            return false;
+        named |= 1U << k;
+    }
+    return named == (1U << (G_N_ELEMENTS(fields) - 1)) - 1 && !r->immediately && primary &&
+           wf_caller_owns(op, &primary->base);
+}
+
+size_t wf_followers_detach(struct wf_op *op, const char *primary, const char ***out)
+{
+    size_t n = 0;
+
+    *out = NULL;
+    for (const char *name = ""; (name = wf_follower_after(op, primary, name));) {
+        const Wf__Schedule *follower = find_schedule(op, name);
+        if (!follower)
+            break; // the state is damaged, and the node stops
+        Wf__Schedule *s = WF_NEW(op->arena, Wf__Schedule, wf__schedule__init);
+        *s = detached(follower);
+        wf_thing_replace(op, &wf_kind_schedule, &s->base,
+                         wf_arena_printf(op->arena,
+                                         "%s gave the schedule %s its own layers, by deleting %s",
+                                         op->display, name, primary));
+        *out = wf_arena_grow(op->arena, *out, n++, (void *)name);
+    }
+    return n;
 }
 
 // --- after an offboarding -----------------------------------------------------------------------

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/oncall/override_review.h"
 
+#include <string.h>
 #include <sys/param.h>
 
 #include "proto/time.h"
@@ -20,14 +21,25 @@ static Wf__NoEffect why_no_effect(struct wf_op *op, const struct wf_override_eff
                                                            : WF__NO_EFFECT__REPLACED;
 }
 
+static bool same_receivers(const struct wf_override_effect *e)
+{
+    bool same = e->n_passed_on_to == e->m->n_passed_on_to;
+
+    for (size_t i = 0; same && i < e->n_passed_on_to; i++)
+        same = strcmp(e->passed_on_to[i], e->m->passed_on_to[i]) == 0;
+    return same;
+}
+
 static void review(struct wf_op *op, struct wf_arena *a, const struct wf_override_effect *e)
 {
     Wf__Override *o = e->m;
     Wf__NoEffect why = why_no_effect(op, e);
     bool new_swap = o->swap && !o->swap->agreed;
 
-    if (why == o->no_effect && !new_swap)
+    if (why == o->no_effect && !new_swap && same_receivers(e))
         return;
+    o->passed_on_to = e->passed_on_to;
+    o->n_passed_on_to = e->n_passed_on_to;
     if (new_swap) {
         wf_duration_init(o->swap->agreed = wf_arena_alloc(a, sizeof *o->swap->agreed), e->replaced);
         o->swap->last_shift_ends_at = wf_arena_time(a, e->replaced_until);

@@ -17,9 +17,11 @@
 #include "state/core/resources/ownership.h"
 #include "state/core/refuse.h"
 #include "state/core/resources/things.h"
+#include "state/oncall/cover_chains.h"
 #include "state/oncall/cover_parts.h"
 #include "state/oncall/override_rules.h"
 #include "state/oncall/restricted_shifts.h"
+#include "state/oncall/skipped_days.h"
 #include "state/oncall/swaps.h"
 #include "state/oncall/time_off_cover.h"
 #include "state/oncall/user_shifts.h"
@@ -215,7 +217,7 @@ static size_t gaps_of(struct wf_op *op, const Wf__Override *o, Wf__Shift ***out)
                                       .max = WF_GAPS_SHOWN,
                                       .which = WF_SHIFTS_GAPS};
 
-    return wf_shifts_find(&op->s->db, op->arena, o->schedule, &q, out);
+    return wf_shifts_and_skips(&op->s->db, op->arena, o->schedule, &q, out);
 }
 
 static void check_people(struct wf_op *op, const Wf__Override *o)
@@ -258,6 +260,37 @@ void wf_close_covered_requests(struct wf_op *op, const Wf__Override *cover)
     }
 }
 
+// Makes the override replace whoever is on call. If that is not one person throughout, it replaces everybody.
+static bool need_one_on_call(struct wf_op *op, Wf__Override *o)
+{
+    const struct wf_shifts_asked q = {.from = wf_timestamp_ms(o->starts_at),
+                                      .until = wf_timestamp_ms(o->ends_at),
+                                      .max = WF_HANDOVERS_MAX};
+    const char *replaced = "";
+    bool several = false, gap = false;
+    Wf__Shift **list;
+
+    for (size_t i = 0, n = wf_shifts_and_skips(&op->s->db, op->arena, o->schedule, &q, &list);
+         i < n; i++) {
+        const Wf__Shift *s = list[i];
+        if (s->n_users > 1)
+            return wf_refuse_field(op, WF_WHY_REQUIRED, "instead_of", 0,
+                                   "%s and %s are on call at the same time: say who is replaced, "
+                                   "or add %s as an extra person",
+                                   wf_named(op, "user", s->users[0]),
+                                   wf_named(op, "user", s->users[1]),
+                                   wf_named(op, "user", o->user));
+        gap |= s->n_users == 0 && !s->skipped;
+        if (s->n_users == 0 || strcmp(s->users[0], o->user) == 0)
+            continue;
+        several |= *replaced && strcmp(replaced, s->users[0]) != 0;
+        replaced = s->users[0];
+    }
+    o->instead_of = several ? "" : replaced;
+    o->taken = *replaced && (several || gap);
+    return true;
+}
+
 void wf_override_create(struct wf_op *op, const Wf__CreateOverrideRequest *r)
 {
     if (!wf_need_message(op, "override", r->override))
@@ -275,7 +308,9 @@ void wf_override_create(struct wf_op *op, const Wf__CreateOverrideRequest *r)
     wf_need_line(op, "reason", o->reason, 0, WF_TITLE_MAX);
     check_people(op, o);
     wf_need_shift_period(op, o->schedule, &o->starts_at, o->ends_at);
-    if (!wf_fits(op) || !wf_need_open_schedule(op, o->schedule) || !need_free_hours(op, o) ||
+    bool replaces = r->replace && !*o->instead_of;
+    if (!wf_fits(op) || !wf_need_open_schedule(op, o->schedule) ||
+        (replaces && !need_one_on_call(op, o)) || (!o->taken && !need_free_hours(op, o)) ||
         !wf_need_override_room(op, o->schedule, 1) ||
         !wf_need_roster_room(op, o->schedule, o->user, ""))
         return;
@@ -292,11 +327,11 @@ void wf_override_create(struct wf_op *op, const Wf__CreateOverrideRequest *r)
     answer->n_gaps = gaps_of(op, o, &answer->gaps);
     if (op->dry)
         answer->n_shifts =
-            wf_shifts_find(&op->s->db, op->arena, o->schedule,
-                           &(struct wf_shifts_asked){.from = wf_timestamp_ms(o->starts_at),
-                                                     .until = wf_timestamp_ms(o->ends_at),
-                                                     .max = WF_SHIFTS_PREVIEWED},
-                           &answer->shifts);
+            wf_shifts_and_skips(&op->s->db, op->arena, o->schedule,
+                                &(struct wf_shifts_asked){.from = wf_timestamp_ms(o->starts_at),
+                                                          .until = wf_timestamp_ms(o->ends_at),
+                                                          .max = WF_SHIFTS_PREVIEWED},
+                                &answer->shifts);
     op->response = &answer->base;
 }
 
@@ -361,10 +396,14 @@ void wf_override_delete(struct wf_op *op, const Wf__DeleteOverrideRequest *r)
         answer->n_gaps = gaps_of(op, o, &answer->gaps);
         return;
     }
+    Wf__Override **links;
+    size_t n =
+        wf_overrides_between(&op->s->db, op->arena, o->schedule, op->time, INT64_MAX, &links);
     cancel(op, o);
     if (wf_has_schema(op, WF_SCHEMA_5))
         cancel_other_half(op, o, answer);
     wf_shifts_refresh(op, o->schedule);
+    answer->n_passed_on = wf_cover_chain_cancel(op, o, links, n, &answer->passed_on);
     answer->n_gaps = gaps_of(op, o, &answer->gaps);
     if (answer->also_cancelled || answer->already_served)
         announce_cancelled_swap(op, *o, answer);

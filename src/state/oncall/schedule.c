@@ -21,10 +21,12 @@
 #include "state/core/resources/update.h"
 #include "state/oncall/calendars.h"
 #include "state/oncall/followers.h"
+#include "state/oncall/kept_shifts.h"
 #include "state/oncall/past.h"
 #include "state/oncall/schedule_names.h"
 #include "state/oncall/shift_journal.h"
 #include "state/oncall/shifts.h"
+#include "state/oncall/skipped_days.h"
 
 static const wf_unix_ms DAY = 86400000;
 enum { PREVIEW_BYTES = 48 * 1024 }; // a month of hourly shifts
@@ -228,6 +230,30 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     op->s->hooks->commanders_changed(op, before, after);
 }
 
+static Wf__Schedule *find(struct wf_op *op, const char *name)
+{
+    return (Wf__Schedule *)wf_thing_find(&op->s->db, op->arena, &wf_kind_schedule, name);
+}
+
+// Applying a waiting edit now is a change, even if no field changes.
+static const char *updating(struct wf_op *op, const ProtobufCMessage *thing,
+                            const Google__Protobuf__FieldMask *mask)
+{
+    const Wf__Schedule *s = (const Wf__Schedule *)thing;
+
+    (void)mask;
+    if (!op->cmd->update_schedule->immediately)
+        return NULL;
+    bool waits = wf_kept_until(s) > op->time;
+    for (const char *name = ""; !waits && (name = wf_follower_after(op, s->name, name));) {
+        const Wf__Schedule *follower = find(op, name);
+        waits = follower && wf_kept_until(follower) > op->time;
+    }
+    return waits ? wf_arena_printf(op->arena, "%s changed the schedule %s, with immediate effect",
+                                   op->display, s->name)
+                 : NULL;
+}
+
 const struct wf_kind wf_kind_schedule = {
     .service = &wf__schedule_service__descriptor,
     .type = &wf__schedule__descriptor,
@@ -237,34 +263,42 @@ const struct wf_kind wf_kind_schedule = {
               {.field = "temporary.layers.users", .on_call = true},
               {.field = "follows", .kind = &wf_kind_schedule},
               {.field = "followed.layers.users", .on_call = true},
-              {.field = "followed.temporary.layers.users", .on_call = true}},
+              {.field = "followed.temporary.layers.users", .on_call = true},
+              {.field = "kept_shifts.users", .on_call = true}},
     .check = check,
+    .updating = updating,
+    .is_shared = wf_follower_may_be_detached,
     .changed = changed,
     .current_name = wf_schedule_current_name,
 };
 
 // --- changes ------------------------------------------------------------------------------------
 
-static void store_plan(struct wf_op *op, const Wf__Schedule *s, const Wf__SchedulePlan *plan)
+static void store_plan(struct wf_op *op, const Wf__Schedule *s, const Wf__SchedulePlan *plan,
+                       enum wf_plan_cause cause)
 {
     wf_shifts_plan(op, s, plan);
-    wf_followers_update(op, s, plan);
+    wf_followers_update(op, s, plan, cause);
 }
 
-// The shifts follow; *gaps is when there is nobody.
-static size_t follow(struct wf_op *op, const Wf__Schedule *s, Wf__Shift ***gaps)
+// The shifts follow; *gaps is when there is nobody. Those on call by the rules `kept`, unless it is NULL, stay so.
+static size_t follow(struct wf_op *op, Wf__Schedule *s, const Wf__Schedule *kept, Wf__Shift ***gaps)
 {
     const Wf__SchedulePlan *plan =
         *s->follows ? wf_shifts_plan_of(&op->s->db, op->arena, s->follows) : op->cmd->plan;
 
     if (!plan)
         return 0; // the state is damaged, and the node stops
-    store_plan(op, s, plan);
+    if (kept)
+        wf_kept_shifts_update(op, kept, s, plan);
+    else
+        (void)wf_kept_shifts_end(op, s);
+    store_plan(op, s, plan, kept ? WF_PLAN_EDITED : WF_PLAN_EDITED_NOW);
     // A follower's plan is extended with its primary's.
     wf_due_set(op, WF_DUE_SHIFTS, s->name, *s->follows ? 0 : op->time + DAY);
     if (op->bulk)
         return 0;
-    return wf_shifts_find(
+    return wf_shifts_and_skips(
         &op->s->db, op->arena, s->name,
         &(struct wf_shifts_asked){
             .from = op->time, .until = INT64_MAX, .max = WF_GAPS_SHOWN, .which = WF_SHIFTS_GAPS},
@@ -279,7 +313,7 @@ static size_t preview(struct wf_op *op, const char *schedule, const Wf__TimeSpan
     const struct wf_shifts_asked q = {.from = wf_timestamp_ms(period->starts_at),
                                       .until = wf_timestamp_ms(period->ends_at),
                                       .max = WF_SHIFTS_SHOWN_MAX};
-    size_t n = wf_shifts_find(&op->s->db, op->arena, schedule, &q, out), bytes = 0, fit = 0;
+    size_t n = wf_shifts_and_skips(&op->s->db, op->arena, schedule, &q, out), bytes = 0, fit = 0;
     while (fit < n && bytes < PREVIEW_BYTES)
         bytes += wf__shift__get_packed_size((*out)[fit++]);
     return fit;
@@ -291,7 +325,7 @@ void wf_schedule_create(struct wf_op *op, const Wf__CreateScheduleRequest *r)
     if (!op->response)
         return;
     Wf__CreateScheduleResponse *answer = (Wf__CreateScheduleResponse *)(uintptr_t)op->response;
-    answer->n_gaps = follow(op, answer->schedule, &answer->gaps);
+    answer->n_gaps = follow(op, answer->schedule, NULL, &answer->gaps);
     answer->n_shifts = preview(op, answer->schedule->name, r->preview, &answer->shifts);
 }
 
@@ -315,6 +349,17 @@ static const Wf__UpdateScheduleRequest *need_advance(struct wf_op *op, const Wf_
     return copy;
 }
 
+static void end_kept_shifts(struct wf_op *op, Wf__Schedule *s)
+{
+    if (wf_kept_shifts_end(op, s))
+        wf_shifts_refresh(op, s->name);
+    for (const char *name = ""; (name = wf_follower_after(op, s->name, name));) {
+        Wf__Schedule *follower = find(op, name);
+        if (follower && wf_kept_shifts_end(op, follower))
+            wf_shifts_refresh(op, name);
+    }
+}
+
 void wf_schedule_update(struct wf_op *op, const Wf__UpdateScheduleRequest *r)
 {
     const ProtobufCMessage *old = wf_thing_find(&op->s->db, op->arena, &wf_kind_schedule,
@@ -326,9 +371,27 @@ void wf_schedule_update(struct wf_op *op, const Wf__UpdateScheduleRequest *r)
     if (!op->response)
         return;
     Wf__UpdateScheduleResponse *answer = (Wf__UpdateScheduleResponse *)(uintptr_t)op->response;
+    const Wf__Schedule *kept = r->immediately || r->advance_layer ? NULL : (const void *)old;
     if (!same_rules(old, &answer->schedule->base))
-        answer->n_gaps = follow(op, answer->schedule, &answer->gaps);
+        answer->n_gaps = follow(op, answer->schedule, kept, &answer->gaps);
+    else if (!kept)
+        end_kept_shifts(op, answer->schedule);
     answer->n_shifts = preview(op, answer->schedule->name, r->preview, &answer->shifts);
+}
+
+// True if the schedule has followers, and nothing else keeps the request from deleting it. Otherwise it may refuse.
+// The files of a change set would still name the primary, so there the followers prevent it.
+static bool only_followers_remain(struct wf_op *op, const Wf__DeleteScheduleRequest *r)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_10) || op->bulk || !wf_follower_after(op, r->name, ""))
+        return false;
+    for (int i = 0; i < op->s->hooks->n_kinds; i++) {
+        const struct wf_kind *by = op->s->hooks->kinds[i];
+        if (by != &wf_kind_schedule && wf_thing_named_by(op, &wf_kind_schedule, r->name, by, ""))
+            return false;
+    }
+    const Wf__Schedule *s = (void *)wf_need_own_thing(op, &wf_kind_schedule, "name", r->name);
+    return s && wf_need_revision(op, r->revision, s->revision);
 }
 
 void wf_schedule_delete(struct wf_op *op, const Wf__DeleteScheduleRequest *r)
@@ -337,13 +400,21 @@ void wf_schedule_delete(struct wf_op *op, const Wf__DeleteScheduleRequest *r)
     size_t n = wf_has_schema(op, WF_SCHEMA_9)
                    ? wf_calendars_of_schedule(&op->s->db, op->arena, r->name, &feeds)
                    : 0;
+    const char **detached = NULL;
+    size_t n_detached =
+        only_followers_remain(op, r) ? wf_followers_detach(op, r->name, &detached) : 0;
 
-    wf_thing_delete(op, r);
+    if (wf_fits(op))
+        wf_thing_delete(op, r);
     if (!op->response)
         return;
     Wf__DeleteScheduleResponse *answer = (Wf__DeleteScheduleResponse *)(uintptr_t)op->response;
     answer->ended_calendars = feeds;
     answer->n_ended_calendars = n;
+    answer->detached_followers = detached;
+    answer->n_detached_followers = n_detached;
+    for (size_t i = 0; i < n_detached; i++) // their plans were extended with the primary's
+        wf_due_set(op, WF_DUE_SHIFTS, detached[i], op->time + DAY);
     wf_shifts_drop(op, r->name);
     wf_due_set(op, WF_DUE_SHIFTS, r->name, 0);
 }
@@ -448,7 +519,7 @@ void wf_schedule_extend(struct wf_op *op, const Wf__ExtendScheduleCommand *c)
         .from = op->time, .until = INT64_MAX, .max = 2 * WF_HANDOVERS_MAX};
     bool newer = strcmp(c->plan->time_zones, old->time_zones) != 0;
     size_t n = newer ? wf_shifts_find(db, op->arena, s->name, &q, &before) : 0;
-    store_plan(op, s, newer ? c->plan : append(op, old, c->plan));
+    store_plan(op, s, newer ? c->plan : append(op, old, c->plan), WF_PLAN_NO_EDIT);
     if (!newer)
         return;
     size_t m = wf_shifts_find(db, op->arena, s->name, &q, &after);

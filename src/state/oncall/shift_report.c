@@ -339,6 +339,20 @@ static void compare_overrides(const struct wf_op *op, struct wf_arena *a, Wf__Sc
     }
 }
 
+// Returns who stays on call if the request has made an edit wait for the next handoff, or NULL.
+static Wf__Shift *kept_shift(const struct wf_op *op, struct wf_arena *a,
+                             const struct wf_coverage *before, const struct wf_coverage *after)
+{
+    if (after->kept_until <= op->time || after->kept_until == before->kept_until)
+        return NULL;
+    Wf__Shift *s = WF_NEW(a, Wf__Shift, wf__shift__init);
+    s->starts_at = wf_arena_time(a, op->time);
+    s->ends_at = wf_arena_time(a, after->kept_until);
+    s->n_users = wf_coverage_names(
+        a, after, wf_coverage_at(after, op->time, &(wf_unix_ms){INT64_MAX}), &s->users);
+    return s;
+}
+
 Wf__ScheduleImpact *wf_shift_impact(const struct wf_op *op, struct wf_arena *a,
                                     const struct wf_coverage *before,
                                     const struct wf_coverage *after, struct wf_period *differing)
@@ -353,6 +367,7 @@ Wf__ScheduleImpact *wf_shift_impact(const struct wf_op *op, struct wf_arena *a,
     compare_shifts(a, m, before, after, differing);
     compare_overrides(op, a, m, before, after);
     m->n_never_on_call = wf_coverage_names(a, after, after->never_on_call, &m->never_on_call);
+    m->kept = kept_shift(op, a, before, after);
     return m;
 }
 
@@ -368,7 +383,7 @@ static Wf__ScheduleImpact *compare(struct wf_op *op, struct wf_watched *w,
     m->schedule = w->name;
     w->after = after;
     w->differs = m->n_users > 0;
-    return m->n_users + m->n_overrides + m->n_never_on_call > 0 ? m : NULL;
+    return m->n_users + m->n_overrides + m->n_never_on_call > 0 || m->kept ? m : NULL;
 }
 
 // Adds the schedules whose shifts the command has rewritten, although wf_shift_report_prepare() did not foresee it.
@@ -401,6 +416,7 @@ static void use_stored_shifts(struct wf_op *op, struct wf_watched *w)
     struct wf_coverage *stored = wf_shifts_before(op, &op->impacts->arena, e);
     stored->overrides = w->before->overrides;
     stored->n_overrides = w->before->n_overrides;
+    stored->kept_until = w->before->kept_until;
     w->before = stored;
 }
 

@@ -20,179 +20,17 @@
 #include "state/oncall/calendars.h"
 #include "state/oncall/followers.h"
 #include "state/oncall/impossible_requests.h"
+#include "state/oncall/kept_shifts.h"
 #include "state/oncall/override_review.h"
 #include "state/oncall/overrides.h"
 #include "state/oncall/past.h"
 #include "state/oncall/schedule.h"
 #include "state/oncall/shift_journal.h"
+#include "state/oncall/stacking.h"
 #include "state/oncall/swaps.h"
 #include "state/oncall/time_off_cover.h"
 
 enum { ROW = 128, SAID = 3 }; // shifts in a row; schedules that a sentence names
-
-// --- people -------------------------------------------------------------------------------------
-
-// The people of a timeline by number.
-struct roster {
-    const char *names[WF_PEOPLE_MAX];
-    // Somebody without access has one more number for each override that puts them in another's
-    // place. Later overrides take hours from that number, and the rest goes back.
-    struct {
-        const Wf__Override *by; // NULL: an ordinary number
-        wf_people back;
-    } lent[WF_PEOPLE_MAX];
-    unsigned n;
-};
-
-static unsigned add_person(struct roster *r, const char *name)
-{
-    WF_ASSERT(r->n < WF_PEOPLE_MAX); // the limits of a schedule and its overrides
-    r->names[r->n] = name;
-    return r->n++;
-}
-
-// The person's ordinary number, which is added if they have none.
-static unsigned person(struct roster *r, const char *name)
-{
-    for (unsigned i = 0; i < r->n; i++)
-        if (!r->lent[i].by && strcmp(r->names[i], name) == 0)
-            return i;
-    return add_person(r, name);
-}
-
-// The person's numbers, and those whose hours go back to them.
-static wf_people set_of(const struct roster *r, const char *name)
-{
-    wf_people set = 0;
-
-    for (unsigned i = 0; *name && i < r->n; i++) // the roster has "" if a turn is nobody's
-        if (strcmp(r->names[i], name) == 0 || r->lent[i].back & set)
-            set |= WF_PERSON(i);
-    return set;
-}
-
-// --- what rules and overrides come to -----------------------------------------------------------
-
-// Returns the most shifts that there were on the way: a later layer may hide them.
-static size_t stack_layers(struct wf_op *op, const Wf__Schedule *s, const Wf__SchedulePlan *plan,
-                           struct roster *r, struct wf_timeline *t)
-{
-    Wf__Layer **layers;
-    size_t n = wf_schedule_layers(op->arena, s, &layers), most = 0;
-
-    for (size_t i = 0; i < n && i < plan->n_layers; i++) {
-        struct wf_timeline layer = {0}, both = {0};
-        uint8_t number[WF_LIST_MAX];
-        for (size_t u = 0; u < layers[i]->n_users; u++)
-            number[u] = (uint8_t)person(r, layers[i]->users[u]);
-        wf_plan_read(plan->layers[i], (wf_unix_ms)plan->starts * WF_MINUTE_MS, number, &layer);
-        wf_timeline_stack(&both, t, &layer, layers[i]->joins ? WF_JOINS : WF_REPLACES);
-        most = most > t->n + layer.n ? most : t->n + layer.n;
-        wf_timeline_free(&layer);
-        wf_timeline_free(t);
-        *t = both;
-    }
-    if (t->n > 0 && t->steps[0].at > op->time)
-        t->steps[0].at = op->time; // the cluster's time was set back: the turn had begun then, too
-    return most;
-}
-
-static wf_people who_comes(struct wf_op *op, struct roster *r, const Wf__Override *o,
-                           wf_people goes)
-{
-    if (o->user[0] == '\0')
-        return 0;
-    if (!goes || wf_may_hold(op, o->user, WF__INCIDENT_ROLE__UNSPECIFIED))
-        return WF_PERSON(person(r, o->user));
-    unsigned i = add_person(r, o->user);
-    r->lent[i].by = o;
-    r->lent[i].back = goes;
-    return WF_PERSON(i);
-}
-
-static void in_hours_of(const Wf__Override *o, struct wf_timeline *t, wf_people goes,
-                        wf_people comes)
-{
-    wf_timeline_override(t, wf_timestamp_ms(o->starts_at), wf_timestamp_ms(o->ends_at), goes,
-                         comes);
-}
-
-// For how much of an override's remaining time one of these people is on call. *last, unless NULL: when that ends.
-static int64_t time_on_call(const struct wf_timeline *t, wf_people who, const Wf__Override *o,
-                            wf_unix_ms now, wf_unix_ms *last)
-{
-    wf_unix_ms from = MAX(now, wf_timestamp_ms(o->starts_at)), until = wf_timestamp_ms(o->ends_at);
-    const struct wf_step *first = wf_timeline_at(t, from);
-    int64_t ms = 0;
-
-    for (size_t i = first ? (size_t)(first - t->steps) : 0; i < t->n && t->steps[i].at < until;
-         i++) {
-        wf_unix_ms end = i + 1 < t->n ? MIN(t->steps[i + 1].at, until) : until;
-        if (!(t->steps[i].who & who))
-            continue;
-        ms += end - MAX(t->steps[i].at, from);
-        if (last)
-            *last = end;
-    }
-    return ms;
-}
-
-// True if applying the override adds a number to the roster.
-static bool needs_number(struct wf_op *op, const struct roster *r, const Wf__Override *o)
-{
-    return *o->user &&
-           !(wf_may_hold(op, o->user, WF__INCIDENT_ROLE__UNSPECIFIED) && set_of(r, o->user));
-}
-
-// Numbers everyone who can be paged first, so that the overrides of former users cannot fill the
-// roster. Those are skipped when it is full, which leaves the replaced user on call.
-static void reserve_numbers(struct wf_op *op, Wf__Override *const *list, size_t n, struct roster *r)
-{
-    for (size_t i = 0; i < n && r->n < WF_PEOPLE_MAX; i++)
-        if (!list[i]->offered && wf_may_hold(op, list[i]->user, WF__INCIDENT_ROLE__UNSPECIFIED))
-            person(r, list[i]->user);
-}
-
-// effects, unless NULL, receives for how long each override finds the user whom it replaces.
-static void put_overrides(struct wf_op *op, Wf__Override *const *list, size_t n, struct roster *r,
-                          struct wf_timeline *t, struct wf_override_effect *effects)
-{
-    // At schema 2 the roster has room for all overrides, unless the time was set back.
-    bool many = n > WF_OVERRIDES_V2_MAX && wf_has_schema(op, WF_SCHEMA_3);
-
-    if (many)
-        reserve_numbers(op, list, n, r);
-    for (size_t i = 0; i < n; i++) {
-        const Wf__Override *o = list[i];
-        if (r->n == WF_PEOPLE_MAX && (!many || needs_number(op, r, o)))
-            continue;
-        wf_people goes = set_of(r, o->instead_of);
-        if (effects)
-            effects[i].replaced = time_on_call(t, goes, o, op->time, &effects[i].replaced_until);
-        if (o->taken && wf_may_hold(op, o->user, WF__INCIDENT_ROLE__UNSPECIFIED)) {
-            wf_people taker = WF_PERSON(person(r, o->user));
-            in_hours_of(o, t, 0, taker);
-            in_hours_of(o, t, ~taker, 0);
-            continue;
-        }
-        if (o->offered || (o->instead_of[0] != '\0' && !goes))
-            continue; // who goes was not there anyway
-        in_hours_of(o, t, goes, who_comes(op, r, o, goes));
-    }
-    for (unsigned i = r->n; i-- > 0;)
-        if (r->lent[i].by)
-            in_hours_of(r->lent[i].by, t, WF_PERSON(i), r->lent[i].back);
-}
-
-static wf_people with_access(struct wf_op *op, const struct roster *r)
-{
-    wf_people all = 0;
-
-    for (unsigned i = 0; i < r->n; i++)
-        if (wf_may_hold(op, r->names[i], WF__INCIDENT_ROLE__UNSPECIFIED))
-            all |= WF_PERSON(i);
-    return all;
-}
 
 // --- rows ---------------------------------------------------------------------------------------
 
@@ -242,7 +80,7 @@ static Wf__ShiftRow *unpack_row(struct wf_db *db, struct wf_arena *a, sqlite3_st
 // A row that is being made.
 struct making {
     Wf__ShiftRow row;
-    const struct roster *roster;
+    const struct wf_roster *roster;
     uint32_t place[WF_PEOPLE_MAX]; // of the roster's people in the row's names, from 1 on
 };
 
@@ -275,7 +113,7 @@ static Wf__Crew *crew_of(struct wf_arena *a, struct making *m, const struct stin
     return c;
 }
 
-static void put_row(struct wf_op *op, const char *schedule, const struct roster *r,
+static void put_row(struct wf_op *op, const char *schedule, const struct wf_roster *r,
                     const struct stint *s, size_t n, wf_unix_ms end)
 {
     struct wf_arena_mark mark = wf_arena_here(op->arena);
@@ -308,12 +146,12 @@ static void put_row(struct wf_op *op, const char *schedule, const struct roster 
     wf_arena_back(op->arena, mark);
 }
 
-static bool has_crew(const struct stint *s, struct roster *r, wf_people who)
+static bool has_crew(const struct stint *s, struct wf_roster *r, wf_people who)
 {
     wf_people has = s->who;
 
     for (size_t i = 0; s->crew && i < s->crew->n_users; i++) {
-        wf_people one = set_of(r, s->crew->users[i]) & who;
+        wf_people one = wf_roster_person(r, s->crew->users[i]) & who;
         if (!one)
             return false;
         has |= one;
@@ -345,7 +183,7 @@ static size_t keep_past(struct wf_op *op, const char *schedule, struct stint *li
 }
 
 static void store(struct wf_op *op, const char *schedule, const struct wf_timeline *t,
-                  struct roster *r, wf_unix_ms end)
+                  struct wf_roster *r, wf_unix_ms end)
 {
     const struct wf_step *s = wf_timeline_at(t, op->time), *last = t->steps + t->n;
     struct stint *list = wf_arena_alloc(op->arena, (ROW + t->n + 1) * sizeof *list);
@@ -388,15 +226,11 @@ Wf__SchedulePlan *wf_shifts_plan_of(struct wf_db *db, struct wf_arena *a, const 
 static void refresh(struct wf_op *op, const Wf__Schedule *s, const Wf__SchedulePlan *plan)
 {
     struct wf_timeline t = {0};
-    struct roster r = {.n = 0};
+    struct wf_roster r = {.n = 0};
     Wf__Override **list;
-
-    size_t most = stack_layers(op, s, plan, &r, &t);
     size_t n = wf_overrides_between(&op->s->db, op->arena, s->name, op->time, INT64_MAX, &list);
-    put_overrides(op, list, n, &r, &t, NULL);
-    WF_ASSERT(!t.failed); // out of memory: a state that cannot apply must stop
-    op->shifts += most > t.n ? most : t.n;
-    wf_timeline_keep(&t, with_access(op, &r));
+
+    wf_shifts_stack(op, (struct wf_planned_schedule){s, plan}, list, n, &r, &t);
     store(op, s->name, &t, &r, (wf_unix_ms)plan->ends * WF_MINUTE_MS);
     wf_timeline_free(&t);
     op->s->hooks->notices_look(op, s);
@@ -420,6 +254,11 @@ void wf_shifts_plan(struct wf_op *op, const Wf__Schedule *s, const Wf__ScheduleP
               " (SELECT max(starts_at) FROM shifts WHERE schedule = ?1 AND starts_at <= ?2)",
               "si", s->name, op->time - WF_SHIFTS_DAYS * 86400000ll);
     wf_rotation_sessions_extend(op, s);
+    if (op->bulk && wf_has_schema(op, WF_SCHEMA_10)) {
+        // Not wf_shifts_refresh(), which would reorder the followers before they can keep their shifts.
+        wf_mark_set(&op->s->db, WF_MARK_STALE, s->name, "", 1);
+        return;
+    }
     if (op->bulk) {
         wf_shifts_refresh(op, s->name);
         return;
@@ -459,6 +298,7 @@ static void refresh_now(struct wf_op *op, const char *schedule, wf_unix_ms rest_
     if (!s || !plan)
         return;
     uint32_t ends = plan->ends;
+    wf_kept_shifts_expire(op, (Wf__Schedule *)s);
     if (rest_at != 0 && shorten(plan, op->time))
         wf_due_by(op, WF_DUE_ROSTER, schedule, rest_at);
     else
@@ -522,107 +362,6 @@ void wf_shifts_drop(struct wf_op *op, const char *schedule)
     wf_swaps_end_all(op, schedule);
     wf_db_run(db, "DELETE FROM overrides WHERE schedule = ?", "s", schedule);
     wf_cover_watch(op, schedule);
-}
-
-// --- evaluating without storing -----------------------------------------------------------------
-
-// The users in a schedule's layers. Temporary layers that have ended do not count.
-static wf_people listed_users(struct wf_op *op, const Wf__Schedule *s, const struct roster *r)
-{
-    const Wf__Schedule rules = wf_rules_of(s);
-    Wf__Layer **layers;
-    size_t n = wf_schedule_layers(op->arena, s, &layers);
-    wf_people listed = 0;
-
-    if (rules.temporary && wf_timestamp_ms(rules.temporary->ends_at) <= op->time)
-        n = rules.n_layers;
-    for (size_t i = 0; i < n; i++)
-        for (size_t u = 0; u < layers[i]->n_users; u++)
-            listed |= set_of(r, layers[i]->users[u]);
-    return listed;
-}
-
-static wf_people on_call_after(const struct wf_timeline *t, wf_unix_ms at)
-{
-    wf_people who = 0;
-
-    for (size_t i = 0; i < t->n; i++)
-        if (i + 1 == t->n || t->steps[i + 1].at > at)
-            who |= t->steps[i].who;
-    return who;
-}
-
-// For how long an override applies in the final timeline t. replaced: see put_overrides().
-static int64_t effect_of(const Wf__Override *o, int64_t replaced, const struct roster *r,
-                         const struct wf_timeline *t, wf_unix_ms now)
-{
-    if (o->offered)
-        return time_on_call(t, set_of(r, o->instead_of), o, now, NULL);
-    if (!*o->user)
-        return replaced;
-    int64_t on_call = time_on_call(t, set_of(r, o->user), o, now, NULL);
-    return *o->instead_of && !o->taken ? MIN(replaced, on_call) : on_call;
-}
-
-// Copies the timeline and its names to c, and merges consecutive shifts of the same people.
-static void keep_shifts(struct wf_arena *keep, struct wf_coverage *c, const struct wf_timeline *t,
-                        const struct roster *r)
-{
-    c->shifts.n = c->n_names = 0;
-    c->shifts.steps = wf_arena_calloc(keep, t->n + 1, sizeof *t->steps);
-    for (size_t i = 0; i < t->n; i++)
-        if (i == 0 || t->steps[i].who != t->steps[i - 1].who)
-            c->shifts.steps[c->shifts.n++] = t->steps[i];
-    c->names = wf_arena_calloc(keep, r->n + 1, sizeof *c->names);
-    for (; c->n_names < r->n; c->n_names++)
-        c->names[c->n_names] = wf_arena_text(keep, r->names[c->n_names]);
-}
-
-static void evaluate(struct wf_op *op, struct wf_arena *keep, const Wf__Schedule *s,
-                     const Wf__SchedulePlan *plan, Wf__Override *const *list, size_t n,
-                     struct wf_coverage *c)
-{
-    enum { LOOKUP = 8 }; // reading a user or an override costs about as much as this many shifts
-    struct wf_timeline t = {0};
-    struct roster r = {.n = 0};
-
-    c->n_overrides = n;
-    c->overrides = wf_arena_calloc(keep, n + 1, sizeof *c->overrides);
-    c->work += stack_layers(op, s, plan, &r, &t);
-    wf_people listed = listed_users(op, s, &r), scheduled = on_call_after(&t, op->time);
-    put_overrides(op, list, n, &r, &t, c->overrides);
-    WF_ASSERT(!t.failed); // out of memory: a state that cannot apply must stop
-    wf_people eligible = with_access(op, &r);
-    wf_timeline_keep(&t, eligible);
-    c->work += LOOKUP * (1 + r.n + n);
-    c->never_on_call = listed & ~(scheduled & eligible);
-    for (size_t i = 0; i < n; i++) {
-        c->overrides[i].m = list[i];
-        c->overrides[i].ms = effect_of(list[i], c->overrides[i].replaced, &r, &t, op->time);
-    }
-    keep_shifts(keep, c, &t, &r);
-    wf_timeline_free(&t);
-}
-
-const struct wf_coverage *wf_shifts_evaluate(struct wf_op *op, struct wf_arena *keep,
-                                             const char *schedule)
-{
-    struct wf_arena_mark mark = wf_arena_here(op->arena);
-    struct wf_coverage *c = wf_arena_calloc(keep, 1, sizeof *c);
-    const ProtobufCMessage *s = wf_thing_find(&op->s->db, op->arena, &wf_kind_schedule, schedule);
-    const Wf__SchedulePlan *plan = s ? wf_shifts_plan_of(&op->s->db, op->arena, schedule) : NULL;
-
-    c->exists = plan != NULL;
-    c->ends = plan ? (wf_unix_ms)plan->ends * WF_MINUTE_MS : INT64_MAX;
-    if (plan) {
-        Wf__Override **list;
-        size_t n = wf_overrides_between(&op->s->db, keep, schedule, op->time, INT64_MAX, &list);
-        do
-            evaluate(op, keep, (const Wf__Schedule *)s, plan, list, n, c);
-        while (wf_swaps_remove_broken(op, keep, c, list, &n));
-    }
-    wf_arena_back(op->arena, mark);
-    return c;
 }
 
 // --- reading ------------------------------------------------------------------------------------

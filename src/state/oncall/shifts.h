@@ -51,6 +51,8 @@ struct wf_override_effect {
     // For how long it finds the user whom it replaces, whatever later overrides do, and when that time ends.
     int64_t replaced;
     wf_unix_ms replaced_until;
+    const char **passed_on_to; // see cover_chains.h. ms includes their time
+    size_t n_passed_on_to;
 };
 
 // Who is on call in a schedule from now on.
@@ -60,6 +62,7 @@ struct wf_coverage {
     struct wf_timeline shifts; // read only; person i is names[i]
     const char **names;
     unsigned n_names;
+    wf_unix_ms kept_until;   // an edit waits until then (kept_shifts.h); 0: none does
     wf_people never_on_call; // listed in a layer, but without a shift from the layers
     struct wf_override_effect *overrides;
     size_t n_overrides;
@@ -73,13 +76,17 @@ struct wf_coverage {
 const struct wf_coverage *wf_shifts_evaluate(struct wf_op *op, struct wf_arena *keep,
                                              const char *schedule);
 
+// Returns who is on call by a schedule's layers and kept shifts alone, in op's arena. The plan must fit the schedule.
+const struct wf_coverage *wf_shifts_of_rules(struct wf_op *op, const Wf__Schedule *s,
+                                             const Wf__SchedulePlan *plan);
+
 // Which shifts are meant: those that have a part between two times.
 struct wf_shifts_asked {
     wf_unix_ms from, until;
     size_t max; // the first ones
     enum {
         WF_SHIFTS_ALL,
-        WF_SHIFTS_GAPS,    // nobody is on call
+        WF_SHIFTS_GAPS,    // nobody is on call; see skipped_days.h
         WF_SHIFTS_WITH,    // the user is
         WF_SHIFTS_ALONE,   // the user is, and nobody else
         WF_SHIFTS_WITHOUT, // the user is not

@@ -14,6 +14,7 @@
 #include "state/core/queries/team_filter.h"
 #include "state/core/resources/things.h"
 #include "state/oncall/schedule.h"
+#include "state/oncall/skipped_days.h"
 #include "state/oncall/user_shifts.h"
 #include "state/contact_methods/contacts.h"
 #include "state/policies/conflict_search.h"
@@ -146,7 +147,10 @@ size_t wf_paging_gaps(struct wf_db *db, struct wf_arena *a, const char *schedule
     const struct wf_coverage *c = wf_coverage_read(db, a, schedule, period, WF_CONFLICTS_WORK);
     wf_people checked = 0, reached = 0;
     WF_SCOPED_FORECASTER(f, db);
-    size_t n = 0;
+    const struct wf_shifts_asked q = {
+        .from = period.from, .until = period.until, .max = max, .which = WF_SHIFTS_GAPS};
+    Wf__Shift **empty;
+    size_t n = 0, next = 0, n_empty = wf_shifts_and_skips(db, a, schedule, &q, &empty);
 
     *out = wf_arena_calloc(a, max, sizeof(Wf__Shift *));
     for (size_t i = 0; i < c->shifts.n && n < max; i++) {
@@ -158,9 +162,15 @@ size_t wf_paging_gaps(struct wf_db *db, struct wf_arena *a, const char *schedule
         }
         if (step->who & reached)
             continue;
+        wf_unix_ms end = i + 1 < c->shifts.n ? step[1].at : c->ends;
+        if (!step->who) {
+            while (next < n_empty && n < max && wf_timestamp_ms(empty[next]->starts_at) < end)
+                (*out)[n++] = empty[next++];
+            continue;
+        }
         Wf__Shift *gap = (*out)[n++] = WF_NEW(a, Wf__Shift, wf__shift__init);
         gap->starts_at = wf_arena_time(a, step->at);
-        gap->ends_at = wf_arena_time(a, i + 1 < c->shifts.n ? step[1].at : c->ends);
+        gap->ends_at = wf_arena_time(a, end);
         for (unsigned k = 0; k < c->n_names; k++)
             if (step->who & WF_PERSON(k))
                 gap->users =

@@ -23,21 +23,22 @@ function link({ kind, name }: Dependent): Cell {
 }
 
 // One page is enough to read: an escalation policy may serve thousands of services.
-export async function referencesTo(kind: string, name: string): Promise<Cell[]> {
+export async function referencesTo(kind: string, name: string, exceptKind = ''): Promise<Cell[]> {
   const { dependents, nextPageToken } = await client(ConfigService).listDependents({
     kind: kind.replace(/[A-Z]/g, '_$&').toLowerCase(),
     name,
     pageSize: PAGE_SIZE,
   });
   return [
-    ...dependents.map(link),
+    ...dependents.filter((one) => one.kind !== exceptKind).map(link),
     ...(nextPageToken ? [{ text: 'And more', note: `Showing the first ${dependents.length}` }] : []),
   ];
 }
 
 // What prevents a deletion, as links.
 export async function dependentsOf(kind: string, name: string): Promise<Cell[]> {
-  const blocking = kind in ConfigChangedSchema.field ? await referencesTo(kind, name) : [];
+  const detached = kind === 'schedule' ? kind : ''; // its followers
+  const blocking = kind in ConfigChangedSchema.field ? await referencesTo(kind, name, detached) : [];
   if (kind !== 'service') return blocking;
   const open = await client(AlertService).listAlerts({ service: name, open: true });
   const text = `${open.nextPageToken ? 'More than ' : ''}${count(open.alerts.length, 'open alert')}`;

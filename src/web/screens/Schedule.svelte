@@ -16,6 +16,8 @@
   import { me, myName } from '../shell/who.svelte';
   import { availability, concernsConflicts } from './oncall/availability';
   import ConflictCard from './oncall/ConflictCard.svelte';
+  import { followersOf } from './oncall/follow';
+  import Followers from './oncall/Followers.svelte';
   import FollowNote from './oncall/FollowNote.svelte';
   import Load from './oncall/Load.svelte';
   import Month from './oncall/Month.svelte';
@@ -27,6 +29,7 @@
     cut,
     DAYS,
     gridOf,
+    isGap,
     names,
     period,
     replaced,
@@ -37,6 +40,7 @@
     titleOf,
     type Turn,
   } from './oncall/shifts';
+  import WaitingEdit from './oncall/WaitingEdit.svelte';
   import Handoff from './timeline/Handoff.svelte';
   import { shiftService, turnsOf, type Picked } from './timeline/lanes';
 
@@ -54,12 +58,13 @@
       if (current !== linked && location.pathname === path) go(schedulePath(current), true);
       const asked = { schedule: current, ...spanOf(month) };
       const longer = { ...asked, endsAt: spanOf(addMonths(month, 1)).endsAt }; // the layers are shown beyond the month
-      const [{ schedule }, shifts, own, { requests }, { lanes }, conflicts] = await Promise.all([
+      const [{ schedule }, shifts, own, { requests }, { lanes }, followers, conflicts] = await Promise.all([
         schedules.getSchedule({ name: current }),
         schedules.getShifts(longer),
         schedules.listUserShifts({ ...asked, pageSize: 1000 }),
         schedules.listCoverRequests({ schedule: current }),
         shiftService.getTeamTimeline(longer),
+        followersOf(current),
         all(
           (pageToken) => availability.listConflicts({ schedule: current, pageToken }),
           (page) => page.conflicts,
@@ -70,6 +75,7 @@
         schedule: schedule!,
         shifts,
         lane: lanes[0],
+        followers,
         conflicts,
         requests,
         own: own.shifts.filter((shift) => moment(shift.endsAt) > clock()),
@@ -82,7 +88,7 @@
   const data = $derived($answer.data);
   const turns = $derived(data?.lane ? turnsOf(data.lane) : []);
   const upcoming = $derived(cut(turns, clock(), Infinity));
-  const gaps = $derived(upcoming.filter((turn) => !turn.users.length));
+  const gaps = $derived(upcoming.filter(isGap));
   // The timeline shows short shifts on fewer days, so that their names fit.
   const length = $derived([DAYS, 7, 3].find((days) => cut(turns, firstDay, firstDay + days * DAY).length <= 30) ?? 1);
   const manages = $derived(mayChange(data?.schedule));
@@ -99,7 +105,7 @@
 
   // Suggests the next shift of someone else, or a day of it.
   function add(
-    { from, until, users } = upcoming.find((turn) => !turn.users.includes(me.name)) ?? {
+    { from, until, users } = upcoming.find((turn) => !turn.skipped && !turn.users.includes(me.name)) ?? {
       from: clock(),
       until: Infinity,
       users: [],
@@ -144,6 +150,7 @@
       {#if me.responds}<button class="go" onclick={() => add()}><Icon name="repeat" />Change shift</button>{/if}
     </PageHead>
     <FollowNote schedule={data.schedule} />
+    <WaitingEdit schedule={data.schedule} {manages} />
     <Requests {requests} {manages} titleOf={() => titleOf(on)} />
     <ConflictCard conflicts={data.conflicts} />
     {#if gaps.length}
@@ -162,6 +169,7 @@
     <MyShifts shifts={data.own} {requests} />
 
     <Overrides overrides={shifts.overrides} {manages} />
+    <Followers followers={data.followers} {manages} />
 
     <details class="card fold" bind:open={layersOpen}>
       <summary>

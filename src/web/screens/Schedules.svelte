@@ -89,7 +89,7 @@
             <tr>
               <td class="name"><a href={schedulePath(on.schedule)} data-row><b><bdi>{titleOf(on)}</bdi></b></a>
                 {#if rotation?.includes(on.schedule)}<a class="badge" href={ROTATION}>Commander rotation</a>{/if}</td>
-              <td><Crew users={on.users} /></td>
+              <td><Crew users={on.users} skipped={on.skipped} /></td>
               <td data-label="Until">{#if on.until}{wallClock(moment(on.until))}{/if}</td>
               <td data-label="Next">{#if on.next.length}<Crew users={on.next} />{:else}<span class="dim">No handoff</span>{/if}</td>
               <td>

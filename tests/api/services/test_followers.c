@@ -5,56 +5,13 @@
 
 #include "api/jobs/jobs.h"
 #include "base/limits/schedules.h"
-#include "preview_rig.h"
+#include "shift_rig.h"
 #include "watchfire/v1/schedule.pb-c.h"
-
-static const char *weekly(const char *users)
-{
-    return TEXT("'layers':[{'users':[%s],'unit':'TURN_UNIT_WEEK','firstHandover':'%s'}]", users,
-                local_time(-2 * DAY_MS));
-}
-
-static void create(const char *name, const char *fields)
-{
-    must("Schedule/CreateSchedule",
-         TEXT("'schedule':{'name':'%s','timeZone':'UTC',%s}", name, fields));
-}
-
-static const char *edit(const char *name, const char *mask, const char *fields)
-{
-    return TEXT("'schedule':{'name':'%s',%s},'updateMask':'%s'", name, fields, mask);
-}
-
-static Wf__UpdateScheduleResponse *update(const char *name, const char *mask, const char *fields)
-{
-    return must("Schedule/UpdateSchedule", edit(name, mask, fields));
-}
 
 static Wf__UpdateScheduleResponse *convert(const char *name)
 {
     return must("Schedule/UpdateSchedule",
                 TEXT("%s,'matchTurns':true", edit(name, "follows", "'follows':'ops'")));
-}
-
-static const char *on_call(const char *schedule, int64_t ms)
-{
-    const Wf__GetOnCallResponse *r =
-        must("Schedule/GetOnCall", TEXT("'schedule':'%s','at':'%s'", schedule, timestamp(ms)));
-
-    return r->on_call[0]->n_users > 0 ? r->on_call[0]->users[0] : "-";
-}
-
-// Who is on call tomorrow, and in each of the next three weeks.
-static const char *weeks(const char *schedule)
-{
-    return TEXT("%s %s %s %s", on_call(schedule, DAY_MS), on_call(schedule, 8 * DAY_MS),
-                on_call(schedule, 15 * DAY_MS), on_call(schedule, 22 * DAY_MS));
-}
-
-static void refuses(const char *method, const char *fields, const char *words)
-{
-    assert_false(succeeds(method, fields));
-    assert_has(rig.answer, words);
 }
 
 static void edits_of_the_primary_reach_its_followers(void **state)
@@ -66,7 +23,8 @@ static void edits_of_the_primary_reach_its_followers(void **state)
     const Wf__GetScheduleResponse *before = must("Schedule/GetSchedule", "'name':'next'");
     world_pass(rig.w, HOUR_MS);
 
-    const char *with_di = edit("ops", "layers", weekly("'bo','di','cy'"));
+    const char *with_di =
+        TEXT("%s,'immediately':true", edit("ops", "layers", weekly("'bo','di','cy'")));
     const Wf__UpdateScheduleResponse *dry =
         must("Schedule/UpdateSchedule", TEXT("%s,'dryRun':true", with_di));
     assert_int_equal(dry->shift_report->n_schedules, 3);
@@ -145,11 +103,45 @@ static void what_a_follower_cannot_do(void **state)
     refuses(method, edit("own", "turnsAhead", "'turnsAhead':1"), "needs follows");
     refuses(method, edit("next", "turnsAhead", "'turnsAhead':-2147483648"), "from -63 to 63");
     update("next", "follows", "'follows':'own'");
-    refuses("Schedule/DeleteSchedule", "'name':'own'", "is used by schedule next");
     for (int i = 0; i < 8; i++)
         create(TEXT("f%d", i), "'follows':'ops'");
     refuses(method, edit("next", "follows", "'follows':'ops'"), "maximum of 8 followers");
     update("f0", "turnsAhead", "'turnsAhead':-1");
+}
+
+static void the_owner_of_a_primary_can_detach_a_follower(void **state)
+{
+    const char *method = "Schedule/UpdateSchedule";
+    const char *bo = add_token("bo", "RESPONDER", ""), *cy = add_token("cy", "RESPONDER", "");
+    const char *di = add_token("di", "RESPONDER", "");
+
+    (void)state;
+    rig.token = bo;
+    create("own", weekly("'bo','cy','di'"));
+    rig.token = cy;
+    create("a", "'follows':'own'");
+    create("b", "'follows':'own','turnsAhead':-1");
+    rig.token = di;
+    refuses(method, edit("a", "follows", "'follows':''"), "NOT_MANAGER");
+    refuses("Schedule/DeleteSchedule", "'name':'own'", "NOT_MANAGER");
+    rig.token = bo;
+    refuses(method, edit("a", "follows,layers", weekly("'bo'")), "NOT_MANAGER");
+    refuses(method, edit("a", "follows,manager", "'manager':'bo'"), "NOT_MANAGER");
+    refuses(method, edit("a", "follows", "'follows':'ops'"), "NOT_MANAGER");
+    refuses("Schedule/DeleteSchedule", "'name':'a'", "NOT_MANAGER");
+    assert_string_equal(update("a", "follows", "'follows':''")->schedule->manager, "cy");
+    assert_string_equal(weeks("a"), "cy di bo cy");
+
+    must("Policy/CreatePolicy", "'policy':{'name':'p','steps':[{'schedules':['own']}]}");
+    refuses("Schedule/DeleteSchedule", "'name':'own'", "policy p");
+    must("Policy/DeletePolicy", "'name':'p'");
+    refuses("Schedule/DeleteSchedule", "'name':'own','revision':1", "STALE_REVISION");
+    const Wf__DeleteScheduleResponse *r = must("Schedule/DeleteSchedule", "'name':'own'");
+    assert_int_equal(r->n_detached_followers, 1);
+    assert_string_equal(weeks("b"), "di bo cy di");
+    rig.token = cy;
+    update("b", "layers", weekly("'di','cy'"));
+    assert_string_equal(weeks("b"), "di cy di cy");
 }
 
 static void a_follower_survives_renaming_and_offboarding(void **state)
@@ -171,7 +163,7 @@ static void a_person_who_is_listed_twice_is_not_their_own_backup(void **state)
     create("next", "'follows':'ops'");
     create("last", "'follows':'ops','turnsAhead':-1");
     create("round", "'follows':'ops','turnsAhead':4");
-    update("ops", "layers", weekly("'bo','cy','cy','di'"));
+    update_now("ops", "layers", weekly("'bo','cy','cy','di'"));
     assert_string_equal(weeks("ops"), "bo cy cy di");
     assert_string_equal(weeks("next"), "cy di di bo");
     assert_string_equal(weeks("last"), "di bo bo cy");
@@ -201,17 +193,21 @@ static void a_follower_is_extended_with_its_primary(void **state)
     (void)state;
     rig.w->view->leading = false;
     create("next", "'follows':'ops'");
+    create("gone", weekly("'di'"));
+    create("left", "'follows':'gone'");
+    must("Schedule/DeleteSchedule", "'name':'gone'");
     assert_string_equal(on_call("next", beyond), "-");
     world_pass(rig.w, DAY_MS);
     rig.w->view->leading = true;
-    wf_plans_job.tick(rig.w->api, job);
-    world_turn(rig.w);
+    for (int i = 0; i < 2; i++) { // one schedule at a time
+        wf_plans_job.tick(rig.w->api, job);
+        world_turn(rig.w);
+    }
     assert_string_equal(on_call("next", beyond),
                         strcmp(on_call("ops", beyond), "bo") == 0 ? "cy" : "bo");
+    assert_string_equal(on_call("left", beyond), "di");
     free(job);
 }
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, rig_open, rig_close)
 
 int main(void)
 {
@@ -220,6 +216,7 @@ int main(void)
         TEST(empty_turns_temporary_rules_and_zones_are_followed),
         TEST(a_pair_is_converted_without_changing_a_shift),
         TEST(what_a_follower_cannot_do),
+        TEST(the_owner_of_a_primary_can_detach_a_follower),
         TEST(a_follower_survives_renaming_and_offboarding),
         TEST(a_person_who_is_listed_twice_is_not_their_own_backup),
         TEST(a_successor_is_not_their_own_backup),

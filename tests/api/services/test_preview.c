@@ -21,6 +21,17 @@ static const char *rotation(const char *users, int first_day)
         users, local_time(first_day * DAY_MS));
 }
 
+// Before schema 10, no edit waits for the next handoff.
+static const char *immediately(void)
+{
+    return rig.w->hub.board.schema >= WF_SCHEMA_10 ? "'immediately':true," : "";
+}
+
+static const char *rotation_now(const char *users, int first_day)
+{
+    return TEXT("%s%s", immediately(), rotation(users, first_day));
+}
+
 static const char *change(const char *action, const char *resource)
 {
     return TEXT("{'config':{'action':'CONFIG_ACTION_%s',%s}}", action, resource);
@@ -36,14 +47,14 @@ static void gaps_and_handoffs(void **state)
 {
     (void)state;
     Wf__PreviewChangesResponse *r =
-        preview_call("Schedule/UpdateSchedule", rotation("'bo','cy'", 4));
+        preview_call("Schedule/UpdateSchedule", rotation_now("'bo','cy'", 4));
     expect(r, "SERVICE_UNPAGEABLE shop!*, GAP ops!*, SHIFTS_CHANGED ops");
     assert_true(r->unpageable && r->shift_report);
     assert_null(r->consequences[1]->starts_at);
     assert_int_equal(wf_timestamp_ms(r->consequences[1]->ends_at), rig.began + 4 * DAY_MS);
-    expect(
-        preview(TEXT("'asAdmin':true,'changes':[%s]", change("UPDATED", rotation("'bo','cy'", 4)))),
-        summary(r));
+    expect(preview(TEXT("'asAdmin':true,'changes':[{%s%s]", immediately(),
+                        change("UPDATED", rotation("'bo','cy'", 4)) + 1)),
+           summary(r));
 
     r = preview_call("Schedule/UpdateSchedule", rotation("'di'", -2));
     expect(r, "IMMEDIATE_HANDOFF ops!");
@@ -58,7 +69,7 @@ static void a_short_gap_does_not_hide_a_long_one(void **state)
     must("Schedule/CreateOverride",
          TEXT("'override':{'schedule':'ops','user':'di',%s}", period(1, 2)));
     Wf__PreviewChangesResponse *r =
-        preview_call("Schedule/UpdateSchedule", rotation("'bo','cy'", 270));
+        preview_call("Schedule/UpdateSchedule", rotation_now("'bo','cy'", 270));
     assert_has(summary(r),
                "SERVICE_UNPAGEABLE shop!*, SERVICE_UNPAGEABLE shop!*, GAP ops!*, GAP ops!*");
     assert_int_equal(wf_timestamp_ms(r->consequences[2]->ends_at), rig.began + DAY_MS);
@@ -68,7 +79,7 @@ static void a_short_gap_does_not_hide_a_long_one(void **state)
 static void existing_problems_are_not_listed(void **state)
 {
     (void)state;
-    must("Schedule/UpdateSchedule", rotation("'bo','cy'", 4));
+    must("Schedule/UpdateSchedule", rotation_now("'bo','cy'", 4));
     must("Provider/DeleteProvider", "'name':'push'");
     expect(preview(""), "");
     expect(preview_call("Schedule/UpdateSchedule", "'schedule':{'name':'ops','displayName':'Ops'}"),

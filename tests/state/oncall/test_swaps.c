@@ -220,7 +220,7 @@ CASE(a_running_half_that_is_voided_ends_the_other)
 {
     swap();
     until(9 * HOUR);
-    edit("{'minutes':[480,480,480],'users':[1,4,3]}");
+    edit_with("{'minutes':[480,480,480],'users':[1,4,3]}", "'immediately':true,");
     on_call(17, "chris");
     assert_null(entry(0));
     both_told("has ended");
@@ -243,7 +243,8 @@ CASE(hours_that_are_passed_on_end_no_swap)
        "'override':{'schedule':'ops','user':'ricardo','instead_of':'chris','starts_at':'%s',"
        "'ends_at':'%s'}",
        at(8), at(16));
-    assert_int_equal(entry(0)->no_effect, WF__NO_EFFECT__REPLACED);
+    assert_int_equal(entry(0)->no_effect, WF__NO_EFFECT__UNSPECIFIED);
+    assert_string_equal(entry(0)->passed_on_to[0], "ricardo");
     on_call(17, "tia");
     assert_string_equal(told("has ended"), "");
 }

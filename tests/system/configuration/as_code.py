@@ -95,7 +95,7 @@ with Cluster() as c, Cluster(1) as other:
     layers = lambda: [(l["users"], l.get("length"), l.get("joins"), len(l.get("hours", ())))
                       for l in json.loads(cli.ok("schedule", "show", "primary", "--json"))["schedule"]["layers"]]
     check(layers() == [(["sam", "ada"], None, None, 0), (["sam", "sam", "ada"], 2, True, 2)], str(layers()))
-    cli.ok("schedule", "update", "primary", "--layer", "2", "--no-joins", "--hours", "always")
+    cli.ok("schedule", "update", "primary", "--layer", "2", "--no-joins", "--hours", "always", "--now")  # an export has no kept shifts
     check(layers()[1][1:] == (2, None, 0), str(layers()))
     print(cli.ok("user", "profile", "ada", "--rule", "sms high", "--rule", "voice high 90s"))
     check("channel: voice urgency: high after: 90s" in " ".join(cli.ok("export").split()), "the rule is in no file")

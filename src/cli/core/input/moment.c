@@ -9,6 +9,7 @@
 #include <time.h>
 
 #include "base/text/value.h"
+#include "cli/core/input/zone_scope.h"
 
 static const int64_t DAY = 86400000;
 
@@ -205,4 +206,16 @@ bool wf_cli_parse_past(const char *text, wf_unix_ms now, wf_unix_ms *out)
     }
     *out = now / 1000 * 1000 - ms;
     return ms < now;
+}
+
+bool wf_cli_moment_is_local(const char *text)
+{
+    static const char *const zones[] = {"UTC0", "UTC1"}; // POSIX rules, which need no tzdata
+    wf_unix_ms now = wf_clock_unix_ms(), read[2] = {0};
+    for (size_t i = 0; i < 2; i++) {
+        WF_ZONE_SCOPE(scope);
+        if (wf_zone_scope_enter(&scope, zones[i]) && !wf_cli_parse_moment(text, now, &read[i]))
+            (void)wf_cli_parse_past(text, now, &read[i]);
+    }
+    return read[0] != read[1];
 }

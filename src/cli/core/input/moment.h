@@ -18,4 +18,7 @@ bool wf_cli_parse_end(const char *text, wf_unix_ms now, wf_unix_ms start, wf_uni
 // "fri 18:00" or "yesterday 9pm".
 bool wf_cli_parse_past(const char *text, wf_unix_ms now, wf_unix_ms *out);
 
+// True if the text is a time whose meaning depends on the process's time zone.
+bool wf_cli_moment_is_local(const char *text);
+
 #endif

@@ -18,6 +18,7 @@
 #include "cli/core/commands/empty_values.h"
 #include "cli/core/input/form.h"
 #include "cli/core/input/moment.h"
+#include "cli/core/input/zone_scope.h"
 #include "google/protobuf/duration.pb-c.h"
 #include "google/protobuf/field_mask.pb-c.h"
 #include "google/protobuf/timestamp.pb-c.h"
@@ -477,12 +478,42 @@ static const char *resolve_end(const struct wf_cli_args *args, const struct wf_c
     return moves ? wf_rfc3339(end, buffer) : v->text;
 }
 
+// Returns the time zone that the command line gives, or NULL. A layer's comes before its schedule's.
+static const char *given_zone(const struct wf_cli_args *args)
+{
+    const struct wf_cli_value *zone = NULL;
+    for (const struct wf_cli_value *v = args->values; v < args->values + args->n; v++)
+        if (v->param->field && g_str_has_suffix(v->param->field, "time_zone") && *v->text &&
+            strcmp(v->text, "none") != 0 &&
+            (!zone || strlen(v->param->field) >= strlen(zone->param->field)))
+            zone = v;
+    return zone ? zone->text : NULL;
+}
+
+// A time is read in the zone that is given beside it.
+static int enter_zone(struct wf_zone_scope *scope, const struct wf_cli_args *args,
+                      const struct wf_cli_value *v, struct wf_err *err)
+{
+    bool is_time = v->param->kind == WF_PARAM_WHEN || v->param->kind == WF_PARAM_PAST;
+    const char *zone = is_time ? given_zone(args) : NULL;
+    if (!zone || wf_zone_scope_enter(scope, zone) || !wf_cli_moment_is_local(v->text))
+        return WF_OK;
+    return wf_fail(
+        err, WF_INVALID_ARGUMENT,
+        "cannot read \"%s\", because this machine has no time zone \"%s\": write it like "
+        "\"Europe/Prague\", install tzdata, or give the time with an offset",
+        v->text, zone);
+}
+
 static int set_value(ProtobufCMessage *msg, const struct wf_cli_args *args,
                      const struct wf_cli_value *v, FILE *in, struct wf_err *err)
 {
     const struct wf_cli_param *p = v->param;
     char end[WF_RFC3339_SIZE];
+    WF_ZONE_SCOPE(scope);
     int rc = check_values(p, v->text, err);
+    if (rc == WF_OK)
+        rc = enter_zone(&scope, args, v, err);
     if (rc == WF_OK)
         rc = p->kind == WF_PARAM_TEXT && strcmp(v->text, "-") == 0
                  ? set_text(msg, p, "-", in, err)
@@ -532,7 +563,8 @@ static int check_change(const ProtobufCMessage *msg, const struct wf_cli_args *a
 {
     char flags[400] = "";
     if (!protobuf_c_message_descriptor_get_field_by_name(msg->descriptor, "update_mask") ||
-        wf_field_message(msg, "update_mask"))
+        wf_field_message(msg, "update_mask") ||
+        wf_cli_args_get(args, "now")) // alone, it applies an edit of a schedule that waits
         return WF_OK;
     for (const struct wf_cli_param *p = args->command->params; p->name; p++) {
         size_t used = strlen(flags);

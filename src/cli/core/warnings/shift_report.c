@@ -115,8 +115,24 @@ static void print_override(struct output *o, const Wf__OverrideImpact *impact)
     end_line(o, "Warning: ");
 }
 
-static void print_schedule(struct output *o, const Wf__ScheduleImpact *s)
+static void print_kept(struct output *o, const Wf__ScheduleImpact *s, bool dry_run)
 {
+    put_names(o, "", s->kept->users, s->kept->n_users);
+    wf_buf_printf(o->line, " %s on call in %s. The edit takes effect",
+                  s->kept->n_users > 1 ? "stay" : "stays", s->schedule);
+    put_time(o, " at the next handoff, ", s->kept->ends_at);
+    wf_buf_puts(o->line, dry_run ? ". To apply it at once, add --now." : ".");
+    end_line(o, "");
+    if (dry_run)
+        return;
+    wf_buf_printf(o->line, "watchfire schedule update %s --now", s->schedule);
+    end_line(o, "To apply it at once: ");
+}
+
+static void print_schedule(struct output *o, const Wf__ScheduleImpact *s, bool dry_run)
+{
+    if (s->kept)
+        print_kept(o, s, dry_run);
     if (s->n_changes > 0)
         print_changes(o, s);
     for (size_t i = 0; i < s->n_overrides; i++)
@@ -317,7 +333,8 @@ void wf_cli_tell_if_no_shift_changes(struct wf_cli *cli, const ProtobufCMessage 
     bool changes = !r || r->omitted_count > 0;
 
     for (size_t i = 0; !changes && i < r->n_schedules; i++)
-        changes = strcmp(r->schedules[i]->schedule, schedule) == 0 && r->schedules[i]->n_users > 0;
+        changes = strcmp(r->schedules[i]->schedule, schedule) == 0 &&
+                  (r->schedules[i]->n_users > 0 || r->schedules[i]->kept);
     if (changes || !wf_cli_for_people(cli))
         return;
     fflush(cli->out);
@@ -340,7 +357,7 @@ void wf_cli_print_shift_report(struct wf_cli *cli, const ProtobufCMessage *respo
     fflush(cli->out);
     for (size_t i = 0; i < r->n_schedules; i++)
         if (r->schedules[i]->compared)
-            print_schedule(&o, r->schedules[i]);
+            print_schedule(&o, r->schedules[i], dry_run);
     print_conflicts(&o, r->conflicts, r->n_conflicts, has_risks(response));
     suggest_repair(cli, &o, response, r);
     if (r->conflicts_incomplete && r->omitted_count == 0) {

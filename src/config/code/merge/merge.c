@@ -129,6 +129,8 @@ static void compare(struct wf_import_merge *m, struct wf_item *item, Wf__Change 
     r->diff = diff_of(m, stored, item->m);
     item->m = wf_imported_update(m->dump, stored, item->m);
     set_config(m, c, item, WF__CONFIG_ACTION__UPDATED);
+    // A mirrored schedule must agree with the old pager at once.
+    c->immediately = item->section->type == &wf__schedule__descriptor;
 }
 
 // Offers to delete the imported resources that the dump lacks, although it has their parent.

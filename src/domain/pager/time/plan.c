@@ -56,6 +56,9 @@ bool wf_plan_fits(const Wf__SchedulePlan *plan, size_t n_layers, Wf__Layer *cons
     if (plan->n_layers != n_layers || plan->starts >= plan->ends ||
         plan->ends - plan->starts > 2 * WF_SHIFTS_DAYS * 24 * 60)
         return false;
+    for (size_t i = 1; i < plan->n_skipped; i++)
+        if (plan->skipped[i] <= plan->skipped[i - 1])
+            return false;
     for (size_t i = 0; i < n_layers; i++) {
         const Wf__PlannedLayer *l = plan->layers[i];
         uint64_t minutes = 0;

@@ -264,6 +264,32 @@ void wf_rota_turns(const Wf__Layer *layer, const struct wf_zone *zone, wf_unix_m
         limit_to_period(layer, from, until, out);
 }
 
+void wf_rota_days(const Wf__Layer *layer, const struct wf_zone *zone, wf_unix_ms from,
+                  wf_unix_ms until, struct wf_timeline *out)
+{
+    struct turns t = turns_of(layer, zone);
+    struct wf_timeline begun = {0}, counted = {0};
+    wf_unix_ms first = wf_zone_when(zone, t.first);
+
+    wf_timeline_set(&begun, first > from ? first : from, WF_ROTA_SKIPS);
+    wf_timeline_set(&counted, first > from ? first : from, WF_ROTA_WORKS);
+    limit_to_counted_days(&t, from, until, &counted);
+    wf_timeline_stack(out, &begun, &counted, WF_REPLACES);
+    wf_timeline_free(&begun);
+    wf_timeline_free(&counted);
+    limit_to_period(layer, from, until, out);
+}
+
+const char *wf_rota_turn(const Wf__Layer *layer, const struct wf_zone *zone, wf_unix_ms at,
+                         wf_unix_ms *ends)
+{
+    struct turns t = turns_of(layer, zone);
+    int64_t turn = turn_at(&t, at);
+
+    *ends = handover(&t, turn + 1);
+    return turn < 0 ? "" : layer->users[user_of(layer, turn)];
+}
+
 // Returns the place in after's list that stands for that one in before's; -1: none.
 static int64_t same_place(const Wf__Layer *before, size_t place, const Wf__Layer *after)
 {

@@ -23,6 +23,16 @@ bool wf_rota_has_people(const Wf__Layer *layer);
 void wf_rota_turns(const Wf__Layer *layer, const struct wf_zone *zone, wf_unix_ms from,
                    wf_unix_ms until, struct wf_timeline *out);
 
+// Writes into *out, which is empty, when the layer skips the day and when it does not. 0 while it has not begun or has
+// ended.
+enum { WF_ROTA_SKIPS = 1, WF_ROTA_WORKS = 2 };
+void wf_rota_days(const Wf__Layer *layer, const struct wf_zone *zone, wf_unix_ms from,
+                  wf_unix_ms until, struct wf_timeline *out);
+
+// Returns whose turn it is at that time, whatever the layer's hours, or "". *ends is the next handoff.
+const char *wf_rota_turn(const Wf__Layer *layer, const struct wf_zone *zone, wf_unix_ms at,
+                         wf_unix_ms *ends);
+
 // The value of "moved" with which the user who is on call now stays on call after a change. If that
 // user is no longer listed, their successor takes over. For a user who is listed several times, the
 // place with the most similar successors counts.

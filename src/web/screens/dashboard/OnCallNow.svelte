@@ -15,7 +15,7 @@
   const ROWS = 6;
   const schedules = client(ScheduleService),
     changed = changes('schedule', 'override');
-  const rank = ({ own, users }: OnCall) => (own.length ? 0 : users.length ? 2 : 1);
+  const rank = ({ own, users, skipped }: OnCall) => (own.length ? 0 : users.length || skipped ? 2 : 1);
   const follow = (teams: string[]) =>
     query(
       async () => {
@@ -41,13 +41,13 @@
   <Problem text={$onCall.error} />
   {#if $onCall.data}
     <ul class="list">
-      {#each $onCall.data.rows.slice(0, ROWS) as { schedule, displayName, users, until, next } (schedule)}
+      {#each $onCall.data.rows.slice(0, ROWS) as { schedule, displayName, users, skipped, until, next } (schedule)}
         <li>
-          {#if users.length}<Avatar user={users[0]} />{:else}<span class="tile fire">
+          {#if users.length}<Avatar user={users[0]} />{:else}<span class={['tile', { fire: !skipped }]}>
               <Icon name="calendar" />
             </span>{/if}
           <a class="grow" href="/oncall/{schedule}" data-row>
-            <b><Crew {users} /></b>
+            <b><Crew {users} {skipped} /></b>
             <small class="two">
               <bdi>{displayName || schedule}</bdi>{until ? ` · until ${wallClock(moment(until))}` : ''}{next.length
                 ? `, then ${next.map(onCallName).map(isolate).join(', ')}`

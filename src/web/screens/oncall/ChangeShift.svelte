@@ -86,6 +86,11 @@
   });
   const ways = $derived(Object.keys(WAYS).filter((one) => possible[one]));
   const way = $derived(possible[wanted] ? wanted : 'override');
+  const today = ({ users }: OnCall): Turn => ({
+    from: clock(),
+    until: clock() + DAY,
+    users: users.filter((one) => one === me.name),
+  });
   const spanOf = ({ from, until }: Turn) => ({
     schedule,
     startsAt: timestampFromMs(from),
@@ -117,7 +122,13 @@
       {:else if way === 'take'}
         <Take bind:this={fields} on={data.on} />
       {:else}
-        <Override bind:this={fields} {schedule} manages={data.manages} first={hours ?? shift} {onpreview} />
+        <Override
+          bind:this={fields}
+          {schedule}
+          manages={data.manages}
+          first={hours ?? shift ?? today(data.on)}
+          {onpreview}
+        />
       {/if}
     {/if}
   </Dialog>{/if}

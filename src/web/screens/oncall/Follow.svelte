@@ -7,7 +7,7 @@
   import { followerRole, type Pair } from './follow';
   import Impact from './Impact.svelte';
   import { Preview } from './preview.svelte';
-  import { schedules } from './shifts';
+  import { names, schedules } from './shifts';
 
   interface Props {
     pair: Pair;
@@ -22,6 +22,7 @@
     matchTurns: true,
   });
   const checked = new Preview(() => ({ ...request, dryRun: true }), schedules.updateSchedule);
+  const kept = $derived(checked.result?.shiftReport?.schedules.at(0)?.kept);
 
   async function submit(): Promise<void> {
     const { schedule } = await schedules.updateSchedule({ ...request, notify: true });
@@ -34,6 +35,7 @@
   <Problem text={checked.error} />
   {#if checked.result}
     <p>{secondary} will always have {followerRole(checked.result.schedule!.turnsAhead)} of the rotation.</p>
+    {#if kept}<p>{names(kept.users)} {kept.users.length > 1 ? 'stay' : 'stays'} on call until the next handoff.</p>{/if}
     <Conflicts of={checked.result.shiftReport} asksForCover />
     <Impact impact={checked.result.shiftReport?.schedules[0]} />
   {/if}

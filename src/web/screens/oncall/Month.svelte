@@ -70,7 +70,9 @@
   {const share = (ms: number) => shareOf({ from, until }, ms)}
   {const was = $derived(previous(turn))}
   {const change = $derived(was ? `Was ${names(was.users)}` : turn.mark)}
-  {const label = $derived(`${names(turn.users)}: ${period(turn.from, turn.until)}${change ? ` (${change})` : ''}`)}
+  {const label = $derived(
+    `${turn.skipped ? 'Skipped' : names(turn.users)}: ${period(turn.from, turn.until)}${change ? ` (${change})` : ''}`,
+  )}
   <svelte:element
     this={onpick ? 'button' : 'div'}
     class="bar"
@@ -103,7 +105,9 @@
         {/if}
       </span>
     {:else}
-      <span class="shift gap" aria-hidden="true"><b>Gap</b></span>
+      <span class={['shift', turn.skipped ? 'skipped' : 'gap']} aria-hidden="true">
+        {#if turn.skipped}Skipped{:else}<b>Gap</b>{/if}
+      </span>
     {/each}
     {#if selected && selected.users[0] === turn.users[0] && selected.from < Math.min(until, turn.until) && selected.until > Math.max(from, turn.from)}
       {const [part] = $derived(cut([turn], from, until))}
@@ -283,6 +287,11 @@
   .changed {
     border: 1px dashed var(--tone);
     border-left: 3px solid var(--solid);
+  }
+  .skipped {
+    border: 1px dashed var(--line);
+    background: none;
+    color: var(--ink-2);
   }
   .gap {
     border: 1px solid var(--fire);

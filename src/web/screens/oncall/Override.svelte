@@ -1,7 +1,7 @@
 <!-- The fields of an override, with who would be on call and what speaks against it. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { clock, DAY } from '../../api/time';
+  import { clock } from '../../api/time';
   import Consequences from '../../forms/Consequences.svelte';
   import { me } from '../../shell/who.svelte';
   import { draftOverride } from './override.svelte';
@@ -12,11 +12,11 @@
   interface Props {
     schedule: string;
     manages: boolean; // others may only take hours themselves
-    first?: Turn; // what the form begins with
+    first: Turn; // what the form begins with
     onpreview?: (turns: Turn[]) => void;
   }
   let { schedule, manages, first, onpreview }: Props = $props();
-  const { from, until, users }: Turn = untrack(() => first) ?? { from: 0, until: clock() + DAY, users: [] };
+  const { from, until, users } = untrack(() => first);
   const own = users.includes(me.name);
   const draft = draftOverride(untrack(() => schedule), { from: Math.max(from, clock()), until, users: own ? [me.name] : users }, own ? '' : me.name);
   export const submit = draft.save;

@@ -2,7 +2,7 @@
 <script lang="ts">
   import Choose from '../../parts/Choose.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
-  import type { OverrideDraft } from './override.svelte';
+  import { WHOEVER, type OverrideDraft } from './override.svelte';
   import { responders } from './shifts';
 
   // Those who do not manage the schedule can only put themselves on call.
@@ -17,7 +17,7 @@
 />
 <Choose
   label="Instead of"
-  choices={[['', 'Nobody (add an extra person)'], ...responders()]}
+  choices={[[WHOEVER, 'Whoever is on call'], ...responders(), ['', 'Nobody (add an extra person)']]}
   bind:value={form.insteadOf}
 />
 <label>From <input type="datetime-local" required bind:value={form.from} /></label>

@@ -1,11 +1,13 @@
-<!-- A schedule's upcoming overrides. A swap is one row, and an override that changes nothing says why. -->
+<!-- A schedule's upcoming overrides. A swap is one row, cover that was passed on stands below its first link, and an
+override that changes nothing says why. -->
 <script lang="ts">
   import { NoEffect, ScheduleService, type Override } from '$proto/schedule_pb';
   import { clock, moment } from '../../api/time';
   import Consequences from '../../forms/Consequences.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { me } from '../../shell/who.svelte';
-  import { dateTime, names, periodOf, schedules, type Span } from './shifts';
+  import CancelOutcome from './CancelOutcome.svelte';
+  import { dateTime, names, overlaps, periodOf, schedules, type Span } from './shifts';
 
   const { overrides, manages }: { overrides: Override[]; manages: boolean } = $props();
   const upcoming = $derived(
@@ -13,9 +15,25 @@
       .filter(({ offered, endsAt }) => !offered && moment(endsAt) > clock())
       .sort((a, b) => moment(a.startsAt) - moment(b.startsAt)),
   );
-  // Each half has the whole swap, so the first is enough.
-  const rows = $derived(upcoming.filter((o) => !o.swap || upcoming.find(({ swap }) => swap?.id === o.swap?.id) === o));
   const halvesOf = (o: Override): Override[] => (o.swap ? upcoming.filter(({ swap }) => swap?.id === o.swap?.id) : [o]);
+  // The override whose hours this one passes on.
+  const sourceOf = (link: Override): Override | undefined =>
+    link.swap || link.noEffect
+      ? undefined
+      : upcoming.findLast(
+          (o) =>
+            o.user === link.insteadOf &&
+            o.passedOnTo.includes(link.user) &&
+            o.revision < link.revision &&
+            overlaps(o, link),
+        );
+  const sources = $derived(new Map(upcoming.map((o) => [o, sourceOf(o)])));
+  const chainOf = (o: Override): Override[] => [
+    o,
+    ...upcoming.filter((link) => halvesOf(o).some((half) => half === sources.get(link))).flatMap(chainOf),
+  ];
+  // Each half has the whole swap, so the first is enough.
+  const rows = $derived(upcoming.filter((o) => halvesOf(o)[0] === o && !sources.get(o)).flatMap(chainOf));
   const isOver = ({ endsAt }: Span): boolean => moment(endsAt) <= clock();
   const mayCancel = (o: Override): boolean =>
     manages || (me.responds && [o.madeBy, o.user, o.swap && o.insteadOf].includes(me.name));
@@ -54,8 +72,10 @@
     <ul class="list">
       {#each rows as o (o.id)}
         <li>
-          <div class="grow">
-            <b class={{ struck: o.noEffect && !o.swap }}>{titleOf(o)}</b>
+          <div class={['grow', { passed: sources.get(o) }]}>
+            <b class={{ struck: o.noEffect && !o.swap }}>
+              {sources.get(o) ? `${names([o.insteadOf])} passed it on to ${names([o.user])}` : titleOf(o)}
+            </b>
             {@render details(o)}
           </div>
           {#if mayCancel(o)}
@@ -85,11 +105,16 @@
     {:else if swap}
       <p>Both halves are cancelled, and each person gets their own shift back.</p>
     {/if}
+    <CancelOutcome {id} />
     <Consequences calls={[[ScheduleService.method.deleteOverride, { id }]]} warningsOnly />
   </Dialog>
 {/if}
 
 <style>
+  .passed {
+    padding-inline-start: 0.75rem;
+    border-inline-start: 2px solid var(--line);
+  }
   .struck {
     text-decoration: line-through;
   }

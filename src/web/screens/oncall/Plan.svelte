@@ -6,7 +6,7 @@
   import Fault from '../../parts/Fault.svelte';
   import { me, onCallName } from '../../shell/who.svelte';
   import ShiftName from './ShiftName.svelte';
-  import { cut, lanes, replaced, turnOf, type Turn } from './shifts';
+  import { cut, isGap, lanes, replaced, turnOf, type Turn } from './shifts';
 
   let { shifts, from, length, preview }: { shifts: GetShiftsResponse; from: number; length: number; preview: Turn[] } = $props();
   const until = $derived(startOfDay(from, length));
@@ -43,9 +43,9 @@
   <h2 class="top">On call</h2>
   <ol class="strip result">
     {#each final as turn (turn.from)}
-      <li class={{ gap: !turn.users.length, mine: turn.users.includes(me.name), preview: turn.preview, past: turn.until <= $now + MINUTE && from <= $now && $now < until }} title={hint(turn)}
+      <li class={{ gap: isGap(turn), mine: turn.users.includes(me.name), preview: turn.preview, past: turn.until <= $now + MINUTE && from <= $now && $now < until }} title={hint(turn)}
         style:--from={share(turn.from)} style:--until={share(turn.until)}>
-        {#if turn.users.length}{@render who(turn)}{:else}<Fault><b>Nobody</b></Fault>{/if}
+        {#if turn.users.length}{@render who(turn)}{:else if turn.skipped}Skipped{:else}<Fault><b>Nobody</b></Fault>{/if}
         <small>{turn.from <= $now && $now < turn.until ? `Now, until ${wallClock(turn.until)}` : wallClock(turn.from)}{turn.preview ? ' (new)' : ''}</small>
       </li>
     {/each}

@@ -12,6 +12,8 @@
   import { Preview } from './preview.svelte';
   import Risks from './Risks.svelte';
   import { schedulePath, schedules, spanOf, thisMonth, turnOf } from './shifts';
+  import Timing from './Timing.svelte';
+  import { timing } from './timing.svelte';
 
   let { form }: { form: Form<Schedule> } = $props();
   const RULES = ['time_zone', 'layers', 'temporary', 'follows', 'turns_ahead'],
@@ -29,6 +31,7 @@
     return {
       schedule: { name: creating ? UNUSED_NAME : name, timeZone, layers, temporary, follows, turnsAhead },
       updateMask: { paths },
+      immediately: timing.immediately,
       dryRun: true,
       preview: spanOf(month),
     };
@@ -60,6 +63,7 @@
       <Icon name="warning" />
       <p>No preview yet: {edited.error || saved.error}</p>
     </div>{/if}
+  <Timing {impacts} />
   <Conflicts of={edited.result?.shiftReport} editor asksForCover {onfollowed} />
   <Month bind:month turns={showSaved ? before : after} {before} note="Live preview · ">
     {#if !form.creating}

@@ -22,6 +22,6 @@
   }
 </script>
 
-<p>On call now: <Crew users={on.users} />{#if on.until}, until <When at={on.until} />{/if}</p>
+<p>On call now: <Crew users={on.users} skipped={on.skipped} />{#if on.until}, until <When at={on.until} />{/if}</p>
 <label>You are on call from now until <input type="datetime-local" required bind:value={until} /></label>
 <Conflicts of={check.result?.shiftReport} />

@@ -16,6 +16,7 @@ import LocalTime from './LocalTime.svelte';
 import Rotation from './Rotation.svelte';
 import SchedulePreview from './SchedulePreview.svelte';
 import { lastMonday, schedules } from './shifts';
+import { timing } from './timing.svelte';
 
 // A weekly rotation that started last Monday, so that its first person is on call at once.
 function newLayer(users: string[] = []) {
@@ -196,28 +197,35 @@ const fields: Field<Schedule>[] = [
   },
 ];
 
+const api = crud<Schedule, typeof ScheduleService>(
+  ScheduleService,
+  'createSchedule',
+  'updateSchedule',
+  'deleteSchedule',
+  'getSchedule',
+  'listSchedules',
+);
+
 export default screen<Schedule>({
   schema: ScheduleSchema,
   title: 'On-call',
   about: 'A schedule decides who is on call, and when the next person takes over.',
   api: {
-    ...crud<Schedule, typeof ScheduleService>(
-      ScheduleService,
-      'createSchedule',
-      'updateSchedule',
-      'deleteSchedule',
-      'getSchedule',
-      'listSchedules',
-    ),
+    ...api,
+    saveCall(schedule, change) {
+      const [method, request] = api.saveCall(schedule, change);
+      return [method, change.creating ? request : { ...request, ...timing }];
+    },
     create: async (schedule) => (await schedules.createSchedule({ schedule, notify: true })).schedule!,
     update: async (schedule, { updateMask }) =>
-      (await schedules.updateSchedule({ schedule, updateMask, notify: true })).schedule!,
+      (await schedules.updateSchedule({ schedule, updateMask, ...timing, notify: true })).schedule!,
   },
   columns: [],
   fields,
   // A pattern leaves its answers in the history entry.
   initial: () => ({ timeZone: zone.value, layers: [newLayer([me.name])], ...history.state?.schedule }),
-  deleting: 'Its shifts, overrides, cover requests and calendar feeds are deleted too.',
+  deleting:
+    'Its shifts, overrides, cover requests and calendar feeds are deleted too. Schedules that follow it keep their shifts.',
   aside: SchedulePreview,
   detail: Detail,
 });

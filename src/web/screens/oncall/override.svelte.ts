@@ -6,26 +6,39 @@ import { me } from '../../shell/who.svelte';
 import { Candidates, DryRun } from './checks.svelte';
 import { cut, schedules, turnOf, type Turn } from './shifts';
 
+// The choice of "Instead of" that lets the cluster find who is replaced. No user has this name.
+export const WHOEVER = '*';
+
 // An override that is being entered. The cluster works out each change as a dry run.
 // Create it while a component initialises.
 export function draftOverride(schedule: string, first: Turn, user = me.name) {
+  const holder = first.users.find((one) => one !== user);
+  let chosen = $state<string>();
   const form = $state({
     user,
-    insteadOf: first.users.find((one) => one !== user) ?? '',
+    // Until the viewer chooses, it is the holder of the proposed shift, unless the dates have moved away from that.
+    get insteadOf(): string {
+      const touches = fromField(this.from) < first.until && first.from < fromField(this.until);
+      return chosen ?? (holder && touches ? holder : WHOEVER);
+    },
+    set insteadOf(name: string) {
+      chosen = name;
+    },
     from: toField(first.from),
     until: toField(first.until),
     reason: '',
   });
   const time = (text: string) => (fromField(text) ? wire(fromField(text)) : undefined);
+  const replace = $derived(form.insteadOf === WHOEVER);
   const override = $derived({
     schedule,
     user: form.user,
-    insteadOf: form.insteadOf,
+    insteadOf: replace ? '' : form.insteadOf,
     startsAt: time(form.from),
     endsAt: time(form.until),
   });
   const check = new DryRun(
-    () => ({ override, dryRun: true }),
+    () => ({ override, replace, dryRun: true }),
     schedules.createOverride,
     (response) => response.shiftReport,
   );
@@ -40,17 +53,17 @@ export function draftOverride(schedule: string, first: Turn, user = me.name) {
       schedule,
       from: fromField(form.from),
       until: fromField(form.until),
-      insteadOf: form.insteadOf,
+      insteadOf: replace ? (check.result?.override?.insteadOf ?? '') : form.insteadOf,
     })),
     get turns() {
       return turns;
     },
     get call(): Call {
-      return [ScheduleService.method.createOverride, { override }];
+      return [ScheduleService.method.createOverride, { override, replace }];
     },
     async save() {
       await check.confirm();
-      await schedules.createOverride({ override: { ...override, reason: form.reason } });
+      await schedules.createOverride({ override: { ...override, reason: form.reason }, replace });
     },
   };
 }

@@ -26,13 +26,15 @@ export interface Turn {
   from: number;
   until: number;
   users: string[];
+  skipped?: boolean; // nobody is on call on purpose, so it is no gap
   preview?: boolean; // it comes from a dry run
   mark?: string; // "Override" or "Swapped", unless the rotation gives it
   insteadOf?: string;
 }
 
-export const turnOf = (s: Pick<Shift, 'startsAt' | 'endsAt' | 'users'>): Turn =>
-  ({ from: moment(s.startsAt), until: moment(s.endsAt), users: s.users });
+export const turnOf = (s: Pick<Shift, 'startsAt' | 'endsAt' | 'users'> & { skipped?: boolean }): Turn =>
+  ({ from: moment(s.startsAt), until: moment(s.endsAt), users: s.users, skipped: s.skipped });
+export const isGap = ({ users, skipped }: Pick<Turn, 'users' | 'skipped'>) => !users.length && !skipped;
 
 export const cut = (turns: Turn[], from: number, until: number) =>
   turns.map((t) => ({ ...t, from: Math.max(t.from, from), until: Math.min(t.until, until) })).filter((t) => t.from < t.until);

@@ -82,7 +82,7 @@
             {#each $onCall.data?.onCall ?? [] as on (on.schedule)}
               <li>
                 <a class="grow" href={schedulePath(on.schedule)}>
-                  <b><Crew users={on.users} /></b>
+                  <b><Crew users={on.users} skipped={on.skipped} /></b>
                   <small><bdi>{titleOf(on)}</bdi>{on.until ? ` · until ${wallClock(moment(on.until))}` : ''}</small>
                 </a>
               </li>

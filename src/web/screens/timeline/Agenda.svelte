@@ -19,7 +19,7 @@
   const shifts = $derived(
     board.lanes
       .flatMap((lane) => turnsOf(lane).map((turn) => ({ lane, turn })))
-      .filter(({ turn }) => turn.until > start && turn.from < period.until)
+      .filter(({ turn }) => !turn.skipped && turn.until > start && turn.from < period.until)
       .sort((a, b) => Math.max(a.turn.from, start) - Math.max(b.turn.from, start)),
   );
   const until = $derived(shifts.at(limit)?.turn.from ?? period.until);

@@ -25,7 +25,7 @@
   const lanes = $derived(
     board.lanes.map((lane) => ({
       lane,
-      turns: turnsOf(lane).filter((turn) => turn.until > period.from && turn.from < period.until),
+      turns: turnsOf(lane).filter((turn) => !turn.skipped && turn.until > period.from && turn.from < period.until),
     })),
   );
   const colours = $derived(coloursOf(lanes.flatMap(({ turns }) => turns)));

@@ -89,7 +89,8 @@ static void empty_step(bool broken)
 
 static void gap(bool broken)
 {
-    call("ScheduleService/UpdateSchedule", "%s", schedule_from(time_in(broken ? DAY_MS : -DAY_MS)));
+    call("ScheduleService/UpdateSchedule", "{'immediately':true,%s",
+         schedule_from(time_in(broken ? DAY_MS : -DAY_MS)) + 1);
 }
 
 static void no_contact_method(bool broken)
