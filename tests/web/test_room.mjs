@@ -11,7 +11,8 @@ function askedAsOf(seconds) {
 }
 
 await withCluster(async (cluster) => {
-  const call = (user, method, request) => cluster.call(user, `IncidentService/${method}`, { incidentId: 'INC-1', ...request });
+  const call = (user, method, request) =>
+    cluster.call(user, `IncidentService/${method}`, { incidentId: 'INC-1', ...request });
   const click = (page, name) => page.getByRole('button', { name }).filter({ visible: true }).last().click();
   await playOutage(cluster);
   const ricardo = await cluster.open('ricardo', '/i/1');
@@ -35,13 +36,18 @@ await withCluster(async (cluster) => {
   await look(blake, 'now-offered');
   await click(blake, 'Accept command');
   await blake.waitForURL('/i/1');
-  for (const [page, commander] of [[ricardo, /Blake\s*$/], [blake, /Blake\s*You\s*$/]]) {
-    await sees(page, 'IC → Blake');
+  for (const [page, commander] of [
+    [ricardo, /Blake\s*$/],
+    [blake, /Blake\s*You\s*$/],
+  ]) {
+    await sees(page, /Blake.* is now the incident commander/);
     await page.locator('.commander dd').filter({ hasText: commander }).waitFor();
   }
 
   step('the commander is asked a question of the loop, and the answer is an event');
-  await blake.route('**/GetPrompt', (route) => route.continue({ postData: Buffer.concat([route.request().postDataBuffer(), askedAsOf(6 * 60)]) }));
+  await blake.route('**/GetPrompt', (route) =>
+    route.continue({ postData: Buffer.concat([route.request().postDataBuffer(), askedAsOf(6 * 60)]) }),
+  );
   await blake.reload();
   await sees(blake, 'Does anybody need support?');
   await look(blake, 'room-prompt');
@@ -65,7 +71,10 @@ await withCluster(async (cluster) => {
   await blake.getByRole('link', { name: 'Tasks 2' }).waitFor();
 
   step('the room has the vitals, and a sitrep is corrected without a new number');
-  await blake.getByRole('list', { name: 'Health' }).getByText(/Bad\s+below 98/).waitFor();
+  await blake
+    .getByRole('list', { name: 'Health' })
+    .getByText(/Bad\s+below 98/)
+    .waitFor();
   await blake.keyboard.press('s');
   await blake.getByRole('textbox', { name: 'Impact' }).fill('40 % of app servers');
   await blake.getByLabel('Only correct sitrep 1').check();
@@ -104,9 +113,13 @@ await withCluster(async (cluster) => {
   await chris.close();
 
   step('markup, terminal escapes and marks that turn the direction are shown as text');
-  const markup = '<img src=x onerror=alert(1)><b>', name = 'محمد بن عبد الله الخوارزمي';
+  const markup = '<img src=x onerror=alert(1)><b>',
+    name = 'محمد بن عبد الله الخوارزمي';
   await cluster.cli('ricardo', 'user', 'set', 'chris', 'commander', '--display', name);
-  await cluster.call('blake', 'IncidentService/UpdateIncident', { incident: { id: 'INC-1', title: (markup + 'W'.repeat(200)).slice(0, 200) }, updateMask: 'title' });
+  await cluster.call('blake', 'IncidentService/UpdateIncident', {
+    incident: { id: 'INC-1', title: (markup + 'W'.repeat(200)).slice(0, 200) },
+    updateMask: 'title',
+  });
   await call('chris', 'AddNote', { text: `${markup} \u202egnp.exe \u001b[2J` });
   await call('chris', 'AddTask', { title: 'x'.repeat(200), owner: 'chris' });
   await sees(blake, `${markup} <U+202E>gnp.exe <U+001B>[2J`);
@@ -115,15 +128,24 @@ await withCluster(async (cluster) => {
   await look(blake, 'room-overfull');
 
   step('a long timeline has each event once and in order, also those that come while it loads');
-  const count = 1000, write = (from, to) => Promise.all(Array.from({ length: to - from }, (_, i) => call('chris', 'AddNote', { text: `write ${from + i}` })));
+  const count = 1000,
+    write = (from, to) =>
+      Promise.all(Array.from({ length: to - from }, (_, i) => call('chris', 'AddNote', { text: `write ${from + i}` })));
   await blake.goto('/i/1/brief');
   await write(0, count - 100);
   await Promise.all([blake.goto('/i/1'), write(count - 100, count)]);
-  const shown = async () => (await blake.locator('#timeline .prose').allTextContents()).map((text) => text.trim()).filter((text) => text.startsWith('write '));
+  const shown = async () =>
+    (await blake.locator('#timeline .prose').allTextContents())
+      .map((text) => text.trim())
+      .filter((text) => text.startsWith('write '));
   await until('all lines', async () => (await shown()).length >= count);
   const recorded = [];
   for (let page = {}; page.nextPageToken !== ''; page.nextPageToken ??= '') {
-    page = await cluster.call('blake', 'LogService/ListEvents', { incidentId: 'INC-1', pageSize: 1000, pageToken: page.nextPageToken });
+    page = await cluster.call('blake', 'LogService/ListEvents', {
+      incidentId: 'INC-1',
+      pageSize: 1000,
+      pageToken: page.nextPageToken,
+    });
     recorded.push(...(page.events ?? []).flatMap(({ note }) => (note?.text.startsWith('write ') ? note.text : [])));
   }
   assert.equal(recorded.length, count);

@@ -23,6 +23,8 @@ static void put_ticket(struct wf_cli *cli, const Wf__ActionTicket *t)
                     &t->base);
     else if (*t->url)
         wf_cli_line(cli, "Ticket: {url}", &t->base);
+    if (*t->sharing_warning)
+        wf_cli_line(cli, "Warning: {sharing_warning}", &t->base);
 }
 
 static void put_action(struct wf_cli *cli, const Wf__Action *x)

@@ -12,6 +12,7 @@
 #include "cli/paging/runbook.h"
 #include "cli/paging/runs.h"
 #include "cli/paging/triage.h"
+#include "domain/pager/alert_kind.h"
 #include "domain/pager/match/signal.h"
 #include "domain/pager/suggested_severity.h"
 #include "proto/fields.h"
@@ -54,8 +55,8 @@ static void put_title(struct wf_cli *cli, const Wf__Alert *a)
     wf_cli_line(cli,
                 a->shadow          ? "{id} {service} (SHADOW), {signal.severity}: {signal.summary}"
                 : *a->service      ? "{id} {service}, {signal.severity}: {signal.summary}"
-                : a->for_commander ? "Commander request ({id}): {signal.summary}"
-                                   : "Responder request ({id}): {signal.summary}",
+                : wf_alert_asks(a) ? "{kind_label}: {signal.summary}"
+                                   : "{id}: {signal.summary}",
                 &shown.base);
 }
 
@@ -304,9 +305,10 @@ static int show_ack(struct wf_cli *cli, const ProtobufCMessage *response)
     if (!wf_cli_for_people(cli) || !a)
         return wf_cli_show(cli, response);
     wf_cli_line(cli,
-                !*a->service          ? "You are coming for {id}: {signal.summary}"
-                : *a->acknowledged_by ? "{acknowledged_by} acknowledged {id}: {signal.summary}"
-                                      : "Acknowledged {id}: {signal.summary}",
+                wf_alert_is_request(a) ? "You accepted the request: {signal.summary}"
+                : wf_alert_asks(a)     ? "The paging has stopped: {signal.summary}"
+                : *a->acknowledged_by  ? "{acknowledged_by} acknowledged {id}: {signal.summary}"
+                                       : "Acknowledged {id}: {signal.summary}",
                 &a->base);
     if (waits_for_support_hours(a))
         wf_cli_line(cli,

@@ -112,8 +112,8 @@ static const char *card_request_title(struct wf_arena *a, const Wf__Alert *m, co
 {
     if (!wf_alert_is_request(m))
         return wf_arena_printf(a, "%s: %s", m->kind_label, heading);
-    return wf_arena_printf(a, "%s adds responders%s%s (%s): %s", m->signal->source,
-                           *m->incident_id ? " to " : "", m->incident_id, m->id, heading);
+    return wf_arena_printf(a, "%s adds responders%s%s: %s", m->signal->source,
+                           *m->incident_id ? " to " : "", m->incident_id, heading);
 }
 
 static const char *title_of(struct wf_arena *a, const Wf__Delivery *d, const struct wf_facts *facts)
@@ -162,7 +162,6 @@ struct wf_push_title wf_message_push_title(struct wf_arena *a, const Wf__Deliver
         t.abridged = true;
     } else if (facts->asks && wf_alert_is_request(d->alert)) {
         t.problem = wf_arena_printf(a, "%s: %s", wf_page_invitation(a, d->alert), problem);
-        t.context = d->alert->id;
     } else if (facts->n > 0) {
         t.problem = wf_text_or(problem, wf_fact_text(facts, WF_FACT_EXTENT));
         t.context = context_of(a, facts);

@@ -143,10 +143,13 @@ static bool reserve(struct sms *m, enum line line, const char *text, size_t head
 static const char *context_line(const struct sms *m, bool with_service)
 {
     const struct wf_fact *listed = wf_fact_find(&m->facts, WF_FACT_LISTED);
-    const char *id = listed ? listed->alerts->examples[0]->id : m->d->alert->id;
+    const Wf__Alert *first = listed ? listed->alerts->examples[0] : m->d->alert;
+    const char *id = first->id;
     const char *severity = wf_fact_find(&m->facts, WF_FACT_CONTEXT)->name;
     unsigned services = m->d->page->services;
 
+    if (wf_alert_asks(first))
+        return wf_fact_text(&m->facts, WF_FACT_EXTENT);
     if (!with_service)
         return wf_arena_printf(m->a, "%s %s", id, severity);
     const char *count =
@@ -170,6 +173,8 @@ static const char *reply_line(const struct sms *m, bool all_codes)
         return q->no
                    ? wf_arena_printf(m->a, "Reply %ua %s, %ue %s", n, q->yes_reply, n, q->no_reply)
                    : wf_arena_printf(m->a, "Reply %ua to %s", n, q->yes_reply);
+    if (m->facts.asks && wf_alert_is_offer(alert)) // only its link accepts the role
+        return wf_arena_printf(m->a, "Reply %ua to stop paging", n);
     if (!all_codes || wf_alert_is_incident_duty(alert))
         return wf_arena_printf(m->a, "Reply %ua to %s%s", n,
                                wf_alert_is_request(alert) ? "accept" : "ack", scope);

@@ -94,4 +94,18 @@ static inline bool wf_alert_is_request(const Wf__Alert *m)
            m->kind == WF__ALERT_KIND__COMMANDER_REQUEST;
 }
 
+// True if it asks something of a person, and reports no problem. People are not shown its number.
+static inline bool wf_alert_asks(const Wf__Alert *m)
+{
+    return wf_alert_is_request(m) || wf_alert_is_incident_duty(m) || wf_alert_question(m);
+}
+
+// What a sentence calls such an alert.
+static inline const char *wf_alert_noun(const Wf__Alert *m)
+{
+    if (wf_alert_is_deadline(m) || m->kind == WF__ALERT_KIND__HOLD_ENDING)
+        return "reminder";
+    return wf_alert_is_offer(m) ? "offer" : "request";
+}
+
 #endif

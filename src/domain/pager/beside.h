@@ -30,6 +30,7 @@ struct wf_beside {
     // Alerts that also wait for the reader, and are not answered with the page. Newest first.
     struct wf_uncovered_alert {
         int64_t number;
+        bool asks;      // it is a request or the like, whose number is not shown
         char text[100]; // service and summary
     } uncovered[WF_BESIDE_UNCOVERED];
     size_t n_uncovered;

@@ -52,9 +52,26 @@ static const char *sentence(struct wf_audience *to, const Wf__Event *e)
     return join(to, text, suffix ? suffix : mark);
 }
 
+// Turns "[DRILL] @all: IC -> Ada" into "Ada is now the incident commander".
+static const char *announcement(struct wf_audience *to, const char *stored)
+{
+    static const char *const prefixes[] = {"[DRILL] ", "@all: "};
+    static const struct wf_phrase phrases[] = {
+        {"* -> nobody", "The incident has no {1:role_holder} now"},
+        {"* -> *", "{2} is now the {1:role_holder}"},
+        {"INC-$ Is a Duplicate of INC-$, Which Is Resolved*",
+         "INC-{1} was merged into INC-{2}, which is resolved<{3}>"},
+        {"INC-$ Is a Duplicate of INC-*", "INC-{1} was merged into INC-{2}"},
+        {0}};
+
+    for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
+        if (after(stored, prefixes[i]))
+            stored = after(stored, prefixes[i]);
+    return wf_phrases_reword(to, phrases, stored);
+}
+
 void wf_describe_event(struct wf_audience *to, Wf__Event *e)
 {
-    static const struct wf_phrase announcements[] = {{"* -> *", "{1} → {2}"}, {0}};
     to->seq = e->seq;
     e->description = join(to, sentence(to, e), wf_post_label(to->arena, e->no_quorum));
     bool by_node = e->actor && e->actor->kind == WF__ACTOR_KIND__NODE;
@@ -62,8 +79,8 @@ void wf_describe_event(struct wf_audience *to, Wf__Event *e)
     const char *rest = actor ? after(e->description, actor) : NULL;
     to->seq = 0;
     if (*e->announcement) {
-        const char *all = after(e->announcement, "@all: ");
-        e->short_description = wf_phrases_reword(to, announcements, all ? all : e->announcement);
+        e->short_description =
+            join(to, e->drill ? "[DRILL] " : "", announcement(to, e->announcement));
         return;
     }
     e->short_description = rest && *rest == ' ' ? rest + 1 : e->description;
@@ -76,14 +93,17 @@ void wf_describe_audit_entry(struct wf_audience *to, Wf__AuditEntry *entry, cons
     entry->description = rest ? join(to, e->description, rest) : entry->message;
 }
 
-// An announcement has a fixed form, and a note speaks for itself, except the note that records an
-// attached alert. A line may end with a correction.
+// A note speaks for itself, except the note that records an attached alert. A line may end with a correction.
 void wf_describe_timeline_line(struct wf_audience *to, Wf__TimelineLine *line, const Wf__Event *e)
 {
     const char *rest = e && *e->text && !*e->announcement ? after(line->text, e->text) : NULL;
     if (e && e->what_case == WF__EVENT__WHAT_NOTE && after(e->short_description, "attached ALT-"))
         rest = after(line->text, e->note->text);
-    line->description = rest
-                            ? join(to, e->description, rest)
-                            : join(to, line->text, e ? wf_post_label(to->arena, e->no_quorum) : "");
+    if (rest) {
+        line->description = join(to, e->description, rest);
+        return;
+    }
+    rest = e && *e->announcement ? after(line->text, e->announcement) : NULL;
+    const char *text = rest ? join(to, announcement(to, e->announcement), rest) : line->text;
+    line->description = join(to, text, e ? wf_post_label(to->arena, e->no_quorum) : "");
 }

@@ -94,7 +94,7 @@ struct form {
 #define YOUR_REQUEST                                                                               \
     "<{?request=COMMANDER_REQUEST}your request for a commander>"                                   \
     "<{?request=COMMANDER_REQUEST} for {id}>"                                                      \
-    "<{?request=RESPONDER_REQUEST}your responder request {id}>"                                    \
+    "<{?request=RESPONDER_REQUEST}your responder request>"                                         \
     "<{?request=HANDOFF}{!detail}your offer of command><your offer of the {detail:duty} role>< "   \
     "in {other_id}>"
 #define WHAT_NEXT                                                                                  \
@@ -400,8 +400,8 @@ static const struct form notices[] = {
                 "from task {number} of {id}>"),
            .subject = "No longer your task in {id}<: {text}>"),
 #define COVERED "{user:user} accepted for {detail:team}, so you can stand down< from {other_id}>"
-    NOTICE(TEAM_REQUEST_ACCEPTED, "Accepted", .text = COVERED "<: {text}> ({id})",
-           .heading = COVERED, .lead = "<The request was: {text}>",
+    NOTICE(TEAM_REQUEST_ACCEPTED, "Accepted", .text = COVERED "<: {text}>", .heading = COVERED,
+           .lead = "<The request was: {text}>",
            LINK("Open the <{?other_id}incident><{!other_id}request>",
                 "</i/{other_id}><{!other_id}/alerts/{id}>"),
            .why = "You were paged for the team {detail:team}."),
@@ -617,13 +617,17 @@ static const struct form *notice_of(const Wf__Page *page)
                : NULL;
 }
 
-// Puts "[DRILL]" before a drill's text, unless that begins with it. text may be NULL.
+// Begins a drill's text with "[DRILL]", which a title within the text then loses. text may be NULL.
 static const char *marked(struct wf_audience *to, const Wf__Page *page, const char *text)
 {
     static const char mark[] = "[DRILL] ";
-    return text && page->facts && page->facts->drill && strncmp(text, mark, strlen(mark)) != 0
-               ? wf_arena_printf(to->arena, "%s%s", mark, text)
-               : text;
+    const char *shown = mark;
+
+    if (!text || !page->facts || !page->facts->drill)
+        return text;
+    for (const char *at; shown && (at = strstr(text, mark)); text = at + strlen(mark))
+        shown = wf_arena_printf(to->arena, "%s%.*s", shown, (int)(at - text), text);
+    return shown ? wf_arena_printf(to->arena, "%s%s", shown, text) : NULL;
 }
 
 const char *wf_notice_text(struct wf_audience *to, const Wf__Page *page)

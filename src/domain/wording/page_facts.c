@@ -133,10 +133,10 @@ const char *wf_page_alert_context(struct wf_arena *a, const Wf__Delivery *d)
     const Wf__Alert *m = d->alert;
 
     if (wf_alert_is_request(m))
-        return wf_arena_printf(a, "%s (%s)", wf_page_invitation(a, m), m->id);
-    if (m->kind == WF__ALERT_KIND__HANDOFF || wf_alert_question(m))
-        return wf_arena_printf(a, "%s (%s)", m->kind_label, m->id);
-    if (wf_alert_is_incident_duty(m) || m->kind == WF__ALERT_KIND__REGION_LOST)
+        return wf_page_invitation(a, m);
+    if (wf_alert_asks(m))
+        return m->kind_label;
+    if (m->kind == WF__ALERT_KIND__REGION_LOST)
         return wf_arena_printf(a, "%s %s", m->id, m->kind_label);
     return wf_arena_printf(a, "%s %s, %s", m->id, wf_page_service(a, d),
                            wf_severity_word(m->signal->severity));
@@ -338,6 +338,8 @@ static void add_list(struct page *p)
         f->alerts = alerts;
         f->where = shown_subject(p, alerts);
         f->text = wf_fact_headline(p->a, f, LISTED_ROOM);
+        if (wf_alert_asks(first))
+            continue;
         f->name = first->id;
         if (p->d->page->services > 1 && *alerts->service_name)
             f->name = wf_arena_printf(
@@ -398,7 +400,7 @@ static void add_heading(struct page *p)
     const Wf__PageExtent *e = p->extent;
     const char *alerts =
         counted(p->a, p->facts.alerts,
-                *p->alert->service || !wf_alert_is_request(p->alert) ? "alert" : "request");
+                *p->alert->service || !wf_alert_asks(p->alert) ? "alert" : "request");
 
     if (e->problem_count > 1) {
         add(p, WF_FACT_EXTENT, "Count",
@@ -470,7 +472,7 @@ static void add_answer(struct page *p, const char *link)
 {
     const char *name = "Acknowledge";
 
-    if (wf_alert_is_request(p->alert))
+    if (wf_alert_is_request(p->alert) || (p->facts.asks && wf_alert_is_offer(p->alert)))
         name = "Accept or decline";
     else if (p->facts.asks && *link && !p->medium->fixed_lines)
         name = "Respond";
@@ -599,9 +601,7 @@ struct wf_facts wf_page_facts(struct wf_arena *a, const Wf__Delivery *d, const c
     if (page->kind == WF__PAGE_KIND__ALERT || wf_page_is_card(d) || medium->on_server) {
         bool bundle = page->kind == WF__PAGE_KIND__ALERT && page->alerts > 1;
         p.facts.alerts = (bundle ? page->alerts : 1) + p.extent->grouped;
-        p.facts.asks =
-            !bundle && (wf_alert_is_request(d->alert) || wf_alert_is_incident_duty(d->alert) ||
-                        wf_alert_question(d->alert));
+        p.facts.asks = !bundle && wf_alert_asks(d->alert);
         add_page(&p, link);
     } else if (page->kind == WF__PAGE_KIND__UPDATE && d->notice && *d->notice->heading) {
         p.facts.alerts = 1;

@@ -100,7 +100,7 @@ const char *wf_page_summary(const Wf__Alert *m);
 const char *wf_severity_word(Wf__AlertSeverity s); // "critical"
 // Returns the service's display name, shortened, or "Watchfire".
 const char *wf_page_service(struct wf_arena *a, const Wf__Delivery *d);
-// Returns "ALT-4 Runtime, critical" or "Please join INC-2 (ALT-4)" for the page's own alert.
+// Returns "ALT-4 Runtime, critical" or "Please join INC-2" for the page's own alert.
 const char *wf_page_alert_context(struct wf_arena *a, const Wf__Delivery *d);
 // Returns "Please join INC-2" for a request.
 const char *wf_page_invitation(struct wf_arena *a, const Wf__Alert *m);

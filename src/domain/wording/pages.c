@@ -2,8 +2,10 @@
 // The texts of notifications, and the replies to them.
 #include "domain/wording/pages.h"
 
+#include <ctype.h>
 #include <string.h>
 
+#include "domain/pager/alert_kind.h"
 #include "domain/wording/notices.h"
 #include "domain/wording/rules.h"
 #include "proto/page_reason.h"
@@ -94,7 +96,7 @@ static const struct wf_phrase chat_lines[] = {
     {"ALT-$ $, acknowledged by $: *", "ALT-{1} {2:service}, acknowledged by {3:user}: {4:summary}"},
     {"ALT-$ $, held back: *", "ALT-{1} {2:service}, suppressed: {3:summary}"},
     {"ALT-$ $, NOT acknowledged: *", "ALT-{1} {2:service}, NOT acknowledged: {3:summary}"},
-    {"ALT-$ calls to INC-$: *", "ALT-{1} pages responders for INC-{2}: {3}"},
+    {"ALT-$ calls to INC-$: *", "Responders are paged for INC-{2}: {3}"},
     {"Sitrep $ of INC-$, $: *", "Sitrep {1} of INC-{2}, {3:time}: {4}"},
     {"Customers were told this about INC-$ on $:",
      "Customers were told this about INC-{1} on {2:time}:"},
@@ -143,7 +145,7 @@ const char *wf_describe_page_reason(struct wf_audience *to, const Wf__PageReason
 const char *wf_describe_reason(struct wf_audience *to, const char *why)
 {
     // An incident's brief has the request in place of the reason.
-    static const struct wf_phrase request[] = {{"ALT-$: *", "ALT-{1}: {2:summary}"}, {0}};
+    static const struct wf_phrase request[] = {{"ALT-$: *", "{2:summary}"}, {0}};
     struct wf_page_reason_buffer buffer;
     const Wf__PageReason *reason = wf_page_reason_convert(why, &buffer);
 
@@ -216,6 +218,17 @@ const char *wf_describe_update(struct wf_audience *to, const char *stored, const
 
     *summary = news ? colon + strlen(": ") : NULL;
     return wf_phrases_reword(to, thread_replies, news ? news : stored);
+}
+
+const char *wf_news_without_number(struct wf_arena *a, const Wf__Alert *m, const char *news)
+{
+    const char *at = wf_alert_asks(m) ? strstr(news, m->id) : NULL;
+    const char *rest = at ? at + strlen(m->id) : NULL;
+
+    if (!rest || isdigit((unsigned char)*rest))
+        return news;
+    return wf_arena_printf(a, "%.*s%s %s%s", (int)(at - news), news, at == news ? "The" : "the",
+                           wf_alert_noun(m), rest);
 }
 
 const char *wf_describe_page(struct wf_audience *to, const Wf__Page *page)

@@ -163,6 +163,15 @@ static const struct wf_phrase cluster_faults[] = {
 static const struct wf_phrase duties[] = {
     {"IC", "Incident commander"}, {"Comms", "Communications"}, {0}};
 
+// The holder of an incident role, from the role's label.
+static const struct wf_phrase role_holders[] = {{"IC", "incident commander"},
+                                                {"Comms", "communications lead"},
+                                                {"Ops", "operations lead"},
+                                                {"Ops (*)", "operations lead for {1}"},
+                                                {"Scribe", "scribe"},
+                                                {"Liaison", "liaison"},
+                                                {0}};
+
 // The summaries of self-monitoring alerts.
 static const struct wf_phrase troubles[] = {
     {"Region $ is lost: *", "Watchfire has lost the region {1}: {2}"},
@@ -224,6 +233,7 @@ const struct wf_phrase_list wf_phrase_lists[] = {{"channel", channels},
                                                  {"notice", notices},
                                                  {"fault", cluster_faults},
                                                  {"duty", duties},
+                                                 {"role_holder", role_holders},
                                                  {"trouble", troubles},
                                                  {"summary", summaries},
                                                  {"hold", holds},

@@ -86,8 +86,12 @@ static void text(const struct writer *w, const char *s, bool lines)
 
 static void put(const struct writer *w, const char *const around[2], const char *s)
 {
+    struct writer within = *w;
+
+    if (around == markdown.cell && w->escaped == markdown.signs)
+        within.escaped = "\\`*_[]<|&~"; // > and # are markup only at the edge of a line
     wf_buf_puts(w->out, around[0]);
-    text(w, s, around == w->f->paragraph);
+    text(&within, s, around == w->f->paragraph);
     wf_buf_puts(w->out, around[1]);
 }
 
@@ -234,24 +238,21 @@ static void section(const struct writer *w, const struct wf_postmortem_text *t, 
         put(&prose, w->f->paragraph, *s->markdown ? s->markdown : "(not written yet)");
 }
 
-#define ALL "@all: " // begins an announcement
-
 // People write Markdown, but alerts and changes do not.
 static void timeline_text(const struct writer *w, const Wf__TimelineLine *l)
 {
     const char *s = *l->description ? l->description : l->text;
     WF_SCOPED_BUF(plain, WF_MARKDOWN_OUTPUT_MAX(strlen(s)));
-    const char *unannounced = s + (strncmp(s, ALL, strlen(ALL)) == 0 ? strlen(ALL) : 0);
 
     if ((*l->alert_id && !*l->note) || l->alert_action == WF__PAGER_ACTION__CHANGE) {
         put(w, w->f->cell, s);
     } else if (w->f == &html) {
         wf_buf_puts(w->out, "<td>");
-        put_rendered(w, *l->note ? l->note : unannounced);
+        put_rendered(w, *l->note ? l->note : s);
         wf_buf_puts(w->out, "</td>");
     } else {
-        wf_markdown_plain(&plain, unannounced);
-        put(w, w->f->cell, wf_buf_cstr(&plain) ? wf_buf_text(&plain) : unannounced);
+        wf_markdown_plain(&plain, s);
+        put(w, w->f->cell, wf_buf_cstr(&plain) ? wf_buf_text(&plain) : s);
     }
 }
 

@@ -311,8 +311,11 @@ static void put_uncovered(struct link_page *p)
         return;
     wf_buf_puts(p->out, "<section class=\"card body stack tight\"><h2>Also triggered for you</h2>");
     for (; i < b->n_uncovered && p->out->len < end; i++) {
-        wf_buf_printf(p->out, "<p><span class=\"dim\">ALT-%lld", (long long)b->uncovered[i].number);
-        put(p, "</span> ", b->uncovered[i].text, NAME, "</p>\n");
+        wf_buf_puts(p->out, "<p>");
+        if (!b->uncovered[i].asks)
+            wf_buf_printf(p->out, "<span class=\"dim\">ALT-%lld</span> ",
+                          (long long)b->uncovered[i].number);
+        put(p, "", b->uncovered[i].text, NAME, "</p>\n");
     }
     wf_buf_puts(p->out, "<small>");
     for (end = p->out->len + room(p, IDS); i < b->n_uncovered && p->out->len < end; i++)

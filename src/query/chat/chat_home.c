@@ -127,7 +127,9 @@ static const Wf__ListAlertsResponse *own_alerts(struct home *h, Wf__AlertCategor
 
 static Wf__ChatCard *add_alert(struct home *h, const Wf__Alert *m, const char *detail)
 {
-    return add_item(h, wf_alert_title(m), wf_arena_printf(h->a, "%s · %s", m->id, detail),
+    const char *name = wf_alert_asks(m) ? m->kind_label : m->id;
+
+    return add_item(h, wf_alert_title(m), wf_arena_printf(h->a, "%s · %s", name, detail),
                     wf_arena_printf(h->a, "/alerts/%s", m->id));
 }
 

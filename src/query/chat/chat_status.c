@@ -49,7 +49,7 @@ static const char *origin_of(const struct status *s, const Wf__Alert *m)
     const char *place = wf_subject_place(s->a, m, "");
 
     if (!*m->service)
-        return wf_alert_is_request(m) ? "call" : "Watchfire";
+        return "Watchfire";
     return wf_arena_printf(s->a, "%s%s%s",
                            wf_display_name_of(s->reader->db, s->a, "service", m->service),
                            *place ? " in " : "", place);
@@ -61,6 +61,11 @@ static void put_row(const struct status *s, const Wf__ListAlertsResponse *found,
     struct wf_state_audience audience;
 
     wf_describe_alert(wf_state_audience_init(&audience, s->reader->db, s->a), m);
+    if (wf_alert_asks(m)) {
+        g_string_append_printf(s->text, "%s, not answered: %s\n", m->kind_label,
+                               wf_arena_cut(s->a, wf_alert_title(m), SUMMARY_SHOWN));
+        return;
+    }
     const char *note = wf_folded_note(s->a, found, row);
     g_string_append_printf(s->text, "%s %s, %s: %s%s%s\n", m->id, origin_of(s, m),
                            standing_of(s, m), wf_arena_cut(s->a, wf_alert_title(m), SUMMARY_SHOWN),

@@ -44,6 +44,7 @@
 #include "query/notifications/briefing.h"
 #include "state/status_page/news.h"
 #include "domain/wording/alerts.h"
+#include "domain/wording/pages.h"
 #include "state/alerts/answers.h"
 #include "state/responders/command_handover.h"
 #include "state/forecast/next_step.h"
@@ -210,6 +211,8 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
     // The alert may have come to the person again since, for another reason.
     bool typed = who && who->reason && strcmp(who->why, p->text) == 0;
     p->text = typed ? wf_describe_page_reason(to, who->reason) : wf_describe_page(to, p);
+    if (d->alert && p->kind != WF__PAGE_KIND__ALERT)
+        p->text = wf_news_without_number(a, d->alert, p->text);
     return d;
 }
 
@@ -356,6 +359,7 @@ static void find_uncovered(struct wf_state_reader *r, const Wf__Page *page, stru
         if (p && p->rules_done_at) {
             struct wf_uncovered_alert *u = &out->uncovered[out->n_uncovered++];
             u->number = alerts[i];
+            u->asks = wf_alert_asks(m);
             wf_utf8_copy(u->text, sizeof u->text, alert_line(r, m));
         }
         wf_arena_back(&r->arena, mark);

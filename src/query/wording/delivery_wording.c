@@ -95,7 +95,8 @@ static void link_alert(const struct context *c, const Wf__Alert *m)
         n->button = wf_alert_duty_label(m);
         n->path = wf_arena_printf(c->a, "/i/%s", m->incident_id);
     } else {
-        n->button = "Open the alert";
+        n->button =
+            wf_arena_printf(c->a, "Open the %s", wf_alert_asks(m) ? wf_alert_noun(m) : "alert");
         n->path = wf_arena_printf(c->a, "/alerts/%s", m->id);
     }
 }
@@ -112,7 +113,7 @@ static void add_alert_facts(const struct context *c, const Wf__Alert *m, const c
     if (pages)
         c->n->lead = inc && wf_alert_is_incident_duty(m) ? deadline(c, m, inc) : next_step(c, m);
     else if (summary) // which is the heading
-        c->n->lead = wf_arena_printf(c->a, "%s.", update);
+        c->n->lead = wf_arena_printf(c->a, "%s.", wf_news_without_number(c->a, m, update));
     wf_notice_add(c->a, c->n, "Service", name_of(c, "service", m->service));
     if (inc)
         wf_notice_add(c->a, c->n, "Incident", wf_arena_printf(c->a, "%s: %s", inc->id, inc->title));

@@ -14,6 +14,7 @@
 #include "state/core/events/events.h"
 #include "state/core/queries/reader.h"
 #include "query/wording/request_title.h"
+#include "query/wording/shared_ticket.h"
 #include "state/outbox/not_notified.h"
 #include "domain/wording/alerts.h"
 #include "domain/wording/consequences.h"
@@ -174,6 +175,8 @@ static void describe(struct walk *w, ProtobufCMessage *m)
         wf_describe_alert(w->to, (Wf__Alert *)m);
         wf_request_name_incident(w->archive.db, w->to->arena, (Wf__Alert *)m, true);
     }
+    if (m->descriptor == &wf__action__descriptor)
+        wf_warn_of_shared_ticket(w->archive.db, w->to->arena, (Wf__Action *)m);
     if (m->descriptor == &wf__postmortem__descriptor)
         wf_timeline_sort(((Wf__Postmortem *)m)->timeline, ((Wf__Postmortem *)m)->n_timeline);
     if (m->descriptor == &wf__get_brief_response__descriptor)

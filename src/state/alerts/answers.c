@@ -23,6 +23,7 @@
 #include "state/alerts/ledger.h"
 #include "state/escalation/person_state.h"
 #include "state/alerts/quiet.h"
+#include "state/alerts/request_replies.h"
 #include "state/chat/messages/chat_matches.h"
 #include "state/contact_methods/contacts.h"
 #include "state/notices/notices.h"
@@ -271,6 +272,22 @@ static bool offers_command(struct wf_op *op, const Wf__Alert *m)
     return inc && inc->roles[0]->offer && strcmp(inc->roles[0]->offer->to, m->acknowledged_by) == 0;
 }
 
+static const char *what_was_done(struct wf_op *op, const Wf__Alert *m, Wf__Answer answer)
+{
+    const char *done = wf_reply_hides_number(op, m)
+                           ? wf_reply_to_request(op, m, answer, true)
+                           : wf_arena_printf(op->arena, "%s is %s", m->id, done_words[answer]);
+
+    if (answer != WF__ANSWER__ACKNOWLEDGE)
+        return done;
+    if (m->for_commander && *m->requested_by && m->worded_from && !*m->incident_id)
+        return wf_arena_printf(op->arena, "%s. Next, declare an incident from %s", done,
+                               m->worded_from->id);
+    return offers_command(op, m)
+               ? wf_arena_printf(op->arena, "%s. Next, take command of %s", done, m->incident_id)
+               : done;
+}
+
 // Tells the person what came of their answer to so many alerts, of which that is the worst.
 static const char *tell(struct wf_op *op, int64_t alert, uint32_t n, Wf__Answer answer,
                         bool changed)
@@ -284,15 +301,11 @@ static const char *tell(struct wf_op *op, int64_t alert, uint32_t n, Wf__Answer 
                                m->id);
     if (changed && n > 1)
         return wf_arena_printf(op->arena, "%u alerts are %s", n, done_words[answer]);
-    if (changed && answer == WF__ANSWER__ACKNOWLEDGE && m->for_commander && *m->requested_by &&
-        m->worded_from && !*m->incident_id)
-        return wf_arena_printf(op->arena, "%s is acknowledged. Next, declare an incident from %s",
-                               m->id, m->worded_from->id);
-    if (changed && answer == WF__ANSWER__ACKNOWLEDGE && offers_command(op, m))
-        return wf_arena_printf(op->arena, "%s is acknowledged. Next, take command of %s", m->id,
-                               m->incident_id);
     if (changed)
-        return wf_arena_printf(op->arena, "%s is %s", m->id, done_words[answer]);
+        return what_was_done(op, m, answer);
+    if (wf_reply_hides_number(op, m) &&
+        (op->spooled || wf_said(op) >= op->time || m->state != WF__ALERT_STATE__TRIGGERED))
+        return wf_reply_to_request(op, m, answer, false);
     if (m->state == WF__ALERT_STATE__RESOLVED)
         return wf_arena_printf(op->arena, "%s is already resolved by %s", m->id,
                                wf_display_name(op, m->resolved_by));
@@ -300,8 +313,9 @@ static const char *tell(struct wf_op *op, int64_t alert, uint32_t n, Wf__Answer 
         return wf_arena_printf(op->arena, "%s is already acknowledged by %s", m->id,
                                wf_display_name(op, m->acknowledged_by));
     if (!op->spooled && wf_said(op) < op->time)
-        return wf_arena_printf(
-            op->arena, "Nothing was done: %s has changed since you answered. Answer again", m->id);
+        return wf_arena_printf(op->arena,
+                               "Nothing was done: %s has changed since you answered. Answer again",
+                               wf_reply_name(op, m));
     return wf_arena_printf(
         op->arena, "%s is NOT acknowledged. This page has had its answer: use a newer one", m->id);
 }

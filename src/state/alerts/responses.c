@@ -18,6 +18,7 @@
 #include "state/responders/requests.h"
 #include "state/escalation/returning.h"
 #include "state/outbox/answered.h"
+#include "state/outbox/stood_down.h"
 #include "state/outbox/waiting.h"
 #include "state/integrations/episodes.h"
 #include "state/integrations/late.h"
@@ -28,6 +29,7 @@
 #include "state/degraded/early_answers.h"
 #include "state/degraded/positions.h"
 #include "state/outages/brief_refresh.h"
+#include "state/outages/stand_down.h"
 
 enum { REASSIGNED_MS = 5 * 60 * 1000 };
 
@@ -43,8 +45,12 @@ static void finish(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, co
     m->escalates_at = m->ack_ends_at = NULL;
     wf_alert_need_nobody(m);
     wf_alert_stop_unneeded(op, a);
-    if (a->service || by != &wf_the_pager)
+    if (a->service || by != &wf_the_pager) {
+        wf_stand_down_replaces_update(op, a);
         wf_waiting_update(op, a, by, sentence);
+    } else {
+        wf_stood_down_forget(op, a->number);
+    }
     wf_alert_store(op, a, INT64_MAX);
     if (by->kind == WF__ACTOR_KIND__USER)
         wf_early_note_closed(op, a);

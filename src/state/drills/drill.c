@@ -6,6 +6,7 @@
 
 #include "base/limits/alerts.h"
 #include "base/limits/state.h"
+#include "domain/pager/bulletin.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
@@ -21,6 +22,7 @@
 #include "state/alerts/ledger.h"
 #include "state/responders/muster.h"
 #include "state/chat/messages/chat.h"
+#include "state/status_page/site.h"
 
 enum { DAY_S = 86400, TITLE_MAX = 190 };
 _Static_assert(TITLE_MAX + sizeof WF_DRILL_MARK <= WF_TITLE_MAX, "the mark must fit in a title");
@@ -320,6 +322,19 @@ static bool may_start(struct wf_op *op)
                      WF_DRILLS_MAX);
 }
 
+// A scenario may have been written for another status page. Posts with components that this page lacks are refused.
+static void choose_components(struct wf_op *op, const Wf__Scenario *s, Wf__Incident *inc)
+{
+    const Wf__Site *site =
+        wf_has_schema(op, WF_SCHEMA_10) ? wf_site_read(&op->s->db, op->arena) : NULL;
+
+    for (size_t i = 0; i < s->n_component_groups; i++)
+        if (!site || wf_site_component(site, s->component_groups[i]))
+            inc->component_groups =
+                wf_arena_grow(op->arena, inc->component_groups, inc->n_component_groups++,
+                              wf_arena_text(op->arena, s->component_groups[i]));
+}
+
 void wf_drill_start(struct wf_op *op, const Wf__StartDrillRequest *r)
 {
     const Wf__Scenario *s = r->scenario;
@@ -353,8 +368,7 @@ void wf_drill_start(struct wf_op *op, const Wf__StartDrillRequest *r)
     inc->drill = true;
     inc->title = wf_drill_marked(op->arena, s->title);
     inc->severity = s->severity != 0 ? s->severity : WF__SEVERITY__SEV3;
-    inc->component_groups = s->component_groups;
-    inc->n_component_groups = s->n_component_groups;
+    choose_components(op, s, inc);
     inc->call_url = r->call_url;
     wf_incident_open(op, inc, d->director);
     wf_grant_put(op, &(struct wf_new_grant){.kind = WF_GRANT_DRILL,

@@ -12,6 +12,7 @@
 #include "state/incident/incident.h"
 #include "state/alerts/alerts.h"
 #include "state/outbox/outbox.h"
+#include "state/outbox/stood_down.h"
 #include "state/contact_methods/quiet_contact.h"
 #include "state/responders/participants.h"
 
@@ -33,6 +34,20 @@ void wf_stand_down_list_now(struct wf_op *op, const Wf__Incident *inc)
 {
     if (wf_due_at(&op->s->db, WF_DUE_STAND_DOWN, inc->id) != 0)
         list_responders(op, inc);
+}
+
+void wf_stand_down_replaces_update(struct wf_op *op, const struct wf_alert *a)
+{
+    const Wf__Alert *m = a->m;
+
+    if (!*m->incident_id || !wf_has_schema(op, WF_SCHEMA_10) || op->s->alone ||
+        wf_due_at(&op->s->db, WF_DUE_STAND_DOWN, m->incident_id) == 0)
+        return;
+    for (size_t i = 0; i < m->n_people; i++) {
+        const Wf__PagedPerson *p = m->people[i];
+        if (p->answer && p->answer != WF__ANSWER__ESCALATE && wf_quiet_contact(op, p->user))
+            wf_stood_down_from_alert(op, a->number, p->user);
+    }
 }
 
 // --- the notice ---
@@ -98,6 +113,8 @@ void wf_stand_down_fall_due(struct wf_op *op, const char *id)
         wf_mark_set(db, WF_MARK_STAND_DOWN, id, user, 0);
         if (c)
             wf_outbox_notice(op, c, WF__PAGE_KIND__REMINDER, "", &notice);
+        if (c && notice.kind == WF__NOTICE_KIND__INCIDENT_RESOLVED)
+            wf_stood_down_from_incident(op, id, user);
     }
     if (next_responder(op, id)) {
         op->work = WF_DUE_STEP;

@@ -16,6 +16,7 @@
 #include "state/outages/place_holds.h"
 #include "state/outages/symptom_posts.h"
 #include "state/outbox/outbox.h"
+#include "state/outbox/stood_down.h"
 #include "state/outbox/waiting.h"
 #include "state/policies/policy.h"
 #include "state/services/memo.h"
@@ -331,8 +332,12 @@ static void tell_reader(const struct news *n, const char *user)
     const struct held h = take_held(n, user);
     bool stopped = h.stopped && !n->cause.ended;
 
-    if (h.alerts == 0 || is_owner(n, user) ||
-        (!problems && !n->cause.ended && !is_news(n, user, stopped)))
+    if (h.alerts == 0 || is_owner(n, user))
+        return;
+    // Also for alerts that stop later, of which the user is not told again.
+    for (size_t i = 0; stopped && i < h.n_services; i++)
+        wf_stood_down_from_symptoms(op, n->number, h.services[i], user);
+    if (!problems && !n->cause.ended && !is_news(n, user, stopped))
         return;
     const Wf__Contact *c =
         stopped ? wf_quiet_contact(op, user) : wf_silent_contact_with_provider(op, user);

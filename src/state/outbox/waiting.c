@@ -25,6 +25,7 @@
 #include "state/outbox/reply_codes.h"
 #include "state/outbox/reroute.h"
 #include "state/outbox/slices.h"
+#include "state/outbox/stood_down.h"
 #include "state/outbox/waking.h"
 #include "state/services/memo.h"
 #include "state/degraded/alone.h"
@@ -219,19 +220,24 @@ static size_t update(struct wf_op *op, const struct wf_alert *a, const char *but
     int64_t told[TOLD_MAX];
     size_t n = wf_rows_numbers(
         db,
-        wf_db_query(db,
-                    "WITH RECURSIVE k(n) AS (SELECT 0 UNION ALL SELECT (SELECT min(contact)"
-                    " FROM told WHERE alert = ?1 AND contact > n) FROM k WHERE n NOT NULL)"
-                    " SELECT n FROM k CROSS JOIN contacts ON id = n WHERE user <> ?3"
-                    " AND NOT ?4 >> channel & 1 AND EXISTS(SELECT 1 FROM told WHERE alert = ?1"
-                    " AND contact = n AND at > ?2) ORDER BY n",
-                    "iisi", a->number, (int64_t)(op->time - WF_UPDATES_MS), but,
-                    channels_without_update(op, a->m)),
+        wf_db_query(
+            db,
+            "WITH RECURSIVE k(n) AS (SELECT 0 UNION ALL SELECT (SELECT min(contact)"
+            " FROM told WHERE alert = ?1 AND contact > n) FROM k WHERE n NOT NULL)"
+            " SELECT n FROM k CROSS JOIN contacts ON id = n WHERE user <> ?3"
+            " AND NOT ?4 >> channel & 1 AND EXISTS(SELECT 1 FROM told WHERE alert = ?1"
+            " AND contact = k.n AND at > max(?2, coalesce((SELECT m.n FROM marks m"
+            " WHERE m.kind = ?5 AND m.name = ?6 AND m.part = contacts.user), 0))) ORDER BY n",
+            "iisiis", a->number, (int64_t)(op->time - WF_UPDATES_MS), but,
+            channels_without_update(op, a->m), (int64_t)WF_MARK_STOOD_DOWN,
+            wf_due_id(op, a->number)),
         told, wf_alert_people_max(op->s->schema) * WF_CONTACTS_MAX);
 
     wf_waiting_drop_updates(op, a);
     for (size_t i = 0; i < n; i++)
         add(op, told[i], WF__PAGE_KIND__UPDATE, a, text, op->time, 0);
+    if (a->m->resolved_at && a->m->n_people > 0)
+        wf_stood_down_forget(op, a->number);
     return n;
 }
 

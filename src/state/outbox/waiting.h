@@ -11,7 +11,8 @@
 //   state/outbox/reroute.h has the rules for self-monitoring and low-urgency alerts.
 // - Low-urgency alerts go last. Neither they nor their pages count towards the limits of urgent alerts.
 // - A limit does not hold a person's first page past the end of their step (state/outbox/overrun.h).
-// - Who was paged hears who acknowledged and who resolved, but not by a phone call.
+// - Who was paged hears who acknowledged and who resolved, but not by a phone call, and not after they were
+//   told to stand down (state/outbox/stood_down.h).
 // - An entry that has had its share of people leaves the contacts of a wide alert to the ticks. Until then a
 //   page may still leave for it.
 #ifndef WF_STATE_WAITING_H

@@ -22,6 +22,7 @@
 #include "state/responders/team_choice.h"
 #include "state/contact_methods/contacts.h"
 #include "state/outbox/outbox.h"
+#include "state/outbox/stood_down.h"
 #include "state/contact_methods/quiet_contact.h"
 
 enum { WAIT_MS = WF_TEAM_WAIT_MINUTES * 60 * 1000, STAND_DOWNS_PER_TICK = 50, MESSAGE_SHOWN = 120 };
@@ -328,8 +329,10 @@ static void tell_to_stand_down(struct wf_op *op, const struct wf_alert *a, const
     }
     if (was_paged && !to)
         to = wf_quiet_contact(op, user);
-    if (to)
-        wf_outbox_notice(op, to, WF__PAGE_KIND__REMINDER, "", &notice);
+    if (!to)
+        return;
+    wf_outbox_notice(op, to, WF__PAGE_KIND__REMINDER, "", &notice);
+    wf_stood_down_from_alert(op, a->number, user);
 }
 
 // Returns how many people it has stood down, at most STAND_DOWNS_PER_TICK.

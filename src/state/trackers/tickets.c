@@ -224,7 +224,7 @@ struct wf_ticket_sharing wf_ticket_sharing(struct wf_db *db, struct wf_arena *a,
     else if (number && wf_ticket_key_of(a, &now, key))
         alias = wf_ticket_key_of(a, t, number);
     sqlite3_stmt *q = wf_db_query(db,
-                                  "SELECT tracker, state FROM tickets CROSS JOIN actions"
+                                  "SELECT tracker, state, action FROM tickets CROSS JOIN actions"
                                   " ON id = action WHERE remote IN (?, ?, ?) AND remote <> ''"
                                   " AND action <> ?",
                                   "sssi", row->remote, key, alias, row->action);
@@ -232,6 +232,8 @@ struct wf_ticket_sharing wf_ticket_sharing(struct wf_db *db, struct wf_arena *a,
         const Wf__Tracker *of = (void *)wf_thing_find(db, a, &wf_kind_tracker, wf_db_text(q, 0));
         if (!of || strcmp(wf_tracker_site(a, of), wf_tracker_site(a, t)) != 0)
             continue;
+        int64_t action = sqlite3_column_int64(q, 2);
+        others.first = others.count++ == 0 || action < others.first ? action : others.first;
         others.any = true;
         others.any_open |= sqlite3_column_int(q, 1) <= WF__ACTION_STATE__OPEN; // 0: overdue
         others.any_done |= sqlite3_column_int(q, 1) == WF__ACTION_STATE__DONE;

@@ -66,6 +66,8 @@ void wf_ticket_complete(struct wf_db *db, int64_t action, Wf__Action *x);
 // The other action items that have the same ticket.
 struct wf_ticket_sharing {
     bool any, any_open, any_done;
+    int64_t first; // the lowest ID of these action items
+    unsigned count;
 };
 struct wf_ticket_sharing wf_ticket_sharing(struct wf_db *db, struct wf_arena *a,
                                            const struct wf_ticket_row *row, const char *key);

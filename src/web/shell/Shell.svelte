@@ -43,7 +43,8 @@
   let handoff = $state(false);
   $effect(() => {
     const roles = $overview.data?.open.flatMap(({ incident }) => incident!.roles);
-    if (roles?.some(({ offer, claim, holder }) => offer?.to === me.name || (claim && holder === me.name))) handoff = true;
+    if (roles?.some(({ offer, claim, holder }) => offer?.to === me.name || (claim && holder === me.name)))
+      handoff = true;
   });
 
   // Tab then continues behind the section's tabs.
@@ -71,7 +72,7 @@
     <Reminders />
     {#if handoff}
       {#await import('./Offer.svelte') then { default: Offer }}<Offer />{:catch}
-        <p class="outage" role="alert">A handoff needs your answer. Reload to see it.</p>
+        <p class="outage" role="alert">An incident role needs your answer. Reload to see it.</p>
       {/await}
     {/if}
     {#if here?.screen.title && permitted(here.screen)}<Tabs screen={here.screen} />{/if}

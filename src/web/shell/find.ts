@@ -6,6 +6,7 @@ import { listMethods } from '$proto/kind_lists';
 import { nouns } from '$proto/kind_nouns';
 import type { ResourceKind } from '$proto/kind_paths';
 import { ServiceService } from '$proto/service_pb';
+import { shownId } from '../api/alert';
 import { client } from '../api/client';
 import { numberOf, roomOf } from '../api/incident';
 import { log } from '../api/live';
@@ -35,7 +36,7 @@ async function findAlerts(query: string) {
     tab = '&state=resolved';
   }
   const hits = page.alerts.map((alert) => ({
-    label: `${alert.id} ${headlineOf(alert)}`,
+    label: `${shownId(alert)} ${headlineOf(alert)}`.trim(),
     kind: `${word(AlertState[alert.state])} alert`,
     href: `/alerts/${numberOf(alert.id)}`,
   }));

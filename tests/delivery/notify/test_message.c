@@ -206,7 +206,7 @@ static void a_call_by_hand_asks_who_comes(void **state)
     s.alert.service = "";
     s.alert.kind = WF__ALERT_KIND__RESPONDER_REQUEST;
     s.alert.incident_id = "INC-2";
-    assert_string_equal(words().title, "Please join INC-2 (ALT-4): disk full");
+    assert_string_equal(words().title, "Please join INC-2: disk full");
     assert_string_equal(words().button, "Accept");
     assert_non_null(strstr(sms(), "3a accept, 3e decline"));
 }
@@ -218,10 +218,61 @@ static void a_handoff_says_what_it_is_and_pages(void **state)
     s.alert.kind = WF__ALERT_KIND__HANDOFF;
     s.alert.kind_label = "Handoff";
     s.alert.title = "Dana asks Ada to take command of INC-2";
-    assert_string_equal(sms(), "Handoff (ALT-4): Dana asks Ada to take command of INC-2\n" LINK
+    assert_string_equal(sms(), "Handoff: Dana asks Ada to take command of INC-2\n" LINK
                                "\nReply 3a to ack\nstep 1");
     assert_true(words().urgent && !strstr(words().text, "Runbook"));
     assert_non_null(strstr(wf_message_speech(&a, &s.d, true), "then open the incident"));
+}
+
+static void an_offer_is_accepted_on_its_link(void **state)
+{
+    Wf__MessageFacts facts = WF__MESSAGE_FACTS__INIT;
+
+    (void)state;
+    facts.user = "dana";
+    facts.detail = "Scribe";
+    s.alert.service = "";
+    s.alert.kind = WF__ALERT_KIND__HANDOFF;
+    s.alert.worded_from = &facts;
+    s.alert.kind_label = "Role offer";
+    s.alert.title = "Dana asks Ada to take the Scribe role in INC-2";
+    assert_non_null(strstr(sms(), "\nReply 3a to stop paging"));
+    assert_non_null(strstr(words().text, "Accept or decline: " LINK));
+    s.page.channel = WF__CHANNEL__EXEC; // scripts pass this text to SMS gateways
+    assert_non_null(strstr(words().text, "Accept or decline: " LINK));
+}
+
+static void requests_offers_and_reminders_show_no_number(void **state)
+{
+    static const Wf__AlertKind kinds[] = {WF__ALERT_KIND__RESPONDER_REQUEST,
+                                          WF__ALERT_KIND__COMMANDER_REQUEST,
+                                          WF__ALERT_KIND__HANDOFF,
+                                          WF__ALERT_KIND__TAKEOVER,
+                                          WF__ALERT_KIND__COMMANDER_ASSIGNED,
+                                          WF__ALERT_KIND__SITREP_DUE,
+                                          WF__ALERT_KIND__UPDATE_OVERDUE,
+                                          WF__ALERT_KIND__OUTAGE_RETURNED,
+                                          WF__ALERT_KIND__COMMAND_CHANGE,
+                                          WF__ALERT_KIND__HOLD_ENDING,
+                                          WF__ALERT_KIND__MAINTENANCE_CAUSE};
+    static const Wf__Channel channels[] = {WF__CHANNEL__NTFY, WF__CHANNEL__SLACK,
+                                           WF__CHANNEL__EXEC};
+
+    (void)state;
+    s.alert.service = "";
+    s.alert.incident_id = "INC-2";
+    s.alert.kind_label = "Label";
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+        for (size_t k = 0; k < sizeof channels / sizeof *channels; k++) {
+            s.alert.kind = kinds[i];
+            s.page.channel = channels[k];
+            const struct wf_wording w = words();
+            assert_null(strstr(w.title, "ALT-"));
+            assert_null(strstr(w.text, "ALT-"));
+            assert_null(strstr(wf_message_push_title(&a, &s.d, &w.facts).context, "ALT-"));
+            assert_null(strstr(sms(), "ALT-"));
+            assert_non_null(strstr(sms(), "Reply 3a"));
+        }
 }
 
 static void a_voice_names_keys_that_work_and_spells_codes(void **state)
@@ -286,6 +337,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_labelled_announcement_keeps_its_mention, begin, end),
         cmocka_unit_test_setup_teardown(a_call_by_hand_asks_who_comes, begin, end),
         cmocka_unit_test_setup_teardown(a_handoff_says_what_it_is_and_pages, begin, end),
+        cmocka_unit_test_setup_teardown(an_offer_is_accepted_on_its_link, begin, end),
+        cmocka_unit_test_setup_teardown(requests_offers_and_reminders_show_no_number, begin, end),
         cmocka_unit_test_setup_teardown(self_monitoring_links_to_its_runbook, begin, end),
         cmocka_unit_test_setup_teardown(a_voice_names_keys_that_work_and_spells_codes, begin, end),
         cmocka_unit_test_setup_teardown(other_scripts_are_sent_as_ucs2, begin, end),

@@ -63,7 +63,7 @@ static void a_request_does_not_look_like_an_alert(void **state)
     (void)state;
     s.alert.kind = WF__ALERT_KIND__RESPONDER_REQUEST;
     s.alert.incident_id = "INC-2";
-    assert_string_equal(title(), "Please join INC-2: disk full (ALT-4)");
+    assert_string_equal(title(), "Please join INC-2: disk full");
 }
 
 static void a_long_notice_moves_to_the_body(void **state)

@@ -308,11 +308,32 @@ static void a_timeline_gets_the_text_without_its_actor(void **state)
                         "added a link: https://x");
     assert_string_equal(
         described(ADA "'text':'x','announcement':'@all: IC -> Ada','role':{}")->short_description,
-        "IC → Ada");
+        "Ada is now the incident commander");
     assert_string_equal(described("'actor':{'name':'fra-1','kind':'ACTOR_KIND_NODE'},"
                                   "'text':'Watchfire offered IC to Ada','role':{}")
                             ->short_description,
                         "offered IC to Ada");
+}
+
+static void a_timeline_has_no_shorthand(void **state)
+{
+    static const char *const cases[][2] = {
+        {"@all: IC -> Ada King", "Ada King is now the incident commander"},
+        {"[DRILL] @all: Ops (db) -> Ada", "Ada is now the operations lead for db"},
+        {"@all: Scribe -> nobody", "The incident has no scribe now"},
+        {"@all: Incident Resolved", "Incident Resolved"},
+        {"@all: INC-2 Is a Duplicate of INC-1", "INC-2 was merged into INC-1"}};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        Wf__TimelineLine line = WF__TIMELINE_LINE__INIT;
+        line.text = cases[i][0];
+        wf_describe_timeline_line(
+            &to, &line,
+            described(wf_arena_printf(&arena, ADA "'text':'x','announcement':'%s','role':{}",
+                                      line.text)));
+        assert_string_equal(line.description, cases[i][1]);
+    }
 }
 
 static void a_long_field_is_cut_between_characters(void **state)
@@ -368,6 +389,7 @@ int main(void)
         TEST(punctuation_in_a_name_does_not_change_the_wording),
         TEST(the_stored_text_is_the_fallback),
         TEST(a_timeline_gets_the_text_without_its_actor),
+        TEST(a_timeline_has_no_shorthand),
         TEST(a_long_field_is_cut_between_characters),
         TEST(an_audit_entry_keeps_its_token),
         TEST(risks_get_codes),

@@ -349,7 +349,7 @@ static void replies_have_no_command_and_no_id(void **state)
                           "Cy Lee has the role VIEWER; this needs RESPONDER: ask an admin for it"),
         "Cy Lee has the viewer role, but this needs the responder role. Ask an admin for it");
     assert_string_equal(wf_describe_chat_reply(&to, "ALT-2 calls to INC-2: db: it is gone"),
-                        "ALT-2 pages responders for INC-2: db: it is gone");
+                        "Responders are paged for INC-2: db: it is gone");
     assert_string_equal(
         wf_describe_chat_reply(&to, "ALT-1 x-1, acknowledged by ada: Disk\nOn call in x-1: ada, "
                                     "bob\nMore are open: watchfire alert list --open"),

@@ -64,7 +64,7 @@ static void html_titles_and_timelines_are_escaped(void **state)
     (void)state;
     write_one(&md, WF__DOCUMENT_FORMAT__MARKDOWN, HOSTILE, true);
     write_one(&html, WF__DOCUMENT_FORMAT__HTML, HOSTILE, true);
-    assert_non_null(strstr(wf_buf_text(&md), "| ada | \\<b\\>\\[x\\](y)\\| \\#   \\& |\n"));
+    assert_non_null(strstr(wf_buf_text(&md), "| ada | \\<b>\\[x\\](y)\\| #   \\& |\n"));
     assert_non_null(strstr(wf_buf_text(&md), "# \\<b\\>\\[x\\](y)\\| \\#   \\&\n\nPost-mortem"));
     assert_null(strpbrk(wf_buf_text(&md), "\033\xe2"));
     assert_null(strstr(wf_buf_text(&html), "<b>"));
@@ -126,6 +126,7 @@ static void announcements_mention_nobody(void **state)
     Wf__TimelineLine line = WF__TIMELINE_LINE__INIT, *lines = &line;
     (void)state;
     line.text = "@all: Incident Resolved";
+    line.description = "Incident Resolved: queue #2 -> 0";
     p.timeline = &lines;
     p.n_timeline = 1;
     for (int i = 0; i < 2; i++) {
@@ -135,6 +136,7 @@ static void announcements_mention_nobody(void **state)
         wf_document_write(&out, &p, &options);
         assert_non_null(strstr(wf_buf_text(&out), "Incident Resolved"));
         assert_null(strstr(wf_buf_text(&out), "@all"));
+        assert_null(strchr(strstr(wf_buf_text(&out), "Incident Resolved"), '\\'));
     }
 }
 

@@ -99,7 +99,8 @@ static void alerts_that_the_buttons_leave_out_are_listed(void **state)
     (void)state;
     assert_false(shows("Not included") || shows("Also triggered"));
     for (int i = 1; i <= WF_BESIDE_UNCOVERED; i++)
-        beside.uncovered[beside.n_uncovered++] = (struct wf_uncovered_alert){i, "db: <full>"};
+        beside.uncovered[beside.n_uncovered++] =
+            (struct wf_uncovered_alert){.number = i, .text = "db: <full>"};
     assert_true(shows("Not included: 200 other") && shows("ALT-1</span> db: &lt;full"));
     assert_true(shows("ALT-200 ") && !shows("cut short"));
     beside.more_uncovered = true;

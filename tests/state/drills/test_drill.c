@@ -258,9 +258,38 @@ static void the_form_proposes_the_drills_interval_of_sitreps(void **state)
     assert_int_equal(brief->sitrep_interval->seconds, 3600 / 10);
 }
 
+static void it_has_only_components_of_the_status_page(void **state)
+{
+    (void)state;
+    ok("ada", "create_site",
+       "'site':{'name':'s','url':'https://s.example','groups':['API','Production']}");
+    ok("ricardo", "start_drill",
+       "'scenario':{'name':'fire','title':'Down','component_groups':['Production','Development'],"
+       "'cues':[{'fact':'x'}]}");
+    assert_int_equal(incident(&rig.w, INC)->n_component_groups, 1);
+    ok("ricardo", "post_status",
+       "'request':{" ONE ",'kind':1,'title':'Errors','body':'We are looking into it.'}");
+}
+
+static void its_stand_down_has_one_mark(void **state)
+{
+    (void)state;
+    ok("sam", "update_contact", "'contact':{'id':'con-%d'},'update_mask':'noUpdates'",
+       contact("sam", "NTFY", ""));
+    assert_int_equal(start("{'alert':'Errors rise'}"), WF_OK);
+    until(10);
+    got("0 sam NTFY ALT-1");
+    ok("ricardo", "stop_drill", ONE);
+    until(100);
+    got("10 sam NTFY [DRILL] INC-1 is resolved, and you can stand down: Down");
+    recorded("cannot reach chris");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        PAGING_TEST(it_has_only_components_of_the_status_page),
+        PAGING_TEST(its_stand_down_has_one_mark),
         PAGING_TEST(cues_are_played_at_their_times_and_page_who_takes_part),
         PAGING_TEST(it_pages_nobody_else),
         PAGING_TEST(the_form_proposes_the_drills_interval_of_sitreps),

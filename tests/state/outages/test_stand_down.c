@@ -212,9 +212,28 @@ static void before_the_migration_nobody_is_told(void **state)
     assert_null(next_message());
 }
 
+static void an_alert_that_ends_after_the_stand_down_sends_no_resolved(void **state)
+{
+    (void)state;
+    reachable("tia", "NTFY");
+    sam_commands();
+    steps(STEP("tia", 600));
+    fire("a");
+    act("tia", "acknowledge", 1);
+    ok("sam", "attach_alert", ONE ",'alert_id':'ALT-1'");
+    skip_messages(100);
+    assert_int_equal(change(&rig.w, "sam", WF__INCIDENT_STATE__RESOLVED), WF_OK);
+    until(200);
+    got("100 tia NTFY " RESOLVED);
+    act("sam", "resolve", 1);
+    until(3600);
+    assert_null(next_message());
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        PAGING_TEST(an_alert_that_ends_after_the_stand_down_sends_no_resolved),
         PAGING_TEST(whoever_joined_or_has_not_answered_is_told_but_not_who_declined),
         PAGING_TEST(earlier_holders_of_roles_and_open_offers_count),
         PAGING_TEST(whoever_acknowledged_the_incidents_alert_is_told),

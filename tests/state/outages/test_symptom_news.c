@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "state/core/db/marks.h"
 #include "state/core/machine.h"
 #include "state/paging.h"
 
@@ -340,9 +341,54 @@ CASE(the_help_of_schema_9_has_no_later_command)
     assert_true(strstr(answered(), "there is no") && !strstr(answered(), "mean undo"));
 }
 
+static void symptom_stops_paging(void)
+{
+    with_dependencies();
+    with_updates();
+    raise_in("web");
+    until(60);
+    raise_in("db");
+    act("sam", "acknowledge", 2);
+    drain("");
+}
+
+CASE(who_was_stood_down_hears_no_resolved)
+{
+    symptom_stops_paging();
+    until(600);
+    assert_int_equal(drain("tia NTFY You can stand down"), 1);
+    act("ada", "resolve", 1);
+    until(900);
+    assert_int_equal(drain(" tia "), 0);
+    assert_int_equal(wf_mark(&rig.w.s->db, WF_MARK_STOOD_DOWN, "1", "tia"), 0);
+}
+
+CASE(who_was_not_stood_down_yet_hears_resolved)
+{
+    symptom_stops_paging();
+    act("ada", "resolve", 1);
+    until(900);
+    assert_int_equal(drain("tia NTFY Ada resolved ALT-1"), 1);
+}
+
+CASE(who_is_paged_again_after_standing_down_hears_resolved)
+{
+    symptom_stops_paging();
+    until(600);
+    ok("tia", "release_alerts", "'behind':'ALT-2','services':['web']");
+    until(700);
+    assert_int_equal(drain("tia NTFY ALT-1"), 1);
+    act("ada", "resolve", 1);
+    until(800);
+    assert_int_equal(drain("tia NTFY Ada resolved ALT-1"), 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        PAGING_TEST(who_was_stood_down_hears_no_resolved),
+        PAGING_TEST(who_was_not_stood_down_yet_hears_resolved),
+        PAGING_TEST(who_is_paged_again_after_standing_down_hears_resolved),
         PAGING_TEST(the_owner_is_told_every_three_minutes_and_the_others_once),
         PAGING_TEST(a_post_that_names_the_incident_is_the_only_one_about_it),
         PAGING_TEST(the_people_whom_an_unanswered_cause_pages_are_told),

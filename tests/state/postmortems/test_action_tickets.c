@@ -10,6 +10,7 @@
 #include "state/core/resources/things.h"
 #include "state/postmortems/actions.h"
 #include "query/postmortems/ticket_jobs.h"
+#include "query/wording/descriptions.h"
 
 #define ONE     "'incident_id':'INC-1'"
 #define JIRA    "'type':'TRACKER_TYPE_JIRA_DATA_CENTER','url':'https://jira.example'"
@@ -464,9 +465,31 @@ static void webhooks_get_follow_ups_only_if_they_name_them(void **state)
     assert_int_equal(wf_db_int(&rig.w.s->db, 0, queued, "s", "named"), 2);
 }
 
+static const char *sharing_warning(int number)
+{
+    Wf__Action *x = (Wf__Action *)(uintptr_t)action(number);
+
+    wf_state_describe(rig.w.r, NULL, &x->base, (struct wf_time_zone){0});
+    return x->ticket->sharing_warning;
+}
+
+static void both_action_items_warn_of_a_shared_ticket(void **state)
+{
+    (void)state;
+    linked();
+    assert_string_equal(sharing_warning(1), "");
+    assert_int_equal(add("'owner':'sam'", ",'ticket':'OPS-1'"), WF_OK);
+    assert_string_equal(
+        sharing_warning(2),
+        "OPS-1 is also linked to action item 1 of INC-1. Closing the ticket closes both.");
+    assert_int_equal(add("'owner':'sam'", ",'ticket':'OPS-1'"), WF_OK);
+    assert_non_null(strstr(sharing_warning(1), "action item 2 of INC-1 and 1 more"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        PAGING_TEST(both_action_items_warn_of_a_shared_ticket),
         PAGING_TEST(invalid_trackers_are_refused),
         PAGING_TEST(the_ticket_goes_to_the_teams_tracker),
         PAGING_TEST(the_incidents_team_decides_for_an_owner_in_two_teams),

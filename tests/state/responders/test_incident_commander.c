@@ -49,7 +49,7 @@ static void one_page_leads_to_command(void **state)
     declared_by("sam");
     unsigned page = page_commander("sam", "oncall:ic");
     ok(NULL, "answer", "'page':%u,'answer':%d", page, WF__ANSWER__ACKNOWLEDGE);
-    assert_string_equal(answered(), "ALT-1 is acknowledged. Next, take command of INC-1");
+    assert_string_equal(answered(), "You accepted the request. Next, take command of INC-1");
     until(100);
     assert_null(next_message());
     ok(NULL, "answer", "'page':%u,'take_command':true", page);

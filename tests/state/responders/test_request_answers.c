@@ -238,7 +238,7 @@ static void a_teams_answers_share_notices_and_outlast_a_provider(void **state)
         assert_non_null(next_message());
     act("tia", "acknowledge", 1);
     until(1);
-    got("0 sam NTFY tia accepted your responder request ALT-1.");
+    got("0 sam NTFY tia accepted your responder request.");
     act("chris", "acknowledge", 1);
     act("ricardo", "acknowledge", 1);
     rig.outcome = push_refuses;
@@ -247,7 +247,7 @@ static void a_teams_answers_share_notices_and_outlast_a_provider(void **state)
     while ((m = next_message()))
         last = m;
     assert_string_equal(last ? last->line : "",
-                        "15 sam SMS Chris Stolt, Ricardo accepted your responder request ALT-1.");
+                        "15 sam SMS Chris Stolt, Ricardo accepted your responder request.");
     assert_true(recorded("push has failed") > 0 && recorded("no provider is left") == 1);
 }
 
@@ -269,7 +269,7 @@ static void an_answer_outlasts_the_requesters_contact_method(void **state)
     rig.outcome = push_is_silent;
     act("tia", "acknowledge", 1);
     until(1);
-    got("0 sam NTFY tia accepted your responder request ALT-1.");
+    got("0 sam NTFY tia accepted your responder request.");
     ok("sam", "delete_contact", "'contact_id':'con-%d'", push);
     until(400);
     const struct message *m = next_message();
@@ -338,9 +338,45 @@ static void the_link_gives_no_command_after_a_colleague_has_accepted(void **stat
     expect_link_refused(page);
 }
 
+static void replies_and_updates_name_no_alert(void **state)
+{
+    (void)state;
+    with_updates("tia", "SMS");
+    contact("chris", "NTFY", "");
+    ok("sam", "call_people", "'why':'help','targets':['tia','chris']");
+    got("0 tia SMS ALT-1");
+    unsigned page = got("0 chris NTFY ALT-1")->page;
+    sms_from("tia", "1a");
+    until(1);
+    got("0 tia SMS You accepted the request");
+    ok(NULL, "answer", "'page':%u,'answer':'ANSWER_ESCALATE'", page);
+    assert_string_equal(answered(), "You declined the request");
+    until(600);
+    act("sam", "resolve", 1);
+    until(700);
+    got("600 tia SMS sam resolved the request: help");
+    ok(NULL, "answer", "'page':%u,'answer':'ANSWER_ACKNOWLEDGE'", page);
+    assert_string_equal(answered(), "The request is already closed");
+}
+
+static void acknowledging_an_offer_says_that_it_is_not_accepted(void **state)
+{
+    (void)state;
+    contact("tia", "SMS", "");
+    assert_int_equal(declare(&rig.w, "sam", "Down"), WF_OK);
+    assert_int_equal(offer(&rig.w, "sam", WF__INCIDENT_ROLE__SCRIBE, "", "tia"), WF_OK);
+    until(1);
+    got("0 tia SMS ALT-1");
+    sms_from("tia", "1a");
+    until(2);
+    got("1 tia SMS The paging has stopped. The role is yours only when you accept the offer");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        PAGING_TEST(replies_and_updates_name_no_alert),
+        PAGING_TEST(acknowledging_an_offer_says_that_it_is_not_accepted),
         PAGING_TEST(the_commander_declares_by_the_link),
         PAGING_TEST(chat_leads_from_an_alert_to_its_commander),
         PAGING_TEST(only_the_link_of_a_commander_request_takes_command),

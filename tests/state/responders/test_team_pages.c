@@ -284,7 +284,7 @@ static void a_decline_pages_the_rest_at_once_and_the_asker_hears_of_them(void **
     until(20);
     act("tia", "escalate", 1);
     until(21);
-    got("20 sam NTFY tia declined your responder request ALT-1. Still waiting for Chris Stolt, "
+    got("20 sam NTFY tia declined your responder request. Still waiting for Chris Stolt, "
         "Ricardo.");
     paged(20, "chris ricardo");
 }
@@ -368,8 +368,11 @@ static void an_acceptance_stands_down_whoever_was_paged(void **state)
         continue;
     act("chris", "acknowledge", 1);
     until(3600);
-    got("10 tia SMS Chris Stolt accepted for db, so you can stand down: Help (ALT-1)");
+    got("10 tia SMS Chris Stolt accepted for db, so you can stand down: Help");
     assert_true(person("ricardo")->relieved); // who has had no message gets none
+    act("chris", "resolve", 1);
+    until(7200);
+    assert_null(next_message());
 }
 
 static void a_message_that_is_cut_in_a_password_shows_none_of_it(void **state)

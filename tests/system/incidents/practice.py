@@ -59,9 +59,9 @@ with Pager() as c:
 
     step("the outage of 2012 pages who takes part, and is played to its end by another leader")
     inc = wf("drill start outage-2012 --speed 3600 --with ada -q").strip()
-    page = wait_for("the page", lambda: [m for m in c.unread("U0ADA") if "ALT-" in m.text], 60)[0].text
-    check("[DRILL] " in page, "the page has no mark")
-    typed("slack", "ada", "ack " + re.search(r"ALT-\d+", page)[0])
+    page = wait_for("the page", lambda: [m for m in c.unread("U0ADA") if "[DRILL]" in m.text], 60)[0].text
+    check(re.search("Please join|requests", page) and "ALT-" not in page, "the page: " + page)
+    typed("slack", "ada", "ack " + next(a["id"] for a in c.call("AlertService/ListAlerts")["alerts"] if a.get("drill")))
     c.leader().process.kill()
     wait_for("the last cue", lambda: drill(inc).get("played") == 16, 120, 0.5)
     check(wf("log show %s --all --json" % inc).count('"cue"') == 16, "a cue was played twice, or not at all")
@@ -82,7 +82,7 @@ with Pager() as c:
     check("NEVER" not in report and "16 of 16 cues" in report, "the report")
     lines = wait_for("the channel", lambda: c.unread("#inc-a"), 60)
     check(all("[DRILL]" in m.text and "<!channel>" not in m.text for m in lines), "no mark: %s" % lines)
-    check(not any("ALT-" in m.text for m in c.unread("@bob")), "bob takes no part")
+    check(not any("[DRILL]" in m.text for m in c.unread("@bob")), "bob takes no part")
 
     step("a real incident's loop is answered in chat")
     inc = wf("incident declare 'The API is <down>' --responder bob -q").strip()

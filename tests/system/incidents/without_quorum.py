@@ -123,7 +123,7 @@ with SlackCluster(socket_mode=False) as c:
     check(c.metric(last, "watchfire_spool_items") == 0, "a read or a refusal is spooled")
     says(slack.command(ada, "page INC-2 bob,cy Join us").text, "bob is paged.*no quorum")
     says(c.take("@bob").text, "Join us")
-    says(mattermost("bob", "ack"), r"ALT-\d{11}")
+    says(mattermost("bob", "ack"), "You accepted the request.*no quorum")
     says(json.dumps(slack.command(ada, "brief").response), "stale.*Rollback.*bob: accepted.*cy: no response yet")
     terminal("brief 2" + here, 0, "Added bob and cy.*Accepted")
 

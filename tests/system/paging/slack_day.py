@@ -91,7 +91,7 @@ def responders(room):
     check(list(card.buttons) == ["Accept", "Decline"], str(card.buttons))
     slack.message(cy, "bank's contact", button="Decline")
     shows(slack.press(bob, card, "Decline").text, "does not ask you")
-    shows(slack.press(cy, card, "Decline").text, "You have declined ALT-")
+    shows(slack.press(cy, card, "Decline").text, "You declined the request")
     shows(slack.press(cy, card, "Decline").text, "you have already declined")
     slack.press(ada, card, "Accept")
 

@@ -5,6 +5,7 @@
 #include "delivery/notify/chat_buttons.h"
 #include "delivery/notify/chat_card.h"
 #include "delivery/notify/chat_message.h"
+#include "domain/pager/alert_kind.h"
 #include "domain/pager/match/signal.h"
 #include "domain/pager/outage_text.h"
 
@@ -127,10 +128,10 @@ static json_t *content_of(const struct wf_letter *l, bool heard)
         return wf_card_attachments(l, d->card, (struct wf_time_zone){0});
     if (!card && !l->words.button)
         return NULL;
-    json_t *content = card
-                          ? json_pack("{ss ss}", "fallback", a->id, "text",
-                                      wf_chat_lines(l, 0, wf_card_escape, link_syntax(l), TEXT_MAX))
-                          : page_status(l);
+    json_t *content =
+        card ? json_pack("{ss ss}", "fallback", wf_alert_asks(a) ? a->kind_label : a->id, "text",
+                         wf_chat_lines(l, 0, wf_card_escape, link_syntax(l), TEXT_MAX))
+             : page_status(l);
     json_t *all = wf_chat_attachments(l, tone_of(d), content, wf_alert_buttons(l, heard));
     if (json_array_size(all) > 0)
         return all;

@@ -55,7 +55,7 @@ static enum wf_email_tone tone(const Wf__Alert *m)
         return wf_alert_end_is_in_doubt(m) ? WF_TONE_WARNING : WF_TONE_GOOD;
     if (wf_alert_is_deadline(m))
         return WF_TONE_WARNING;
-    if (wf_alert_is_incident_duty(m) || wf_alert_is_request(m) || wf_alert_question(m))
+    if (wf_alert_asks(m))
         return WF_TONE_INFO;
     return m->state == WF__ALERT_STATE__ACKNOWLEDGED || m->urgency == WF__URGENCY__LOW
                ? WF_TONE_WARNING
@@ -164,7 +164,7 @@ static void add_page(const struct wf_letter *l, const struct wf_facts *facts, st
     if (facts->alerts > 1 && !listed)
         e->lead = wf_arena_printf(l->arena, "This is about %s. %s",
                                   wf_fact_text(facts, WF_FACT_EXTENT), e->lead);
-    if (wf_alert_is_request(m) || wf_alert_is_incident_duty(m) || wf_alert_question(m)) {
+    if (wf_alert_asks(m)) {
         e->badges[0] = m->kind_label;
         e->badges[1] = NULL;
         e->sender = wf_alert_is_from_watchfire(m) ? NULL : m->signal->source;
@@ -172,7 +172,8 @@ static void add_page(const struct wf_letter *l, const struct wf_facts *facts, st
     e->why = NULL;
     add_facts(l, facts, e);
     e->sections[0] = (struct wf_email_section){
-        facts->alerts > 1 ? wf_arena_printf(l->arena, "Details of %s", m->id) : "Details",
+        facts->alerts > 1 && !wf_alert_asks(m) ? wf_arena_printf(l->arena, "Details of %s", m->id)
+                                               : "Details",
         wf_alert_details(m), WF_EMAIL_QUOTED};
     choose_buttons(l, e);
 }
@@ -199,7 +200,8 @@ static void add_alert(const struct wf_letter *l, struct wf_email *e)
     if (*extent)
         e->lead = wf_arena_printf(l->arena, "%s %s.", e->lead, extent);
     e->badges[1] = m->kind_label;
-    e->why = "You were paged for this alert.";
+    e->why = wf_arena_printf(l->arena, "You were paged for this %s.",
+                             wf_alert_asks(m) ? wf_alert_noun(m) : "alert");
     if (p->reminder)
         choose_buttons(l, e);
 }
@@ -243,7 +245,7 @@ struct wf_email wf_page_email(const struct wf_letter *l)
         .time_zone = n->time_zone};
     bool about_alert = d->alert && d->alert->signal;
 
-    if (about_alert)
+    if (about_alert && !wf_alert_asks(d->alert))
         wf_email_fact(&e, "Alert", d->alert->id);
     for (size_t i = 0; !wf_message_is_page(d) && i < n->n_facts; i++)
         wf_email_fact(&e, n->facts[i]->name, n->facts[i]->value);

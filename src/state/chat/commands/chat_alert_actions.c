@@ -28,6 +28,7 @@
 #include "state/core/resources/things.h"
 #include "state/incident/incident.h"
 #include "state/alerts/answers.h"
+#include "state/alerts/request_replies.h"
 #include "state/escalation/escalation.h"
 #include "state/escalation/person_state.h"
 #include "state/integrations/late.h"
@@ -145,6 +146,10 @@ void wf_verb_snooze(struct wf_typed *t)
     if (done && done->alert->snoozed && done->alert->ack_ends_at)
         wf_typed_say(t, "%s is snoozed until %s.", m->id,
                      wf_chat_time(a, wf_timestamp_ms(done->alert->ack_ends_at)));
+    else if (done && wf_reply_hides_number(t->op, m))
+        wf_typed_say(
+            t, "%s.",
+            wf_reply_to_request(t->op, done->alert, WF__ANSWER__SNOOZE, t->op->answer_counted));
     else if (done)
         wf_typed_say_alert(t, done->alert);
 }
@@ -181,7 +186,7 @@ static bool is_needless_decline(struct wf_typed *t, const Wf__Alert *m)
     wf_typed_say(t,
                  own ? "Nothing was done: you have already declined %s."
                      : "Nothing was done: %s does not ask you, so you need not decline it.",
-                 m->id);
+                 wf_reply_name(t->op, m));
     return true;
 }
 
@@ -209,7 +214,12 @@ void wf_verb_escalate(struct wf_typed *t)
                      "The alerts no longer wait for the maintenance, and their teams are paged.");
         return;
     }
-    wf_typed_say(t, *m->service ? "%s is escalated." : "You have declined %s.", m->id);
+    if (wf_reply_hides_number(t->op, m))
+        wf_typed_say(
+            t, "%s.",
+            wf_reply_to_request(t->op, done->alert, WF__ANSWER__ESCALATE, t->op->answer_counted));
+    else
+        wf_typed_say(t, *m->service ? "%s is escalated." : "You have declined %s.", m->id);
     say_paged(t, done->alert, wf_when(t->op));
 }
 

@@ -12,6 +12,7 @@
 #include "state/chat/commands/chat_verbs.h"
 #include "state/core/db/rows.h"
 #include "state/core/queries/audience.h"
+#include "state/alerts/request_replies.h"
 #include "state/core/refuse.h"
 #include "state/incident/incident.h"
 #include "state/responders/command_handover.h"
@@ -57,8 +58,11 @@ void wf_verb_page(struct wf_typed *t)
     const Wf__CallPeopleResponse *done = wf_typed_ask(t, WF__COMMAND__REQUEST_CALL_PEOPLE, &r);
     if (!done)
         return;
-    wf_typed_say(t, "%s%s%s: %s", done->alert->id, inc ? " calls to " : "", r.incident_id,
-                 done->alert->signal->summary);
+    if (!inc && wf_reply_hides_number(t->op, done->alert))
+        wf_typed_say(t, "Responders are paged: %s", done->alert->signal->summary);
+    else
+        wf_typed_say(t, "%s%s%s: %s", done->alert->id, inc ? " calls to " : "", r.incident_id,
+                     done->alert->signal->summary);
     say_who_is_paged(t, done->alert);
     if (done->commander_request)
         say_who_is_paged(t, done->commander_request);
@@ -130,7 +134,12 @@ void wf_verb_ack(struct wf_typed *t)
     r.alert_id = *id ? wf_typed_alert_id(t, id) : wf_typed_only_alert(t);
     if (!r.alert_id || !(done = wf_typed_ask(t, WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT, &r)))
         return;
-    wf_typed_say_alert(t, done->alert);
+    if (wf_reply_hides_number(t->op, done->alert))
+        wf_typed_say(t, "%s.",
+                     wf_reply_to_request(t->op, done->alert, WF__ANSWER__ACKNOWLEDGE,
+                                         t->op->answer_counted));
+    else
+        wf_typed_say_alert(t, done->alert);
     if (done->alert->for_commander && *done->alert->requested_by && done->alert->worded_from &&
         !*done->alert->incident_id)
         suggest_declaration(t, done->alert);

@@ -3,7 +3,7 @@
   import { AlertKind, AlertState, Answer, BulkAction } from '$proto/alert_pb';
   import { PolicyService } from '$proto/policy_pb';
   import { ServiceService } from '$proto/service_pb';
-  import { ALONE_MS, answersTo, isDuty, isRequest } from '../../api/alert';
+  import { ALONE_MS, answersTo, isDuty, isRequest, shownId } from '../../api/alert';
   import { client, reasonOf } from '../../api/client';
   import { overview } from '../../api/cluster';
   import { roomOf } from '../../api/incident';
@@ -87,7 +87,11 @@
     [AlertKind.UPDATE_OVERDUE]: 'Post status update',
   };
   // Acknowledging such an alert only stops the paging, so the main button leads to its incident.
-  const duty = $derived(alert && isDuty(alert) ? (duties[alert.kind] ?? 'Open incident') : '');
+  const offersRole = $derived(alert?.kind === AlertKind.HANDOFF && !!alert.wordedFrom?.detail);
+  const duty = $derived(
+    offersRole ? 'Review the offer' : alert && isDuty(alert) ? (duties[alert.kind] ?? 'Open incident') : '',
+  );
+  const idShown = $derived(alert ? shownId(alert) : '');
   const [yes, no] = $derived(alert ? answersTo(alert) : []);
   const verb = $derived(yes ?? (request ? 'Accept' : duty ? 'Stop paging' : 'Acknowledge'));
   const answerLeads = $derived(!duty || (!!yes && unanswered));
@@ -187,7 +191,7 @@
   // Actions that wake somebody or delay a page have no key that could be pressed by accident.
   offer(() => [
     onclose && { label: 'Close the alert panel', key: 'Escape', run: onclose },
-    mayAct && unanswered && action(`${verb} ${alertId}`, 'ack', acknowledge, 'a'),
+    mayAct && unanswered && action(`${verb} ${idShown}`.trim(), 'ack', acknowledge, 'a'),
     mayResolve && action(`Resolve ${alertId}`, 'resolve', resolve, 'r'),
     (mayDeclare || shouldDeclare) && action('Declare an incident', 'declare', declare, 'd'),
     mayAct && !!escalation && action(escalation, 'escalate', escalate),
@@ -200,11 +204,11 @@
   }
 </script>
 
-{#if !onclose}<Title text="{request ? '' : `${alertId} `}{alert ? summaryOf(alert) : ''}" />{/if}
+{#if !onclose}<Title text={alert ? `${idShown} ${summaryOf(alert)}`.trim() : alertId} />{/if}
 
 <div class="stack tight">
   <div class="row wrap">
-    {#if !request}<span class="dim">{alertId}</span>{/if}
+    {#if idShown}<span class="dim">{idShown}</span>{/if}
     {#if alert}<Status {alert} /><Severity {alert} />{/if}
     {#if onclose}<button class="square plain end" aria-label="Close" onclick={onclose} {@attach takeFocus}>
         <Icon name="x" />

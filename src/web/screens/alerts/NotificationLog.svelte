@@ -1,7 +1,7 @@
 <!-- Every escalation step, delivery attempt and response of an alert. -->
 <script lang="ts">
-  import { PagerAction, type Alert, type ProofLine } from '$proto/alert_pb';
-  import { plainReason } from '../../api/alert';
+  import { AlertKind, PagerAction, type Alert, type ProofLine } from '$proto/alert_pb';
+  import { plainReason, shownId } from '../../api/alert';
   import { query } from '../../api/live';
   import { duration, localDate, moment, now, stamp, timeOfDay, zoneName } from '../../api/time';
   import Problem from '../../parts/Problem.svelte';
@@ -35,6 +35,15 @@
   };
   const delayOf = ({ at, record }: ProofLine) => (record?.meantAt ? moment(at) - moment(record.meantAt) : 0);
 
+  function withoutNumber(text: string) {
+    if (shownId(alert)) return text;
+    const reminders = [AlertKind.SITREP_DUE, AlertKind.UPDATE_OVERDUE, AlertKind.HOLD_ENDING];
+    const noun = alert.kind === AlertKind.HANDOFF ? 'offer' : reminders.includes(alert.kind) ? 'reminder' : 'request';
+    return text
+      .replace(` responders in ${alert.id}:`, ' responders:')
+      .replace(new RegExp(`${alert.id}\\b`), (_, at: number) => `${at ? 'the' : 'The'} ${noun}`);
+  }
+
   function showMore() {
     pages++;
     log.reload();
@@ -61,7 +70,9 @@
       <li>
         <time>{timeOfDay(at, true)}</time>
         <span>
-          <bdi>{plainReason(line.description)}</bdi>{#if delayOf(line) >= 1000}<small class={{ fire: line.fault }}>
+          <bdi>{withoutNumber(plainReason(line.description))}</bdi>{#if delayOf(line) >= 1000}<small
+              class={{ fire: line.fault }}
+            >
               {duration(delayOf(line))} late
             </small>{/if}
         </span>

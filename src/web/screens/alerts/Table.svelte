@@ -1,7 +1,7 @@
 <!-- Alerts as a table, optionally with checkboxes. -->
 <script lang="ts">
   import { AlertState } from '$proto/alert_pb';
-  import { firstUnnotified, notNotifiedText } from '../../api/alert';
+  import { firstUnnotified, notNotifiedText, shownId } from '../../api/alert';
   import { numberOf } from '../../api/incident';
   import { duration, moment, now } from '../../api/time';
   import { count } from '../../api/words';
@@ -102,7 +102,7 @@
           {#if alert.subject}<small data-technical><bdi>{subjectOf(row)}</bdi></small>{/if}
           <small>
             {[
-              alert.id,
+              shownId(alert),
               resourceName('service', alert.service),
               alert.incidentId,
               !identical && alert.count > 1n && `${alert.count} events`,

@@ -21,7 +21,6 @@
   <label class="tick">
     <input type="checkbox" bind:checked={everybody} /> Page every member at once
   </label>
-  {#if drill}<p class="notice">Only members who take part in the drill are paged.</p>{/if}
   {#each preview.result?.teamPages ?? [] as { team, users, description } (team)}
     <div class={['notice', { warn: users.length !== 1 }]} role="status">
       <Icon name={users.length ? 'send' : 'mute'} />

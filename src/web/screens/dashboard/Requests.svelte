@@ -1,7 +1,7 @@
 <!-- The requests, incident duties and tests that wait for the viewer, a card for each. -->
 <script lang="ts">
   import { AlertKind, type Alert } from '$proto/alert_pb';
-  import { answersTo, isRequest } from '../../api/alert';
+  import { answersTo, isRequest, shownId } from '../../api/alert';
   import { numberOf, roomOf } from '../../api/incident';
   import { reloadAlerts, summaryOf } from '../../api/triggered';
   import Problem from '../../parts/Problem.svelte';
@@ -40,7 +40,7 @@
 {#each shown.slice(0, CARDS) as alert, i (alert.id)}
   {const go = $derived(primary && !i)}
   {const [yes, no] = $derived(answersTo(alert))}
-  <section class="card body" aria-label="{alert.kindLabel || 'Test'}: {alert.id}">
+  <section class="card body" aria-label="{alert.kindLabel || 'Test'}: {shownId(alert) || summaryOf(alert)}">
     <div class="grow">
       <Severity {alert} />
       <p><b><bdi>{summaryOf(alert)}</bdi></b></p>

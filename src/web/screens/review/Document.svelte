@@ -30,7 +30,6 @@
       .map((id) => resourceName('service', id))
       .join(', ') || incident.componentGroups.join(', '),
   );
-  const withoutAll = (text: string) => text.replace(/^@all: (.*)/, (_, said: string) => said.replace(' -> ', ' → '));
   const dayBefore = (i: number) => isoDate(i ? moment(postmortem.timeline[i - 1].at) : began);
 </script>
 
@@ -83,7 +82,7 @@
             <li>
               <time class="dim">{timeOfDay(at)}</time>
               {#if line.alertAction && !line.note}<bdi>{line.description}</bdi>
-              {:else}<Markdown text={line.note || withoutAll(line.description)} />{/if}
+              {:else}<Markdown text={line.note || line.description} />{/if}
               {#if line.note}<small><bdi>{line.actorName}</bdi> on {line.alertId}</small>
               {:else if !line.description.startsWith(line.actorName)}<small>by <bdi>{line.actorName}</bdi></small>{/if}
             </li>

@@ -29,6 +29,7 @@
 {:else if ticket.assigneeProblem && ticket.state === ActionTicketState.LINKED}
   <small>Not assigned to its owner: <bdi>{ticket.assigneeProblem}</bdi></small>
 {/if}
+{#if ticket.sharingWarning}<small class="warn"><bdi>{ticket.sharingWarning}</bdi></small>{/if}
 
 <style>
   small {

@@ -4,6 +4,7 @@
   import { AlertService } from '$proto/alert_pb';
   import { AvailabilityService, type TimeOff } from '$proto/availability_pb';
   import { RiskKind } from '$proto/common_pb';
+  import { DrillService } from '$proto/drill_pb';
   import type { Incident } from '$proto/incident_pb';
   import { ScheduleService } from '$proto/schedule_pb';
   import { all, client } from '../../api/client';
@@ -57,6 +58,16 @@
     () => {}, // paging must work without this
   );
 
+  // A drill pages only its participants. Undefined for a real incident, and if they cannot be read.
+  const participants = untrack(() => incident.drill)
+    ? client(DrillService)
+        .getDrill({ incidentId: untrack(() => incident.id) })
+        .then(
+          ({ drill }) => drill?.participants,
+          () => undefined,
+        )
+    : undefined;
+
   // "until Fri 8 January", which is the last day away. Undefined if the person has no time off now.
   function awayUntil(user: string) {
     const off = away.find((one) => one.user === user);
@@ -98,7 +109,8 @@
   const commander = { name: '!ic', displayName: 'Incident commander on call', note: 'Commander rotation' };
   async function page(token: string, search = '') {
     if (token) return { items: [], next: '' }; // the rest is found by typing more
-    const [duty, ...pages] = await Promise.all([
+    const [allowed, duty, ...pages] = await Promise.all([
+      participants,
       timeOff.then(() => onCall),
       teams.page('', search),
       schedules.page('', search),
@@ -117,6 +129,7 @@
       }));
     const items = [
       ...responders()
+        .filter(([user]) => allowed?.includes(user) ?? true)
         .filter(([user, name]) => user !== me.name && matches(`${user} ${name}`, search.replaceAll('"', '')))
         .map(([user, displayName]) => ({ name: `@${user}`, displayName, note: aboutPerson(user, onDuty.has(user)) })),
       ...of(0, '+', () => 'Team'),
@@ -159,6 +172,7 @@
     </p>{:else if isPrivate(incident)}<p class="notice">
       They become members. The page says only “Private incident”, and your message goes into the timeline.
     </p>{/if}
+  {#if incident.drill}<p class="notice">This is a drill, so only the people who take part in it are paged.</p>{/if}
   <div class="field">
     <span><label for={id}>People, teams, schedules or services</label></span>
     <Picker

@@ -116,7 +116,14 @@
           'Answer tickets',
           `${count(summary.unansweredTickets, 'support ticket needs', 'support tickets need')} an answer`,
         );
-      if (!incident.duplicateOf && !isPrivate(incident))
+      if (incident.drill)
+        yield {
+          name: 'report',
+          text: 'How did the drill go?',
+          verb: 'Read the drill report',
+          run: () => go(`/drills/${incidentId}`),
+        };
+      else if (!incident.duplicateOf && !isPrivate(incident))
         yield {
           name: 'review',
           text: 'What is there to learn?',

@@ -92,7 +92,7 @@
     };
     const icon = icons[what.case!] ?? 'circle';
     return all
-      ? { lead: wrote!, icon, did: did ? `· ${who}: ${did}` : wrote!.endsWith(who) ? '' : `· ${who}` }
+      ? { lead: wrote!, icon, did: did ? `· ${who}: ${did}` : wrote!.includes(`${who} is now `) ? '' : `· ${who}` }
       : { lead: who, icon, did, wrote };
   }
 

@@ -37,9 +37,11 @@ export const edges: [IncidentState, string, string][][] = [
   [[INVESTIGATING, 'Reopen', 'reopen']],
 ];
 
+const mayMerge = (incident: Incident) => !incident.drill && !isPrivate(incident);
+
 // The incidents into which this one can be merged: the open ones, and those that were resolved last.
 export const others = (one: Incident) =>
   [
     ...(overview.value.data?.open ?? []).map(({ incident }) => incident!),
     ...(overview.value.data?.resolved ?? []),
-  ].filter((other) => other.id !== one.id && !other.duplicateOf && !isPrivate(one) && !isPrivate(other));
+  ].filter((other) => other.id !== one.id && !other.duplicateOf && mayMerge(one) && mayMerge(other));

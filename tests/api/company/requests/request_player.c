@@ -30,8 +30,14 @@ static void keep_text(uint64_t page)
     if (wf_state_delivery(reader, page, &d, &err) != WF_OK)
         g_error("%s", err.msg);
     d = wf_state_word_delivery(reader, d, (struct wf_time_zone){0}, stage.now);
-    if (!d->alert)
-        g_hash_table_insert(player.texts, g_strdup(d->page->key), g_strdup(d->page->text));
+    if (d->alert)
+        return;
+    // People are not shown a request's number, but the checker must tell requests apart.
+    const Wf__MessageFacts *facts = d->page->facts;
+    bool answers = facts && facts->request == WF__ALERT_KIND__RESPONDER_REQUEST;
+    g_hash_table_insert(
+        player.texts, g_strdup(d->page->key),
+        g_strconcat(d->page->text, answers ? " request " : "", answers ? facts->id : "", NULL));
 }
 
 static void list_page(void *pages, uint64_t page, uint32_t attempt, bool awaits_receipt)

@@ -99,7 +99,7 @@ static void ack_and_page_are_done_in_the_callers_name(void **state)
     assert_non_null(strstr(reply("sam", "ack"), "ALT-1 web, acknowledged by sam"));
     assert_string_equal(newest_event(&rig.w)->actor->name, "sam");
     assert_string_equal(reply("sam", "page @tia the primary is gone"),
-                        "ALT-3: the primary is gone\ntia is paged");
+                        "Responders are paged: the primary is gone\ntia is paged");
     until(1);
     got("0 tia SMS ALT-3");
 }
