@@ -41,7 +41,7 @@ await withServer(async (server) => {
   await admin.getByLabel('Team (optional)').fill('platform');
   await admin.keyboard.press('Enter');
   await look(admin, 'invite');
-  await button(admin, 'Send 3 invitations').click();
+  await button(admin, 'Send 2 invitations').click();
   await sees(admin, '2 invited, 1 not invited');
   assert.equal(await addresses.inputValue(), 'sam@@example');
   await addresses.fill('sam@example.org');

@@ -103,7 +103,7 @@ await withServer(async (server) => {
   );
   await sees(dialog, 'Felix Braun already has an account');
   await sees(dialog, 'Somebody else is called Alex Kim');
-  await button(dialog, 'Create 4 invitations').click();
+  await button(dialog, 'Create 2 invitations').click();
   await sees(dialog, '2 invited, 2 not invited');
   assert.equal(await dialog.locator('.secret code').count(), 2);
   await look(page, 'invite-partly-refused');

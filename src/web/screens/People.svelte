@@ -22,7 +22,6 @@
   import { everybody, isPaged, roleName, roles, statuses, statusOf } from './people/accounts';
   import Deactivated from './people/Deactivated.svelte';
   import Demoted from './people/Demoted.svelte';
-  import Invite from './people/Invite.svelte';
   import Manage, { type Action } from './people/Manage.svelte';
   import Offboarded from './people/Offboarded.svelte';
   import Row from './people/Row.svelte';
@@ -174,7 +173,10 @@
   {#if me.admin}<Offboarded />{/if}
 </main>
 
-{#if inviting.value !== 'no' && me.admin}<Invite onclose={() => (inviting.value = 'no')} />
+{#if inviting.value !== 'no' && me.admin}
+  {#await import('./people/Invite.svelte') then { default: Invite }}<Invite
+      onclose={() => (inviting.value = 'no')}
+    />{/await}
 {:else if chosen}<Manage {...chosen} onclose={() => (chosen = undefined)} />{/if}
 
 <style>

@@ -20,7 +20,9 @@
   import { availableChannels } from '../me/channels';
   import { everybody, formerUsers, roles } from './accounts';
   import { Batch } from './batch.svelte';
-  import { parseInvitees, type Invitee } from './invitees';
+  import Columns from './Columns.svelte';
+  import { inviteesOf, type Invitee } from './invitees';
+  import { readPasted, type Layout } from './pasted';
   import { Preview } from './preview.svelte';
 
   const { account, onclose }: { account?: Account; onclose: () => void } = $props();
@@ -45,18 +47,21 @@
   const byEmail = $derived(
     new Map($everybody.data?.filter((one) => one.email).map((one) => [one.email.toLowerCase(), one.user!])),
   );
+  let layout = $state.raw<Layout>();
+  const { entries: pasted, table } = $derived(readPasted(text, layout));
   const invitees: Invitee[] = $derived(
     account
       ? [{ entry: account.user!.name, name: account.user!.name, displayName: '', email }]
-      : parseInvitees(text, { users: people(), former: $formerUsers.data ?? [], byEmail, samePerson }),
+      : inviteesOf(pasted, { users: people(), former: $formerUsers.data ?? [], byEmail, samePerson }),
   );
-  const withoutAddress = $derived(invitees.filter(({ email }) => !email));
+  const ready = $derived(invitees.filter(({ problem }) => !problem));
+  const withoutAddress = $derived(ready.filter(({ email }) => !email));
   const teamService = client(TeamService),
     creating = new Sending();
   const unknownTeam = new Preview(() => (team.length ? findTeam(team[0]).then((found) => !found) : undefined));
   const emailed = (invitee: Invitee) => canEmail && !copyLinks && !!invitee.email;
   const verb = $derived(
-    `${canEmail && !copyLinks && invitees.every(emailed) ? 'Send' : 'Create'} ${invitees.length ? count(invitees.length, 'invitation') : 'invitations'}`,
+    `${canEmail && !copyLinks && ready.every(emailed) ? 'Send' : 'Create'} ${ready.length ? count(ready.length, 'invitation') : 'invitations'}`,
   );
 
   // The picker gives a team's ID, or else the text as it was typed.
@@ -81,6 +86,14 @@
       throw new ConnectError('Nobody was invited yet. Create the team, or remove it from the form.', Code.NotFound);
     const entries = invitees.map((one) => ({ ...one, sendEmail: emailed(one), requestId: crypto.randomUUID() }));
     batch.plan = { entries, role: account ? undefined : role, team: target?.name, days };
+    if (!table) return;
+    const { headingLine, delimiter, hasHeadings, uses } = table;
+    batch.plan.table = { headingLine, layout: { delimiter, hasHeadings, uses } };
+  }
+
+  // The columns were chosen for the text that is being replaced.
+  function forgetLayout({ currentTarget: field }: { currentTarget: HTMLTextAreaElement }) {
+    if (field.selectionEnd - field.selectionStart >= field.value.trim().length) layout = undefined;
   }
 
   function close() {
@@ -93,8 +106,11 @@
     errors = [];
     if (plan) [role, team, days] = [plan.role ?? role, plan.team ? [plan.team] : [], plan.days];
     else await prepare();
-    const failed = await batch.run(batch.plan!);
-    text = failed.map(({ entry }) => entry).join('\n');
+    const used = $state.snapshot(batch.plan!.table),
+      failed = await batch.run(batch.plan!);
+    const lines = failed.map(({ entry }) => entry);
+    text = (failed.length && used?.headingLine ? [used.headingLine, ...lines] : lines).join('\n');
+    layout = failed.length ? used?.layout : undefined;
     for (const { former, returning, confirmed } of failed)
       if (former && returning && !confirmed) samePerson[former.name] = false;
     // The list above the errors already shows each entry's problem.
@@ -179,16 +195,21 @@
         spellcheck="false"
         aria-invalid={errors.length > 0}
         placeholder="noor@example.org, Felix Braun <felix@example.org>"
+        onbeforeinput={forgetLayout}
         bind:value={text}></textarea>
+      {#if table}<Columns {table} onchange={(chosen) => (layout = chosen)} />{/if}
       {#if invitees.length}
-        <small id="{id}-count">Invites {count(invitees.length, 'user')}. Check each name and address:</small>
+        <small id="{id}-count">
+          Invites {count(ready.length, 'user')}{#if ready.length < invitees.length}, and <b class="warn">
+              leaves out {invitees.length - ready.length}
+            </b>{/if}. Check each name and address:
+        </small>
         <!-- svelte-ignore a11y_no_noninteractive_tabindex (a keyboard must be able to scroll it) -->
         <ul class="invitees" aria-labelledby="{id}-count" tabindex="0">
           {#each invitees as { name, displayName, email: address, former, returning, problem }, i (i)}
             <li>
-              <bdi>{displayName || name}</bdi> <bdi class="dim">{address || 'no email address'}</bdi>{#if problem}<small
-                  class="warn"
-                >
+              <bdi>{displayName || name}</bdi>
+              <bdi class="dim">{address || (problem ? '' : 'no email address')}</bdi>{#if problem}<small class="warn">
                   {problem}
                 </small>
               {:else if former}
@@ -212,10 +233,11 @@
           {/each}
         </ul>
       {:else}<small>Paste a list of addresses, or rows from a spreadsheet.</small>{/if}
-      {#if withoutAddress.length && withoutAddress.length < invitees.length}
+      {#if withoutAddress.length && withoutAddress.length < ready.length}
         <small class="warn" role="status">
-          No email address for <bdi>{withoutAddress.map(({ entry }) => entry).join('; ')}</bdi>. Each of these becomes a
-          user too, so remove any that is not a person.
+          No email address for <bdi>
+            {withoutAddress.map(({ displayName, name }) => displayName || name).join('; ')}
+          </bdi>. Each of these becomes a user too, so remove any that is not a person.
         </small>
       {/if}
     {/if}

@@ -20,7 +20,6 @@
 <script lang="ts">
   import ChangeRole from './ChangeRole.svelte';
   import EditProfile from './EditProfile.svelte';
-  import Invite from './Invite.svelte';
   import Offboard from './Offboard.svelte';
   import Revoke from './Revoke.svelte';
 
@@ -29,6 +28,7 @@
 
 {#if action === 'edit'}<EditProfile {account} {onclose} />
 {:else if action === 'role'}<ChangeRole user={account.user!} {onclose} />
-{:else if action === 'invite'}<Invite {account} {onclose} />
+{:else if action === 'invite'}
+  {#await import('./Invite.svelte') then { default: Invite }}<Invite {account} {onclose} />{/await}
 {:else if action === 'offboard'}<Offboard name={account.user!.name} {onclose} />
 {:else}<Revoke name={account.user!.name} {onclose} />{/if}

@@ -8,6 +8,7 @@ import { DAY, wire } from '../../api/time';
 import { me } from '../../shell/who.svelte';
 import { accounts } from './accounts';
 import type { Invitee } from './invitees';
+import type { Layout } from './pasted';
 
 interface Entry extends Invitee {
   sendEmail: boolean;
@@ -21,6 +22,7 @@ interface Plan {
   role?: Role; // absent for existing users
   team?: string;
   days: number;
+  table?: { headingLine: string; layout: Layout }; // to read the refused rows in the same way again
 }
 
 const UNSURE = 'This may not be the former user. Check the box if it is the same person, and invite again.';
@@ -79,10 +81,13 @@ export class Batch {
     this.invited.push({ name, email, url });
   }
 
-  async #addToTeam(name: string): Promise<void> {
+  async #addToTeam(name: string, entries: Entry[]): Promise<void> {
     const teams = client(TeamService),
       { members, revision } = (await teams.getTeam({ name })).team!;
-    const added = this.invited.map((person) => person.name).filter((user) => !members.includes(user));
+    const added = entries
+      .filter(({ state }) => state === 'invited')
+      .map((entry) => entry.name)
+      .filter((user) => !members.includes(user));
     if (added.length)
       await teams.updateTeam({
         team: { name, revision, members: [...members, ...added] },
@@ -100,18 +105,16 @@ export class Batch {
     try {
       for (const entry of plan.entries) {
         if (this.#stopped) break;
+        if (entry.problem) entry.state = 'refused';
         if (entry.state === 'refused' || (entry.state === 'invited' && this.#isListed(entry))) continue;
         await this.#invite(entry, plan).catch((error) => {
           if (passing(error) || this.#stopped) throw error;
-          [entry.state, entry.error] = [
-            'refused',
-            reasonOf(error) === 'FORMER_USER' ? UNSURE : (entry.problem ?? explain(error)),
-          ];
+          [entry.state, entry.error] = ['refused', reasonOf(error) === 'FORMER_USER' ? UNSURE : explain(error)];
         });
         this.#store();
       }
       this.teamError = '';
-      if (plan.team) await this.#addToTeam(plan.team).catch((error) => (this.teamError = explain(error)));
+      if (plan.team) await this.#addToTeam(plan.team, plan.entries).catch((error) => (this.teamError = explain(error)));
       // After a stop, the links so far are shown, and must not be replaced.
       this.plan = {
         ...plan,

@@ -1,29 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
-// Decides which columns of a pasted table hold people's own names and addresses, by the headings and the rows.
+// Proposes what each column of a pasted table holds, by its heading and its cells. The admin can choose otherwise.
+import { personOf } from './addresses';
 
-// Indexes of cells, or -1.
-export interface Columns {
-  email: number;
-  full: number;
-  first: number;
-  last: number;
-}
-
-export const ADDRESS = /[^\s<>()[\]",;:|]+@[^\s<>()[\]",;:|]*[\p{L}\d]/gu;
-// Outlook puts addresses in single quotes.
-export const addressesIn = (text: string): string[] =>
-  (text.match(ADDRESS) ?? []).map((address) => address.replace(/^['‘“]+/, ''));
+export type Use = '' | 'email' | 'full' | 'first' | 'last';
 
 const EMAIL = /^((work|business|company|primary|user|login) )?(e ?)?mail( ?(address|adresse|id))?$|^courriel$|^correo/;
 const MENTIONS_EMAIL = /\b(e ?)?mails?(address|adresse)?\b/;
-const FULL_NAME = /^((full|display|employee|user) ?)?name$|^(nom|nombre|person|employee)$/;
+// The first that matches a heading wins.
+const FULL_NAME = [/^(full|display|employee) ?name$/, /^(name|nom|nombre|person)$/];
 const FIRST_NAME = /^(first|given) ?name$|^(first|forename|vorname|prénom)$/;
 const LAST_NAME = /^(last|family) ?name$|^(last|surname|nachname)$/;
 const SOMEBODY_ELSE = /manager|supervisor|boss|reports? to|assistant|approver|\blead\b|buddy|emergency|vorgesetzt/;
 const SECOND_ADDRESS = /personal|privat|home|recovery|secondary|alternat/;
-const NO_NAME = /team|department|title|role|position|office|location|city|group|unit|company|status|zone/;
-// What people write into the cell of an address that they do not have.
-const NO_VALUE = /^(n\/?a|tb[acd]|none|no .*|unknown|pending|missing|\P{L}*)$/iu;
+const NO_NAME =
+  /team|department|title|role|position|office|location|city|group|unit|company|status|zone|user ?name|login/;
+// What people write into the cell of a value that they do not have.
+export const NO_VALUE = /^(n\/?a|tb[acd]|none|no e-?mail.*|unknown|pending|missing|[^\p{L}\d@]*)$/iu;
 
 // "Email Address [Required]" becomes "email address".
 const plain = (heading: string): string =>
@@ -32,56 +24,50 @@ const plain = (heading: string): string =>
     .replace(/[[(](required|optional|read only)[\])]/g, '')
     .replace(/[^\p{L}\d]+/gu, ' ')
     .trim();
-const fold = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
+const wordsOf = (text: string): string[] =>
+  text
+    .normalize('NFD')
+    .replace(/\p{M}/gu, '')
+    .toLowerCase()
+    .match(/\p{L}+/gu) ?? [];
 const indexes = (rows: string[][]): number[] => [...Array(rows.reduce((n, row) => Math.max(n, row.length), 0)).keys()];
 const filled = (rows: string[][], column: number): string[] =>
   rows.map((row) => row[column] ?? '').filter((cell) => !NO_VALUE.test(cell));
+const addressIn = (cell = ''): string => personOf(cell)?.email ?? '';
 
-// Counts the letters of the cell's words that occur in the mailbox: 4 for "Noor Aziz" and "naziz@example.org".
-function likeness(cell: string, address: string): number {
-  const mailbox = fold(address.split('@')[0]),
-    words = cell.includes('@') ? [] : (fold(cell).match(/\p{L}{2,}/gu) ?? []);
-  return words.filter((word) => mailbox.includes(word)).join('').length;
-}
-const resembles = (cell: string, address: string): boolean => likeness(cell, address) > 0;
-
-// Returns the column in which the names begin, after a department or a title; or -1. Names resemble the addresses in
-// most rows. A single word may be a surname, so it counts only after a cell that is no first name.
-export function nameStart(rows: string[][]): number {
-  const known = rows.filter((row) => addressesIn(row.join(' ')).length === 1);
-  const scores = (column: number): number[] =>
-    known.map((row) => likeness(row[column] ?? '', addressesIn(row.join(' '))[0])).filter(Boolean);
-  const total = (column: number): number => scores(column).reduce((sum, n) => sum + n, 0);
-  const similar = indexes(known).filter((column) => 2 * scores(column).length > known.length);
-  const whole = similar.filter((column) => filled(known, column).every((cell) => cell.includes(' ')));
-  if (whole.length) return whole.sort((a, b) => total(b) - total(a))[0];
-  const [first = -1] = similar,
-    before = filled(known, first - 1);
-  const followsGroup = new Set(before).size < before.length || before.some((cell) => / |^\p{Lu}{2,}$/u.test(cell));
-  const hasSurname = filled(known, first + 1).some((cell) => !cell.includes('@'));
-  return hasSurname && (followsGroup || similar.includes(first + 1)) ? first : -1;
+// Counts the letters of the mailbox that the name explains: 5 for "Noor Aziz" and "naziz@example.org".
+function likeness(name: string, address: string): number {
+  const mailbox = wordsOf(address.split('@')[0]).join('');
+  let rest = mailbox,
+    initials = '';
+  for (const word of name.includes('@') ? [] : wordsOf(name))
+    if (word.length > 1 && rest.includes(word)) rest = rest.replace(word, '');
+    else initials += word[0];
+  return mailbox.length - (rest === initials ? 0 : rest.length);
 }
 
-// Returns the columns whose filled cells are mostly addresses.
-export const addressColumns = (rows: string[][]): number[] =>
+// Returns the columns in which at least half of the filled cells are meant to be addresses.
+const addressColumns = (rows: string[][]): number[] =>
   indexes(rows).filter((column) => {
     const cells = filled(rows, column);
-    return 2 * cells.filter((cell) => addressesIn(cell).length).length > cells.length;
+    return cells.length && 2 * cells.filter((cell) => cell.includes('@')).length >= cells.length;
   });
 
-export const hasEmailHeading = (cells: string[]): boolean => cells.some((cell) => EMAIL.test(plain(cell)));
+export const hasKnownHeading = (cells: string[]): boolean =>
+  cells.some((cell) => [EMAIL, ...FULL_NAME, FIRST_NAME, LAST_NAME].some((known) => known.test(plain(cell))));
 
-// True if the cells are headings: one of them stands above addresses. Alone on its line, it must mention email.
+// True if the cells are headings, because a word stands above addresses. Alone on its line, it must mention email.
 export const standsAboveAddresses = (cells: string[], rows: string[][]): boolean =>
-  addressColumns(rows).some(
-    (column) => !NO_VALUE.test(cells[column] ?? '') && (cells.length > 1 || MENTIONS_EMAIL.test(plain(cells[0]))),
-  );
+  addressColumns(rows).some((column) => {
+    const cell = cells[column] ?? '';
+    return !NO_VALUE.test(cell) && !/\.\p{L}/u.test(cell) && (cells.length > 1 || MENTIONS_EMAIL.test(plain(cell)));
+  });
 
 // People's own addresses differ from row to row and resemble their names. A manager's address repeats.
 function ownership(rows: string[][], column: number): number {
-  const addresses = rows.map((row) => addressesIn(row[column] ?? '').at(0) ?? '');
+  const addresses = rows.map((row) => addressIn(row[column]));
   const all = addresses.filter(Boolean);
-  const similar = addresses.filter((address, i) => address && rows[i].some((cell) => resembles(cell, address)));
+  const similar = addresses.filter((address, i) => address && rows[i].some((cell) => likeness(cell, address) > 0));
   return all.length ? (new Set(all).size + similar.length) / all.length : 0;
 }
 
@@ -97,28 +83,62 @@ function emailColumn(headings: string[], rows: string[][]): number {
   return candidates.sort((a, b) => rank(b) - rank(a) || a - b).at(0) ?? -1;
 }
 
-// Returns up to two columns that resemble the addresses, or else the first that has several words in each cell.
+// Returns the column, or the two neighbours, that explain the addresses best. Among equals, names of several words
+// win, then a single column, and then what is next to the addresses.
 function nameColumns(headings: string[], rows: string[][], email: number): number[] {
-  const candidates = indexes(rows).filter(
-    (column) => ![SOMEBODY_ELSE, NO_NAME].some((pattern) => pattern.test(headings[column] ?? '')),
-  );
-  const known = rows.filter((row) => addressesIn(row[email] ?? '').length);
-  const similar = candidates.filter(
-    (column) => 2 * known.filter((row) => resembles(row[column] ?? '', row[email])).length > known.length,
-  );
-  const whole = (similar.length ? similar : candidates).find((column) => {
+  const singles = indexes(rows).filter((column) => {
     const cells = filled(rows, column);
-    return cells.length && cells.every((cell) => /^[^@\d]+ [^@\d]+$/.test(cell));
+    return (
+      ![SOMEBODY_ELSE, NO_NAME].some((pattern) => pattern.test(headings[column] ?? '')) &&
+      2 * cells.filter((cell) => /\p{L}/u.test(cell) && !cell.includes('@')).length > cells.length
+    );
   });
-  return whole === undefined ? similar.slice(0, 2) : [whole];
+  const pairs = singles.filter((column) => singles.includes(column + 1)).map((column) => [column, column + 1]);
+  const ranked = [...singles.map((column) => [column]), ...pairs].map((columns) => {
+    const names = rows.map((row) =>
+      columns
+        .map((column) => row[column] ?? '')
+        .join(' ')
+        .trim(),
+    );
+    return {
+      columns,
+      letters: names.reduce((sum, name, i) => sum + likeness(name, addressIn(rows[i][email])), 0),
+      whole: names.filter((name) => name.includes(' ')).length,
+      distance: Math.min(...columns.map((column) => (email < 0 ? column : Math.abs(email - column)))),
+    };
+  });
+  ranked.sort(
+    (a, b) =>
+      b.letters - a.letters || b.whole - a.whole || a.columns.length - b.columns.length || a.distance - b.distance,
+  );
+  const best = ranked.at(0)?.columns ?? [];
+  // "Berg, Kai, kai.berg@example.org" has the last name first.
+  const reversed = rows.filter((row) => {
+    const [[one = ''], [other = ''] = []] = [...best, -1].map((column) => wordsOf(row[column] ?? '')),
+      mailbox = wordsOf(addressIn(row[email]).split('@')[0]).join('');
+    return one && other && mailbox.startsWith(other[0]) && mailbox.indexOf(one) > 0;
+  });
+  return 2 * reversed.length > rows.length ? [...best].reverse() : best;
 }
 
-// `header` is empty for a table without headings.
-export function columnsOf(header: string[], rows: string[][]): Columns {
+function namedColumns(headings: string[]): Partial<Record<Use, number>> | undefined {
+  const find = (pattern: RegExp): number => headings.findIndex((heading) => pattern.test(heading));
+  const [first, last, full = -1] = [find(FIRST_NAME), find(LAST_NAME), FULL_NAME.map(find).find((at) => at >= 0)];
+  if (first >= 0 && last >= 0) return { first, last };
+  // "Name" beside "Vorname" is the last name.
+  if (Math.max(first, last) >= 0 && /^(name|nom)$/.test(headings[full] ?? ''))
+    return first >= 0 ? { first, last: full } : { first: full, last };
+  if (full >= 0) return { full };
+  return Math.max(first, last) >= 0 ? { first, last } : undefined;
+}
+
+// Returns a use for each column. `header` is empty for a table without headings.
+export function proposeUses(header: string[], rows: string[][]): Use[] {
   const headings = header.map(plain),
     email = emailColumn(headings, rows);
-  const [full, first, last] = [FULL_NAME, FIRST_NAME, LAST_NAME].map((name) => headings.findIndex((h) => name.test(h)));
-  if (Math.max(full, first, last) >= 0) return { email, full, first, last };
-  const [one = -1, other = -1] = nameColumns(headings, rows, email);
-  return { email, full: -1, first: one, last: other };
+  const [one, other] = nameColumns(headings, rows, email);
+  const names = namedColumns(headings) ?? (other === undefined ? { full: one } : { first: one, last: other });
+  const found = Object.entries({ email, ...names }) as [Use, number][];
+  return indexes([header, ...rows]).map((column) => found.find(([, at]) => at === column)?.[0] ?? '');
 }
