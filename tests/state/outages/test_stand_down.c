@@ -230,9 +230,27 @@ static void an_alert_that_ends_after_the_stand_down_sends_no_resolved(void **sta
     assert_null(next_message());
 }
 
+static void resolving_with_the_alerts_sends_only_the_stand_down(void **state)
+{
+    (void)state;
+    reachable("tia", "NTFY");
+    sam_commands();
+    steps(STEP("tia", 600));
+    fire("a");
+    act("tia", "acknowledge", 1);
+    ok("sam", "attach_alert", ONE ",'alert_id':'ALT-1'");
+    skip_messages(100);
+    ok("sam", "resolve_incident", ONE ",'resolve_alerts':true");
+    until(3600);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
+    got("100 tia NTFY " RESOLVED);
+    assert_null(next_message());
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        PAGING_TEST(resolving_with_the_alerts_sends_only_the_stand_down),
         PAGING_TEST(an_alert_that_ends_after_the_stand_down_sends_no_resolved),
         PAGING_TEST(whoever_joined_or_has_not_answered_is_told_but_not_who_declined),
         PAGING_TEST(earlier_holders_of_roles_and_open_offers_count),
