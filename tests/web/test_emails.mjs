@@ -67,9 +67,10 @@ async function test(server) {
   await arrives(
     'on-call',
     'dana',
-    /^You are on call for Platform primary$/,
+    /^Ricardo Alves gave you new shifts in Platform primary$/,
     /\/oncall\/platform-24-7$/,
-    /Until: .* JST/,
+    /On call: From now until .* JST/,
+    /Later: \d+ more changes/,
   );
   const period = { startsAt: `${inDays(2)}:00Z`, endsAt: `${inDays(4)}:00Z` };
   await call(

@@ -213,18 +213,37 @@ static void add_briefing(const struct wording *w, const char *schedule, const ch
         w->page->text = wf_arena_printf(w->a, "%s%s", w->page->text, optional(w, ". ", numbers));
 }
 
-// The same for a message about changed shifts, which stands in for the handoff message.
-static void append_briefing(const struct wording *w, const char *schedule)
+// Adds the numbers and the notes of a schedule to a message about changed shifts. where: " in Primary", or "".
+static const Wf__Handoff *append_handoff(const struct wording *w, const char *schedule,
+                                         const char *where)
 {
     const Wf__Handoff *h = wf_handoff_read(w->db, w->a, schedule, w->now);
     const char *numbers = counts(w, h), *notes = add_notes(w, h);
-    const char *sentence = *numbers ? wf_arena_printf(w->a, " You take over %s.", numbers) : "";
+    const char *sentence =
+        *numbers ? wf_arena_printf(w->a, " You take over %s%s.", numbers, where) : "";
 
-    add_loose_ends(w, h);
     w->n->lead = wf_arena_printf(w->a, "%s%s", w->n->lead, sentence + (*sentence && !*w->n->lead));
     w->page->text = wf_arena_printf(
         w->a, "%s%s%s", w->page->text, sentence,
         w->page->channel == WF__CHANNEL__SMS ? optional(w, " Note from ", notes) : "");
+    return h;
+}
+
+// Such a message stands in for the handoff message of each schedule in which its recipient goes on call now. It has
+// room for the lists of the first.
+static void append_briefing(const struct wording *w, const Wf__MessageFacts *f)
+{
+    const char *where = optional(w, " in ", name_of(w, "schedule", f->handoff_schedule));
+    const Wf__Handoff *first = append_handoff(w, f->handoff_schedule,
+                                              strcmp(f->id, f->handoff_schedule) == 0 ? "" : where);
+
+    for (size_t i = 0; i < f->n_changed_periods; i++) {
+        const Wf__ChangedPeriod *p = f->changed_periods[i];
+        if (p->immediate && p->gained && strcmp(p->schedule, f->handoff_schedule) != 0)
+            append_handoff(w, p->schedule,
+                           optional(w, " in ", name_of(w, "schedule", p->schedule)));
+    }
+    add_loose_ends(w, first);
 }
 
 // --- the messages ---------------------------------------------------------------------------------
@@ -397,7 +416,7 @@ void wf_word_handoff(struct wf_db *db, struct wf_audience *to, wf_unix_ms now,
     } else if (page->notice_kind == WF__NOTICE_KIND__SHIFT_CHANGE) {
         word_change(&w, f);
     } else if (*f->handoff_schedule) {
-        append_briefing(&w, f->handoff_schedule);
+        append_briefing(&w, f);
     } else if (page->notice_kind == WF__NOTICE_KIND__SHIFT_REMINDER) {
         const char *until =
             time_of(&w, shift_end(&w, f->id, page->user, wf_timestamp_ms(f->starts_at)));

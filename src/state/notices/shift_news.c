@@ -261,12 +261,11 @@ static struct wf_notice notice_of(struct wf_op *op, struct news *n)
     return notice;
 }
 
-// Whoever comes on call in a second schedule still gets its handoff message, which lists its open alerts.
 static void replace_handoffs(struct wf_op *op, const char *user, const Wf__MessageFacts *f)
 {
     for (size_t i = 0; i < f->n_changed_periods; i++) {
         const Wf__ChangedPeriod *p = f->changed_periods[i];
-        if (p->gained ? p->schedule == f->handoff_schedule : has_handoff_messages(op, p))
+        if (has_handoff_messages(op, p))
             wf_mark_set(&op->s->db, WF_MARK_HANDOFF_TOLD, p->schedule, user,
                         p->gained ? CAME : WENT);
     }

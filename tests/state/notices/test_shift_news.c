@@ -232,6 +232,19 @@ CASE(a_successor_gets_one_message_about_all_schedules)
     assert_read("ricardo", " in ops, instead of ");
 }
 
+CASE(whoever_goes_on_call_in_two_schedules_gets_one_message_with_both_handoffs)
+{
+    begin_with("'notices':true,");
+    create("db", "'notices':true,");
+    steps("{'schedules':['ops','db'],'wait':'3600s'}");
+    fire("disk");
+    act("ada", "acknowledge", 1);
+    (void)told_within(5);
+    ok("ada", "revoke_role", "'name':'sam','successor':'ricardo'");
+    assert_told("ricardo ");
+    assert_read("ricardo", " You take over 1 open alert in db. You take over 1 open alert in ops.");
+}
+
 CASE(the_end_of_a_swap_is_part_of_the_message)
 {
     begin();
@@ -374,6 +387,7 @@ int main(void)
         PAGING_TEST(whoever_goes_on_call_now_gets_the_open_alerts),
         PAGING_TEST(a_change_of_role_tells_whoever_gets_shifts_back),
         PAGING_TEST(a_successor_gets_one_message_about_all_schedules),
+        PAGING_TEST(whoever_goes_on_call_in_two_schedules_gets_one_message_with_both_handoffs),
         PAGING_TEST(the_end_of_a_swap_is_part_of_the_message),
         PAGING_TEST(a_deleted_schedule_keeps_its_name_in_the_message),
         PAGING_TEST(a_rename_tells_nobody),
