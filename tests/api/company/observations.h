@@ -7,6 +7,7 @@
 #include <glib.h>
 #include <stdbool.h>
 
+#include "watchfire/internal/v1/pager.pb-c.h"
 #include "watchfire/v1/alert.pb-c.h"
 #include "watchfire/v1/policy.pb-c.h"
 #include "watchfire/v1/preview.pb-c.h"
@@ -41,6 +42,7 @@ struct attempt {
     const char *user, *contact, *provider, *node;
     Wf__Channel channel;
     const char **alerts;      // their names (alert_name()), then NULL. Empty for other messages
+    const Wf__Page *notice;   // of a message about shifts; otherwise NULL
     bool urgent;              // one of them is urgent, and no test, drill or offer of a role
     bool critical;            // one of them is
     bool is_retry;            // the message has had an attempt before

@@ -20,7 +20,6 @@ static struct {
     GPtrArray *signals; // the service and the labels of each kind of alert so far
     struct wf_arena config, shifts, alerts;
     int64_t shifts_until;
-    unsigned members_reported;
     GPtrArray *violations;
     const char *until;
 } player;
@@ -530,22 +529,6 @@ static void send_event(const struct story_command *c)
                              0);
 }
 
-static void set_servers(int n)
-{
-    const char *members = "";
-
-    stage.servers = CLAMP(n, 1, (int)G_N_ELEMENTS(server_names));
-    for (int i = 0; i < stage.servers; i++)
-        members =
-            SCRATCH("%s%s{'name':'%s','region':'%.3s','address':'%s.test:7411','role':"
-                    "'MEMBER_ROLE_VOTER'}",
-                    members, i > 0 ? "," : "", server_names[i], server_names[i], server_names[i]);
-    commit_command(node_command(server_names[0], "members",
-                                SCRATCH("{'incarnation':1,'configuration':%u,'members':[%s]}",
-                                        ++player.members_reported, members)));
-    g_strlcpy(stage.world->view->leader, server_names[0], sizeof stage.world->view->leader);
-}
-
 static void perform(const struct story_command *c)
 {
     int64_t number = g_ascii_strtoll(c->argument, NULL, 10);
@@ -566,7 +549,7 @@ static void perform(const struct story_command *c)
         set_provider_health(c->actor, c->argument);
         note_configuration("ProviderService");
     } else if (g_str_equal(c->verb, "has")) {
-        set_servers((int)number);
+        stage_set_servers((int)number);
     } else if (g_str_equal(c->verb, "slices")) {
         stage.world->state->slicing = (struct wf_slicing){.alerts = 1, .pause_ms = number * SECOND};
     } else if (g_str_equal(c->verb, "receives")) {
@@ -602,14 +585,13 @@ GPtrArray *play_story(const GPtrArray *story, const char *until, bool verbose)
     seen = (struct observations){.now = stage.now};
     player.ids = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     player.signals = g_ptr_array_new();
-    player.members_reported = 0;
     player.violations = violations;
     player.until = until;
     for (size_t i = 0; i < G_N_ELEMENTS(arenas); i++)
         wf_arena_init_sure(arenas[i]);
     providers_open();
     checker_open(violations);
-    set_servers(1);
+    stage_set_servers(1);
     read_configuration();
     read_alerts();
     for (guint i = 0; i < story->len && !is_over(); i++) {

@@ -160,6 +160,8 @@ static struct attempt *send_attempt(struct wf_state_reader *reader, uint64_t pag
     if (health == WORKING && p->kind == WF__PAGE_KIND__ALERT && !is_cut_off)
         deliver(a, d);
     int kind = p->kind;
+    if (!first && kind == WF__PAGE_KIND__ON_CALL && p->facts)
+        a->notice = wf_arena_clone(&stage.lasting, &p->base);
     if (!first) { // this ends the life of d
         find_alerts(reader, page, a);
         g_hash_table_insert(mock.first, (void *)a->message, a);

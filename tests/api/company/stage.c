@@ -89,6 +89,22 @@ void stage_close(void)
     wf_arena_free(&stage.scratch);
 }
 
+void stage_set_servers(int n)
+{
+    const char *members = "";
+
+    stage.servers = CLAMP(n, 1, (int)G_N_ELEMENTS(server_names));
+    for (int i = 0; i < stage.servers; i++)
+        members =
+            SCRATCH("%s%s{'name':'%s','region':'%.3s','address':'%s.test:7411','role':"
+                    "'MEMBER_ROLE_VOTER'}",
+                    members, i > 0 ? "," : "", server_names[i], server_names[i], server_names[i]);
+    commit_command(node_command(server_names[0], "members",
+                                SCRATCH("{'incarnation':1,'configuration':%u,'members':[%s]}",
+                                        ++stage.members_reported, members)));
+    g_strlcpy(stage.world->view->leader, server_names[0], sizeof stage.world->view->leader);
+}
+
 // --- requests ---
 
 void *message_from(const ProtobufCMessageDescriptor *type, const char *json)

@@ -12,6 +12,7 @@ extern struct stage {
     int64_t now;
     const char *caller;
     int servers;
+    unsigned members_reported;
     bool verbose;
     bool has_real_senders;            // otherwise providers.c takes their place
     void (*serve)(void);              // in place of serve_spool(), or NULL
@@ -29,6 +30,8 @@ extern int stage_schema;
 
 void stage_open(bool verbose);
 void stage_close(void);
+// Makes so many servers voters, with the first as their leader.
+void stage_set_servers(int n);
 // Parses JSON with ' for " into the scratch arena.
 void *message_from(const ProtobufCMessageDescriptor *type, const char *json);
 // Packs a command of command.proto in a server's name.

@@ -35,7 +35,7 @@ static const struct omission methods[] = {
     {"It leads to the same stored resources as methods that are drawn.",
      "StageChanges ApplyChanges ProposeContacts ConfirmContacts RequestTimeOff"},
     {"Only the identity provider and files deactivate users. state.deactivation checks who is "
-     "paged.",
+     "paged, and the stories in shifts/ who is told.",
      "ConfirmDeactivations ReactivateUsers RestoreUser"},
     {"It configures a source of alerts. An alert pages in the same way whatever has opened it, and "
      "api.preview checks the warnings about sources.",

@@ -212,22 +212,6 @@ static void call(const struct story_command *c)
         joining_note_call(c->actor, request);
 }
 
-static void add_servers(void)
-{
-    const char *members = "";
-
-    stage.servers = G_N_ELEMENTS(server_names);
-    for (int i = 0; i < stage.servers; i++)
-        members =
-            SCRATCH("%s%s{'name':'%s','region':'%.3s','address':'%s.test:7411',"
-                    "'role':'MEMBER_ROLE_VOTER'}",
-                    members, i > 0 ? "," : "", server_names[i], server_names[i], server_names[i]);
-    commit_command(
-        node_command(server_names[0], "members",
-                     SCRATCH("{'incarnation':1,'configuration':1,'members':[%s]}", members)));
-    g_strlcpy(stage.world->view->leader, server_names[0], sizeof stage.world->view->leader);
-}
-
 static void perform(const struct story_command *c)
 {
     if (*c->method)
@@ -259,7 +243,7 @@ GPtrArray *play_requests_story(const GPtrArray *story, const char *until, bool v
     stand_down_open();
     ringing_open();
     joining_open();
-    add_servers();
+    stage_set_servers(G_N_ELEMENTS(server_names));
     for (guint i = 0; i < story->len && !(until && first_like(violations, until)); i++) {
         struct story_command c = story_parse(strings, story->pdata[i]);
         narrate("%s", (char *)story->pdata[i]);
