@@ -240,7 +240,7 @@ static void resolving_with_the_alerts_sends_only_the_stand_down(void **state)
     act("tia", "acknowledge", 1);
     ok("sam", "attach_alert", ONE ",'alert_id':'ALT-1'");
     skip_messages(100);
-    ok("sam", "resolve_incident", ONE ",'resolve_alerts':true");
+    ok("sam", "resolve_incident", "'request':{" ONE ",'resolve_alerts':true}");
     until(3600);
     assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
     got("100 tia NTFY " RESOLVED);
