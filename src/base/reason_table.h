@@ -292,7 +292,7 @@
       "name somebody else, or reactivate the user") \
     X(NO_DEMOTION, "FAILED_PRECONDITION", \
       "no demotion of the user waits for a confirmation: it was confirmed, or the user has their groups again", \
-      "`watchfire user list` shows whose demotions wait") \
+      "`watchfire user status` shows whose demotions wait") \
     X(USER_ACTIVE, "FAILED_PRECONDITION", \
       "only a removed user can be erased, and only a deactivated user can be confirmed or reactivated", \
       "to erase the user, remove them first") \
