@@ -21,7 +21,7 @@
     add?: Snippet; // the header's button
     rows?: Snippet; // further list items
     inRows?: number[]; // the tasks that those show, because they have a due date
-    setDue?: (task: Task) => void;
+    setDue?: (task: Task) => unknown;
   }
   const { brief, incident, events, ask, add, rows, inRows = [], setDue }: Props = $props();
   const sending = new Sending();

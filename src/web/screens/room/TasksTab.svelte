@@ -43,7 +43,7 @@
     click.preventDefault();
     void sending.run(() => setDone(action, action.state !== ActionState.OPEN));
   }
-  const setDue = (task: Task): void => ask?.(() => setDueDate(incident, { ...task, taskNumber: task.number }));
+  const setDue = (task: Task): unknown => ask?.(() => setDueDate(incident, { ...task, taskNumber: task.number }));
 </script>
 
 {#snippet add()}
