@@ -11,6 +11,7 @@
 #include "state/core/due.h"
 #include "state/core/events/events.h"
 #include "state/core/incident_ids.h"
+#include "state/core/methods.h"
 #include "state/core/private_texts.h"
 #include "state/core/refuse.h"
 #include "state/core/resources/things.h"
@@ -215,6 +216,25 @@ static bool set_due_dates(struct wf_op *op, const Wf__Incident *inc,
     return wf_fits(op);
 }
 
+// A token needs the scope of each part, as if it called that method.
+static bool need_scope(struct wf_op *op, bool is_used, const char *method)
+{
+    struct wf_err why;
+
+    return !is_used || wf_check_call(op->who, method, WF__ROLE__RESPONDER, &why) == WF_OK ||
+           wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_OUT_OF_SCOPE,
+                     "token %s may not call %s, which this request includes: use a token with "
+                     "that service's scope too",
+                     op->who->token_id, method);
+}
+
+static bool need_scopes(struct wf_op *op, const Wf__ResolveIncidentRequest *r)
+{
+    return need_scope(op, r->resolve_alerts, WF_METHOD_PATH(Alert, ResolveAlert)) &&
+           need_scope(op, *r->status_body, WF_METHOD_PATH(Status, PostStatus)) &&
+           need_scope(op, r->set_due_dates, WF_METHOD_PATH(Postmortem, ConvertTasks));
+}
+
 // The dispatcher takes everything back if a part is refused.
 void wf_incident_resolve_all(struct wf_op *op, const Wf__ResolveIncidentCommand *c)
 {
@@ -223,7 +243,8 @@ void wf_incident_resolve_all(struct wf_op *op, const Wf__ResolveIncidentCommand 
     const Wf__ResolveIncidentRequest *r = c->request;
     const Wf__Incident *inc;
 
-    if (!wf_need_message(op, "request", r) || !(inc = wf_incident_load(op, r->incident_id)) ||
+    if (!wf_need_message(op, "request", r) || !need_scopes(op, r) ||
+        !(inc = wf_incident_load(op, r->incident_id)) ||
         !wf_need_range(op, "alert_ids", r->n_alert_ids, 0, IDS_MAX) ||
         !wf_need_range(op, "task_numbers", r->n_task_numbers, 0, WF_TASKS_MAX) ||
         !wf_need_command(op, inc, r->command_epoch))

@@ -7,6 +7,7 @@
 #include "state/core/db/marks.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
+#include "state/core/private_texts.h"
 #include "state/outages/place_holds.h"
 
 enum { SERVICES_MAX = 500 };
@@ -44,6 +45,6 @@ void wf_symptom_services_add(struct wf_db *db, struct wf_arena *a, Wf__Incident 
 
 void wf_symptom_services_keep(struct wf_op *op, Wf__Incident *inc)
 {
-    if (wf_has_schema(op, WF_SCHEMA_10))
+    if (wf_has_schema(op, WF_SCHEMA_10) && !wf_is_private(inc)) // its services are hidden
         wf_symptom_services_add(&op->s->db, op->arena, inc);
 }

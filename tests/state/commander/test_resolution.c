@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // ResolveIncident does all of its parts or none.
 #include "state/outages/outage_rig.h"
+#include "state/core/db/rows.h"
+#include "state/core/machine.h"
 #include "state/status_page/site_rig.h"
 
 #include <stdio.h>
@@ -78,6 +80,38 @@ static void a_refused_part_takes_the_others_back(void **state)
     resolve("sam", ONE);
     until(180);
     is(1, ACKNOWLEDGED);
+    ignore_messages();
+}
+
+static void a_token_needs_the_scope_of_each_part(void **state)
+{
+    static const char *const parts[] = {"'resolve_alerts':true", "'status_body':'Over.'",
+                                        "'set_due_dates':true"};
+
+    (void)state;
+    posted_outage();
+    ok("sam", "create_token",
+       "'secret_hash':" KEY ",'request':{'name':'t','scopes':['IncidentService']}");
+    uint64_t token = (uint64_t)wf_db_int(&rig.w.s->db, 0, "SELECT max(id) FROM tokens", "");
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
+        rig.w.token = token;
+        assert_int_not_equal(ask("-", "resolve_incident", "'request':{" ONE ",%s}", parts[i]),
+                             WF_OK);
+        refused(&rig.w, "OUT_OF_SCOPE", "which this request includes");
+    }
+    rig.w.token = token;
+    resolve("-", ONE);
+    ignore_messages();
+}
+
+static void a_private_incident_names_no_services_of_symptoms(void **state)
+{
+    (void)state;
+    answered_outage();
+    ok("sam", "declare_restricted",
+       "'request':{'title':'Leak','alert_id':'ALT-1'},'visibility':2,'salt':" KEY);
+    resolve("sam", ONE);
+    assert_int_equal(response->incident->n_symptom_services, 0);
     ignore_messages();
 }
 
@@ -162,6 +196,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(it_resolves_alerts_and_posts_and_keeps_work_open),
         PAGING_TEST(a_refused_part_takes_the_others_back),
+        PAGING_TEST(a_token_needs_the_scope_of_each_part),
+        PAGING_TEST(a_private_incident_names_no_services_of_symptoms),
         PAGING_TEST(the_cluster_finishes_very_many_alerts),
         PAGING_TEST(only_the_alerts_that_were_seen_and_belong_to_it_are_resolved),
         PAGING_TEST(a_reopening_keeps_the_remaining_alerts),
