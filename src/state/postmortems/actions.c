@@ -383,6 +383,15 @@ void wf_actions_migrated(struct wf_op *op)
     }
 }
 
+// Converting closed the task. If somebody has reopened it since, it is separate work, and may have been converted again.
+static bool continues_its_task(struct wf_db *db, uint64_t incident, const Wf__Action *x)
+{
+    return wf_db_int(db, 0,
+                     "SELECT 1 FROM tasks WHERE incident = ? AND number = ? AND closed = 1"
+                     " AND moved_to = 0 AND action_number = 0",
+                     "ii", (int64_t)incident, (int64_t)x->task_number);
+}
+
 void wf_actions_become_tasks(struct wf_op *op)
 {
     struct wf_db *db = &op->s->db;
@@ -391,7 +400,7 @@ void wf_actions_become_tasks(struct wf_op *op)
     for (int64_t id = 0;
          (id = wf_db_int(db, 0, "SELECT id FROM actions WHERE id > ? ORDER BY id", "i", id));) {
         Wf__Action *x = wf_action_read(db, op->arena, id);
-        if (x && x->task_number == 0)
+        if (x && !continues_its_task(db, (uint64_t)id / PER_INCIDENT, x))
             x->task_number = wf_task_next_number(db, (uint64_t)id / PER_INCIDENT);
         if (x)
             wf_action_store(op, x);

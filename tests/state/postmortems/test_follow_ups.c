@@ -164,6 +164,22 @@ static void the_upgrade_joins_old_tasks_and_action_items(void **state)
     rig_close(state);
 }
 
+static void the_upgrade_keeps_tasks_that_were_reopened(void **state)
+{
+    world_schema = WF_SCHEMA_9;
+    rig_open(state);
+    world_schema = WF_SCHEMA_VERSION;
+    resolved_with_tasks();
+    ok("sam", "convert_tasks", ONE "," SOON);
+    for (int task = 2; task <= 3; task++)
+        ok("sam", "update_task",
+           ONE ",'task':{'number':%d,'owner':'sam'},'update_mask':'owner,closed'", task);
+    ok("sam", "convert_tasks", ONE ",'task_numbers':[3]," SOON);
+    ok(NULL, "migrate", "'schema':%d", WF_SCHEMA_VERSION);
+    postmortem_has(true, "4/1 tia open, 3/2 chris open, 5/3 sam open, 2/0 sam open");
+    rig_close(state);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -172,6 +188,7 @@ int main(void)
         PAGING_TEST(a_stale_change_of_the_task_is_refused),
         PAGING_TEST(a_merge_leaves_action_items_with_their_postmortem),
         cmocka_unit_test(the_upgrade_joins_old_tasks_and_action_items),
+        cmocka_unit_test(the_upgrade_keeps_tasks_that_were_reopened),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
