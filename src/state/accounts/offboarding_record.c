@@ -144,8 +144,8 @@ size_t wf_offboarding_record_take(struct wf_op *op, const char *user, Wf__Offboa
     int64_t oldest = 0;
     size_t n = 0;
     sqlite3_stmt *q = wf_db_query(db,
-                                  "SELECT doc, schedule, id FROM offboarded_duties WHERE user = ?"
-                                  " ORDER BY schedule DESC, id DESC",
+                                  "SELECT doc, batch, id FROM offboarded_duties WHERE user = ?"
+                                  " ORDER BY batch DESC, id DESC",
                                   "s", user);
 
     *out = NULL;
@@ -158,8 +158,8 @@ size_t wf_offboarding_record_take(struct wf_op *op, const char *user, Wf__Offboa
         *out = wf_arena_grow(op->arena, *out, n++, duty);
     }
     wf_db_done(q);
-    wf_db_run(db, "DELETE FROM offboarded_duties WHERE user = ? AND schedule = ? AND id >= ?",
-              "ssi", user, primary, oldest);
+    wf_db_run(db, "DELETE FROM offboarded_duties WHERE user = ? AND batch = ? AND id >= ?", "ssi",
+              user, primary, oldest);
     return n;
 }
 

@@ -745,12 +745,12 @@ wf_migration_step wf_schema_steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE scim_deleted(user TEXT PRIMARY KEY, external_id TEXT NOT NULL UNIQUE)"
         " STRICT, WITHOUT ROWID",
         "ALTER TABLE scim_resources ADD time_zone TEXT NOT NULL DEFAULT ''",
-        // state/accounts/offboarding_record.h. schedule: the primary, for a duty in a schedule or its follower.
+        // state/accounts/offboarding_record.h. batch: the duties in a primary and its followers share its name at that time.
         "CREATE TABLE offboarded_accounts(user TEXT PRIMARY KEY, at INTEGER NOT NULL,"
         " doc BLOB NOT NULL) STRICT, WITHOUT ROWID",
         "CREATE TABLE offboarded_duties(id INTEGER PRIMARY KEY, user TEXT NOT NULL,"
-        " schedule TEXT NOT NULL, seq INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
-        "CREATE INDEX offboarded_duties_of ON offboarded_duties(user, schedule)",
+        " batch TEXT NOT NULL, seq INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX offboarded_duties_of ON offboarded_duties(user, batch)",
         // state/incident/tasks.h
         "ALTER TABLE tasks ADD action_number INTEGER NOT NULL DEFAULT 0",
     },
