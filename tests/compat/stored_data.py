@@ -24,6 +24,45 @@ SET_BY_RESTORE = {"heldAt", "rulesDoneAt"}
 POST_KINDS = ["declared", "note", "status", "sitrep"]
 
 
+def in_plain_words(line):
+    """Announcements are worded when they are read, without their shorthand."""
+    roles = {"IC": "incident commander", "Scribe": "scribe"}
+    line = re.sub(r"^(\[DRILL\] )?@all: ", r"\1", line)
+    return re.sub(r"(IC|Scribe) (?:->|→) ([^[]*[^[ ])", lambda m: f"{m[2]} is now the {roles[m[1]]}", line)
+
+
+def join_work(facts):
+    """Schema 10 makes each action item a task: the one that it came from, or else the incident's next. The fixtures'
+    incidents with action items have no other tasks."""
+    actions = [a for method, _, old in facts["contents"] if method == "Postmortem/ListActions"
+               for a in old.get("actions") or []]
+    tasks = {}
+    for action in sorted(actions, key=lambda a: (not a.get("taskNumber"), a["number"])):
+        own = tasks.setdefault(action["incidentId"], {})
+        own.setdefault(action["number"], dict(action, taskNumber=action.get("taskNumber") or len(own) + 1))
+
+    def open_tasks(incident):
+        return sorted((dict(number=a["taskNumber"], title=a["title"], owner=a.get("owner"))
+                       for a in tasks[incident].values() if a["state"] == "ACTION_STATE_OPEN"),
+                      key=lambda task: task["number"])
+
+    def visit(value):
+        for item in value.values() if isinstance(value, dict) else value if isinstance(value, list) else []:
+            visit(item)
+        if not isinstance(value, dict):
+            return
+        if "taskNumber" in value and "change" in value and not value["change"]:  # events stay as they are
+            value["taskNumber"] = tasks[value["incidentId"]][value["number"]]["taskNumber"]
+        if "openTasks" in value and value["id"] in tasks:
+            value["openTasks"] = len(open_tasks(value["id"])) or None
+        if "tasks" in value and (value.get("incident") or {}).get("id") in tasks:
+            value["tasks"] = open_tasks(value["incident"]["id"]) or None
+
+    for method, _, old in facts["contents"]:
+        if method.startswith(("Incident/", "Postmortem/")):
+            visit(old)
+
+
 def differences(old, new, path, ignored):
     """old has a key for each field that the release knows, also if unset. So only added fields are tolerated."""
     if isinstance(old, dict) and isinstance(new, dict):
@@ -36,6 +75,9 @@ def differences(old, new, path, ignored):
         return  # worded when it is read: a timeline names the actor beside it, and 0.7.0 said "Watchfire" twice
     elif path.endswith(".title") and str(old).endswith(" role in INC-2") and new == old + ": [SEV2] Checkout is slow":
         return  # worded when it is read: the offer of a role names its incident (docs/spec/responses.md)
+    elif path.endswith((".description", ".shortDescription")) and old and new in (
+            in_plain_words(old), in_plain_words(old).removeprefix("[DRILL] ")):
+        return
     elif path.endswith(".internalPostmortemsNeedOptIn") and new is True:
         return  # the migration to schema 10 sets it (docs/spec/upgrades.md)
     elif old != new:
@@ -58,6 +100,7 @@ def compare_contents(d, facts, node, ignored=UNCOMPARED):
     wait_for("the search index", lambda: int(d.call("Log/SearchEvents", dict(query="any"), node).get("indexedSeq", 0))
              >= last, PATIENCE_S)
     found = []
+    join_work(facts)
     for method, request, old in facts["contents"]:
         new = d.call(method, request, node)
         if method == "Access/ListAuditEntries":  # it has grown since, and lists the newest first

@@ -7,6 +7,7 @@
 #include "proto/arena.h"
 #include "proto/downgrade.h"
 #include "proto/older_client.h"
+#include "proto/traits.h"
 #include "watchfire/v1/schedule.pb-c.h"
 #include "watchfire/v1/stakeholder.pb-c.h"
 
@@ -90,7 +91,8 @@ static void assert_known_to_supported_clients(const ProtobufCMessageDescriptor *
 {
     for (unsigned i = 0; i < type->n_fields; i++) {
         const ProtobufCFieldDescriptor *f = &type->fields[i];
-        if (wf_proto_since(type->name, f->id) > WF_SCHEMA_SUPPORTED)
+        if (wf_proto_since(type->name, f->id) > WF_SCHEMA_SUPPORTED &&
+            !wf_field_has(type, f, WF_SET_BY_CLUSTER)) // no client can send it
             fail_msg("%s.%s is new: plan shifts after wf_keep_newer_fields()", type->name, f->name);
     }
 }

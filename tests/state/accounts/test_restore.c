@@ -218,7 +218,8 @@ CASE(open_work_comes_back_but_command_does_not)
     offboard("sam", "tia");
     ok("tia", "update_task", "'incident_id':'INC-1','task':{'number':2,'owner':'chris'}");
     assert_string_equal(restore("sam"), "incident task ");
-    assert_int_equal(COUNT("tasks WHERE owner = 'sam'"), 1);
+    assert_int_equal(COUNT("tasks WHERE owner = 'sam' AND incident = 1"), 1);
+    assert_int_equal(COUNT("tasks WHERE owner = 'sam' AND action_number = 1"), 1);
     assert_int_equal(COUNT("actions WHERE owner = 'sam'"), 1);
     assert_int_equal(COUNT("postmortems WHERE instr(doc, CAST('sam' AS BLOB))"), 1);
     assert_string_equal(incident(&rig.w, "INC-1")->commander, "tia");

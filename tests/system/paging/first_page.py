@@ -79,7 +79,7 @@ with InitCluster() as c:
     sh("watchfire page ada the primary is gone --incident " + c.incident, shows="ada +(no response|not notified yet)")
     message("adas-topic.*the primary is gone")
     wait_for("the outcome", lambda: re.search("ada +no response", sh("watchfire alert show 2")), 60)
-    check("resolve" not in sh(ada + "ack 2", shows="You are coming"), "who comes is told to end the call for all")
+    check("resolve" not in sh(ada + "ack 2", shows="You accepted the request"), "who comes is told to end the call for all")
     sh("watchfire alert show 2", shows="ada +coming")
 
     step("the curl line of a new key opens an alert, which maintenance keeps silent")
