@@ -28,6 +28,8 @@ LOWERED_ROLES = {
 # Flags that set another field on purpose since the release. Internal post-mortems are now opted in to.
 MOVED_FIELDS = {f"flag stakeholder {verb} --internal-postmortems": "stakeholder.internal_postmortems"
                 for verb in ("edit", "set", "update")}
+# Commands that call another method on purpose since the release. Its response has the old one's fields.
+MOVED_METHODS = {f"command incident {verb}": "ResolveIncident" for verb in ("close", "resolve")}
 
 
 def parse(text):
@@ -63,6 +65,8 @@ class Interfaces(unittest.TestCase):
             released[name]["role"] = role
         for name, field in MOVED_FIELDS.items():
             released[name]["field"] = field
+        for name, method in MOVED_METHODS.items():
+            released[name]["method"] = method
         self.assertEqual(list(breaks(released, current)), [])
 
     def test_each_kind_of_break_is_found(self):

@@ -617,12 +617,15 @@ static void a_retry_in_the_spool_names_the_alert_of_its_first_try(void **state)
         rig.request_id = who[i];
         ok("ada", tries[i][0], "%s", tries[i][1]);
     }
+    Wf__CallPeopleResponse *request = wf__call_people_response__unpack(
+        NULL, rig.w.result->response.len, rig.w.result->response.data);
     run(40);
     for (int i = 0; i < 2; i++) {
-        const char *id = gasped(33, FRA, who[i]);
+        const char *id = gasped(33, FRA, who[i]); // a request's page shows none
         AT(FRA);
-        ok(who[i], "acknowledge_alert", "'alert_id':'%s'", id);
+        ok(who[i], "acknowledge_alert", "'alert_id':'%s'", i == 0 ? id : request->alert->id);
     }
+    wf__call_people_response__free_unpacked(request, NULL);
     rig.w.now -= 40000;
     for (int i = 0; i < 2; i++) {
         rig.request_id = who[i];

@@ -246,7 +246,7 @@ static void status_lists_a_request_until_it_is_accepted(void **state)
     quiet_services();
     ok("ada", "call_people", "'targets':['sam'],'why':'Join us'");
     got("0 sam NTFY ALT-1");
-    assert_non_null(strstr(chat_status(), "\nALT-1 call, NOT acknowledged"));
+    assert_non_null(strstr(chat_status(), "\nResponder request, not answered: Join us"));
     act("sam", "acknowledge", 1);
     assert_string_equal(chat_status(), "No alert is open.");
 }
