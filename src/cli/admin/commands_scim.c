@@ -36,6 +36,16 @@ static int show_link(struct wf_cli *cli, const ProtobufCMessage *response)
 
     if (wf_cli_for_people(cli) && r->deactivated)
         wf_cli_line(cli, "{user} is deactivated.", response);
+    if (*r->previous_user && wf_cli_for_people(cli))
+        wf_cli_line(
+            cli,
+            "If that person could log in as {previous_user}, then {previous_user} is logged out, "
+            "and has lost the role and teams from that login. Tokens, contact methods and "
+            "other resources from logins by email or single sign-on are suspended, and new "
+            "contact methods among them may be disabled. Check that {previous_user} can still "
+            "be paged, and delete what is not theirs: see watchfire grant list and watchfire "
+            "user status.",
+            response);
     if (*r->previous_user)
         wf_cli_hint(cli,
                     "the provider can no longer deactivate {previous_user}. If nobody needs that "

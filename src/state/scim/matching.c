@@ -4,9 +4,11 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/limits/delivery.h"
 #include "base/limits/scim.h"
 #include "base/text/name.h"
 #include "base/text/words.h"
+#include "proto/time.h"
 #include "state/accounts/deactivation.h"
 #include "state/accounts/login_change.h"
 #include "state/auth/access.h"
@@ -17,9 +19,12 @@
 #include "state/auth/oidc_checks.h"
 #include "state/auth/oidc_links.h"
 #include "state/auth/scim_links.h"
+#include "state/auth/sent_groups.h"
 #include "state/auth/session_terms.h"
 #include "state/auth/grants.h"
 #include "state/auth/users.h"
+#include "state/contact_methods/contacts.h"
+#include "state/core/events/events.h"
 #include "state/core/resources/update.h"
 #include "state/core/db/marks.h"
 #include "state/core/db/rows.h"
@@ -345,16 +350,100 @@ static const struct wf_scim_row *need_link_request(struct wf_op *op,
     return wf_fits(op) ? row : NULL;
 }
 
-// Whoever has the address may have logged in as that user, by email or single sign-on.
-static void take_address(struct wf_op *op, const char *user)
+// Revokes the user's sessions from single sign-on, and from links to the address with that grant. Sessions that have ended
+// count too, because what was set up in them is suspended.
+static void revoke_logins(struct wf_op *op, const char *user, const char *email_grant)
 {
-    wf_login_email_change(op, user, "");
+    struct wf_group_names sessions = {0};
+
+    wf_groups_collect(
+        op, &sessions,
+        wf_db_query(&op->s->db,
+                    "SELECT id FROM grants g WHERE owner = ?1 AND kind = ?2 AND NOT cut"
+                    " AND (+parent GLOB 'oidc/*' OR ?3 <> '' AND +parent = ?3)"
+                    " AND EXISTS (SELECT 1 FROM grants WHERE parent = g.id) ORDER BY n",
+                    "sis", user, (int64_t)WF_GRANT_SESSION, email_grant));
+    for (size_t i = 0; i < sessions.n; i++)
+        wf_grants_revoke_token(op, sessions.all[i]);
+}
+
+// The SCIM user may have logged in as that user: with the user's login email address, or by single sign-on under the
+// user's name. If so, this ends that access, and returns true.
+static bool shut_out(struct wf_op *op, const struct wf_scim_row *row, const char *user)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Oidc *o = wf_oidc_read(db, op->arena, NULL);
+    struct wf_login_email login = wf_login_email_of(db, op->arena, user);
+    const char *addresses[] = {wf_text_or(row->email, row->name), row->name};
+    bool has_address = false, has_name = false;
+
+    for (size_t i = 0; i < sizeof addresses / sizeof *addresses; i++) {
+        const char *name = name_at_login(op, o, addresses[i]);
+        has_address |= sqlite3_stricmp(login.address, addresses[i]) == 0;
+        has_name |= name && strcmp(name, user) == 0;
+    }
+    if (!has_address && !has_name)
+        return false;
+    if (has_address)
+        wf_login_email_change(op, user, "");
     wf_oidc_unlink(op, user);
+    wf_sent_groups_forget(op, user);
     wf_oidc_checks_log_out(
         op, user,
         wf_arena_printf(op->arena,
-                        "%s logged out %s, whose login email address was another person's",
+                        "%s logged out %s, because another person could log in as that user",
                         op->display, user));
+    revoke_logins(op, user, has_address ? login.grant : "");
+    return true;
+}
+
+static bool was_added_since(struct wf_op *op, const Wf__Contact *c, wf_unix_ms since)
+{
+    const Wf__Event *e = wf_event_read(&op->s->db, op->arena, (uint64_t)wf_contact_number(c->id));
+
+    return e && wf_timestamp_ms(e->at) >= since;
+}
+
+// A suspended contact method still gets pages. One that is newer than the SCIM user is probably that person's, so it is
+// disabled, but only if urgent alerts reach the user without it.
+static void disable_new_contacts(struct wf_op *op, const char *user, wf_unix_ms since)
+{
+    struct wf_db *db = &op->s->db;
+    const char *display = op->display;
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    const Wf__Contact *kept[WF_CONTACTS_MAX], *suspect[WF_CONTACTS_MAX];
+    size_t n_kept = 0, n_suspect = 0;
+
+    for (size_t i = 0, n = wf_contacts_of(db, op->arena, user, all); i < n; i++)
+        if (wf_orphaned(db, all[i]->id) && was_added_since(op, all[i], since))
+            suspect[n_suspect++] = all[i];
+        else
+            kept[n_kept++] = all[i];
+    if (n_kept == 0 || !wf_contacts_have_rule(kept, n_kept, WF__URGENCY__HIGH))
+        return;
+    for (size_t i = 0; i < n_suspect && wf_fits(op); i++) {
+        Wf__UpdateContactRequest update = WF__UPDATE_CONTACT_REQUEST__INIT;
+        Wf__Contact change = WF__CONTACT__INIT;
+        update.contact = &change;
+        change.id = suspect[i]->id;
+        change.disabled = true;
+        wf_contact_update(op, &update);
+        op->display = display; // the update appends "(admin)"
+    }
+}
+
+// Undoes what the wrong match has done to the user. Adds the groups of that person's login to `lost`.
+static void release(struct wf_op *op, const struct wf_scim_row *row, const char *user,
+                    struct wf_group_names *lost)
+{
+    bool exposed = shut_out(op, row, user);
+
+    if (!exposed)
+        return;
+    disable_new_contacts(op, user, row->created_at);
+    wf_groups_collect(
+        op, lost,
+        wf_db_query(&op->s->db, "SELECT name FROM user_groups WHERE user = ?", "s", user));
 }
 
 void wf_scim_link_user(struct wf_op *op, const Wf__LinkScimUserRequest *r)
@@ -365,7 +454,7 @@ void wf_scim_link_user(struct wf_op *op, const Wf__LinkScimUserRequest *r)
 
     if (!row)
         return;
-    const char *address = wf_text_or(row->email, row->name), *owner = by_login_email(op, address);
+    const char *address = wf_text_or(row->email, row->name);
     const char *previous = wf_scim_linked_user(op, row->id);
     const char *user = r->create_user ? new_name(op, row) : r->user;
     previous = wf_scim_is_person(op, previous) ? previous : "";
@@ -378,8 +467,8 @@ void wf_scim_link_user(struct wf_op *op, const Wf__LinkScimUserRequest *r)
                     WF__ACCESS_ACTION__CREATED, WF__ROLE__UNSPECIFIED,
                     wf_arena_printf(op->arena, "%s let SCIM manage the user %s%s%s", op->display,
                                     user, *previous ? " instead of " : "", previous));
-    if (owner && strcmp(owner, previous) == 0)
-        take_address(op, previous);
+    if (*previous)
+        release(op, row, previous, &lost);
     if (!r->create_user)
         wf_scim_set_login_email(op, user, address);
     else if (!create_account(op, row, user))

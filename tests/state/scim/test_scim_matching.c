@@ -2,6 +2,7 @@
 // Who gets which account and groups when people leave, return, or share an address.
 #include "scim_rig.h"
 
+#include "state/contact_methods/contacts.h"
 #include "state/core/db/schema.h"
 
 #define FIRST  ",'external_id':'00u1abcdefghijklmnop','display_name':'Kim Lund'"
@@ -216,6 +217,68 @@ static void or_a_new_user(void **state)
     assert_true(is_deactivated("sam"));
 }
 
+// Returns the contact method's ID.
+static const char *add_contact(int session, const char *address)
+{
+    static char id[30];
+
+    (void)snprintf(id, sizeof id, "con-%d", (int)wf_state_last_seq(rig.w.s) + 1);
+    rig.w.token = (uint64_t)session;
+    ok("-", "create_contact",
+       "'code':123456,'request':{'contact':{'channel':'CHANNEL_NTFY','address':'%s'}}", address);
+    rig.w.token = (uint64_t)session;
+    ok("-", "verify_contact", "'contact_id':'%s','code':'123456'", id);
+    return id;
+}
+
+static size_t usable_contacts(const char *user)
+{
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    struct wf_arena a;
+
+    wf_arena_init_sure(&a);
+    size_t n = wf_contacts_of(&rig.w.s->db, &a, user, all);
+    wf_arena_free(&a);
+    return n;
+}
+
+#define is_suspended(id)    number("SELECT orphan FROM grants WHERE id = ?", id)
+#define link_namesake(more) ask("ada", "link_scim_user", "'user_name':'1 sam@example.org'," more)
+
+static void a_namesake_keeps_nothing_of_the_wrong_account(void **state)
+{
+    (void)state;
+    ok("ada", "set_login_email", "'user':'sam','email':'sam@example.org'");
+    contact("sam", "SMS", "");
+    steps(STEP("sam", 600));
+    user(1, "sam@example.org", true);
+    int session = sign_on(1, "sam", IN_LEADS);
+    rig.w.token = (uint64_t)session;
+    ok("-", "create_token", "'secret_hash':" HASH ",'request':{'name':'t'}", ++secrets);
+    int token = (int)rig.w.s->meta.tokens;
+    const char *added = add_contact(session, "namesake");
+    assert_true(role_of("sam") == WF__ROLE__ADMIN && works(token) && usable_contacts("sam") == 2);
+    assert_int_equal(link_namesake("'create_user':true"), WF_OK);
+    assert_int_equal(role_of("sam"), WF__ROLE__RESPONDER);
+    assert_false(works(session) || works(token));
+    assert_true(is_suspended(added));
+    assert_int_equal(usable_contacts("sam"), 1);
+}
+
+static void a_match_by_name_is_undone_too_and_the_only_contact_method_is_paged(void **state)
+{
+    (void)state;
+    steps(STEP("sam", 600));
+    user(1, "sam@example.org", true);
+    int session = sign_on(1, "sam", IN_LEADS);
+    const char *added = add_contact(session, "unknown");
+    assert_int_equal(link_namesake("'create_user':true"), WF_OK);
+    assert_true(role_of("sam") == WF__ROLE__RESPONDER && !works(session));
+    assert_true(is_suspended(added) && usable_contacts("sam") == 1);
+    assert_true(sign_on(1, "sam", IN_LEADS ",'email':'sam@example.org'"));
+    assert_true(role_of("sam2") == WF__ROLE__ADMIN && role_of("sam") == WF__ROLE__RESPONDER);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -231,6 +294,8 @@ int main(void)
         TEST(the_real_account_follows_once_a_duplicate_is_removed),
         TEST(an_admin_links_another_user),
         TEST(or_a_new_user),
+        TEST(a_namesake_keeps_nothing_of_the_wrong_account),
+        TEST(a_match_by_name_is_undone_too_and_the_only_contact_method_is_paged),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

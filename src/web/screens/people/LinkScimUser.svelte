@@ -21,6 +21,12 @@
     {#if previous}<bdi>{nameOf(previous)}</bdi> loses them, but keeps their history and duties. Offboard that user if nobody
       needs it.{/if}
   </p>
+  {#if previous}
+    <p>
+      If this person could log in as <bdi>{nameOf(previous)}</bdi>, the tokens and contact methods from those logins are
+      suspended. Afterwards, check the role and contact methods of that user.
+    </p>
+  {/if}
   <label class="tick"><input type="checkbox" bind:checked={createUser} />Create a user, for a new colleague</label>
   {#if !createUser}
     <div class="field">
