@@ -24,6 +24,7 @@
 #include "state/auth/grants.h"
 #include "state/auth/users.h"
 #include "state/contact_methods/contacts.h"
+#include "state/core/actors.h"
 #include "state/core/events/events.h"
 #include "state/core/resources/update.h"
 #include "state/core/db/marks.h"
@@ -432,12 +433,23 @@ static void disable_new_contacts(struct wf_op *op, const char *user, wf_unix_ms 
     }
 }
 
+// A deactivation that is older than the SCIM user was another SCIM user's.
+static bool is_kept_out_by_another(struct wf_db *db, const struct wf_scim_row *row,
+                                   const char *user)
+{
+    return wf_user_is_deactivated(db, user) &&
+           (wf_mark(db, WF_MARK_DEACTIVATED, user, "source") != WF__DEACTIVATION_SOURCE__PROVIDER ||
+            wf_mark(db, WF_MARK_DEACTIVATED, user, "at") < row->created_at);
+}
+
 // Undoes what the wrong match has done to the user. Adds the groups of that person's login to `lost`.
 static void release(struct wf_op *op, const struct wf_scim_row *row, const char *user,
                     struct wf_group_names *lost)
 {
     bool exposed = shut_out(op, row, user);
 
+    if (!row->active && !is_kept_out_by_another(&op->s->db, row, user))
+        wf_user_reactivate(op, user);
     if (!exposed)
         return;
     disable_new_contacts(op, user, row->created_at);

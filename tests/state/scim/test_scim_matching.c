@@ -279,6 +279,29 @@ static void a_match_by_name_is_undone_too_and_the_only_contact_method_is_paged(v
     assert_true(role_of("sam2") == WF__ROLE__ADMIN && role_of("sam") == WF__ROLE__RESPONDER);
 }
 
+static void the_wrongly_deactivated_user_is_reactivated(void **state)
+{
+    (void)state;
+    steps(STEP("sam", 600));
+    user(1, "sam@example.org", true);
+    user(1, "sam@example.org", false);
+    assert_int_equal(link_namesake("'user':'tia'"), WF_OK);
+    assert_true(is_deactivated("tia") && !is_deactivated("sam"));
+    until(2 * HOUR);
+    assert_int_equal(role_of("sam"), WF__ROLE__RESPONDER);
+}
+
+static void but_not_one_who_had_left_before(void **state)
+{
+    (void)state;
+    user(2, "sam@example.org", true);
+    user(2, "sam@example.org", false);
+    until(60);
+    user(1, "sam@example.org", false);
+    assert_int_equal(link_namesake("'user':'tia'"), WF_OK);
+    assert_true(is_deactivated("sam"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -296,6 +319,8 @@ int main(void)
         TEST(or_a_new_user),
         TEST(a_namesake_keeps_nothing_of_the_wrong_account),
         TEST(a_match_by_name_is_undone_too_and_the_only_contact_method_is_paged),
+        TEST(the_wrongly_deactivated_user_is_reactivated),
+        TEST(but_not_one_who_had_left_before),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
