@@ -486,11 +486,19 @@ void wf_scim_link_user(struct wf_op *op, const Wf__LinkScimUserRequest *r)
     else if (!create_account(op, row, user))
         return;
     wf_scim_follow_zone(op, row->id, user, "");
-    if (!row->active)
-        wf_user_deactivate(op, user, WF__DEACTIVATION_SOURCE__PROVIDER);
     wf_groups_follow_scim_user(op, user, &(struct wf_group_names){0});
     if (*previous)
         wf_groups_follow_scim_user(op, previous, &lost);
+    // Last, because the groups decide who is an admin.
+    if (!row->active && wf_user_deactivate(op, user, WF__DEACTIVATION_SOURCE__PROVIDER) ==
+                            WF__DEPARTURE_STATE__LAST_ADMIN) {
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_LAST_ADMIN,
+                  "%s is inactive at the identity provider, and %s is the last admin, who cannot "
+                  "be deactivated: "
+                  "make somebody else admin first",
+                  row->name, user);
+        return;
+    }
     Wf__LinkScimUserResponse *answer =
         WF_ANSWER(op, Wf__LinkScimUserResponse, wf__link_scim_user_response__init);
     answer->user = user;

@@ -302,6 +302,17 @@ static void but_not_one_who_had_left_before(void **state)
     assert_true(is_deactivated("sam"));
 }
 
+static void an_inactive_user_is_not_linked_to_the_last_admin(void **state)
+{
+    (void)state;
+    ok("ada", "set_login_email", "'user':'ada','email':'ada@example.org'");
+    kim(1, false, FIRST);
+    assert_int_equal(link("ada", ",'user':'ada'"), WF_FAILED_PRECONDITION);
+    IS(email_of("ada"), "ada@example.org");
+    IS(user_of(1), "");
+    assert_false(has_alert("last-admin/ada"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -321,6 +332,7 @@ int main(void)
         TEST(a_match_by_name_is_undone_too_and_the_only_contact_method_is_paged),
         TEST(the_wrongly_deactivated_user_is_reactivated),
         TEST(but_not_one_who_had_left_before),
+        TEST(an_inactive_user_is_not_linked_to_the_last_admin),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
