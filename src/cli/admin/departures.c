@@ -2,6 +2,7 @@
 #include "cli/admin/departures.h"
 
 #include <glib.h>
+#include <string.h>
 
 #include "cli/core/output/wrap.h"
 #include "proto/names.h"
@@ -70,6 +71,13 @@ void wf_cli_print_restoration(FILE *out, const Wf__RestoreUserResponse *r)
     if (r->n_skipped > 0)
         (void)fputs("Not restored, because they were changed, deleted or suspended since:\n", out);
     print_transfers(out, r->skipped, r->n_skipped);
+    for (size_t i = 0; i < r->n_skipped; i++)
+        if (strcmp(r->skipped[i]->kind, "login by email") == 0)
+            (void)fprintf(
+                out,
+                "%s is disabled at the identity provider, and cannot log in. Activate them there, "
+                "and check their groups.\n",
+                r->user->name);
 }
 
 // Returns the names of the users in that state, or NULL. The caller frees them.

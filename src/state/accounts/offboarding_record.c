@@ -10,6 +10,7 @@
 #include "state/auth/access.h"
 #include "state/auth/former_users.h"
 #include "state/auth/grants.h"
+#include "state/auth/groups.h"
 #include "state/auth/login_email.h"
 #include "state/contact_methods/contacts.h"
 #include "state/contact_methods/devices.h"
@@ -132,6 +133,34 @@ static void record_time_off(struct wf_op *op, const char *user)
     }
 }
 
+// It gets the lowest ID, so that the role is reviewed when the user has all other duties again.
+static void record_group_role(struct wf_op *op, const Wf__User *u)
+{
+    enum wf_role_origin origin = wf_groups_role_origin(op, u);
+
+    if (origin == WF_ROLE_FROM_ADMIN)
+        return;
+    const char *kind = origin == WF_ROLE_FROM_SCIM ? WF_DUTY_SCIM_ROLE : WF_DUTY_LOGIN_ROLE;
+    struct wf_bytes doc = wf_row_pack(op->arena, &new_duty(op, kind, "")->base);
+    wf_db_run(&op->s->db, "INSERT INTO offboarded_duties VALUES(?, ?, '', 0, ?)", "isb",
+              wf_db_int(&op->s->db, 0, "SELECT min(id) FROM offboarded_duties", "") - 1, u->name,
+              doc.data, doc.len);
+}
+
+bool wf_offboarding_record_has_group_role(struct wf_op *op, const char *user)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__OffboardedDuty *last =
+        wf_rows_doc(db, op->arena, &wf__offboarded_duty__descriptor,
+                    wf_db_query(db,
+                                "SELECT doc FROM offboarded_duties WHERE user = ? AND batch = ''"
+                                " ORDER BY id LIMIT 1",
+                                "s", user));
+
+    return last && (strcmp(last->kind, WF_DUTY_SCIM_ROLE) == 0 ||
+                    strcmp(last->kind, WF_DUTY_LOGIN_ROLE) == 0);
+}
+
 bool wf_offboarding_record_has_duties(struct wf_db *db, const char *user)
 {
     return wf_db_int(db, 0, "SELECT 1 FROM offboarded_duties WHERE user = ?", "s", user) != 0;
@@ -206,6 +235,7 @@ void wf_offboarding_record_account(struct wf_op *op, const char *user)
     account.offboarded_by = op->actor->name;
     wf_grant_retain(op, user, login.grant);
     add_contacts(op, &account);
+    record_group_role(op, account.user);
     struct wf_bytes doc = wf_row_pack(op->arena, &account.base);
     wf_db_run(db, "INSERT INTO offboarded_accounts VALUES(?, ?, ?)", "sib", user, op->time,
               doc.data, doc.len);

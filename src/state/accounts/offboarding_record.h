@@ -17,6 +17,9 @@
 #define WF_DUTY_TASK       "incident task"
 #define WF_DUTY_ACTION     "action item"
 #define WF_DUTY_POSTMORTEM "post-mortem"
+// These two say that groups gave the user their role. Such a duty is the last to be taken.
+#define WF_DUTY_SCIM_ROLE  "role from SCIM"
+#define WF_DUTY_LOGIN_ROLE "role from login"
 
 // Call first in each command of an offboarding.
 void wf_offboarding_record_begin(struct wf_op *op, const char *user);
@@ -38,6 +41,7 @@ Wf__OffboardedAccount *wf_offboarded_account(struct wf_db *db, struct wf_arena *
 // Takes the next duties out of the record, and returns their number; 0: none is left. It is one duty, or all duties in
 // a schedule and its followers. Those come first.
 size_t wf_offboarding_record_take(struct wf_op *op, const char *user, Wf__OffboardedDuty ***out);
+bool wf_offboarding_record_has_group_role(struct wf_op *op, const char *user);
 bool wf_offboarding_record_has_duties(struct wf_db *db, const char *user);
 
 #endif

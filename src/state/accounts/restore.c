@@ -13,12 +13,14 @@
 #include "state/auth/grants.h"
 #include "state/auth/leaving.h"
 #include "state/auth/login_email.h"
+#include "state/auth/oidc_checks.h"
 #include "state/auth/scim_links.h"
 #include "state/auth/tokens.h"
 #include "state/auth/users.h"
 #include "state/contact_methods/contacts.h"
 #include "state/contact_methods/devices.h"
 #include "state/core/actors.h"
+#include "state/core/db/marks.h"
 #include "state/core/methods.h"
 #include "state/core/refuse.h"
 
@@ -58,12 +60,15 @@ static void grant_role(struct wf_op *op, const Wf__User *former, Wf__Role role)
 }
 
 // An account that exists keeps its role, unless its groups from SCIM give more, or the user could not be on call with it.
+// Of a role from groups, a new account gets only what it needs to be on call. Today's groups decide the rest.
 static void restore_role(struct wf_op *op, const Wf__User *former, bool is_new)
 {
     struct wf_user_row now;
 
     if (is_new) {
-        grant_role(op, former, former->role);
+        grant_role(op, former,
+                   wf_offboarding_record_has_group_role(op, former->name) ? WF__ROLE__RESPONDER
+                                                                          : former->role);
         wf_tokens_end_provisional(op, former->name);
     }
     if (!wf_fits(op))
@@ -144,16 +149,35 @@ static void restore_contact(const struct wf_restoration *r, const Wf__Offboarded
     wf_restoration_report(r, added, "contact method", wf_channel_of(c.channel)->label);
 }
 
+// A restore does not overrule the identity provider. deactivated: the provider had made the user leave.
+static void follow_provider(const struct wf_restoration *r, bool deactivated)
+{
+    struct wf_op *op = r->op;
+    struct wf_db *db = &op->s->db;
+
+    if (wf_db_int(
+            db, deactivated,
+            "SELECT NOT active FROM scim_links CROSS JOIN scim_resources USING(id) WHERE user = ?",
+            "s", r->user))
+        wf_mark_set(db, WF_MARK_DISABLED_AT_PROVIDER, r->user, "", 1);
+    if (wf_is_disabled_at_provider(db, r->user) &&
+        *wf_login_email_of(db, op->arena, r->user).address)
+        wf_restoration_report(r, false, "login by email", r->user);
+}
+
 static void restore_account(const struct wf_restoration *r, const Wf__OffboardedAccount *former)
 {
     struct wf_op *op = r->op;
     const Wf__User *present = wf_user_read(&op->s->db, op->arena, r->user);
+    bool deactivated = wf_mark(&op->s->db, WF_MARK_NAME_RESERVED, r->user, "") != 0;
 
     restore_role(op, former->user, !present);
     if (wf_fits(op))
         restore_profile(r, former->user, !present);
     if (wf_fits(op))
         restore_login_email(r, former);
+    if (wf_fits(op))
+        follow_provider(r, deactivated);
     for (size_t i = 0; i < former->n_contacts && wf_fits(op); i++)
         restore_contact(r, former->contacts[i]);
 }

@@ -8,6 +8,7 @@
 #include "state/accounts/offboarding_record.h"
 #include "state/accounts/places.h"
 #include "state/accounts/restore_parts.h"
+#include "state/auth/groups.h"
 #include "state/core/actors.h"
 #include "state/core/db/rows.h"
 #include "state/core/hooks.h"
@@ -223,6 +224,10 @@ static int restore(const struct wf_restoration *r, Wf__OffboardedDuty *const *du
         return (int)(restore_shifts(r, duties, n) * WF_SCHEDULE_TRANSFER_COST + n);
     if (k)
         restore_resource(r, k, duty);
+    else if (strcmp(duty->kind, WF_DUTY_SCIM_ROLE) == 0)
+        wf_groups_review_responder(r->op, r->user);
+    else if (strcmp(duty->kind, WF_DUTY_LOGIN_ROLE) == 0)
+        return 0; // the next login decides
     else if (!duty->time_off)
         restore_work(r, duty);
     else if (wf_timestamp_ms(duty->time_off->ends_at) > r->op->time)

@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "domain/pager/redactor.h"
 #include "state/auth/grants.h"
+#include "state/auth/oidc_checks.h"
 #include "state/core/actors.h"
 #include "state/core/db/marks.h"
 #include "state/core/db/rows.h"
@@ -140,4 +141,6 @@ void wf_former_user_drop_record(struct wf_op *op, const char *user)
     wf_db_run(&op->s->db, "DELETE FROM offboarded_duties WHERE user = ?", "s", user);
     wf_due_set(op, WF_DUE_RESTORABLE, user, 0);
     wf_grants_release(op, user);
+    if (wf_is_former_user(&op->s->db, user))
+        wf_oidc_checks_enable_user(op, user);
 }

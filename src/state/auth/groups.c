@@ -443,6 +443,32 @@ void wf_groups_review_kept(struct wf_op *op, const Wf__Oidc *o, const char *user
         op->s->hooks->roles_access_changed(op);
 }
 
+enum wf_role_origin wf_groups_role_origin(struct wf_op *op, const Wf__User *u)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Oidc *o = wf_oidc_read(db, op->arena, NULL);
+    struct wf_group_names groups = {0};
+
+    if (!o || !wf_role_suffices(u->role, WF__ROLE__RESPONDER) || u->role <= o->default_role)
+        return WF_ROLE_FROM_ADMIN;
+    wf_groups_collect(op, &groups, wf_db_query(db, WF_SCIM_GROUP_NAMES_OF_USER, "s", u->name));
+    if (wf_groups_role(o, groups.all, groups.n) >= u->role)
+        return WF_ROLE_FROM_SCIM;
+    return stored_role(op, o, u->name) >= u->role ? WF_ROLE_FROM_LOGIN : WF_ROLE_FROM_ADMIN;
+}
+
+void wf_groups_review_responder(struct wf_op *op, const char *user)
+{
+    const Wf__Oidc *o = wf_oidc_read(&op->s->db, op->arena, NULL);
+    const Wf__User *u = wf_user_read(&op->s->db, op->arena, user);
+
+    if (!o || o->n_group_roles == 0 || !u || u->role != WF__ROLE__RESPONDER)
+        return;
+    if (lower(op, o, user, stored_role(op, o, user)))
+        op->s->hooks->roles_access_changed(op);
+    wf_demotions_review(op);
+}
+
 static bool promote_users(struct wf_op *op, const struct move *moves, size_t n)
 {
     bool changed = false;

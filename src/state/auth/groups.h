@@ -43,6 +43,11 @@ Wf__Role wf_groups_least_role(struct wf_op *op, const char *user);
 
 // Lowers the user's role if SCIM has left it higher than their groups give, and the reason is gone. o may be NULL.
 void wf_groups_review_kept(struct wf_op *op, const Wf__Oidc *o, const char *user);
+// What gives a user their role, if that is responder or more, and above the default role. These two need schema 10.
+enum wf_role_origin { WF_ROLE_FROM_ADMIN, WF_ROLE_FROM_LOGIN, WF_ROLE_FROM_SCIM };
+enum wf_role_origin wf_groups_role_origin(struct wf_op *op, const Wf__User *u);
+// Makes a responder a viewer if their groups give no more, unless that demotion is held.
+void wf_groups_review_responder(struct wf_op *op, const char *user);
 // Raises a login's group_role to the role of the user's SCIM groups.
 void wf_groups_add_scim_role(struct wf_op *op, const Wf__Oidc *o, Wf__OidcSessionCommand *login);
 

@@ -35,7 +35,7 @@ void wf_oidc_checks_remap(struct wf_op *op, const Wf__Oidc *old, const Wf__Oidc 
 
 // True from a check that has found the user's account disabled, until wf_oidc_checks_enable_user().
 bool wf_is_disabled_at_provider(struct wf_db *db, const char *user);
-// Call when the provider has accepted the user again, when they accept an invitation, and when they are removed.
+// Call when the provider has accepted the user again, when they accept an invitation, and when they are gone for good.
 void wf_oidc_checks_enable_user(struct wf_op *op, const char *user);
 
 void wf_oidc_check(struct wf_op *op, const Wf__OidcCheckCommand *c);

@@ -233,5 +233,8 @@ void wf_oidc_remove_user(struct wf_op *op, const char *user)
               user);
     wf_sent_groups_forget(op, user);
     wf_oidc_checks_forget(op, user);
-    wf_oidc_checks_enable_user(op, user);
+    // While the offboarding can be undone, that must not allow login by email again.
+    if (!wf_has_schema(op, WF_SCHEMA_10) ||
+        !wf_db_int(&op->s->db, 0, "SELECT 1 FROM offboarded_accounts WHERE user = ?", "s", user))
+        wf_oidc_checks_enable_user(op, user);
 }

@@ -2,6 +2,7 @@
 // Who gets which account and groups when people leave, return, or share an address.
 #include "scim_rig.h"
 
+#include "state/auth/oidc_checks.h"
 #include "state/contact_methods/contacts.h"
 #include "state/core/db/schema.h"
 
@@ -313,6 +314,77 @@ static void an_inactive_user_is_not_linked_to_the_last_admin(void **state)
     assert_false(has_alert("last-admin/ada"));
 }
 
+#define is_disabled(user) wf_is_disabled_at_provider(&rig.w.s->db, user)
+#define restore(user)     ok("ada", "restore_user", "'name':'%s'", user)
+
+static void a_restored_role_follows_todays_groups(void **state)
+{
+    (void)state;
+    a_lead_leaves();
+    restore("kim");
+    assert_int_equal(role_of("kim"), WF__ROLE__ADMIN);
+    kim(1, false, FIRST);
+    offboard("kim");
+    group(LEADS, "leads", ",'removed':[1]");
+    restore("kim");
+    assert_int_equal(role_of("kim"), WF__ROLE__RESPONDER);
+    kim(1, false, FIRST);
+    offboard("kim");
+    group(OPS, "ops", ",'removed':[1]");
+    restore("kim");
+    assert_int_equal(role_of("kim"), WF__ROLE__VIEWER);
+}
+
+static void but_stays_enough_for_the_restored_duties(void **state)
+{
+    (void)state;
+    kim(1, true, FIRST);
+    group(LEADS, "leads", ",'added':[1]");
+    steps(STEP("kim", 600));
+    ok("ada", "revoke_role", "'name':'kim','successor':'tia'");
+    group(LEADS, "leads", ",'removed':[1]");
+    restore("kim");
+    assert_true(role_of("kim") == WF__ROLE__RESPONDER && has_alert("access/demotions"));
+}
+
+static void a_role_from_a_login_waits_for_the_next_and_an_admins_comes_back(void **state)
+{
+    (void)state;
+    assert_true(sign_on(1, "sam", IN_LEADS));
+    user(2, "tia@example.org", true);
+    ok("ada", "grant_role", "'name':'tia','role':'ROLE_ADMIN'");
+    ok("ada", "revoke_role", "'name':'sam','successor':'chris'");
+    ok("ada", "revoke_role", "'name':'tia','successor':'chris'");
+    restore("sam");
+    restore("tia");
+    assert_true(role_of("sam") == WF__ROLE__RESPONDER && role_of("tia") == WF__ROLE__ADMIN);
+    assert_false(is_disabled("sam") || is_disabled("tia"));
+}
+
+static void a_restore_does_not_let_in_whom_the_provider_keeps_out(void **state)
+{
+    (void)state;
+    a_lead_leaves();
+    restore("kim");
+    assert_true(is_disabled("kim"));
+    kim(1, true, FIRST);
+    assert_false(is_disabled("kim"));
+    delete_user(1);
+    offboard("kim");
+    restore("kim");
+    assert_true(is_disabled("kim"));
+
+    assert_true(sign_on(2, "sam", NO_CLAIM "," REFRESH));
+    ok(NULL, "oidc_check", "'user':'sam','serial':%d,'step':'OIDC_CHECK_STEP_DISABLED'",
+       number("SELECT serial FROM oidc_refresh_tokens WHERE user = ?", "sam"));
+    ok("ada", "revoke_role", "'name':'sam','successor':'tia'");
+    restore("sam");
+    assert_true(is_disabled("sam"));
+    ok("ada", "revoke_role", "'name':'sam','successor':'tia'");
+    until(8 * 24 * HOUR);
+    assert_false(is_disabled("sam"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -333,6 +405,10 @@ int main(void)
         TEST(the_wrongly_deactivated_user_is_reactivated),
         TEST(but_not_one_who_had_left_before),
         TEST(an_inactive_user_is_not_linked_to_the_last_admin),
+        TEST(a_restored_role_follows_todays_groups),
+        TEST(but_stays_enough_for_the_restored_duties),
+        TEST(a_role_from_a_login_waits_for_the_next_and_an_admins_comes_back),
+        TEST(a_restore_does_not_let_in_whom_the_provider_keeps_out),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -57,6 +57,11 @@
         <small>These were changed, deleted or suspended since the offboarding.</small>
       </div>
     {/if}
+    {#if skipped.some(({ kind }) => kind === 'login by email')}
+      <div class="notice warn">
+        <p><b>They cannot log in</b>, because the identity provider has disabled them. Activate them there.</p>
+      </div>
+    {/if}
     <Conflicts of={shiftReport} />
   {/if}
 </Dialog>
