@@ -189,6 +189,7 @@ static const Wf__OffboardedAccount *need_account(struct wf_op *op, const char *u
     if (!wf_need_user_name(op, "name", user) || !wf_need_all_scopes(op, "a restored account"))
         return NULL;
     const Wf__OffboardedAccount *former = wf_offboarded_account(&op->s->db, op->arena, user);
+    struct wf_user_row now;
 
     if (wf_user_is_deactivated(&op->s->db, user))
         wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_USER_DEACTIVATED, "name", 0,
@@ -199,6 +200,10 @@ static const Wf__OffboardedAccount *need_account(struct wf_op *op, const char *u
                      "%s has no offboarding that can be undone. That is possible for %d days, but "
                      "not after an erasure, or a removal without a successor",
                      user, WF_RESTORE_DAYS);
+    else if (wf_user_find(&op->s->db, user, &now) && now.kind != (int)former->user->kind)
+        wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_KIND_CHANGED, "name", 0,
+                     "%s is now the name of %s: remove that account with a successor first", user,
+                     now.kind == WF__ACTOR_KIND__USER ? "a person" : "a service account");
     return wf_fits(op) ? former : NULL;
 }
 

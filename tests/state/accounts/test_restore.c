@@ -403,6 +403,19 @@ CASE(a_redacted_text_does_not_come_back)
     assert_null(strstr(list[0]->reason, "tulip"));
 }
 
+CASE(a_service_account_with_the_name_gets_nothing)
+{
+    rotation("");
+    offboard("sam", "tia");
+    ok("ada", "grant_role", "'name':'sam','role':'ROLE_RESPONDER','kind':'ACTOR_KIND_SERVICE'");
+    ask("ada", "restore_user", "'name':'sam'");
+    refused(&rig.w, "KIND_CHANGED", "service account");
+    assert_string_equal(rotation_of("ops"), "tia tia chris ");
+    offboard("sam", "tia");
+    assert_string_equal(restore("sam"), "");
+    assert_string_equal(rotation_of("ops"), "sam tia chris ");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -424,6 +437,7 @@ int main(void)
         TEST(the_record_is_deleted_after_seven_days),
         TEST(an_erasure_deletes_the_record),
         TEST(a_redacted_text_does_not_come_back),
+        TEST(a_service_account_with_the_name_gets_nothing),
     };
     wf_arena_init_sure(&arena);
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
