@@ -385,6 +385,38 @@ static void a_restore_does_not_let_in_whom_the_provider_keeps_out(void **state)
     assert_false(is_disabled("sam"));
 }
 
+#define has_contact(address) number("SELECT 1 FROM contacts WHERE address = ?", address)
+
+static void somebody_on_call_leaves(void)
+{
+    kim(1, true, FIRST);
+    group(OPS, "ops", ",'added':[1]");
+    add_contact(sign_on(1, "kim", IN_LEADS), "lund");
+    steps(STEP("kim", 600));
+    ok("ada", "revoke_role", "'name':'kim','successor':'tia'");
+    kim(1, false, FIRST);
+}
+
+static void assert_only_the_leaver_is_restored(void)
+{
+    IS(user_of(1), "kim2");
+    assert_int_equal(role_of("kim"), 0);
+    restore("kim");
+    assert_true(has_contact("lund") && !has_contact("tanaka"));
+    assert_true(number("SELECT 1 FROM named WHERE user = ? AND thing = 'p'", "kim"));
+    IS(email_of("kim"), "");
+}
+
+static void a_namesake_leaves_the_first_offboarding_undoable(void **state)
+{
+    (void)state;
+    somebody_on_call_leaves();
+    kim(1, true, FIRST);
+    add_contact(sign_on(2, "kim", IN_LEADS), "tanaka");
+    kim(1, true, SECOND);
+    assert_only_the_leaver_is_restored();
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -409,6 +441,7 @@ int main(void)
         TEST(but_stays_enough_for_the_restored_duties),
         TEST(a_role_from_a_login_waits_for_the_next_and_an_admins_comes_back),
         TEST(a_restore_does_not_let_in_whom_the_provider_keeps_out),
+        TEST(a_namesake_leaves_the_first_offboarding_undoable),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
