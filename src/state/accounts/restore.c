@@ -134,6 +134,14 @@ static bool has_contact(struct wf_op *op, const Wf__Contact *c)
                      "sis", c->user, (int64_t)c->channel, c->address) != 0;
 }
 
+// Companies give a leaver's mailbox to a successor or a namesake.
+static bool is_anothers_mailbox(struct wf_op *op, const Wf__Contact *c)
+{
+    return c->channel == WF__CHANNEL__EMAIL &&
+           wf_db_int(&op->s->db, 0, "SELECT 1 FROM login_emails WHERE email = ? AND user <> ?",
+                     "ss", c->address, c->user);
+}
+
 // It gets a new ID, so that the links in earlier pages stay dead. The report has no addresses, because responses are stored.
 static void restore_contact(const struct wf_restoration *r, const Wf__OffboardedContact *former)
 {
@@ -142,7 +150,8 @@ static void restore_contact(const struct wf_restoration *r, const Wf__Offboarded
 
     if (has_contact(op, &c))
         return;
-    bool added = !wf_orphaned(&op->s->db, c.id) && wf_contact_add_confirmed(op, &c);
+    bool added = !wf_orphaned(&op->s->db, c.id) && !is_anothers_mailbox(op, &c) &&
+                 wf_contact_add_confirmed(op, &c);
     (void)wf_restoration_succeeded(op); // somebody else may have the number now
     if (added)
         wf_device_set(op, wf_contact_number(c.id), former->subscription);

@@ -416,6 +416,21 @@ CASE(a_service_account_with_the_name_gets_nothing)
     assert_string_equal(rotation_of("ops"), "sam tia chris ");
 }
 
+CASE(a_mailbox_with_which_another_user_logs_in_is_skipped)
+{
+    ok("ada", "create_provider",
+       "'provider':{'name':'mail2','channel':'CHANNEL_EMAIL','url':'smtp://m.example',"
+       "'sender':'w@example.org'}");
+    int number = (int)wf_state_last_seq(rig.w.s) + 1;
+    ok("sam", "create_contact",
+       "'code':123456,'request':{'contact':{'channel':'CHANNEL_EMAIL','address':'s@example.org'}}");
+    ok("sam", "verify_contact", "'contact_id':'con-%d','code':'123456'", number);
+    offboard("sam", "tia");
+    ok("ada", "set_login_email", "'user':'tia','email':'S@example.org'");
+    assert_string_equal(restore("sam"), "contact method ");
+    assert_int_equal(COUNT("contacts WHERE user = 'sam'"), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -438,6 +453,7 @@ int main(void)
         TEST(an_erasure_deletes_the_record),
         TEST(a_redacted_text_does_not_come_back),
         TEST(a_service_account_with_the_name_gets_nothing),
+        TEST(a_mailbox_with_which_another_user_logs_in_is_skipped),
     };
     wf_arena_init_sure(&arena);
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
