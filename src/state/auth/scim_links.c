@@ -154,7 +154,6 @@ void wf_scim_restore_groups(struct wf_op *op, const char *user)
     struct wf_db *db = &op->s->db;
     int64_t id = id_of(db, user);
 
-    wf_mark_set(db, WF_MARK_RETURNED, user, "", 0);
     if (id == 0)
         return;
     count_member(db, id, -1);

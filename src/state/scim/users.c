@@ -16,13 +16,17 @@
 #include "state/auth/scim_links.h"
 #include "state/auth/users.h"
 #include "state/contact_methods/contacts.h"
+#include "state/core/actors.h"
 #include "state/core/db/marks.h"
 #include "state/core/db/rows.h"
 #include "state/core/refuse.h"
 #include "state/scim/matching.h"
 #include "state/scim/resources.h"
 
-enum { RETURN_MS = 3600 * 1000 }; // after a return, in which a new external ID means another person
+enum {
+    RETURN_MS = 3600 * 1000, // after a return, in which a new external ID means another person
+    OFFBOARDING_PARTS = 20,  // in one command: a restored user may have many duties
+};
 
 // Whoever chooses a user's login email address can log in as that user. For these users, only a person may.
 static bool has_protected_login(struct wf_op *op, const Wf__User *u)
@@ -108,7 +112,8 @@ static void undo_return(struct wf_op *op, const Wf__ScimCommand *c, const char *
               " WHERE r.name = ?1), '') WHERE name = ?1",
               "s", user);
     disown_contacts(op, user);
-    wf_offboard_to_team_owners(op, user);
+    for (int i = 0; i < OFFBOARDING_PARTS && wf_offboard_to_team_owners(op, user)->more; i++)
+        continue;
     if (!wf_scim_is_person(op, user))
         wf_mark_set(db, WF_MARK_NAME_RESERVED, user, "", 1);
 }
@@ -121,6 +126,10 @@ static const char *current_user(struct wf_op *op, const Wf__ScimCommand *c,
 
     if (!old || !wf_has_schema(op, WF_SCHEMA_10))
         return user;
+    // An admin has restored the user while they were inactive. For the provider, this is their return.
+    if (!old->active && row->active && wf_scim_is_person(op, user) &&
+        wf_is_disabled_at_provider(&op->s->db, user) && !wf_user_is_deactivated(&op->s->db, user))
+        wf_mark_set(&op->s->db, WF_MARK_RETURNED, user, "", op->time);
     if (user && is_another_person(old, row)) {
         undo_return(op, c, user);
     } else if (old->active && !wf_scim_is_person(op, user) &&

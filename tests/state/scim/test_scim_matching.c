@@ -417,6 +417,30 @@ static void a_namesake_leaves_the_first_offboarding_undoable(void **state)
     assert_only_the_leaver_is_restored();
 }
 
+static void a_restore_after_the_return_does_not_hand_the_account_to_a_namesake(void **state)
+{
+    (void)state;
+    somebody_on_call_leaves();
+    kim(1, true, FIRST);
+    restore("kim");
+    add_contact(sign_on(2, "kim", IN_LEADS), "tanaka");
+    kim(1, true, SECOND);
+    assert_only_the_leaver_is_restored();
+}
+
+static void nor_does_a_restore_before_the_return(void **state)
+{
+    (void)state;
+    somebody_on_call_leaves();
+    restore("kim");
+    for (int i = 0; i < 30; i++) // more than one part of an offboarding
+        ok("ada", "create_team", "'team':{'name':'t%d','members':['kim','tia']}", i);
+    until(2 * HOUR);
+    kim(1, true, SECOND);
+    IS(user_of(1), "kim2");
+    assert_int_equal(role_of("kim"), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -442,6 +466,8 @@ int main(void)
         TEST(a_role_from_a_login_waits_for_the_next_and_an_admins_comes_back),
         TEST(a_restore_does_not_let_in_whom_the_provider_keeps_out),
         TEST(a_namesake_leaves_the_first_offboarding_undoable),
+        TEST(a_restore_after_the_return_does_not_hand_the_account_to_a_namesake),
+        TEST(nor_does_a_restore_before_the_return),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
