@@ -222,6 +222,12 @@ bool wf_demotions_hold_since(struct wf_op *op, wf_unix_ms since)
     if (!is_enabled(op))
         return false;
     wf_db_run(db, "DELETE FROM demotions WHERE reason = 0 AND at <= ?", "i", since);
+    // The guard gives a role back only if groups have taken it, and a team only to a responder.
+    wf_db_run(db,
+              "DELETE FROM demotions AS d WHERE reason = 0 AND +team > ''"
+              " AND NOT EXISTS (SELECT 1 FROM demotions WHERE user = d.user AND team = '')"
+              " AND EXISTS (SELECT 1 FROM users WHERE name = d.user AND +role IN (?, ?))",
+              "ii", (int64_t)WF__ROLE__VIEWER, (int64_t)WF__ROLE__INGEST);
     wf_groups_collect(
         op, &users,
         wf_db_query(db, "SELECT user FROM demotions WHERE " RECENT " AND +team = '' ORDER BY +user",

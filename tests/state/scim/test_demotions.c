@@ -194,6 +194,18 @@ static void an_admins_change_ends_the_wait(void **state)
     assert_true(!has_alert(MANY) && responds("eve") && !in_team("eve"));
 }
 
+static void the_guard_gives_no_team_to_whom_an_admin_has_made_a_viewer(void **state)
+{
+    (void)state;
+    four_join();
+    group(OPS, "ops", ",'removed':[1]");
+    ok("ada", "grant_role", "'name':'bo','role':'ROLE_VIEWER'");
+    group(OPS, "ops", ",'removed':[2]");
+    group(OPS, "ops", ",'removed':[3,4]");
+    assert_true(has_alert(MANY) && responds("cy") && in_team("cy"));
+    assert_true(views("bo") && !in_team("bo") && !reason_of("bo"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -206,6 +218,7 @@ int main(void)
         TEST(nor_does_a_login_with_the_default_role),
         TEST(a_team_that_gets_pages_keeps_its_last_member),
         TEST(an_admins_change_ends_the_wait),
+        TEST(the_guard_gives_no_team_to_whom_an_admin_has_made_a_viewer),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
