@@ -40,11 +40,11 @@ static int show_link(struct wf_cli *cli, const ProtobufCMessage *response)
         wf_cli_line(
             cli,
             "If that person could log in as {previous_user}, then {previous_user} is logged out, "
-            "and has lost the role and teams from that login. Tokens, contact methods and "
-            "other resources from logins by email or single sign-on are suspended, and new "
-            "contact methods among them may be disabled. Check that {previous_user} can still "
-            "be paged, and delete what is not theirs: see watchfire grant list and watchfire "
-            "user status.",
+            "and has lost the role and teams from that login. "
+            "Tokens, contact methods and other resources from logins by email or single sign-on "
+            "are suspended, and new contact methods among them may be disabled. "
+            "Check the role and contact methods of {previous_user}, who may no longer be paged, "
+            "and delete what is not theirs: see watchfire user status and watchfire grant list.",
             response);
     if (*r->previous_user)
         wf_cli_hint(cli,
