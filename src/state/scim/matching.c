@@ -4,13 +4,12 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "base/limits/delivery.h"
 #include "base/limits/scim.h"
 #include "base/text/name.h"
 #include "base/text/words.h"
-#include "proto/time.h"
 #include "state/accounts/deactivation.h"
 #include "state/accounts/login_change.h"
+#include "state/accounts/namesakes.h"
 #include "state/auth/access.h"
 #include "state/auth/former_users.h"
 #include "state/auth/groups.h"
@@ -23,9 +22,7 @@
 #include "state/auth/session_terms.h"
 #include "state/auth/grants.h"
 #include "state/auth/users.h"
-#include "state/contact_methods/contacts.h"
 #include "state/core/actors.h"
-#include "state/core/events/events.h"
 #include "state/core/resources/update.h"
 #include "state/core/db/marks.h"
 #include "state/core/db/rows.h"
@@ -398,41 +395,6 @@ static bool shut_out(struct wf_op *op, const struct wf_scim_row *row, const char
     return true;
 }
 
-static bool was_added_since(struct wf_op *op, const Wf__Contact *c, wf_unix_ms since)
-{
-    const Wf__Event *e = wf_event_read(&op->s->db, op->arena, (uint64_t)wf_contact_number(c->id));
-
-    return e && wf_timestamp_ms(e->at) >= since;
-}
-
-// A suspended contact method still gets pages. One that is newer than the SCIM user is probably that person's, so it is
-// disabled, but only if urgent alerts reach the user without it.
-static void disable_new_contacts(struct wf_op *op, const char *user, wf_unix_ms since)
-{
-    struct wf_db *db = &op->s->db;
-    const char *display = op->display;
-    Wf__Contact *all[WF_CONTACTS_MAX];
-    const Wf__Contact *kept[WF_CONTACTS_MAX], *suspect[WF_CONTACTS_MAX];
-    size_t n_kept = 0, n_suspect = 0;
-
-    for (size_t i = 0, n = wf_contacts_of(db, op->arena, user, all); i < n; i++)
-        if (wf_orphaned(db, all[i]->id) && was_added_since(op, all[i], since))
-            suspect[n_suspect++] = all[i];
-        else
-            kept[n_kept++] = all[i];
-    if (n_kept == 0 || !wf_contacts_have_rule(kept, n_kept, WF__URGENCY__HIGH))
-        return;
-    for (size_t i = 0; i < n_suspect && wf_fits(op); i++) {
-        Wf__UpdateContactRequest update = WF__UPDATE_CONTACT_REQUEST__INIT;
-        Wf__Contact change = WF__CONTACT__INIT;
-        update.contact = &change;
-        change.id = suspect[i]->id;
-        change.disabled = true;
-        wf_contact_update(op, &update);
-        op->display = display; // the update appends "(admin)"
-    }
-}
-
 // A deactivation that is older than the SCIM user was another SCIM user's.
 static bool is_kept_out_by_another(struct wf_db *db, const struct wf_scim_row *row,
                                    const char *user)
@@ -452,7 +414,7 @@ static void release(struct wf_op *op, const struct wf_scim_row *row, const char 
         wf_user_reactivate(op, user);
     if (!exposed)
         return;
-    disable_new_contacts(op, user, row->created_at);
+    wf_namesake_disable_contacts(op, user, row->created_at);
     wf_groups_collect(
         op, lost,
         wf_db_query(&op->s->db, "SELECT name FROM user_groups WHERE user = ?", "s", user));

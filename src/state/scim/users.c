@@ -6,16 +6,14 @@
 #include "base/limits/scim.h"
 #include "base/text/words.h"
 #include "state/accounts/deactivation.h"
+#include "state/accounts/namesakes.h"
 #include "state/accounts/offboarding.h"
-#include "state/accounts/offboarding_record.h"
 #include "state/auth/access.h"
-#include "state/auth/grants.h"
 #include "state/auth/groups.h"
 #include "state/auth/login_email.h"
 #include "state/auth/oidc_checks.h"
 #include "state/auth/scim_links.h"
 #include "state/auth/users.h"
-#include "state/contact_methods/contacts.h"
 #include "state/core/actors.h"
 #include "state/core/db/marks.h"
 #include "state/core/db/rows.h"
@@ -79,21 +77,6 @@ static bool is_another_person(const struct wf_scim_row *old, const struct wf_sci
            strcmp(old->external_id, row->external_id) != 0;
 }
 
-// Keeps the namesake's contact methods out of a later restore. The record of the first offboarding lasts only if the
-// account has none. If an admin has undone that offboarding, the new record has them all, but a restore skips the suspended ones.
-static void disown_contacts(struct wf_op *op, const char *user)
-{
-    struct wf_db *db = &op->s->db;
-
-    if (wf_offboarded_account(db, op->arena, user))
-        wf_contacts_drop(op, user);
-    else
-        wf_db_run(db,
-                  "UPDATE grants SET cut = 1, orphan = 1 WHERE owner = ?1 AND +maker = ?1 AND kind "
-                  "= ?2 AND NOT gone",
-                  "si", user, (int64_t)WF_GRANT_CONTACT);
-}
-
 // Okta reactivates the leaver's resource first, and sends the namesake's profile afterwards.
 static void undo_return(struct wf_op *op, const Wf__ScimCommand *c, const char *user)
 {
@@ -111,7 +94,7 @@ static void undo_return(struct wf_op *op, const Wf__ScimCommand *c, const char *
               "UPDATE users SET display_name = coalesce((SELECT display_name FROM removed_users r"
               " WHERE r.name = ?1), '') WHERE name = ?1",
               "s", user);
-    disown_contacts(op, user);
+    wf_namesake_disown_contacts(op, user);
     for (int i = 0; i < OFFBOARDING_PARTS && wf_offboard_to_team_owners(op, user)->more; i++)
         continue;
     if (!wf_scim_is_person(op, user))
