@@ -278,6 +278,8 @@ void world_free(struct world *w)
     bool closed = false;
     char command[128];
     world_turn(w);
+    while (!wf_api_idle(w->api)) // as the server does, because a job's thread may be late
+        uv_run(w->loop, UV_RUN_ONCE);
     wf_rpc_server_free(w->rpc);
     wf_api_close(w->api, on_closed, &closed);
     while (!closed)

@@ -125,11 +125,12 @@ void end(int i)
     wf_metrics_free(nodes[i].metrics);
 }
 
+struct wf_bytes taken_result;
+
 int take(struct wf_bytes command)
 {
-    struct wf_bytes result;
     struct wf_err err;
-    return wf_gasp_take(asked->g, command, &result, &err);
+    return wf_gasp_take(asked->g, command, &taken_result, &err);
 }
 
 static struct wf_giver giver(const struct node *n)

@@ -54,6 +54,7 @@ void heal(void);
 
 // The next command goes into that node's spool.
 int take(struct wf_bytes command);
+extern struct wf_bytes taken_result; // its packed Result, until the node does anything else
 #define AT(node)           (asked = &nodes[node], rig.elsewhere = take)
 #define fire_at(node, key) (AT(node), fire(key))
 enum wf_gasp_answer carry(struct node *from, struct node *to, Wf__SpoolCommand *part);

@@ -617,8 +617,10 @@ static void a_retry_in_the_spool_names_the_alert_of_its_first_try(void **state)
         rig.request_id = who[i];
         ok("ada", tries[i][0], "%s", tries[i][1]);
     }
-    Wf__CallPeopleResponse *request = wf__call_people_response__unpack(
-        NULL, rig.w.result->response.len, rig.w.result->response.data);
+    Wf__Result *result = wf__result__unpack(NULL, taken_result.len, taken_result.data);
+    Wf__CallPeopleResponse *request =
+        wf__call_people_response__unpack(NULL, result->response.len, result->response.data);
+    wf__result__free_unpacked(result, NULL);
     run(40);
     for (int i = 0; i < 2; i++) {
         const char *id = gasped(33, FRA, who[i]); // a request's page shows none
