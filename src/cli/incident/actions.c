@@ -144,6 +144,42 @@ int wf_cli_send_convert_tasks(struct wf_cli *cli, ProtobufCMessage *request)
     return code;
 }
 
+size_t wf_cli_count_dated(Wf__Action *const *all, size_t n)
+{
+    while (n > 0 && all[n - 1]->number == 0)
+        n--;
+    return n;
+}
+
+void wf_cli_put_undated(struct wf_cli *cli, Wf__Action *const *tasks, size_t n)
+{
+    if (n == 0)
+        return;
+    wf_print_heading(&cli->printer, "Tasks without a due date");
+    for (size_t i = 0; i < n; i++)
+        wf_cli_line(cli,
+                    *tasks[i]->owner
+                        ? "  Task {task_number} of {incident_id} ({state}, {owner}): {title}"
+                        : "  Task {task_number} of {incident_id} ({state}): {title}",
+                    &tasks[i]->base);
+    wf_cli_hint(cli,
+                "watchfire task done {incident_id} {task_number}\n"
+                "watchfire action from-tasks {incident_id} --task {task_number} --by DATE",
+                &tasks[0]->base);
+}
+
+static int show_list(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    Wf__ListActionsResponse dated = *(const Wf__ListActionsResponse *)response;
+    size_t all = dated.n_actions;
+
+    dated.n_actions = wf_cli_count_dated(dated.actions, all);
+    int code = dated.n_actions > 0 || all == 0 ? wf_cli_show(cli, &dated.base) : WF_CLI_EXIT_OK;
+    if (dated.n_actions < all)
+        wf_cli_put_undated(cli, dated.actions + dated.n_actions, all - dated.n_actions);
+    return code;
+}
+
 int wf_cli_send_list_actions(struct wf_cli *cli, ProtobufCMessage *request)
 {
     Wf__ListActionsRequest *r = (Wf__ListActionsRequest *)request, trial = *r;
@@ -162,5 +198,5 @@ int wf_cli_send_list_actions(struct wf_cli *cli, ProtobufCMessage *request)
     }
     wf_client_error_clear(&err);
     protobuf_c_message_free_unpacked(response, NULL);
-    return code == WF_CLI_EXIT_OK ? wf_cli_send(cli, request, wf_cli_show) : code;
+    return code == WF_CLI_EXIT_OK ? wf_cli_send(cli, request, show_list) : code;
 }

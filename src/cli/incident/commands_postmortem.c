@@ -250,7 +250,6 @@ const struct wf_cli_part wf_cli_postmortem = {
                         TEXT("CHANGE", "change"), TEXT("PARTS (CHARACTERS)", "parts.field"))},
                {&wf__action__descriptor,
                 COLUMNS(TEXT("INCIDENT", "incident_id"), NUMBER("#", "number"),
-                        NUMBER("TASK", "task_number"), TEXT("STATE", "state"),
-                        TEXT("OVERDUE", "overdue"), TEXT("OWNER", "owner"), TEXT("TEAM", "team"),
-                        TEXT("DUE", "due_date"), TEXT("TICKET", "ticket.key"),
+                        TEXT("STATE", "state"), TEXT("OVERDUE", "overdue"), TEXT("OWNER", "owner"),
+                        TEXT("TEAM", "team"), TEXT("DUE", "due_date"), TEXT("TICKET", "ticket.key"),
                         TEXT("ACTION", "title"), TEXT("TICKET PROBLEM", "ticket.problem"))})};

@@ -5,6 +5,7 @@
 #include "base/limits/api.h"
 #include "cli/core/cli.h"
 #include "cli/core/output/text.h"
+#include "cli/incident/actions.h"
 #include "cli/incident/runs.h"
 #include "cli/paging/dependencies.h"
 #include "watchfire/v1/postmortem.pb-c.h"
@@ -80,7 +81,11 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     put_part(cli, "What happened", p->what_happened);
     put_list(cli, "Timeline", p, "timeline");
     put_part(cli, "Remedy", p->remedy);
-    put_list(cli, "Actions", p, "actions");
+    Wf__Postmortem dated = *p;
+    dated.n_actions = wf_cli_count_dated(p->actions, p->n_actions);
+    put_list(cli, "Actions", &dated, "actions");
+    if (dated.n_actions < p->n_actions)
+        wf_cli_put_undated(cli, p->actions + dated.n_actions, p->n_actions - dated.n_actions);
     wf_cli_put_incident_proposals(cli, p->incident_id);
     if (!shared && !as_published)
         put_public_version(cli, p);

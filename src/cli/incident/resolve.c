@@ -4,9 +4,11 @@
 #include <stdio.h>
 
 #include "cli/incident/runs.h"
+#include "base/text/span.h"
 #include "cli/paging/outage.h"
 #include "cli/paging/triage.h"
 #include "proto/fields.h"
+#include "proto/time.h"
 #include "watchfire/v1/incident.pb-c.h"
 
 #define METHOD(name) "/watchfire.v1.IncidentService/" name
@@ -22,6 +24,12 @@ static void put_times(struct wf_cli *cli, const Wf__Incident *inc)
     if (wf_cli_args_get(&cli->args, "end") && inc->resolved_at)
         wf_cli_line(cli, inc->ended_at ? "It ended at {ended_at}" : "It ended at {resolved_at}",
                     &inc->base);
+    if (inc->resolved_at && (inc->started_at || inc->ended_at))
+        fprintf(
+            cli->out, "It lasted %s\n",
+            WF_SPAN_AS(wf_timestamp_ms(inc->ended_at ? inc->ended_at : inc->resolved_at) -
+                           wf_timestamp_ms(inc->started_at ? inc->started_at : inc->declared_at),
+                       WF_SPAN_MINUTES));
 }
 
 int wf_cli_show_incident_times(struct wf_cli *cli, const ProtobufCMessage *response)

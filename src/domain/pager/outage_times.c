@@ -46,6 +46,32 @@ static void apply_start(Wf__Bulletin *const *posts, size_t n, wf_unix_ms start)
             posts[i]->effective_ms = start;
 }
 
+static unsigned badness(const Wf__Bulletin *b)
+{
+    unsigned sum = 0;
+
+    for (size_t i = 0; i < b->n_groups; i++)
+        sum += wf_bulletin_impact(b, b->groups[i]);
+    return sum;
+}
+
+// If the incident had ended before the first post, no post says how bad it was when. The worst then counts throughout.
+static void apply_worst_post(Wf__Bulletin *const *posts, size_t n, wf_unix_ms start)
+{
+    size_t worst = n;
+
+    while (n > 0 && !is_ongoing(posts[n - 1]))
+        worst = --n;
+    for (size_t i = n; i-- > 0 && is_ongoing(posts[i]);) {
+        if (worst == n || badness(posts[i]) > badness(posts[worst]))
+            worst = i;
+        if (i > 0 && !is_ongoing(posts[i - 1]) && posts[i - 1]->incident_end_ms != 0 &&
+            wf_bulletin_effective(posts[i - 1]) <= posts[n - 1]->at_ms)
+            for (size_t k = worst; k < n; k++)
+                posts[k]->effective_ms = start;
+    }
+}
+
 // The components are those of the newest post that has set states, or else of the first post.
 static const Wf__Bulletin *unposted_outage(struct wf_arena *a, Wf__Bulletin *const *posts, size_t n,
                                            wf_unix_ms start)
@@ -79,6 +105,7 @@ const Wf__Bulletin *wf_outage_apply_times(struct wf_arena *a, Wf__Bulletin *cons
     if (posts[n - 1]->level == 0 && start < wf_bulletin_effective(posts[n - 1]))
         return unposted_outage(a, posts, n, start);
     apply_start(posts, n, start);
+    apply_worst_post(posts, n, start);
     return NULL;
 }
 

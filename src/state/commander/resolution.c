@@ -26,6 +26,7 @@
 #include "state/postmortems/actions.h"
 #include "state/services/restriction.h"
 #include "state/status_page/status.h"
+#include "state/status_page/stories.h"
 
 enum { IDS_MAX = 1000, FAILURES_MAX = 100, ALERTS_PER_ENTRY = 100 };
 
@@ -235,6 +236,23 @@ static bool need_scopes(struct wf_op *op, const Wf__ResolveIncidentRequest *r)
            need_scope(op, r->set_due_dates, WF_METHOD_PATH(Postmortem, ConvertTasks));
 }
 
+static bool need_fitting_state(struct wf_op *op, const Wf__Incident *inc,
+                               const Wf__ResolveIncidentRequest *r)
+{
+    const Wf__Bulletin *last = wf_story_newest(&op->s->db, op->arena, inc->id);
+
+    if (inc->resolved_at)
+        return wf_refuse(
+            op, WF_FAILED_PRECONDITION, WF_WHY_ILLEGAL_EDGE,
+            "%s is already resolved: resolve its alerts and post to the status page separately",
+            inc->id);
+    if (*r->status_body && !inc->drill && (!last || last->level == 0))
+        return wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_UNKNOWN_POST, "status_body", 0,
+                            "the status page shows no open outage of %s: resolve it without a post",
+                            inc->id);
+    return true;
+}
+
 // The dispatcher takes everything back if a part is refused.
 void wf_incident_resolve_all(struct wf_op *op, const Wf__ResolveIncidentCommand *c)
 {
@@ -247,10 +265,10 @@ void wf_incident_resolve_all(struct wf_op *op, const Wf__ResolveIncidentCommand 
         !(inc = wf_incident_load(op, r->incident_id)) ||
         !wf_need_range(op, "alert_ids", r->n_alert_ids, 0, IDS_MAX) ||
         !wf_need_range(op, "task_numbers", r->n_task_numbers, 0, WF_TASKS_MAX) ||
-        !wf_need_command(op, inc, r->command_epoch))
+        !wf_need_command(op, inc, r->command_epoch) || !need_fitting_state(op, inc, r))
         return;
     wf_marks_drop(&op->s->db, WF_MARK_RESOLVING, inc->id);
-    if (r->resolve_alerts && !inc->resolved_at)
+    if (r->resolve_alerts)
         choose_alerts(op, inc, r, out);
     if (!change_state(op, r) || !set_end(op, r) || !post(op, c, out) || !set_due_dates(op, inc, r))
         return;

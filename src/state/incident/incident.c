@@ -443,7 +443,7 @@ static void enter(struct wf_op *op, Wf__Incident *inc, int to)
             wf_db_int(&op->s->db, 0, "SELECT 1 FROM providers", ""))
             wf_due_set(op, WF_DUE_STAND_DOWN, inc->id, op->time);
     } else if (was_over) {
-        wf_incident_drop_end(op->arena, inc);
+        wf_incident_drop_end(inc);
         inc->resolved_at = NULL;
         inc->duplicate_of = "";
         inc->reopened_at = wf_arena_time(op->arena, op->time);

@@ -37,6 +37,22 @@ bool wf_need_incident_time(struct wf_op *op, const Wf__Incident *inc, const char
     return true;
 }
 
+// An end before the reopening would erase an outage that was posted since. Without one, the reopening was a mistake.
+static bool need_end_after_relapse(struct wf_op *op, const Wf__Incident *inc)
+{
+    wf_unix_ms reopened = wf_timestamp_ms(inc->reopened_at);
+
+    if (wf_incident_end_time(inc) > reopened ||
+        !wf_db_int(&op->s->db, 0,
+                   "SELECT 1 FROM events WHERE incident = ? AND kind = ? AND +at >= ? AND +at < ?",
+                   "iiii", (int64_t)wf_incident_number(inc->id), (int64_t)WF__EVENT__WHAT_STATUS,
+                   reopened, wf_timestamp_ms(inc->resolved_at)))
+        return true;
+    return wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "ended_at", 0,
+                           "%s was reopened at %s, and posted again: choose a later end", inc->id,
+                           wf_incident_time_text(op->arena, reopened));
+}
+
 bool wf_incident_correct_times(struct wf_op *op, Wf__Incident *inc, bool start, bool end)
 {
     if (!wf_need_incident_time(op, inc, "started_at", "the start",
@@ -53,6 +69,8 @@ bool wf_incident_correct_times(struct wf_op *op, Wf__Incident *inc, bool start, 
                                "check both times",
                                wf_incident_time_text(op->arena, until),
                                wf_incident_time_text(op->arena, from));
+    if (end && !need_end_after_relapse(op, inc))
+        return false;
     if (start && (inc->start_corrected = inc->started_at != NULL))
         inc->started_at = wf_arena_time(op->arena, from);
     if (end && (inc->end_corrected = inc->ended_at != NULL))
@@ -60,12 +78,8 @@ bool wf_incident_correct_times(struct wf_op *op, Wf__Incident *inc, bool start, 
     return true;
 }
 
-void wf_incident_drop_end(struct wf_arena *a, Wf__Incident *inc)
+void wf_incident_drop_end(Wf__Incident *inc)
 {
-    if (inc->end_corrected) { // the status page keeps the start that belongs to that end
-        inc->started_at = wf_arena_time(a, wf_incident_start(inc));
-        inc->start_corrected = true;
-    }
     inc->ended_at = NULL;
     inc->end_corrected = false;
 }

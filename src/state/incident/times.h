@@ -18,18 +18,13 @@ static inline wf_unix_ms wf_incident_end_time(const Wf__Incident *inc)
     return wf_timestamp_ms(inc->ended_at ? inc->ended_at : inc->resolved_at);
 }
 
-static inline bool wf_incident_is_corrected(const Wf__Incident *inc)
-{
-    return inc->start_corrected || inc->end_corrected;
-}
-
 // Checks a time that a user has given for the incident or its outage. what: "the outage's start". time may be NULL.
 bool wf_need_incident_time(struct wf_op *op, const Wf__Incident *inc, const char *field,
                            const char *what, const Google__Protobuf__Timestamp *time);
 // Checks inc->started_at and inc->ended_at after a user has changed or removed them, and marks them as corrected.
 bool wf_incident_correct_times(struct wf_op *op, Wf__Incident *inc, bool start, bool end);
 // Call before a resolved incident is reopened.
-void wf_incident_drop_end(struct wf_arena *a, Wf__Incident *inc);
+void wf_incident_drop_end(Wf__Incident *inc);
 // Call after a change of the incident's outage, or of a duplicate's times. Stores the incident if its times change.
 void wf_incident_share_times(struct wf_op *op, const char *id);
 // Lets reports find an incident whose times are not those of its row.

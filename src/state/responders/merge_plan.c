@@ -84,6 +84,8 @@ struct wf_merge_plan wf_merge_plan(struct wf_db *db, struct wf_arena *a,
     plan.n_requests = read_open(db, a, duplicate, WF_MARK_CALLS, &plan.requests);
     plan.n_tasks = MIN(open_tasks, room);
     plan.tasks_left = open_tasks - plan.n_tasks;
+    plan.tasks_due =
+        wf_tasks_open(db, a, wf_incident_number(duplicate->id), &(Wf__Task **){}) - open_tasks;
     if (kept->resolved_at)
         return plan;
     for (size_t i = 0; i < plan.n_requests; i++)
@@ -227,6 +229,9 @@ static void describe_tasks(struct description *d)
     if (plan->tasks_left > 0)
         say(d, wf_arena_printf(d->a, "Open tasks that stay in %s, because %s is full: %zu.",
                                plan->duplicate->id, plan->kept->id, plan->tasks_left));
+    if (plan->tasks_due > 0)
+        say(d, wf_arena_printf(d->a, "Open action items that stay with the post-mortem of %s: %zu.",
+                               plan->duplicate->id, plan->tasks_due));
 }
 
 static void describe_roles(struct description *d)

@@ -20,6 +20,7 @@ struct wf_merge_plan {
     Wf__Task **tasks;
     size_t n_tasks;
     size_t tasks_left; // open tasks for which the kept incident has no room
+    size_t tasks_due;  // open tasks that stay because they are action items
     struct wf_already_joined **joined;
     size_t n_joined;
 };

@@ -162,7 +162,7 @@ static bool post_keeps_component(struct wf_op *op, const Wf__Incident *inc,
                                  const Wf__StatusPost *post)
 {
     if (!wf_has_schema(op, WF_SCHEMA_9) || inc->drill || !inc->resolved_at || op->spooled ||
-        (!post->outage && !post->states && !inc->recorded_afterwards))
+        (!post->outage && !post->states && !inc->start_corrected))
         return true;
     const Wf__Bulletin *draft = draft_of(op, inc, post);
     return need_component(op, wf_story_whole(&op->s->db, op->arena, draft->story, draft).unposted);

@@ -21,17 +21,27 @@ struct times {
 
 static struct times corrected_times(const Wf__Incident *inc)
 {
-    return wf_incident_is_corrected(inc)
-               ? (struct times){wf_incident_start(inc), wf_incident_end_time(inc)}
-               : (struct times){};
+    return (struct times){inc->start_corrected ? wf_incident_start(inc) : 0,
+                          inc->end_corrected ? wf_incident_end_time(inc) : 0};
 }
 
-void wf_times_give_bulletin(const Wf__Incident *inc, Wf__Bulletin *b)
+void wf_times_give_bulletin(const Wf__Incident *inc, Wf__Bulletin *b, bool is_first)
 {
     const struct times t = corrected_times(inc);
 
     b->incident_start_ms = t.start;
-    b->incident_end_ms = b->level == 0 ? t.end : 0;
+    if (b->level == 0)
+        b->incident_end_ms = is_first && t.start != 0 ? wf_incident_end_time(inc) : t.end;
+}
+
+void wf_times_drop_repeated(const Wf__Incident *inc, Wf__StatusPost *post)
+{
+    const struct times t = corrected_times(inc);
+    Wf__OutageTimes *given = post->outage;
+
+    if (given && t.start != 0 && t.end != 0 && wf_timestamp_ms(given->started_at) == t.start &&
+        wf_timestamp_ms(given->ended_at) == t.end)
+        post->outage = NULL;
 }
 
 // True if the bulletin follows the outage that the incident's last resolution has ended. Ask for the newest first.
@@ -52,11 +62,15 @@ static struct times own_times(const Wf__Incident *inc, const struct wf_story *s)
     return own;
 }
 
-// Returns 0 unless a duplicate began before the incident was declared.
-static wf_unix_ms start_of_duplicates(struct wf_op *op, const Wf__Incident *inc)
+struct duplicates {
+    const Wf__Incident *all[DUPLICATES_MAX];
+    size_t n;
+};
+
+static struct duplicates duplicates_of(struct wf_op *op, const Wf__Incident *inc)
 {
     struct wf_db *db = &op->s->db;
-    wf_unix_ms declared = wf_timestamp_ms(inc->declared_at), first = declared;
+    struct duplicates found = {};
     int64_t all[DUPLICATES_MAX];
     size_t n = wf_rows_numbers(db,
                                wf_db_query(db, "SELECT n FROM marks WHERE kind = ? AND name = ?",
@@ -67,8 +81,18 @@ static wf_unix_ms start_of_duplicates(struct wf_op *op, const Wf__Incident *inc)
         const Wf__Incident *other = wf_incident_read(db, op->arena, (uint64_t)all[i], false);
         if (other && *other->duplicate_of &&
             wf_incident_leads_to(db, op->arena, (uint64_t)all[i], wf_incident_number(inc->id)))
-            first = MIN(first, wf_incident_start(other));
+            found.all[found.n++] = other;
     }
+    return found;
+}
+
+// Returns 0 unless a duplicate began before the incident was declared.
+static wf_unix_ms earliest_start(const Wf__Incident *inc, const struct duplicates *d)
+{
+    wf_unix_ms declared = wf_timestamp_ms(inc->declared_at), first = declared;
+
+    for (size_t i = 0; i < d->n; i++)
+        first = MIN(first, wf_incident_start(d->all[i]));
     return first < declared ? first : 0;
 }
 
@@ -84,10 +108,8 @@ static bool take(struct wf_op *op, Wf__Incident *inc, struct times t)
 
 // An outage may lie wholly before the declaration or after the resolution. Its other time is then taken too.
 static void take_from_outage(struct wf_op *op, Wf__Incident *inc, const struct wf_story *s,
-                             struct times own)
+                             struct times own, wf_unix_ms earlier)
 {
-    wf_unix_ms earlier = start_of_duplicates(op, inc);
-
     if (take(op, inc, (struct times){own.start != 0 ? own.start : earlier, own.end}))
         return;
     if ((own.start == 0 && own.end == 0) ||
@@ -103,7 +125,10 @@ static bool store_in_bulletins(struct wf_op *op, const Wf__Incident *inc, const 
 
     for (size_t i = 0; i < s->n; i++) {
         const Wf__Bulletin *shown = s->posts[i];
-        after_the_end = after_the_end && is_after_the_end(inc, shown);
+        // A reopening that was never posted has left the entry as it was, so an earlier end is also this entry's.
+        after_the_end =
+            after_the_end && (is_after_the_end(inc, shown) ||
+                              (shown->level == 0 && t.end != 0 && t.end < shown->at_ms));
         wf_unix_ms end = after_the_end ? t.end : shown->incident_end_ms;
         if (shown->kind == WF__BULLETIN_KIND__POST_MORTEM ||
             (shown->incident_start_ms == t.start && shown->incident_end_ms == end))
@@ -139,11 +164,40 @@ static void note_correction(struct wf_op *op, const struct wf_story *before)
     wf_story_refresh(op, story);
 }
 
-static void give_to_outage(struct wf_op *op, const Wf__Incident *inc, const struct wf_story *s,
-                           struct times own)
+// Returns when the outage's first post was made, and when its last post ended it.
+static struct times times_of_posts(const struct wf_story *s)
 {
-    struct times t = corrected_times(inc);
+    struct times t = {};
 
+    for (size_t i = 0; i < s->n; i++)
+        if (s->posts[i]->level != 0)
+            t.start = s->posts[i]->at_ms;
+        else if (t.start == 0)
+            t.end = s->posts[i]->at_ms;
+    return t;
+}
+
+// Returns the earliest end that the outage has from the incident, also from before a reopening; or 0.
+static wf_unix_ms first_end(const Wf__Incident *inc, const struct wf_story *s, wf_unix_ms last)
+{
+    for (size_t i = s->n; i-- > 0;)
+        if (s->posts[i]->incident_end_ms != 0 && !is_after_the_end(inc, s->posts[i]))
+            return s->posts[i]->incident_end_ms;
+    return last;
+}
+
+// t has the corrected times. The other one is added only if the outage would otherwise end before it begins.
+static void give_to_outage(struct wf_op *op, const Wf__Incident *inc, const struct wf_story *s,
+                           struct times t)
+{
+    const struct times own = own_times(inc, s), posted = times_of_posts(s);
+    wf_unix_ms end = first_end(inc, s, t.end);
+
+    if (t.end == 0 && t.start != 0 &&
+        (posted.start == 0 || (posted.end != 0 && t.start >= posted.end)))
+        t.end = wf_incident_end_time(inc);
+    else if (t.start == 0 && end != 0 && end <= posted.start && wf_incident_start(inc) < end)
+        t.start = wf_incident_start(inc);
     if (own.end != 0 && t.start >= own.end)
         t.start = 0;
     if (t.end <= own.start)
@@ -152,17 +206,36 @@ static void give_to_outage(struct wf_op *op, const Wf__Incident *inc, const stru
         note_correction(op, s);
 }
 
+static struct wf_story outage_of(struct wf_op *op, const Wf__Incident *inc)
+{
+    const Wf__Bulletin *last = wf_story_newest(&op->s->db, op->arena, inc->id);
+
+    return last ? wf_story_whole(&op->s->db, op->arena, last->story, NULL) : (struct wf_story){};
+}
+
+// A duplicate's entry ends with the merge, unless the incident that was kept had ended before.
+static struct times times_for_outage(const Wf__Incident *inc, const Wf__Incident *kept)
+{
+    struct times t = corrected_times(inc);
+
+    if (t.end == 0 && kept != inc && kept->end_corrected &&
+        wf_incident_end_time(kept) < wf_timestamp_ms(inc->resolved_at))
+        t.end = wf_incident_end_time(kept);
+    return t;
+}
+
 void wf_times_share(struct wf_op *op, Wf__Incident *inc)
 {
-    struct wf_db *db = &op->s->db;
-
     if (!wf_has_schema(op, WF_SCHEMA_10) || op->s->alone)
         return;
-    const Wf__Bulletin *last = wf_story_newest(db, op->arena, inc->id);
-    const struct wf_story s =
-        last ? wf_story_whole(db, op->arena, last->story, NULL) : (struct wf_story){};
-    const struct times own = own_times(inc, &s);
-    take_from_outage(op, inc, &s, own);
-    give_to_outage(op, inc, &s, own);
+    const struct wf_story s = outage_of(op, inc);
+    const struct duplicates d = duplicates_of(op, inc);
+    take_from_outage(op, inc, &s, own_times(inc, &s), earliest_start(inc, &d));
+    give_to_outage(op, inc, &s,
+                   times_for_outage(inc, wf_incident_survivor(&op->s->db, op->arena, inc)));
+    for (size_t i = 0; i < d.n; i++) {
+        const struct wf_story merged = outage_of(op, d.all[i]);
+        give_to_outage(op, d.all[i], &merged, times_for_outage(d.all[i], inc));
+    }
     wf_incident_index_times(op, inc);
 }

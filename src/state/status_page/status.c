@@ -19,6 +19,7 @@
 #include "state/status_page/added_components.h"
 #include "state/status_page/components.h"
 #include "state/status_page/corrections.h"
+#include "state/status_page/incident_times.h"
 #include "state/status_page/post_edit.h"
 #include "state/status_page/site.h"
 #include "state/status_page/spooled_status.h"
@@ -110,6 +111,7 @@ static void fill(struct wf_op *op, const Wf__Incident *inc, const Wf__PostStatus
     }
     post->states = r->states;
     post->outage = wf_outage_given(r->outage);
+    wf_times_drop_repeated(inc, post);
     post->posted_at = wf_arena_time(op->arena, wf_when(op));
     post->posted_by = (Wf__Actor *)op->actor;
 }

@@ -223,9 +223,9 @@ Wf__Bulletin *wf_story_draft(struct wf_db *db, struct wf_arena *a, const Wf__Inc
     b->states = post->states;
     wf_bulletin_keep_level(db, a, before, b);
     b->next_ms = wf_timestamp_ms(post->next_update_at);
-    wf_times_give_bulletin(inc, b);
-    if (inc->recorded_afterwards && !before) // as for any outage that is added afterwards
-        b->same = b->level == 0;
+    wf_times_give_bulletin(inc, b, !before);
+    if (inc->start_corrected && !before) // as for any outage that is added afterwards
+        b->same = b->level == 0 && !was_withdrawn_while_open(db, a, inc);
     if (post->outage)
         set_outage_times(b, post,
                          before ? before->level != 0 : was_withdrawn_while_open(db, a, inc));

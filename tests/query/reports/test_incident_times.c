@@ -218,6 +218,95 @@ static void a_later_post_takes_the_corrected_end(void **state)
     agree_on((struct times){BEGIN, BEGIN + 20 * MINUTE});
 }
 
+static void a_corrected_end_leaves_the_public_start_alone(void **state)
+{
+    (void)state;
+    SITE("");
+    until(BEGIN);
+    DECLARE();
+    until(BEGIN + DAY);
+    POST(1, "ISSUE", "Down.", "");
+    until(BEGIN + 2 * DAY);
+    ok("ricardo", "resolve_incident", "'request':{" ONE ",'status_body':'Over.'%s}",
+       fields((struct times){0, BEGIN + DAY + HOUR}));
+    assert_times(on_the_page(), (struct times){BEGIN + DAY, BEGIN + DAY + HOUR});
+    assert_true(report_explains());
+}
+
+static void a_duplicates_entry_ends_with_the_kept_incident(void **state)
+{
+    (void)state;
+    SITE("");
+    until(BEGIN);
+    for (int i = 1; i <= 2; i++) {
+        DECLARE();
+        POST(i, "ISSUE", "Down.", "");
+    }
+    until(BEGIN + DAY);
+    ok("ricardo", "merge_incident", "'incident_id':'INC-2','into':'INC-1'");
+    ok("ricardo", "resolve_incident", "'request':{" ONE ",'status_body':'Over.'%s}",
+       fields((struct times){0, BEGIN + HOUR}));
+    assert_int_equal(wf_state_site(rig.w.r, &facts, NULL), WF_OK);
+    assert_int_equal(facts.n_stories, 2);
+    for (size_t i = 0; i < facts.n_stories; i++)
+        assert_int_equal(second(wf_story_ended(&facts.stories[i])), BEGIN + HOUR);
+}
+
+static void an_end_before_a_reopening_counts_only_if_nothing_was_posted_since(void **state)
+{
+    (void)state;
+    resolved_late();
+    TURN(1, "INVESTIGATING");
+    until(BEGIN + 5 * DAY);
+    TURN(1, "RESOLVED");
+    assert_int_equal(correct((struct times){0, BEGIN + HOUR}, "endedAt"), WF_OK);
+    agree_on((struct times){BEGIN, BEGIN + HOUR});
+    TURN(1, "INVESTIGATING");
+    POST(1, "ISSUE", "Down again.", "");
+    until(BEGIN + 6 * DAY);
+    TURN(1, "RESOLVED");
+    assert_int_not_equal(correct((struct times){0, BEGIN + DAY}, "endedAt"), WF_OK);
+    refused(&rig.w, "OUT_OF_RANGE", "posted again");
+}
+
+static void an_incident_that_ended_before_its_declaration_counts_at_its_worst(void **state)
+{
+    const struct times t = {BEGIN - 3 * HOUR, BEGIN - HOUR};
+
+    (void)state;
+    SITE("");
+    until(BEGIN);
+    ok("ricardo", "declare_incident", "'title':'Slow','component_groups':['Prod']");
+    POST(1, "INVESTIGATING", "Slow.", "");
+    until(BEGIN + MINUTE);
+    ok("ricardo", "update_incident", "'incident':{'id':'INC-1','severity':1%s}",
+       fields((struct times){t.start, 0}));
+    POST(1, "ISSUE", "Down.", ",'states':{'major_outage':['Prod','Dev']}");
+    until(BEGIN + 2 * MINUTE);
+    ok("ricardo", "resolve_incident", "'request':{" ONE ",'status_body':'Over.'%s}",
+       fields((struct times){0, t.end}));
+    agree_on(t);
+    const Wf__GetReliabilityReportResponse *r = reliability("2012-07", NULL);
+    assert_int_equal(figure(r, WF__RELIABILITY_FIGURE__UPTIME, ""), 97);
+    assert_int_equal(figure(r, WF__RELIABILITY_FIGURE__COMPONENT_UPTIME, "Dev"), 97);
+}
+
+static void a_post_that_repeats_the_incidents_times_goes_on_following_them(void **state)
+{
+    struct times t = {BEGIN, BEGIN + HOUR};
+
+    (void)state;
+    SITE("");
+    until(BEGIN + DAY);
+    ok("ricardo", "record_incident", "'title':'Down','component_groups':['Prod']%s", fields(t));
+    ok("ricardo", "post_status",
+       "'request':{" ONE ",'kind':'STATUS_KIND_RESOLVED','body':'B.','outage':{%s}}",
+       fields(t) + 1);
+    t.end += HOUR;
+    assert_int_equal(correct(t, "endedAt"), WF_OK);
+    agree_on(t);
+}
+
 static void a_withdrawn_post_takes_its_times_along(void **state)
 {
     (void)state;
@@ -352,6 +441,11 @@ int main(void)
         cmocka_unit_test(corrections_keep_all_three_in_agreement),
         PAGING_TEST(impossible_times_are_refused),
         PAGING_TEST(a_later_post_takes_the_corrected_end),
+        PAGING_TEST(a_corrected_end_leaves_the_public_start_alone),
+        PAGING_TEST(a_duplicates_entry_ends_with_the_kept_incident),
+        PAGING_TEST(an_end_before_a_reopening_counts_only_if_nothing_was_posted_since),
+        PAGING_TEST(an_incident_that_ended_before_its_declaration_counts_at_its_worst),
+        PAGING_TEST(a_post_that_repeats_the_incidents_times_goes_on_following_them),
         PAGING_TEST(a_withdrawn_post_takes_its_times_along),
         PAGING_TEST(a_reopening_keeps_the_first_corrected_end),
         PAGING_TEST(a_recorded_incident_counts_when_it_happened_and_tells_nobody),

@@ -83,6 +83,16 @@ static void a_refused_part_takes_the_others_back(void **state)
     ignore_messages();
 }
 
+static void an_incident_that_was_never_posted_gets_no_last_post(void **state)
+{
+    (void)state;
+    SITE("");
+    assert_int_equal(declare(&rig.w, "sam", "Internal"), WF_OK);
+    assert_int_not_equal(ask("sam", "resolve_incident", "'request':{" EVERYTHING "}"), WF_OK);
+    refused(&rig.w, "UNKNOWN_POST", "resolve it without a post");
+    shown("");
+}
+
 static void a_token_needs_the_scope_of_each_part(void **state)
 {
     static const char *const parts[] = {"'resolve_alerts':true", "'status_body':'Over.'",
@@ -196,6 +206,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(it_resolves_alerts_and_posts_and_keeps_work_open),
         PAGING_TEST(a_refused_part_takes_the_others_back),
+        PAGING_TEST(an_incident_that_was_never_posted_gets_no_last_post),
         PAGING_TEST(a_token_needs_the_scope_of_each_part),
         PAGING_TEST(a_private_incident_names_no_services_of_symptoms),
         PAGING_TEST(the_cluster_finishes_very_many_alerts),

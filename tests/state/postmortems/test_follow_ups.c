@@ -140,6 +140,12 @@ static void a_merge_leaves_action_items_with_their_postmortem(void **state)
     ok("sam", "convert_tasks", ONE ",'task_numbers':[3]," SOON);
     ok("sam", "change_incident_state", ONE ",'to':'INCIDENT_STATE_INVESTIGATING'");
     assert_int_equal(declare(&rig.w, "sam", "The database fails"), WF_OK);
+    Wf__PreviewMergeRequest q = WF__PREVIEW_MERGE_REQUEST__INIT;
+    q.incident_id = "INC-1";
+    q.into = "INC-2";
+    const Wf__PreviewMergeResponse *preview = query(&rig.w, &q.base);
+    assert_string_equal(preview->moves[1],
+                        "Open action items that stay with the post-mortem of INC-1: 1.");
     ok("sam", "merge_incident", ONE ",'into':'INC-2'");
     assert_int_equal(incident(&rig.w, "INC-2")->open_tasks, 1);
     dashboard_has("chris", "Write the runbook by 2012-07-20");

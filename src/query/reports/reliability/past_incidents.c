@@ -268,6 +268,8 @@ static struct wf_past_incident *read_counted(struct wf_past_incidents *past, con
                   (int64_t)number) == WF__POSTMORTEM_STATE__DRAFT;
     read_services(past, *m, inc);
     read_events(past, inc, m->severity);
+    if (m->ended_at && inc->ended_at <= inc->spans[0]->from) // no severity is from its real time
+        inc->spans[0]->severity = inc->worst;
     if (m->ended_at)
         move_end(inc, inc->ended_at);
     if (m->started_at)

@@ -242,6 +242,14 @@ static const char *length_text(struct reliability *r, int64_t ms)
     return wf_reliability_value_text(r->a, WF__RELIABILITY_UNIT__SECONDS, (double)ms / 1000);
 }
 
+static bool has_own_times(const struct wf_story *s)
+{
+    for (size_t i = 0; i < s->n; i++)
+        if (s->posts[i]->outage_start_ms != 0 || s->posts[i]->outage_end_ms != 0)
+            return true;
+    return false;
+}
+
 // Explains the incidents whose outage on the status page has other times, although somebody has set times.
 static void add_notes_of_outages(struct reliability *r)
 {
@@ -253,18 +261,20 @@ static void add_notes_of_outages(struct reliability *r)
         const struct wf_story *s = &m->site.stories[i];
         const struct wf_past_incident *inc = m->told_of[i];
         if (!inc || inc->ended_at <= now->from || inc->started_at >= now->until ||
-            !wf_story_has_set_times(s) || wf_story_ended(s) == 0)
+            !wf_story_has_set_times(s) || wf_story_ended(s) == 0 ||
+            s->posts[0]->kind == WF__BULLETIN_KIND__MERGED)
             continue;
         wf_unix_ms began = wf_story_began(s), ended = wf_story_ended(s);
         if (ABS(began - inc->started_at) < SAME_MS && ABS(ended - inc->ended_at) < SAME_MS)
             continue;
-        add_note(
-            r, wf_arena_printf(
-                   r->a,
-                   "INC-%" G_GUINT64_FORMAT
-                   " lasted %s. Its outage on the status page has times of its own, and lasted %s.",
-                   inc->number, length_text(r, inc->ended_at - inc->started_at),
-                   length_text(r, ended - began)));
+        add_note(r,
+                 wf_arena_printf(
+                     r->a,
+                     "INC-%" G_GUINT64_FORMAT
+                     " lasted %s, and its outage on the status page %s, because the outage %s.",
+                     inc->number, length_text(r, inc->ended_at - inc->started_at),
+                     length_text(r, ended - began),
+                     has_own_times(s) ? "has times of its own" : "begins or ends with its posts"));
         n++;
     }
 }

@@ -345,7 +345,26 @@ void wf_verb_resolve(struct wf_typed *t)
 
 // --- tasks --------------------------------------------------------------------------------------
 
-static void close_task(struct wf_typed *t, const Wf__Incident *inc)
+// Tasks outlive their incidents, so a number alone may mean the user's own task in another incident.
+static bool need_clear_task(struct wf_typed *t, const Wf__Incident *inc, uint32_t number)
+{
+    int64_t own =
+        wf_db_int(&t->op->s->db, 0,
+                  "SELECT incident FROM tasks INDEXED BY tasks_assigned WHERE owner = ?"
+                  " AND closed = 0 AND number = ? AND incident <> ? ORDER BY incident DESC",
+                  "sii", t->op->actor->name, (int64_t)number, (int64_t)wf_incident_number(inc->id));
+
+    if (own == 0)
+        return true;
+    wf_typed_refuse(
+        t, wf_arena_printf(
+               t->op->arena,
+               "you have task %u in INC-%lld: name the incident, as in: task INC-%lld done %u",
+               number, (long long)own, (long long)own, number));
+    return false;
+}
+
+static void close_task(struct wf_typed *t, const Wf__Incident *inc, bool is_certain)
 {
     enum { DIGITS_MAX = 9 };
     Wf__UpdateTaskRequest r = WF__UPDATE_TASK_REQUEST__INIT;
@@ -358,6 +377,8 @@ static void close_task(struct wf_typed *t, const Wf__Incident *inc)
     }
     change.number = (uint32_t)strtoul(number, NULL, 10);
     change.closed = true;
+    if (!is_certain && !need_clear_task(t, inc, change.number))
+        return;
     r.incident_id = inc->id;
     r.task = &change;
     const Wf__UpdateTaskResponse *done = wf_typed_ask(t, WF__COMMAND__REQUEST_UPDATE_TASK, &r);
@@ -384,13 +405,15 @@ static void add_task(struct wf_typed *t, const Wf__Incident *inc)
 
 void wf_verb_task(struct wf_typed *t)
 {
+    bool is_certain =
+        !wf_has_schema(t->op, WF_SCHEMA_10) || wf_typed_names_incident(t) || t->own_channel;
     const Wf__Incident *inc = wf_typed_incident(t);
 
     if (!inc)
         return;
     if (strcasecmp(wf_typed_peek(t), "done") == 0) {
         wf_typed_word(t);
-        close_task(t, inc);
+        close_task(t, inc, is_certain);
     } else if (*t->rest) {
         add_task(t, inc);
     } else if (!wf_typed_brief_instead(t, inc)) {

@@ -84,6 +84,21 @@ static void resolving_offers_the_open_tasks_as_action_items(void **state)
                         "Task 1 of INC-1 is due on 2012-07-14: Add a disk alert");
 }
 
+static void a_number_alone_closes_no_task_if_the_users_own_has_it_too(void **state)
+{
+    (void)state;
+    slack("");
+    reply("ricardo", "declare The API is down");
+    ok("ricardo", "add_task", "'incident_id':'INC-1','title':'Mine','owner':'sam'");
+    reply("ricardo", "resolve INC-1");
+    reply("ricardo", "declare The shop is down");
+    reply("ricardo", "task Theirs");
+    type("sam", "task done 1");
+    refused(&rig.w, "REQUIRED", "task INC-1 done 1");
+    assert_string_equal(reply("sam", "task INC-1 done 1"), "Task 1 of INC-1 is done: Mine");
+    assert_int_equal(incident(&rig.w, "INC-2")->open_tasks, 1);
+}
+
 static void an_incident_goes_from_its_declaration_to_its_end(void **state)
 {
     (void)state;
@@ -519,6 +534,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_repeated_declaration_is_not_a_second_incident),
         PAGING_TEST(resolving_offers_the_open_tasks_as_action_items),
+        PAGING_TEST(a_number_alone_closes_no_task_if_the_users_own_has_it_too),
         PAGING_TEST(an_incident_goes_from_its_declaration_to_its_end),
         PAGING_TEST(roles_are_offered_and_accepted),
         PAGING_TEST(each_command_has_its_users_rights),
