@@ -64,13 +64,18 @@ await withServer(async (server) => {
   await callAs(page, 'PolicyService/CreatePolicy', {
     policy: { name: 'checkout', displayName: 'Checkout', steps: [{ users: ['nkhan'], teams: ['sre'] }] },
   });
+  const layer = { users: ['nkhan'], unit: 'TURN_UNIT_WEEK', firstHandover: '2026-01-05T09:00' };
+  await callAs(page, 'ScheduleService/CreateSchedule', {
+    schedule: { name: 'solo', displayName: 'Solo', timeZone: 'UTC', layers: [layer] },
+  });
   await send(`Groups/${group.id}`, { displayName: 'on-call', members: [] }, 'PUT');
   await goTo(page, '/people');
   await sees(page, 'Noor K. has lost groups at the identity provider');
   await look(page, 'demotion');
   await button(page, 'Review lost groups…').click();
   await sees(page, 'Leaves Site Reliability');
-  await sees(page, 'Replace them first in Checkout');
+  await sees(page, 'Replace them first in Solo, Checkout');
+  await sees(page, 'Nobody will be on call in schedule Solo');
   await look(page, 'demotion-confirm');
   await submit(page, 'Confirm');
   assert.equal((await callAs(page, 'UserService/GetUser', { name: 'nkhan' })).user.role, 'ROLE_VIEWER');

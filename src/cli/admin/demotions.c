@@ -7,6 +7,9 @@
 #include "cli/admin/runs.h"
 #include "cli/core/cli.h"
 #include "cli/core/output/wrap.h"
+#include "cli/core/warnings/consequences.h"
+#include "cli/core/warnings/shift_report.h"
+#include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/account.pb-c.h"
 
 static void print_names(FILE *out, const char *label, const char *const *names, size_t n)
@@ -24,8 +27,61 @@ static void print_demotion(FILE *out, const Wf__Demotion *d)
     (void)fprintf(out, "%s %s\n", d->user,
                   d->becomes_viewer ? "becomes a viewer, who is not paged" : "keeps their role");
     print_names(out, "Leaves teams: ", d->teams, d->n_teams);
+    if (d->reason == WF__DEMOTION_REASON__LAST_MEMBER)
+        (void)fputs("  An escalation policy names a team that is losing its last responders\n",
+                    out);
     print_names(out, "Replace them in schedules: ", d->schedules, d->n_schedules);
     print_names(out, "Replace them in escalation policies: ", d->policies, d->n_policies);
+}
+
+// Returns "" if there is none.
+static const char *any_admin(const Wf__ListAccountsResponse *list)
+{
+    for (size_t i = 0; i < list->n_accounts; i++) {
+        const Wf__User *u = list->accounts[i]->user;
+        if (u->role == WF__ROLE__ADMIN && u->kind == WF__ACTOR_KIND__USER && !u->deactivation)
+            return u->name;
+    }
+    return "";
+}
+
+// Returns the response of the request's dry run, or NULL.
+static ProtobufCMessage *try_grant(struct wf_cli *cli, Wf__GrantRoleRequest request)
+{
+    ProtobufCMessage *response = NULL;
+
+    request.dry_run = true;
+    (void)wf_client_call(cli->client, "/watchfire.v1.AccessService/GrantRole", &request.base,
+                         &response, NULL, NULL);
+    return response;
+}
+
+// A confirmation has no dry run, so the same changes of role are previewed. They name a successor, because a
+// confirmation suspends no resources.
+static void show_consequences(struct wf_cli *cli, const GPtrArray *demotions, const char *successor)
+{
+    g_autoptr(GPtrArray) grants = g_ptr_array_new_with_free_func(g_free);
+
+    for (unsigned i = 0; i < demotions->len; i++) {
+        const Wf__Demotion *d = demotions->pdata[i];
+        if (!d->becomes_viewer)
+            continue;
+        Wf__GrantRoleRequest *grant = g_new(Wf__GrantRoleRequest, 1);
+        wf__grant_role_request__init(grant);
+        grant->name = d->user;
+        grant->role = WF__ROLE__VIEWER;
+        grant->successor = successor;
+        g_ptr_array_add(grants, grant);
+    }
+    if (grants->len == 0)
+        return;
+    // Separate reports on several users would each count on the others.
+    ProtobufCMessage *tried =
+        grants->len == 1 ? try_grant(cli, *(Wf__GrantRoleRequest *)grants->pdata[0]) : NULL;
+    wf_cli_announce_equivalent(cli, (const void *)grants->pdata, grants->len, tried != NULL);
+    if (tried)
+        wf_cli_print_shift_report(cli, tried);
+    protobuf_c_message_free_unpacked(tried, NULL);
 }
 
 static bool is_named(const Wf__ConfirmDemotionsRequest *r, const char *user)
@@ -55,6 +111,7 @@ static int confirm(struct wf_cli *cli, Wf__ConfirmDemotionsRequest request,
         if (wf_cli_for_people(cli))
             print_demotion(dry_run ? cli->out : cli->err, d);
     }
+    show_consequences(cli, demotions, any_admin(list));
     if (users->len == 0 && (dry_run || request.n_users == 0))
         wf_cli_aside(cli, "no demotion waits for a confirmation");
     if (request.n_users == 0) {

@@ -168,6 +168,12 @@ def namesakes(okta, entra):
     check(who(log_in(oidc.Account(entra.account.email))) == "noor.entra2", "the new colleague cannot log in")
 
 
+def says(phrase, *command):
+    code, out, err = cli(*command)
+    print(out + err)
+    check(code == 0 and phrase in " ".join((out + err).split()), f"it ended with {code}, or lacks {phrase}")
+
+
 def corrections(scim):
     step("an admin links a duplicate to the real account")
     pager.call("AccessService/GrantRole", name="sam", role="ROLE_RESPONDER")
@@ -187,7 +193,11 @@ def corrections(scim):
     check(first_paged(8) == "sam" and "on-call" in cli.ok("user", "status", "sam"), cli.ok("user", "status", "sam"))
     print(shown := cli.ok("user", "confirm-demotion", "--all", "--dry-run"))
     check("sam becomes a viewer" in shown and role_of("sam") == "responder", shown)
-    cli.ok("user", "confirm-demotion", "--all", "--yes")
+    says("will reach nobody", "user", "confirm-demotion", "--all", "--dry-run")
+    cli.ok("schedule", "create", "solo", "-u", "sam", "--timezone", "UTC", "--every", "week", "--start", "2026-01-05T09:00")
+    says("nobody (was sam)", "user", "confirm-demotion", "sam", "--dry-run")
+    cli.ok("schedule", "delete", "solo", "--yes")
+    says("will reach nobody", "user", "confirm-demotion", "--all", "--yes")
     check(role_of("sam") == "viewer", users()["sam"])
 
 

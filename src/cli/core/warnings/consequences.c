@@ -37,21 +37,28 @@ int wf_cli_refusal_code(const Wf__PreviewChangesResponse *r)
 }
 
 // Returns NULL after a failure. A timeout of 0 is the client's.
-static Wf__PreviewChangesResponse *preview(struct wf_cli *cli, const ProtobufCMessage *request,
+static Wf__PreviewChangesResponse *preview(struct wf_cli *cli,
+                                           const ProtobufCMessage *const *requests, size_t n,
                                            bool as_admin, unsigned timeout_ms,
                                            struct wf_client_error *err)
 {
     const struct wf_client_call_options options = {.size = sizeof options,
                                                    .timeout_ms = timeout_ms};
     Wf__PreviewChangesRequest q = WF__PREVIEW_CHANGES_REQUEST__INIT;
-    Wf__PreviewedCall call = WF__PREVIEWED_CALL__INIT, *calls[] = {&call};
-    g_autofree uint8_t *packed = g_malloc(protobuf_c_message_get_packed_size(request) + 1);
+    g_autoptr(GPtrArray) calls = g_ptr_array_new_with_free_func(g_free);
     ProtobufCMessage *response = NULL;
 
-    call.method = wf_previewable_request(request->descriptor)->method;
-    call.request = (ProtobufCBinaryData){protobuf_c_message_pack(request, packed), packed};
-    q.calls = calls;
-    q.n_calls = 1;
+    for (size_t i = 0; i < n; i++) {
+        Wf__PreviewedCall *call =
+            g_malloc(sizeof *call + protobuf_c_message_get_packed_size(requests[i]));
+        uint8_t *packed = (uint8_t *)(call + 1);
+        wf__previewed_call__init(call);
+        call->method = wf_previewable_request(requests[i]->descriptor)->method;
+        call->request = (ProtobufCBinaryData){protobuf_c_message_pack(requests[i], packed), packed};
+        g_ptr_array_add(calls, call);
+    }
+    q.calls = (Wf__PreviewedCall **)calls->pdata;
+    q.n_calls = n;
     q.as_admin = as_admin;
     (void)wf_client_call(cli->client, WF_CLI_PREVIEW_CHANGES, &q.base, &response, &options, err);
     return (Wf__PreviewChangesResponse *)response;
@@ -108,7 +115,7 @@ static Wf__PreviewChangesResponse *preview_for_caller(struct wf_cli *cli,
                                                       unsigned timeout_ms,
                                                       struct wf_client_error *err)
 {
-    Wf__PreviewChangesResponse *r = preview(cli, request, false, timeout_ms, err);
+    Wf__PreviewChangesResponse *r = preview(cli, &request, 1, false, timeout_ms, err);
 
     if (r && wf_cli_is_dry_run(cli) && wf_cli_refusal_code(r) != WF_CLI_EXIT_OK &&
         wf_reason_is(r->consequences[0]->refusal->reason, WF_WHY_ROLE_TOO_LOW)) {
@@ -116,7 +123,7 @@ static Wf__PreviewChangesResponse *preview_for_caller(struct wf_cli *cli,
             cli, "Warning: ",
             "your role does not allow this change, so it is checked as if an admin made it.");
         wf__preview_changes_response__free_unpacked(r, NULL);
-        r = preview(cli, request, true, timeout_ms, err);
+        r = preview(cli, &request, 1, true, timeout_ms, err);
     }
     return r;
 }
@@ -146,15 +153,14 @@ static bool response_has(const struct wf_cli *cli, const char *field)
 
 // Omits what only restates the command, and what the write's own response will say. That includes a refusal, unless a
 // question comes first. The write is sent anyway, because a repeated request ID can still succeed.
-static bool is_shown(const struct wf_cli *cli, const Wf__Consequence *c)
+static bool is_shown(const struct wf_cli *cli, const Wf__Consequence *c, bool shifts_shown)
 {
     if (c->refusal)
         return (cli->args.command->traits & WF_CLI_CONFIRM) && wf_cli_may_ask(cli);
     if (c->severity != WF__CONSEQUENCE_SEVERITY__NOTICE)
         return true;
     return wf_cli_for_people(cli) && c->kind != WF__CONSEQUENCE_KIND__RULES_CHANGED &&
-           !(c->kind == WF__CONSEQUENCE_KIND__SHIFTS_CHANGED &&
-             response_has(cli, "shift_report")) &&
+           !(c->kind == WF__CONSEQUENCE_KIND__SHIFTS_CHANGED && shifts_shown) &&
            !(c->added && response_has(cli, "risks"));
 }
 
@@ -166,7 +172,7 @@ static bool was_confirmed(const struct wf_cli *cli, const Wf__Consequence *c)
 }
 
 // Returns true if there is a warning.
-static bool announce(struct wf_cli *cli, const Wf__PreviewChangesResponse *r)
+static bool announce(struct wf_cli *cli, const Wf__PreviewChangesResponse *r, bool shifts_shown)
 {
     size_t shown = 0, omitted = r->total - MIN(r->total, r->n_consequences);
     bool warned = false;
@@ -176,7 +182,7 @@ static bool announce(struct wf_cli *cli, const Wf__PreviewChangesResponse *r)
         if (was_confirmed(cli, c))
             continue;
         warned |= c->severity == WF__CONSEQUENCE_SEVERITY__WARNING;
-        if (!is_shown(cli, c))
+        if (!is_shown(cli, c, shifts_shown))
             continue;
         // Hundreds of one kind must not hide the next kind.
         if (shown++ < SHOWN_BEFORE_WRITE || wf_cli_is_dry_run(cli) ||
@@ -201,6 +207,24 @@ static void announce_failure(struct wf_cli *cli, const struct wf_client_error *e
         wf_cli_aside(cli, "the consequences of this change are unknown: %s", err->message);
 }
 
+void wf_cli_announce_equivalent(struct wf_cli *cli, const ProtobufCMessage *const *requests,
+                                size_t n, bool shifts_shown)
+{
+    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
+
+    (void)fflush(cli->out);
+    Wf__PreviewChangesResponse *r = preview(cli, requests, n, wf_cli_is_dry_run(cli), 0, &err);
+    if (!r)
+        announce_failure(cli, &err);
+    else if (wf_cli_refusal_code(r) != WF_CLI_EXIT_OK) // the write itself may succeed
+        wf_cli_aside(cli, "the consequences of this change are unknown: %s",
+                     r->consequences[0]->description);
+    else
+        (void)announce(cli, r, shifts_shown);
+    wf__preview_changes_response__free_unpacked(r, NULL);
+    wf_client_error_clear(&err);
+}
+
 int wf_cli_review(struct wf_cli *cli, const ProtobufCMessage *request, const char *concern)
 {
     struct wf_client_error err = WF_CLIENT_ERROR_INIT;
@@ -219,7 +243,7 @@ int wf_cli_review(struct wf_cli *cli, const ProtobufCMessage *request, const cha
         wf_cli_put_clean(cli->err, "Warning: ", concern, cli->width_err);
     Wf__PreviewChangesResponse *r = preview_for_caller(
         cli, request, timeout > 0 ? MIN(WAIT_MS, timeout / 2 + 1) : WAIT_MS, &err);
-    bool warned = (r && announce(cli, r)) || concern;
+    bool warned = (r && announce(cli, r, response_has(cli, "shift_report"))) || concern;
     if (!r)
         announce_failure(cli, &err);
     protobuf_c_message_free_unpacked(cli->preview, NULL);

@@ -19,6 +19,11 @@ bool wf_cli_needs_review(const struct wf_cli *cli, const ProtobufCMessage *reque
 // request is to be sent, also when the server gave no consequences.
 int wf_cli_review(struct wf_cli *cli, const ProtobufCMessage *request, const char *concern);
 
+// For a write that has no preview: shows the consequences of n previewable requests that have the same effect. With
+// shifts_shown, the caller prints the changes of shifts.
+void wf_cli_announce_equivalent(struct wf_cli *cli, const ProtobufCMessage *const *requests,
+                                size_t n, bool shifts_shown);
+
 // True if a person can answer a question that scripts are never asked.
 bool wf_cli_may_ask(const struct wf_cli *cli);
 

@@ -1,7 +1,11 @@
 <!-- Says who has lost groups at the identity provider, but is still paged. An admin can confirm the loss. -->
 <script lang="ts">
+  import { AccessService } from '$proto/access_pb';
   import { DemotionReason, type Demotion } from '$proto/account_pb';
+  import { Role } from '$proto/common_pb';
   import { count, isolate } from '../../api/words';
+  import type { Call } from '../../api/writes';
+  import Consequences from '../../forms/Consequences.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
   import Name from '../../parts/Name.svelte';
@@ -14,6 +18,13 @@
   const many = $derived(demotions.some(({ reason }) => reason === DemotionReason.MANY_USERS));
   // The dialog confirms what it has shown, even if more people lose their groups meanwhile.
   let confirming = $state.raw<Demotion[]>();
+  // A confirmation has no dry run, so the same changes of role are previewed. They name a successor, because a
+  // confirmation suspends no resources.
+  const calls = $derived(
+    (confirming ?? [])
+      .filter(({ becomesViewer }) => becomesViewer)
+      .map(({ user }): Call => [AccessService.method.grantRole, { name: user, role: Role.VIEWER, successor: me.name }]),
+  );
 </script>
 
 <section class={['notice', many ? 'fire' : 'warn']} aria-label="Lost groups">
@@ -52,7 +63,7 @@
     submit={() => accounts.confirmDemotions({ users })}
     onclose={() => (confirming = undefined)}
   >
-    {#each confirming as { user, becomesViewer, teams, schedules, policies } (user)}
+    {#each confirming as { user, reason, becomesViewer, teams, schedules, policies } (user)}
       <section class="stack tight" aria-label={nameOf(user)}>
         <h3><bdi>{nameOf(user)}</bdi></h3>
         <p>
@@ -61,6 +72,9 @@
             Leaves {#each teams as id, i (id)}{i ? ', ' : ''}<Name kind="team" {id} />{/each}.
           {/if}
         </p>
+        {#if reason === DemotionReason.LAST_MEMBER}
+          <p class="fire">An escalation policy names a team that is losing its last responders.</p>
+        {/if}
         {#if schedules.length + policies.length}
           <p class="fire">
             Nobody takes their place. Replace them first in
@@ -73,6 +87,7 @@
         {/if}
       </section>
     {/each}
+    {#if calls.length}<Consequences {calls} />{/if}
   </Dialog>
 {/if}
 
