@@ -95,6 +95,23 @@ for (const [pasted, ...invited] of [
   ['Sara Wu,sara.example.org\nNoor Aziz,noor@example.org', FLAGGED, NOOR],
   ['Name\tEmail\nKai Berg\tkai@example,org', FLAGGED],
   ['Name\tEmail\nKai Berg\tkai@example.org; boss@example.org', FLAGGED],
+  // A remark, or another person's name, beside the address.
+  ...[
+    'manager: boss@example.org',
+    'Manager (manager@example.org)',
+    'Line Manager - boss@example.org',
+    'lead@example.org (his manager)',
+    'old@example.org (do not use)',
+    'old@example.org (Old address)',
+  ].flatMap((cell) => [
+    [cell, FLAGGED],
+    [`Email\n${cell}`, FLAGGED],
+    [`Name,Email\nGil Oh,${cell}\nNoor Aziz,noor@example.org`, FLAGGED, NOOR],
+    [`Gil Oh\t${cell}\nNoor Aziz\tnoor@example.org`, FLAGGED, NOOR],
+  ]),
+  ['Name,Email\nGil Oh,Max Chief <chief@example.org>\nNoor Aziz,Noor Aziz <noor@example.org>', FLAGGED, NOOR],
+  ['Gil Oh\tchief@example.org (Max Chief)\nNoor Aziz\tAziz, Noor <noor@example.org>', FLAGGED, NOOR],
+  ['Email\nNoor Aziz <noor@example.org>\nfelix@example.org (Felix Braun)', NOOR, FELIX],
   ['sara wu@example.org', FLAGGED],
   ['Sara Wu <sara wu@example.org>', FLAGGED],
   ['kai@example,org', FLAGGED],

@@ -11,9 +11,9 @@ export interface Entry {
 type Person = Pick<Entry, 'fullName' | 'email'>;
 
 const ADDRESS = /^[\p{L}\d_][\p{L}\p{M}\d.!#$%&'*+/=?^_`{}~-]*@([\p{L}\p{M}\d-]+\.)+\p{L}[\p{L}\p{M}\d-]+$/u;
-// The ways to write a name beside an address.
-const NAMED = [
-  /^(?<name>[^<>]*)<(?<address>[^<>]+)>\.?$/,
+const NAMED = /^(?<name>[^<>]*)<(?<address>[^<>]+)>\.?$/;
+// Other ways to write a name beside an address. People write remarks in the same ways: "manager: boss@example.org".
+const NAMED_OR_REMARKED = [
   /^(?<name>[^@]*)[([](?<address>[^()[\]]+@[^()[\]]+)[)\]]$/,
   /^(?<name>[^@]+?)(:| [-–]) (?<address>\S+)$/,
   /^(?<address>\S+) \((?<name>[^@]+)\)$/,
@@ -35,15 +35,29 @@ export const tidyName = (name: string): string =>
         .replace(/["“”\s]+/g, ' ')
         .replace(/^[\s'‘’]+|[\s'‘’,;]+$/g, '');
 
+export const wordsOf = (text: string): string[] =>
+  text
+    .normalize('NFD')
+    .replace(/\p{M}/gu, '')
+    .toLowerCase()
+    .match(/\p{L}+/gu) ?? [];
+
+// True for a first and a last name of which one is in the address.
+const ownsAddress = ({ fullName, email }: Person): boolean =>
+  /^\P{Ll}.* \P{Ll}\S*$/u.test(fullName) &&
+  wordsOf(fullName).some((word) => word.length > 1 && wordsOf(email.split('@')[0]).join('').includes(word));
+
 // Reads "noor@example.org" or "Noor Aziz <noor@example.org>". Undefined for anything else.
 export function personOf(text: string): Person | undefined {
   const whole = text.trim().replace(LIST_MARK, '');
   if (addressOf(whole)) return { fullName: '', email: addressOf(whole) };
-  return NAMED.flatMap((form) => {
-    const { name = '', address = '' } = form.exec(whole)?.groups ?? {};
-    const person = { fullName: tidyName(name), email: addressOf(address) };
-    return person.email && !person.fullName.includes('@') ? [person] : [];
-  }).at(0);
+  return [NAMED, ...NAMED_OR_REMARKED]
+    .flatMap((form) => {
+      const { name = '', address = '' } = form.exec(whole)?.groups ?? {};
+      const person = { fullName: tidyName(name), email: addressOf(address) };
+      return person.email && !person.fullName.includes('@') && (form === NAMED || ownsAddress(person)) ? [person] : [];
+    })
+    .at(0);
 }
 
 export const notAnAddress = (text: string): string => `“${text}” is not an email address.`;

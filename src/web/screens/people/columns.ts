@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Proposes what each column of a pasted table holds, by its heading and its cells. The admin can choose otherwise.
-import { personOf } from './addresses';
+import { personOf, wordsOf } from './addresses';
 
 export type Use = '' | 'email' | 'full' | 'first' | 'last';
 
@@ -24,12 +24,6 @@ const plain = (heading: string): string =>
     .replace(/[[(](required|optional|read only)[\])]/g, '')
     .replace(/[^\p{L}\d]+/gu, ' ')
     .trim();
-const wordsOf = (text: string): string[] =>
-  text
-    .normalize('NFD')
-    .replace(/\p{M}/gu, '')
-    .toLowerCase()
-    .match(/\p{L}+/gu) ?? [];
 const indexes = (rows: string[][]): number[] => [...Array(rows.reduce((n, row) => Math.max(n, row.length), 0)).keys()];
 const filled = (rows: string[][], column: number): string[] =>
   rows.map((row) => row[column] ?? '').filter((cell) => !NO_VALUE.test(cell));

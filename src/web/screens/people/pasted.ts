@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reads pasted people: a spreadsheet's rows, or else a list. All rows of a table are read by the same columns.
 import Papa from 'papaparse';
-import { notAnAddress, personOf, readList, tidyName, type Entry } from './addresses';
+import { notAnAddress, personOf, readList, tidyName, wordsOf, type Entry } from './addresses';
 import { NO_VALUE, hasKnownHeading, proposeUses, standsAboveAddresses, type Use } from './columns';
 
 // How a table is read.
@@ -82,6 +82,8 @@ function detectLayout(text: string): Layout | undefined {
   return headingRow(rowsOf(text, '\t')) < 0 ? undefined : { delimiter: '\t', hasHeadings: true };
 }
 
+const isSameName = (a: string, b: string): boolean => wordsOf(a).sort().join() === wordsOf(b).sort().join();
+
 function entryOf({ line, cells, badQuotes }: Row, { uses, headings }: Table): Entry {
   const cell = (use: Use): string => {
     const value = cells[uses.indexOf(use)] ?? '';
@@ -99,6 +101,11 @@ function entryOf({ line, cells, badQuotes }: Row, { uses, headings }: Table): En
     return unread('This row has more cells than there are headings. Put quotation marks around a name with a comma.');
   if (cell('email') && !person) return { ...unread(notAnAddress(cell('email'))), fullName };
   if (fullName.includes('@')) return unread(`“${fullName}” is not a name. Check the columns.`);
+  if (person?.fullName && !isSameName(person.fullName, fullName))
+    return {
+      ...unread(`“${cell('email')}” names somebody else. Leave only this person’s address in the cell.`),
+      fullName,
+    };
   if (!fullName && !person) return unread('This row has no name and no address in the chosen columns.');
   return { entry: line, fullName, email: person?.email ?? '' };
 }
