@@ -29,6 +29,7 @@
 #include "state/incident/roles.h"
 #include "state/incident/succession.h"
 #include "state/incident/tasks.h"
+#include "state/oncall/kept_shifts.h"
 #include "state/oncall/leaver_cover.h"
 #include "state/oncall/impossible_requests.h"
 #include "state/oncall/overrides.h"
@@ -297,6 +298,7 @@ static void transfer_schedule(struct handover *h, const char *name)
     if (taken)
         transfer_resource(h, &wf_kind_schedule, "schedule", name);
     wf_requests_close_to(op, name, h->leaver);
+    wf_kept_shifts_avoid_own_backup(op, name);
     wf_shifts_refresh(op, name);
     wf_offboarding_record_overrides(op, h->leaver, name, before, n);
 }

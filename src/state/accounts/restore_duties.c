@@ -15,6 +15,7 @@
 #include "state/customers/affected.h"
 #include "state/incident/tasks.h"
 #include "state/oncall/followers.h"
+#include "state/oncall/kept_shifts.h"
 #include "state/oncall/override_restore.h"
 #include "state/oncall/schedule.h"
 #include "state/oncall/schedule_names.h"
@@ -132,6 +133,8 @@ static size_t restore_shifts(const struct wf_restoration *r, Wf__OffboardedDuty 
     for (size_t i = 0; i < n; i++)
         if (!all[i]->override)
             restore_resource(r, &wf_kind_schedule, all[i]);
+    for (size_t i = 0; i < schedules.n; i++)
+        wf_kept_shifts_avoid_own_backup(op, schedules.user[i]);
     for (size_t i = 0; i < schedules.n;
          i++) // primaries first, which give their followers the rules
         if (wf_follower_after(op, schedules.user[i], ""))

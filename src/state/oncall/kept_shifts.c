@@ -12,6 +12,7 @@
 #include "state/core/due.h"
 #include "state/core/resources/things.h"
 #include "state/oncall/coverage.h"
+#include "state/oncall/followers.h"
 #include "state/oncall/schedule.h"
 #include "state/oncall/shifts.h"
 
@@ -325,6 +326,55 @@ bool wf_kept_shifts_end(struct wf_op *op, Wf__Schedule *s)
         return false;
     store(op, s, NULL, 0);
     return true;
+}
+
+// Returns when one of the kept shift's people is first on call in the primary, or INT64_MAX.
+static wf_unix_ms own_backup_from(const struct wf_op *op, const struct wf_coverage *primary,
+                                  const Wf__Shift *kept)
+{
+    wf_unix_ms end = wf_timestamp_ms(kept->ends_at);
+    wf_people people = people_in(primary, kept);
+
+    for (wf_unix_ms at = MAX(op->time, wf_timestamp_ms(kept->starts_at)), until = end; at < end;
+         at = until, until = end)
+        if (wf_coverage_at(primary, at, &until) & people)
+            return at;
+    return INT64_MAX;
+}
+
+// False if nothing changes.
+static bool cut_at_own_backup(struct wf_op *op, const char *follower)
+{
+    Wf__Schedule *s = (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_schedule, follower);
+    const Wf__SchedulePlan *plan = s && *s->follows && s->n_kept_shifts > 0
+                                       ? wf_shifts_plan_of(&op->s->db, op->arena, follower)
+                                       : NULL;
+
+    if (!plan)
+        return false;
+    const struct wf_coverage *primary =
+        primary_shifts(op, &(struct rules){.schedule = s, .plan = plan});
+    for (size_t i = 0; i < s->n_kept_shifts; i++) {
+        Wf__Shift *kept = s->kept_shifts[i];
+        wf_unix_ms from = own_backup_from(op, primary, kept);
+        if (from == INT64_MAX)
+            continue;
+        bool part_stays = from > MAX(op->time, wf_timestamp_ms(kept->starts_at));
+        kept->ends_at = wf_arena_time(op->arena, from);
+        store(op, s, s->kept_shifts, i + part_stays);
+        return true;
+    }
+    return false;
+}
+
+void wf_kept_shifts_avoid_own_backup(struct wf_op *op, const char *schedule)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_10))
+        return;
+    (void)cut_at_own_backup(op, schedule);
+    for (const char *name = ""; (name = wf_follower_after(op, schedule, name));)
+        if (cut_at_own_backup(op, name))
+            wf_shifts_refresh(op, name);
 }
 
 void wf_kept_shifts_expire(struct wf_op *op, Wf__Schedule *s)

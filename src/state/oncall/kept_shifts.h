@@ -15,6 +15,10 @@ void wf_kept_shifts_update(struct wf_op *op, const Wf__Schedule *before, Wf__Sch
 // Removes the schedule's kept shifts, and stores it. False if it has none. The caller refreshes its shifts.
 bool wf_kept_shifts_end(struct wf_op *op, Wf__Schedule *s);
 
+// Call when an offboarding or its undo has replaced people in a primary or a follower, before its shifts are refreshed.
+// Ends each follower's kept shifts where its person would be their own backup.
+void wf_kept_shifts_avoid_own_backup(struct wf_op *op, const char *schedule);
+
 // Removes the kept shifts if they are over, and otherwise sets a timer for their end.
 void wf_kept_shifts_expire(struct wf_op *op, Wf__Schedule *s);
 

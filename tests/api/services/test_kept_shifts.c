@@ -205,6 +205,32 @@ static void a_successor_takes_a_kept_shift(void **state)
     update("ops", "layers", weekly("'bo','di','cy'"));
     must("Access/RevokeRole", "'name':'cy','successor':'ricardo'");
     assert_string_equal(on_call("next", HOUR_MS), "ricardo");
+
+    const Wf__RestoreUserResponse *r = must("Account/RestoreUser", "'name':'cy'");
+    assert_string_equal(on_call("next", HOUR_MS), "cy");
+    assert_int_equal(r->shift_report->n_schedules, 2);
+    for (size_t i = 0; i < r->shift_report->n_schedules; i++)
+        assert_null(r->shift_report->schedules[i]->kept); // the undo waits for nothing
+}
+
+static void a_successor_is_not_kept_as_their_own_backup(void **state)
+{
+    // An offboarding goes through the schedules in the order of their names.
+    static const char *const cases[][3] = {
+        {"next", "bo", "cy"}, {"next", "cy", "bo"}, {"second", "bo", "cy"}, {"second", "cy", "bo"}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const char *follower = cases[i][0], *leaver = cases[i][1], *successor = cases[i][2];
+        rig_open(state);
+        create(follower, "'follows':'ops'");
+        update("ops", "layers", weekly("'bo','di','cy'"));
+        assert_string_equal(on_call(follower, HOUR_MS), "cy");
+        must("Access/RevokeRole", TEXT("'name':'%s','successor':'%s'", leaver, successor));
+        assert_string_equal(on_call("ops", HOUR_MS), successor);
+        assert_string_equal(on_call(follower, HOUR_MS), "di");
+        assert_int_equal(stored(follower)->n_kept_shifts, 0);
+        rig_close(state);
+    }
 }
 
 static void a_change_set_waits_too(void **state)
@@ -253,6 +279,7 @@ int main(void)
         TEST(dates_in_the_edit_count),
         TEST(those_who_stay_keep_a_shared_shift),
         TEST(a_successor_takes_a_kept_shift),
+        cmocka_unit_test(a_successor_is_not_kept_as_their_own_backup),
         TEST(a_change_set_waits_too),
         cmocka_unit_test(before_schema_10_an_edit_does_not_wait),
     };
