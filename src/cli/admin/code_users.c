@@ -17,8 +17,8 @@ static bool creates_users(const struct wf_apply_plan *p)
     return false;
 }
 
-// The files bring back a user whom they have removed themselves, or whom they did not list then. With another display
-// name it is a namesake, whom the cluster refuses.
+// The files bring back a user whom they have removed themselves. With another display name it is a namesake, whom the
+// cluster refuses.
 static bool stays_removed(const struct wf_apply_plan *p, const Wf__User *former, bool keep)
 {
     const Wf__User *listed = wf_setup_find(p->files, &wf__user__descriptor, former->name);

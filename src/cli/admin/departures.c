@@ -58,6 +58,14 @@ void wf_cli_print_offboarding(FILE *out, const Wf__RevokeRoleResponse *r)
     print_duties(out, r);
 }
 
+static bool has_schedule(Wf__Transfer *const *all, size_t n)
+{
+    for (size_t i = 0; i < n; i++)
+        if (g_str_equal(all[i]->kind, "schedule"))
+            return true;
+    return false;
+}
+
 void wf_cli_print_restoration(FILE *out, const Wf__RestoreUserResponse *r)
 {
     g_autofree char *role =
@@ -68,6 +76,11 @@ void wf_cli_print_restoration(FILE *out, const Wf__RestoreUserResponse *r)
     print_transfers(out, r->restored, r->n_restored);
     if (r->more)
         (void)fputs("  and more than the preview can list\n", out);
+    else if (r->user->role >= WF__ROLE__RESPONDER && !has_schedule(r->restored, r->n_restored))
+        (void)fprintf(out,
+                      "%s returns to no rotation. If an edit or `apply` took them out of one, add "
+                      "them again.\n",
+                      r->user->name);
     if (r->n_skipped > 0)
         (void)fputs("Not restored, because they were changed, deleted or suspended since:\n", out);
     print_transfers(out, r->skipped, r->n_skipped);

@@ -275,8 +275,9 @@ void wf_deactivation_forget(struct wf_op *op, const char *user)
     int64_t source = wf_mark(db, WF_MARK_DEACTIVATED, user, "source");
     if (source == WF__DEACTIVATION_SOURCE__PROVIDER)
         wf_mark_set(db, WF_MARK_NAME_RESERVED, user, "", 1);
+    // Files that were never applied, such as an export, may list the user too.
     if (source != WF__DEACTIVATION_SOURCE__FILES && wf_has_schema(op, WF_SCHEMA_10))
-        wf_mark_set(db, WF_MARK_LEFT_LISTED, user, "", wf_mark(db, WF_MARK_LISTED, user, ""));
+        wf_mark_set(db, WF_MARK_LEFT_LISTED, user, "", 1);
     wf_marks_drop(db, WF_MARK_DEACTIVATED, user);
     wf_marks_drop(db, WF_MARK_LISTED, user);
     wf_marks_drop(db, WF_MARK_LEFT_TEAM, user);
