@@ -279,11 +279,13 @@ static const struct form notices[] = {
     NOTICE(SHIFT_DIFFERENCE, "Shifts", .text = DIFFERENCE "<{!detail=ON}{!detail=OFF}.>",
            .heading = DIFFERENCE, .sender = WHO, LINK("Check your shifts", "/oncall</{id}>")),
     NOTICE(SHIFT_DIFFERENCES_OMITTED, "Shifts",
-           .text = "Your shifts have changed again, too often for a message each time. Check them "
+           .text = "Your shifts <{!detail}have changed again, too often for a message each time>"
+                   "<{?detail}changed while your account was deactivated>. Check them "
                    "under On-call in the console.",
-           .heading = "Your shifts have changed again",
-           .lead = "There were too many changes to send a message for each.", .sender = "Watchfire",
-           LINK("Check your shifts", "/oncall")),
+           .heading = "Your shifts have changed<{!detail} again>",
+           .lead = "<{!detail}There were too many changes to send a message for each>"
+                   "<{?detail}This happened while your account was deactivated>.",
+           .sender = "Watchfire", LINK("Check your shifts", "/oncall")),
 #define SUCCESSION                                                                                 \
     WHO "<{!from_users} has>< and {from_users:user} have> left. You take over their "              \
         "<{?number}on-call duties><{?number}{?other_number} and ><{?other_number}resources>."

@@ -18,6 +18,7 @@
 #include "state/self_monitoring/owners.h"
 #include "state/chat/messages/chat_groups.h"
 #include "state/notices/notices.h"
+#include "state/notices/shift_news.h"
 
 #define GUARD_KEY "access/deactivations"
 #define MARKS     "marks WHERE kind = " WF_MARK_SQL(DEACTIVATED)
@@ -263,6 +264,7 @@ void wf_user_reactivate(struct wf_op *op, const char *user)
                     wf_arena_printf(op->arena, "%s reactivated %s", op->display, user));
     leave_guard(op, user, "nobody waits for a confirmation any more");
     wf_demotions_review(op);
+    wf_shift_news_catch_up(op, user);
 }
 
 void wf_deactivation_forget(struct wf_op *op, const char *user)
@@ -282,6 +284,8 @@ void wf_deactivation_forget(struct wf_op *op, const char *user)
     wf_marks_drop(db, WF_MARK_LISTED, user);
     wf_marks_drop(db, WF_MARK_LEFT_TEAM, user);
     wf_due_set(op, WF_DUE_OFFBOARDING, user, 0);
+    if (wf_has_schema(op, WF_SCHEMA_10))
+        wf_due_set(op, WF_DUE_SHIFT_NEWS, user, 0);
     wf_owners_resolve(op, last_admin_key(op, user), "the user was removed");
     if (held)
         leave_guard(op, user, "nobody waits for a confirmation any more");

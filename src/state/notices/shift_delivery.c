@@ -6,6 +6,7 @@
 #include "state/contact_methods/contacts.h"
 #include "state/contact_methods/login_address.h"
 #include "state/contact_methods/quiet_contact.h"
+#include "state/core/actors.h"
 #include "state/notices/notices.h"
 #include "state/outbox/outbox.h"
 
@@ -18,6 +19,19 @@ static bool is_news(Wf__NoticeKind kind, const Wf__MessageFacts *facts)
 bool wf_page_has_shift_news(const Wf__Page *p)
 {
     return is_news(p->notice_kind, p->facts);
+}
+
+static bool takes_news(struct wf_db *db, const Wf__Contact *c)
+{
+    struct wf_user_row u;
+
+    return c && c->verified && !c->disabled && wf_user_find(db, c->user, &u) &&
+           u.role != WF__ROLE__UNSPECIFIED;
+}
+
+bool wf_shift_news_may_use(struct wf_db *db, const Wf__Page *p, const Wf__Contact *c)
+{
+    return wf_page_has_shift_news(p) && takes_news(db, c);
 }
 
 // Somebody who has never verified a contact method may only have been imported, and may not know Watchfire yet.
@@ -38,10 +52,12 @@ static const Wf__Contact *next_address(struct wf_op *op, const char *user,
     Wf__Contact *all[WF_CONTACTS_MAX];
     const Wf__Contact *order[WF_CONTACTS_MAX + 2] = {NULL};
     size_t n = 0, next = 0;
-    bool has_email = false;
+    bool has_email = false, news = is_news(notice->kind, &notice->facts);
+    size_t count = (news ? wf_contacts_all : wf_contacts_of)(&op->s->db, op->arena, user, all);
 
-    for (size_t i = 0, count = wf_contacts_of(&op->s->db, op->arena, user, all); i < count; i++)
-        if (!all[i]->no_updates && !wf_channel_of(all[i]->channel)->spoken)
+    for (size_t i = 0; i < count; i++)
+        if (!all[i]->no_updates && !wf_channel_of(all[i]->channel)->spoken &&
+            takes_news(&op->s->db, all[i]))
             order[n++] = all[i];
     if (!wf_notice_is_answer(op, notice->kind) && (order[n] = wf_matched_contact(op, user)))
         n++;
@@ -49,7 +65,7 @@ static const Wf__Contact *next_address(struct wf_op *op, const char *user,
         next = wf_contact_number(order[i]->id) == after ? i + 1 : next;
         has_email |= order[i]->channel == WF__CHANNEL__EMAIL;
     }
-    if (next == n && !has_email && is_news(notice->kind, &notice->facts))
+    if (next == n && !has_email && news)
         return last_resort(op, user);
     return order[next];
 }

@@ -15,6 +15,10 @@ bool wf_shift_message_send(struct wf_op *op, const char *user, const char *sched
 // True if the page says that its recipient's shifts have changed. The outbox retries it like a page.
 bool wf_page_has_shift_news(const Wf__Page *p);
 
+// True if the page may go to that contact method although its user is not paged: a viewer is told which shifts they
+// have lost. c may be NULL.
+bool wf_shift_news_may_use(struct wf_db *db, const Wf__Page *p, const Wf__Contact *c);
+
 // True if wf_shift_message_pass_on() is to be called when this page fails.
 bool wf_shift_message_falls_back(const struct wf_op *op, const Wf__Page *p);
 void wf_shift_message_pass_on(struct wf_op *op, const Wf__Page *p);

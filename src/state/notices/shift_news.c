@@ -7,6 +7,7 @@
 
 #include "base/limits/delivery.h"
 #include "proto/time.h"
+#include "state/core/actors.h"
 #include "state/core/db/marks.h"
 #include "state/core/due.h"
 #include "state/core/resources/things.h"
@@ -291,6 +292,13 @@ static bool is_within_limit(struct wf_op *op, const char *user)
     return oldest == 0;
 }
 
+// The timer stands for the news until the user is reactivated or removed.
+static void postpone_if_deactivated(struct wf_op *op, const char *user)
+{
+    if (wf_user_is_deactivated(&op->s->db, user))
+        wf_due_by(op, WF_DUE_SHIFT_NEWS, user, op->time + 24 * HOUR_MS);
+}
+
 static void send_news(struct wf_op *op, struct news *n)
 {
     struct wf_arena_mark mark = wf_arena_here(op->arena);
@@ -300,6 +308,8 @@ static void send_news(struct wf_op *op, struct news *n)
         wf_shift_message_send(op, n->user, n->lead ? n->lead->schedule : n->schedule,
                               subject_of(op, n->user), &notice))
         replace_handoffs(op, n->user, &notice.facts);
+    else
+        postpone_if_deactivated(op, n->user);
     op->work++;
     wf_arena_back(op->arena, mark);
 }
@@ -322,12 +332,27 @@ void wf_shift_news_send(struct wf_op *op)
     wf_shift_journal_clear(j);
 }
 
+// why: "DEACTIVATED", or "" for the hourly limit.
+static void send_summary(struct wf_op *op, const char *user, const char *why)
+{
+    if (!wf_shift_message_send(op, user, "", subject_of(op, user),
+                               WF_NOTICE(SHIFT_DIFFERENCES_OMITTED, "Your shifts have changed",
+                                         .id = "", .detail = why)))
+        postpone_if_deactivated(op, user);
+    op->work++;
+}
+
 void wf_shift_news_fall_due(struct wf_op *op, const char *user)
 {
-    wf_shift_message_send(
-        op, user, "", subject_of(op, user),
-        WF_NOTICE(SHIFT_DIFFERENCES_OMITTED, "Your shifts have changed", .id = ""));
-    op->work++;
+    send_summary(op, user, "");
+}
+
+void wf_shift_news_catch_up(struct wf_op *op, const char *user)
+{
+    if (op->dry || op->s->planning || wf_due_at(&op->s->db, WF_DUE_SHIFT_NEWS, user) == 0)
+        return;
+    wf_due_set(op, WF_DUE_SHIFT_NEWS, user, 0);
+    send_summary(op, user, "DEACTIVATED");
 }
 
 bool wf_shift_news_had_handoff(struct wf_op *op, const char *schedule, const char *user, bool comes)

@@ -21,6 +21,9 @@ bool wf_shift_news_had_handoff(struct wf_op *op, const char *schedule, const cha
 // Call after a handoff has been announced.
 void wf_shift_news_forget_handoff(struct wf_op *op, const char *schedule);
 
+// Call when a user is active again. Tells them if their shifts have changed while they could get no message.
+void wf_shift_news_catch_up(struct wf_op *op, const char *user);
+
 // The handler of WF_DUE_SHIFT_NEWS.
 void wf_shift_news_fall_due(struct wf_op *op, const char *user);
 

@@ -133,7 +133,9 @@ static bool keep(struct wf_op *op, const Wf__Page *p)
 {
     struct wf_db *db = &op->s->db;
     const Wf__Contact *c = wf_contact_read(db, op->arena, (int64_t)p->contact);
-    bool there = p->kind == WF__PAGE_KIND__CODE ? c != NULL : wf_contact_usable(db, c);
+    bool there = p->kind == WF__PAGE_KIND__CODE
+                     ? c != NULL
+                     : wf_contact_usable(db, c) || wf_shift_news_may_use(db, p, c);
     bool needed = there && !(p->kind == WF__PAGE_KIND__CODE && c->verified);
 
     if (needed && p->kind == WF__PAGE_KIND__ALERT)

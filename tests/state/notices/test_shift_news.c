@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Whoever gains or loses on-call time gets one message about it.
 // In "ops", sam has hours 0 to 8, tia 8 to 16, and chris 16 to 24. They and ricardo take notices by push.
-#include "paging_rig.h"
+#include "accounts/deactivation_rig.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -9,6 +9,7 @@
 #include "base/limits/delivery.h"
 #include "proto/time.h"
 #include "query/wording/delivery_wording.h"
+#include "state/core/due.h"
 #include "state/core/resources/things.h"
 #include "state/paging.h"
 
@@ -16,7 +17,7 @@
 #define PLAN         "'plan':{'time_zones':'2026a','revision':%d,'starts':%d,'ends':%d,'layers':[%s]"
 #define LAYER(users) "'layers':[{'users':[" users "],'unit':1,'first_handover':'2012-01-01T00:18'}]"
 
-enum { HOUR = 3600, PEOPLE = 4 };
+enum { PEOPLE = 4 };
 static const char *const people[PEOPLE] = {"chris", "ricardo", "sam", "tia"};
 
 // What each of them was last sent.
@@ -212,7 +213,8 @@ CASE(a_change_of_role_tells_whoever_gets_shifts_back)
     override("ada", "'user':'ricardo','instead_of':'tia'", 9, 10);
     assert_told("ricardo tia ");
     ok("ada", "grant_role", "'name':'ricardo','role':'ROLE_VIEWER'");
-    assert_told("tia ");
+    assert_told("ricardo tia ");
+    assert_read("ricardo", "took you off call in ops");
     ok("ada", "grant_role", "'name':'ricardo','role':'ROLE_RESPONDER'");
     assert_told("ricardo tia ");
     ok("ada", "revoke_role", "'name':'ricardo'");
@@ -321,13 +323,30 @@ CASE(one_message_follows_those_that_the_hourly_limit_drops)
     assert_string_equal(told_within(2 * HOUR), "");
 }
 
+CASE(a_reactivated_user_is_told_of_changes_meanwhile)
+{
+    begin();
+    deactivate("tia");
+    deactivate("chris");
+    edit("{'minutes':[480,480,480],'users':[1,4,3]}", "");
+    assert_told("ricardo ");
+    ok("ada", "reactivate_users", "'users':['tia','chris']");
+    assert_told("tia ");
+    assert_read("tia", "Your shifts changed while your account was deactivated. Check");
+    assert_int_equal(wf_due_at(&rig.w.s->db, WF_DUE_SHIFT_NEWS, "tia"), 0);
+}
+
 CASE(the_login_address_is_the_last_resort)
 {
     begin();
+    int number =
+        (int)wf_db_int(&rig.w.s->db, 0, "SELECT max(id) FROM contacts WHERE user = 'tia'", "");
     ok("ada", "create_provider",
        "'provider':{'name':'mail','channel':'CHANNEL_EMAIL','url':"
        "'smtp://127.0.0.1:1','sender':'pager@example.com'}");
     ok("ada", "set_login_email", "'user':'tia','email':'tia@example.com'");
+    ok("tia", "update_contact",
+       "'contact':{'id':'con-%d','no_updates':true},'update_mask':'noUpdates'", number);
     (void)told_within(5);
     ok("ada", "grant_role", "'name':'tia','role':'ROLE_VIEWER'");
     assert_told("tia ");
@@ -393,9 +412,13 @@ int main(void)
         PAGING_TEST(a_rename_tells_nobody),
         PAGING_TEST(the_next_contact_method_is_tried_if_one_fails),
         PAGING_TEST(the_next_contact_method_is_tried_if_one_has_no_provider),
+        PAGING_TEST(a_reactivated_user_is_told_of_changes_meanwhile),
         PAGING_TEST(the_login_address_is_the_last_resort),
         PAGING_TEST(shifts_that_a_large_change_set_leaves_to_a_timer_are_compared_too),
         PAGING_TEST(one_message_follows_those_that_the_hourly_limit_drops),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    wf_arena_init_sure(&arena);
+    int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    wf_arena_free(&arena);
+    return failed;
 }
