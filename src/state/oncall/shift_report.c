@@ -371,6 +371,13 @@ Wf__ScheduleImpact *wf_shift_impact(const struct wf_op *op, struct wf_arena *a,
     return m;
 }
 
+// Only an edit waits for a handoff. Other commands are in effect at once, also if they change a kept shift.
+static bool edits_rules(const struct wf_op *op)
+{
+    return op->cmd->request_case == WF__COMMAND__REQUEST_UPDATE_SCHEDULE ||
+           op->cmd->request_case == WF__COMMAND__REQUEST_APPLY_CHANGES;
+}
+
 // Returns NULL if there is nothing to report.
 static Wf__ScheduleImpact *compare(struct wf_op *op, struct wf_watched *w,
                                    const struct wf_coverage *after)
@@ -380,6 +387,8 @@ static Wf__ScheduleImpact *compare(struct wf_op *op, struct wf_watched *w,
 
     if (!m->compared)
         return NULL;
+    if (!edits_rules(op))
+        m->kept = NULL;
     m->schedule = w->name;
     w->after = after;
     w->differs = m->n_users > 0;

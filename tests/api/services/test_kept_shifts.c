@@ -2,6 +2,7 @@
 // An edit takes effect at the next handoff. The rig's "ops" has bo on call for five more days, then cy.
 #include "proto/time.h"
 #include "shift_rig.h"
+#include "watchfire/v1/account.pb-c.h"
 
 static const Wf__Schedule *stored(const char *name)
 {
