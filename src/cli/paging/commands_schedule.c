@@ -209,7 +209,7 @@ static const struct wf_cli_command commands[] = {
      .done = "{schedule.name} uses temporary layers from {schedule.temporary.starts_at} until "
              "{schedule.temporary.ends_at}",
      .next = "watchfire schedule resume {schedule.name}",
-     .run = wf_cli_run_schedule},
+     .send = wf_cli_send_temporary_rules},
     {.noun = "schedule",
      .verb = "resume",
      .summary = "Remove a schedule's temporary layers",

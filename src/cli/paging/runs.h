@@ -10,6 +10,7 @@ int wf_cli_run_schedule(struct wf_cli *cli);
 int wf_cli_send_schedule_update(struct wf_cli *cli, ProtobufCMessage *request);
 int wf_cli_send_secondary(struct wf_cli *cli, ProtobufCMessage *request);
 int wf_cli_send_follow(struct wf_cli *cli, ProtobufCMessage *request);
+int wf_cli_send_temporary_rules(struct wf_cli *cli, ProtobufCMessage *request);
 int wf_cli_send_override(struct wf_cli *cli, ProtobufCMessage *request);
 int wf_cli_show_shifts(struct wf_cli *cli, const ProtobufCMessage *response);
 int wf_cli_send_team_timeline(struct wf_cli *cli, ProtobufCMessage *request);

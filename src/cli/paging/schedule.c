@@ -5,12 +5,15 @@
 #include <string.h>
 
 #include "base/limits/schedules.h"
+#include "base/text/date.h"
 #include "cli/core/cli.h"
+#include "cli/core/input/zone_scope.h"
 #include "cli/core/warnings/risks.h"
 #include "cli/core/warnings/shift_report.h"
 #include "cli/core/output/text.h"
 #include "cli/paging/runs.h"
 #include "proto/fields.h"
+#include "proto/time.h"
 #include "watchfire/v1/schedule.pb-c.h"
 
 static void show_other_half(struct wf_cli *cli, const Wf__DeleteOverrideResponse *r)
@@ -73,6 +76,45 @@ int wf_cli_run_schedule(struct wf_cli *cli)
 {
     cli->yes |= wf_cli_is_dry_run(cli);
     return wf_cli_run_shown(cli, show);
+}
+
+// Writes t as the layer's clocks show it. out stays empty if this machine does not know their zone.
+static int layer_time(struct wf_cli *cli, const char *schedule, const Wf__Layer *layer,
+                      wf_unix_ms t, char out[WF_DATE_TEXT_SIZE])
+{
+    Wf__GetScheduleRequest get = WF__GET_SCHEDULE_REQUEST__INIT;
+    ProtobufCMessage *found = NULL;
+    WF_ZONE_SCOPE(scope);
+
+    get.name = schedule;
+    int code = wf_cli_call_unless(cli, "/watchfire.v1.ScheduleService/GetSchedule", &get.base,
+                                  &found, WF_WHY_NONE);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    const Wf__Schedule *s = ((Wf__GetScheduleResponse *)found)->schedule;
+    if (wf_zone_scope_enter(&scope, *layer->time_zone ? layer->time_zone : s->time_zone))
+        wf_date_text(t, WF_DATE_PROCESS_ZONE, "%Y-%m-%dT%H:%M", out);
+    protobuf_c_message_free_unpacked(found, NULL);
+    return code;
+}
+
+// Without --start, the first turn begins with the period.
+int wf_cli_send_temporary_rules(struct wf_cli *cli, ProtobufCMessage *request)
+{
+    const Wf__Schedule *s = ((Wf__UpdateScheduleRequest *)request)->schedule;
+    Wf__Layer *layer = s->temporary && s->temporary->n_layers > 0 ? s->temporary->layers[0] : NULL;
+    char start[WF_DATE_TEXT_SIZE] = "";
+
+    cli->yes |= wf_cli_is_dry_run(cli);
+    if (!layer || *layer->first_handover)
+        return wf_cli_send(cli, request, show);
+    const char *given = layer->first_handover;
+    int code = layer_time(cli, s->name, layer, wf_timestamp_ms(s->temporary->starts_at), start);
+    layer->first_handover = start;
+    if (code == WF_CLI_EXIT_OK)
+        code = wf_cli_send(cli, request, show);
+    layer->first_handover = given; // the caller frees the request
+    return code;
 }
 
 int wf_cli_send_override(struct wf_cli *cli, ProtobufCMessage *request)

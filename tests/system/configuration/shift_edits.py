@@ -72,6 +72,15 @@ with Cluster(1) as c:
     says("oncall override ops cy --until 1h", "are on call at the same time", code=1)
     says("oncall override ops cy --add --instead-of bo --until 1h", "not both", code=2)
 
+    step("temporary rules begin their rotation with their period")
+    day = f"{datetime.now(timezone.utc) + timedelta(days=9):%Y-%m-%d}"
+    replace = f"schedule replace ops -u bo,cy --every day --from {day}T10:00:00Z --until 20d"
+    for flags, first in ("", "T10:00"), ("--layer-timezone Asia/Tokyo", "T19:00"):
+        layer = answer(f"{replace} {flags}")["schedule"]["temporary"]["layers"][0]
+        check(layer["firstHandover"] == day + first, layer)
+    says(f"{replace} --start soon", "--start is no local time", code=1)
+    says("schedule resume ops")
+
     step("deleting a primary detaches its follower")
     says("schedule delete ops -y", "The follower backup keeps its shifts")
     is_on_call("backup", "di")

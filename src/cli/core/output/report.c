@@ -171,7 +171,8 @@ static void put_violation(struct wf_cli *cli, const char *field, const char *sai
     size_t n = strcspn(name, "[");
     if (p) {
         bool begins = strncmp(said, name, n) == 0 && strchr(" :[", said[n]);
-        wf_buf_printf(out, "%s%s%s", p->flag ? "--" : "", p->name, begins ? "" : ": ");
+        wf_buf_printf(out, "%s%s%s", p->flag ? "--" : "", p->flag ? wf_cli_flag_name(p) : p->name,
+                      begins ? "" : ": ");
         said += begins ? n : 0;
         if (*said == '[') // the index in the list: the rest names the value
             said += strcspn(said, "]") + 1;
