@@ -80,7 +80,7 @@ static Wf__ShiftRow *unpack_row(struct wf_db *db, struct wf_arena *a, sqlite3_st
 // A row that is being made.
 struct making {
     Wf__ShiftRow row;
-    const struct wf_roster *roster;
+    const struct wf_shift_roster *roster;
     uint32_t place[WF_PEOPLE_MAX]; // of the roster's people in the row's names, from 1 on
 };
 
@@ -113,7 +113,7 @@ static Wf__Crew *crew_of(struct wf_arena *a, struct making *m, const struct stin
     return c;
 }
 
-static void put_row(struct wf_op *op, const char *schedule, const struct wf_roster *r,
+static void put_row(struct wf_op *op, const char *schedule, const struct wf_shift_roster *r,
                     const struct stint *s, size_t n, wf_unix_ms end)
 {
     struct wf_arena_mark mark = wf_arena_here(op->arena);
@@ -146,7 +146,7 @@ static void put_row(struct wf_op *op, const char *schedule, const struct wf_rost
     wf_arena_back(op->arena, mark);
 }
 
-static bool has_crew(const struct stint *s, struct wf_roster *r, wf_people who)
+static bool has_crew(const struct stint *s, struct wf_shift_roster *r, wf_people who)
 {
     wf_people has = s->who;
 
@@ -183,7 +183,7 @@ static size_t keep_past(struct wf_op *op, const char *schedule, struct stint *li
 }
 
 static void store(struct wf_op *op, const char *schedule, const struct wf_timeline *t,
-                  struct wf_roster *r, wf_unix_ms end)
+                  struct wf_shift_roster *r, wf_unix_ms end)
 {
     const struct wf_step *s = wf_timeline_at(t, op->time), *last = t->steps + t->n;
     struct stint *list = wf_arena_alloc(op->arena, (ROW + t->n + 1) * sizeof *list);
@@ -226,7 +226,7 @@ Wf__SchedulePlan *wf_shifts_plan_of(struct wf_db *db, struct wf_arena *a, const 
 static void refresh(struct wf_op *op, const Wf__Schedule *s, const Wf__SchedulePlan *plan)
 {
     struct wf_timeline t = {0};
-    struct wf_roster r = {.n = 0};
+    struct wf_shift_roster r = {.n = 0};
     Wf__Override **list;
     size_t n = wf_overrides_between(&op->s->db, op->arena, s->name, op->time, INT64_MAX, &list);
 

@@ -21,7 +21,7 @@
 
 // --- people -------------------------------------------------------------------------------------
 
-static unsigned add_person(struct wf_roster *r, const char *name)
+static unsigned add_person(struct wf_shift_roster *r, const char *name)
 {
     WF_ASSERT(r->n < WF_PEOPLE_MAX); // the limits of a schedule and its overrides
     r->names[r->n] = name;
@@ -29,7 +29,7 @@ static unsigned add_person(struct wf_roster *r, const char *name)
 }
 
 // The person's ordinary number, which is added if they have none.
-static unsigned person(struct wf_roster *r, const char *name)
+static unsigned person(struct wf_shift_roster *r, const char *name)
 {
     for (unsigned i = 0; i < r->n; i++)
         if (!r->lent[i].by && strcmp(r->names[i], name) == 0)
@@ -37,7 +37,7 @@ static unsigned person(struct wf_roster *r, const char *name)
     return add_person(r, name);
 }
 
-wf_people wf_roster_person(const struct wf_roster *r, const char *name)
+wf_people wf_roster_person(const struct wf_shift_roster *r, const char *name)
 {
     wf_people set = 0;
 
@@ -49,7 +49,8 @@ wf_people wf_roster_person(const struct wf_roster *r, const char *name)
 
 // --- what rules and overrides come to -----------------------------------------------------------
 
-static void stack_kept_shifts(const Wf__Schedule *s, struct wf_roster *r, struct wf_timeline *t)
+static void stack_kept_shifts(const Wf__Schedule *s, struct wf_shift_roster *r,
+                              struct wf_timeline *t)
 {
     struct wf_timeline kept = {0}, both = {0};
 
@@ -69,7 +70,7 @@ static void stack_kept_shifts(const Wf__Schedule *s, struct wf_roster *r, struct
 
 // Returns the most shifts that there were on the way: a later layer may hide them.
 static size_t stack_layers(struct wf_op *op, const Wf__Schedule *s, const Wf__SchedulePlan *plan,
-                           struct wf_roster *r, struct wf_timeline *t)
+                           struct wf_shift_roster *r, struct wf_timeline *t)
 {
     Wf__Layer **layers;
     size_t n = wf_schedule_layers(op->arena, s, &layers), most = 0;
@@ -93,7 +94,7 @@ static size_t stack_layers(struct wf_op *op, const Wf__Schedule *s, const Wf__Sc
     return most;
 }
 
-static wf_people who_comes(struct wf_op *op, struct wf_roster *r, const Wf__Override *o,
+static wf_people who_comes(struct wf_op *op, struct wf_shift_roster *r, const Wf__Override *o,
                            wf_people goes)
 {
     if (o->user[0] == '\0')
@@ -134,7 +135,7 @@ static int64_t time_on_call(const struct wf_timeline *t, wf_people who, const Wf
 }
 
 // True if applying the override adds a number to the roster.
-static bool needs_number(struct wf_op *op, const struct wf_roster *r, const Wf__Override *o)
+static bool needs_number(struct wf_op *op, const struct wf_shift_roster *r, const Wf__Override *o)
 {
     return *o->user && !(wf_may_hold(op, o->user, WF__INCIDENT_ROLE__UNSPECIFIED) &&
                          wf_roster_person(r, o->user));
@@ -143,7 +144,7 @@ static bool needs_number(struct wf_op *op, const struct wf_roster *r, const Wf__
 // Numbers everyone who can be paged first, so that the overrides of former users cannot fill the
 // roster. Those are skipped when it is full, which leaves the replaced user on call.
 static void reserve_numbers(struct wf_op *op, Wf__Override *const *list, size_t n,
-                            struct wf_roster *r)
+                            struct wf_shift_roster *r)
 {
     for (size_t i = 0; i < n && r->n < WF_PEOPLE_MAX; i++)
         if (!list[i]->offered && wf_may_hold(op, list[i]->user, WF__INCIDENT_ROLE__UNSPECIFIED))
@@ -152,7 +153,7 @@ static void reserve_numbers(struct wf_op *op, Wf__Override *const *list, size_t 
 
 // effects, unless NULL, receives for how long each override finds the user whom it replaces.
 static void put_overrides(struct wf_op *op, Wf__Override *const *list, size_t n,
-                          struct wf_roster *r, struct wf_timeline *t,
+                          struct wf_shift_roster *r, struct wf_timeline *t,
                           struct wf_override_effect *effects)
 {
     // At schema 2 the roster has room for all overrides, unless the time was set back.
@@ -182,7 +183,7 @@ static void put_overrides(struct wf_op *op, Wf__Override *const *list, size_t n,
             in_hours_of(r->lent[i].by, t, WF_PERSON(i), r->lent[i].back);
 }
 
-static wf_people with_access(struct wf_op *op, const struct wf_roster *r)
+static wf_people with_access(struct wf_op *op, const struct wf_shift_roster *r)
 {
     wf_people all = 0;
 
@@ -193,7 +194,7 @@ static wf_people with_access(struct wf_op *op, const struct wf_roster *r)
 }
 
 void wf_shifts_stack(struct wf_op *op, struct wf_planned_schedule rules, Wf__Override *const *list,
-                     size_t n, struct wf_roster *r, struct wf_timeline *t)
+                     size_t n, struct wf_shift_roster *r, struct wf_timeline *t)
 {
     size_t most = stack_layers(op, rules.schedule, rules.plan, r, t);
 
@@ -206,7 +207,8 @@ void wf_shifts_stack(struct wf_op *op, struct wf_planned_schedule rules, Wf__Ove
 // --- evaluating without storing -----------------------------------------------------------------
 
 // The users in a schedule's layers. Temporary layers that have ended do not count.
-static wf_people listed_users(struct wf_op *op, const Wf__Schedule *s, const struct wf_roster *r)
+static wf_people listed_users(struct wf_op *op, const Wf__Schedule *s,
+                              const struct wf_shift_roster *r)
 {
     const Wf__Schedule rules = wf_rules_of(s);
     Wf__Layer **layers;
@@ -232,7 +234,7 @@ static wf_people on_call_after(const struct wf_timeline *t, wf_unix_ms at)
 }
 
 // For how long an override applies in the final timeline t. replaced: see put_overrides().
-static int64_t effect_of(const Wf__Override *o, int64_t replaced, const struct wf_roster *r,
+static int64_t effect_of(const Wf__Override *o, int64_t replaced, const struct wf_shift_roster *r,
                          const struct wf_timeline *t, wf_unix_ms now)
 {
     if (o->offered)
@@ -245,7 +247,7 @@ static int64_t effect_of(const Wf__Override *o, int64_t replaced, const struct w
 
 // Copies the timeline and its names to c, and merges consecutive shifts of the same people.
 static void keep_shifts(struct wf_arena *keep, struct wf_coverage *c, const struct wf_timeline *t,
-                        const struct wf_roster *r)
+                        const struct wf_shift_roster *r)
 {
     c->shifts.n = c->n_names = 0;
     c->shifts.steps = wf_arena_calloc(keep, t->n + 1, sizeof *t->steps);
@@ -263,7 +265,7 @@ static void evaluate(struct wf_op *op, struct wf_arena *keep, const Wf__Schedule
 {
     enum { LOOKUP = 8 }; // reading a user or an override costs about as much as this many shifts
     struct wf_timeline t = {0};
-    struct wf_roster r = {.n = 0};
+    struct wf_shift_roster r = {.n = 0};
 
     c->n_overrides = n;
     c->overrides = wf_arena_calloc(keep, n + 1, sizeof *c->overrides);
@@ -311,7 +313,7 @@ const struct wf_coverage *wf_shifts_of_rules(struct wf_op *op, const Wf__Schedul
 {
     struct wf_coverage *c = wf_arena_calloc(op->arena, 1, sizeof *c);
     struct wf_timeline t = {0};
-    struct wf_roster r = {.n = 0};
+    struct wf_shift_roster r = {.n = 0};
 
     c->exists = true;
     c->ends = (wf_unix_ms)plan->ends * WF_MINUTE_MS;

@@ -9,7 +9,7 @@
 #include "state/core/machine.h"
 
 // The people of a timeline by number.
-struct wf_roster {
+struct wf_shift_roster {
     const char *names[WF_PEOPLE_MAX];
     // Somebody without access has one more number for each override that puts them in another's
     // place. Later overrides take hours from that number, and the rest goes back.
@@ -21,10 +21,10 @@ struct wf_roster {
 };
 
 // The person's numbers, and those whose hours go back to them.
-wf_people wf_roster_person(const struct wf_roster *r, const char *name);
+wf_people wf_roster_person(const struct wf_shift_roster *r, const char *name);
 
 // Fills the empty roster and timeline. list has the schedule's overrides, in the order in which they apply.
 void wf_shifts_stack(struct wf_op *op, struct wf_planned_schedule rules, Wf__Override *const *list,
-                     size_t n, struct wf_roster *r, struct wf_timeline *t);
+                     size_t n, struct wf_shift_roster *r, struct wf_timeline *t);
 
 #endif
