@@ -102,7 +102,7 @@ def test_consequences(c: Company) -> None:
                            "schedule.ops": rotation("bo", "cy", "dan")}), "lost will reach nobody", "cannot be paged")
 
     step("a viewer sees the same gap as an admin")
-    gap = {"schedule.ops": rotation("bo", "cy", days=4)}
+    gap = {"schedule.ops": rotation("bo", "cy", days=8)}  # the running shift is kept, and ends in five days
     seen = c.warnings(gap)
     check_says(seen, "Nobody", "ops", "shop")
     check(c.warnings(gap, "-refresh=false", token=c.token("review", "viewer")) == seen, "the viewer's plan differs")

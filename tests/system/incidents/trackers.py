@@ -88,7 +88,8 @@ def create_across_a_failover():
         check(INCIDENT in team.mock.text(team.ticket.body), str(team.ticket.body))
         team.mock.index = None
     check(teams[0].ticket.labels == ["postmortem"], "no label")
-    check("openTasks" not in pager.call("IncidentService/GetIncident", incidentId="INC-1")["incident"], "open tasks")
+    tasks = pager.call("IncidentService/GetBrief", incidentId="INC-1")["tasks"]
+    check([task["ticket"] for task in tasks] == [team.mock.key(team.ticket) for team in teams], str(tasks))
     c.start_node(leader)
 
 
