@@ -231,9 +231,8 @@ with InitCluster() as c, HttpMock() as receiver:
     cli.ok("export", c.home + "/export")
     check("Nothing to change" in cli.ok("apply", c.home + "/export"), "export and apply disagree")
     cli.ok("tracker", "delete", "hub", "-y")
-    for title in "Left out", "Kept later":
-        cli.ok("task", "add", "1", title)
-    check("Kept later" in (out := cli.ok("action", "from-tasks", "1", "--task", "5", "--no-ticket")), out)
+    numbers = [cli.ok("task", "add", "1", title, "-q").strip() for title in ("Left out", "Kept later")]
+    check("Kept later" in (out := cli.ok("action", "from-tasks", "1", "--task", numbers[1], "--no-ticket")), out)
     check("Left out" not in out and cli("action", "from-tasks", "1", "--task", "four")[0] != 0, out)
     check(action(3)["ticket"]["state"].endswith("DISCONNECTED") and action(3)["ticket"]["url"], str(action(3)))
     print(cli.ok("action", "list", "--all"), cli.ok("tracker", "show", "cloud"), cli.ok("postmortem", "show", "1"))
