@@ -149,7 +149,7 @@ int wf_cli_run_confirm_demotion(struct wf_cli *cli)
         code = wf_cli_call_pages(cli, "/watchfire.v1.AccountService/ListAccounts", &query.base,
                                  "accounts", &list);
     }
-    if (code == WF_CLI_EXIT_OK)
+    if (code == WF_CLI_EXIT_OK && list)
         code = confirm(cli, *request, (const void *)list);
     protobuf_c_message_free_unpacked(list, NULL);
     protobuf_c_message_free_unpacked(message, NULL);

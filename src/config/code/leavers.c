@@ -95,14 +95,16 @@ static void note(const struct edit *e, const char *leaver, const char *successor
 // successors of a user who left before schema 10 are unknown, so anybody counts.
 static bool is_unedited(const struct edit *e, struct names wanted, struct names stored)
 {
-    for (size_t i = 0; wanted.n == stored.n && i < wanted.n; i++) {
+    if (!stored.all || wanted.n != stored.n)
+        return false;
+    for (size_t i = 0; i < wanted.n; i++) {
         const Wf__Removal *r = removal_of(e->leavers, wanted.all[i]);
         if (!g_str_equal(wanted.all[i], stored.all[i]) &&
             !(r && (r->n_shifts_successors == 0 ||
                     succeeds(e->leavers, stored.all[i], wanted.all[i], SUCCESSIONS_MAX))))
             return false;
     }
-    return wanted.n == stored.n;
+    return true;
 }
 
 // Returns a successor of the leaver who has more places in the cluster's list than in the files', or NULL.
@@ -129,7 +131,8 @@ static void edit_list(const struct edit *e, const ProtobufCFieldDescriptor *f, P
         const char *leaver = wanted.all[i];
         if (!removal_of(e->leavers, leaver))
             continue;
-        const char *successor = unedited ? now.all[i] : successor_in(e, leaver, wanted, now);
+        const char *successor =
+            unedited && now.all ? now.all[i] : successor_in(e, leaver, wanted, now);
         if (!successor) {
             successor = usual_successor(e->leavers, leaver, true);
             if (!rotation &&

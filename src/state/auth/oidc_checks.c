@@ -127,6 +127,14 @@ static void begin(struct wf_op *op, const char *user)
         wf_refuse(op, WF_ABORTED, WF_WHY_STALE_REVISION, "the check is not due");
 }
 
+// The refresh token has expired. Or the new token is too long, and the old token may be spent.
+static bool leaves_no_token(const struct wf_op *op, const Wf__OidcCheckCommand *c)
+{
+    if (c->step == WF__OIDC_CHECK_STEP__ACCEPTED)
+        return c->refresh_token && !is_storable(c->refresh_token);
+    return c->step == WF__OIDC_CHECK_STEP__EXPIRED && wf_has_schema(op, WF_SCHEMA_10);
+}
+
 void wf_oidc_check(struct wf_op *op, const Wf__OidcCheckCommand *c)
 {
     if (!wf_db_int(&op->s->db, 0, "SELECT 1 FROM oidc_refresh_tokens WHERE user = ? AND serial = ?",
@@ -139,14 +147,12 @@ void wf_oidc_check(struct wf_op *op, const Wf__OidcCheckCommand *c)
         log_out_refused(op, c->user);
     } else if (c->step == WF__OIDC_CHECK_STEP__DISABLED && wf_has_schema(op, WF_SCHEMA_10)) {
         disable(op, c->user);
-    } else if (c->step == WF__OIDC_CHECK_STEP__EXPIRED && wf_has_schema(op, WF_SCHEMA_10)) {
+    } else if (leaves_no_token(op, c)) {
         wf_oidc_checks_forget(op, c->user);
     } else if (c->step != WF__OIDC_CHECK_STEP__ACCEPTED) {
         postpone(op, c->user, WF_OIDC_CHECK_RETRY_MS, wf_arena_cut(op->arena, c->error, ERROR_MAX));
     } else if (is_storable(c->refresh_token)) {
         store(op, c->user, c->refresh_token);
-    } else if (c->refresh_token) { // the new token is too long, and the old token may be spent
-        wf_oidc_checks_forget(op, c->user);
     } else {
         postpone(op, c->user, WF_OIDC_CHECK_MS, "");
     }

@@ -241,7 +241,7 @@ static size_t find_periods(const struct edit *e, const Wf__Shift *people, wf_peo
         if (on_call & removed || wf_coverage_at(primary, at, &until) & in_primary ||
             (at != last_end && n == KEPT_MAX))
             break;
-        if (at != last_end) {
+        if (n == 0 || at != last_end) {
             Wf__Shift *s = WF_NEW(a, Wf__Shift, wf__shift__init);
             *s = *people;
             s->starts_at = wf_arena_time(a, at);

@@ -97,11 +97,9 @@ static inline const char *pages(void)
 
     wait_for(0);
     for (const struct message *m; (m = next_message());) {
-        char user[64], channel[16];
-        int alert;
-        if (sscanf(m->line, "%*d %63s %15s ALT-%d", user, channel, &alert) ==
-            3) // NOLINT(cert-err34-c)
-            all = wf_arena_printf(&arena, "%s%s %s ALT-%d;", all, user, channel, alert);
+        char user[64], channel[16], alert[16];
+        if (sscanf(m->line, "%*s %63s %15s ALT-%15[0-9]", user, channel, alert) == 3)
+            all = wf_arena_printf(&arena, "%s%s %s ALT-%s;", all, user, channel, alert);
     }
     return all;
 }

@@ -131,7 +131,8 @@ def named_in_files():
     cli.ok("user", "remove", "eve", "--successor", "fay", "--shifts-to", "gus", "-y")
     print(out := cli.ok("apply", setup(["eve", "fay", "gus"]), "--dry-run", "--exit-code"))
     out = " ".join(out.split())
-    check("user eve stays removed" in out and "schedule cms still names eve, who has left. gus takes their place" in out, out)
+    check("user eve stays removed" in out
+          and "schedule cms still names eve, who has left. gus takes their place" in out, out)
 
     step("an edit of her rotation, and a new schedule, apply with her successors")
     cli.ok("apply", setup(["hal", "eve", "fay", "gus"], ["new"]), "-y")
@@ -146,7 +147,8 @@ def named_in_files():
     print(preview := cli.ok("user", "restore", "eve", "--dry-run"))
     check(re.search(r"contact method +SMS", preview) and re.search(r"schedule +cms", preview), preview)
     print(cli.ok("user", "restore", "eve", "-y"))
-    check(stored("schedule", "cms")["layers"][0]["users"] == ["hal", "eve", "fay", "gus"], "she has not got her turn back")
+    check(stored("schedule", "cms")["layers"][0]["users"] == ["hal", "eve", "fay", "gus"],
+          "she has not got her turn back")
     check([step["users"] for step in stored("policy", "cms")["steps"]] == [["eve"], ["eve", "gus"]], "nor her steps")
     check(cli("--token", token, "alert", "list")[0] != 0, "her old token works")
     c.page("eve")

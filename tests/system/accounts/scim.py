@@ -194,7 +194,8 @@ def corrections(scim):
     print(shown := cli.ok("user", "confirm-demotion", "--all", "--dry-run"))
     check("sam becomes a viewer" in shown and role_of("sam") == "responder", shown)
     says("will reach nobody", "user", "confirm-demotion", "--all", "--dry-run")
-    cli.ok("schedule", "create", "solo", "-u", "sam", "--timezone", "UTC", "--every", "week", "--start", "2026-01-05T09:00")
+    cli.ok("schedule", "create", "solo", "-u", "sam", "--timezone", "UTC", "--every", "week",
+           "--start", "2026-01-05T09:00")
     says("nobody (was sam)", "user", "confirm-demotion", "sam", "--dry-run")
     cli.ok("schedule", "delete", "solo", "--yes")
     says("will reach nobody", "user", "confirm-demotion", "--all", "--yes")

@@ -138,7 +138,8 @@ def without_quorum():
         node.process.kill()
     change = json.dumps({"Operations": [{"op": "replace", "value": {"active": False}}]})
     for method, body in ("PATCH", change), ("GET", None), ("PATCH", change):
-        answer = Browser(c, c.nodes[0]).open(method, "/scim/v2/Users/" + user, body, authorization="Bearer " + scim.token)
+        answer = Browser(c, c.nodes[0]).open(method, "/scim/v2/Users/" + user, body,
+                                             authorization="Bearer " + scim.token)
         check(answer.status == 429 and answer.headers["retry-after"].isdigit(), (method, answer.status, answer.read()))
 
 

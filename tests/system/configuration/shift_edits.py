@@ -88,12 +88,15 @@ with Cluster(1) as c:
     step("a time is read in the zone beside it")
     cli.ok("policy", "create", "p", "--step", "schedule:backup")
     cli.ok("service", "create", "web", "--policy", "p")
-    start = (datetime.now(ZoneInfo("America/New_York")) + timedelta(days=9)).replace(hour=22, minute=0, second=0, microsecond=0)
+    start = (datetime.now(ZoneInfo("America/New_York")) + timedelta(days=9)).replace(
+        hour=22, minute=0, second=0, microsecond=0)
     local, period = f"{start:%Y-%m-%dT%H:%M}", [start, start + timedelta(minutes=90)]
     for kind, zone in ("maintenance", "America/New_York"), ("silence", "america/new_york"), ("silence", "US/Eastern"):
         made = answer(f"{kind} create work --service web --from {local} --until 23:30 --timezone {zone}")[kind]
-        check([datetime.fromisoformat(made[end]) for end in ("startsAt", "endsAt")] == period, f"{kind} in {zone}: {made}")
+        check([datetime.fromisoformat(made[end]) for end in ("startsAt", "endsAt")] == period,
+              f"{kind} in {zone}: {made}")
         cli.ok(kind, "delete", "work", "-y")
-    layer = answer(f"schedule update backup --layer-end {local} --timezone Asia/Tokyo --layer-timezone America/New_York")
+    layer = answer(f"schedule update backup --layer-end {local} --timezone Asia/Tokyo "
+                   "--layer-timezone America/New_York")
     check(datetime.fromisoformat(layer["schedule"]["layers"][0]["endsAt"]) == start, "the layer's zone does not count")
     says(f"silence create work --service web --until {local} --timezone Mars/Olympus", "has no time zone", code=2)
