@@ -12,7 +12,7 @@ const NO_OVERWRITE = {
     'Announce ${incident.id}',
     'Open ${incident.id} to everyone',
     'Merge ${incident.id}',
-    'Open tasks of ${incident.id}',
+    'Due date of task ${taskNumber}',
     'Skip this post-mortem',
     'Take command',
   ],
@@ -29,7 +29,7 @@ const NO_OVERWRITE = {
     'Take a role',
     'prompt.text',
   ],
-  'creates an incident': ['Declare an incident from ${alert.id}'],
+  'creates an incident': ['Declare an incident from ${alert.id}', 'Record a past incident'],
   'sends the form of a status update, which is tested below': ['Post despite the wording advice'],
   "sends the incident's revision, and shows the refusal": ['Ticket of action item ${number}'],
   "sends the post-mortem's revision": ['History', "Publish the {isPublic ? 'public' : 'internal'} version"],
@@ -181,6 +181,16 @@ await withServer(async (server) => {
       fields: [
         typed('Customers affected', async () => `${(await incident()).impact?.customersAffected}`, String),
         typed('Support tickets', async () => `${(await incident()).impact?.supportTickets}`, String),
+      ],
+    },
+    'Times of ${incident.id}': {
+      open: inMenu('Correct start and end'),
+      fields: [
+        typed(
+          'Began',
+          async () => (await incident()).startedAt?.slice(0, 16),
+          (n) => new Date(Date.now() - DAY - n * 3_600_000).toISOString().slice(0, 16),
+        ),
       ],
     },
     'Change the severity to SEV${severity}': {
