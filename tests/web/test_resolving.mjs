@@ -91,6 +91,6 @@ await withServer(async (server) => {
   await look(page, 'record');
   await click('Record', dialog);
   await page.waitForURL('**/i/2');
-  await sees(page, 'recorded INC-2 afterwards');
+  await sees(page, 'Recorded afterwards as SEV3');
   await look(page, 'recorded');
 });

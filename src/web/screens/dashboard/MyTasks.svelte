@@ -54,3 +54,14 @@
     {/if}
   </section>
 {/if}
+
+<style>
+  .list > li {
+    flex-wrap: nowrap;
+    align-items: center;
+  }
+  .list > li > button {
+    flex: none;
+    margin-left: 0;
+  }
+</style>

@@ -59,7 +59,11 @@
       who = actorOf(event);
     if (what.case === 'note' && !did) return { lead: `${who}:`, author: event.actor?.name, wrote };
     if (what.case === 'declared')
-      return { lead: `Declared as SEV${what.value.severity}`, icon: 'flame', did: `· ${who}: ${what.value.title}` };
+      return {
+        lead: `${what.value.recordedAfterwards ? 'Recorded afterwards' : 'Declared'} as SEV${what.value.severity}`,
+        icon: 'flame',
+        did: `· ${who}: ${what.value.title}`,
+      };
     if (what.case === 'status')
       return {
         lead: what.value.kind === StatusKind.UPDATE ? 'Status update' : `Status update: ${postKinds[what.value.kind]}`,
