@@ -8,6 +8,7 @@
 #include "state/alerts/alerts.h"
 #include "state/services/restriction.h"
 #include "state/probes/silenced.h"
+#include "watchfire/v1/action.pb-c.h"
 
 static bool is_personal(const ProtobufCMessage *request)
 {
@@ -24,7 +25,8 @@ static bool reads_events(const ProtobufCMessage *request)
 bool wf_state_depends_on_caller(struct wf_state_reader *r, const struct wf_principal *who,
                                 const ProtobufCMessage *request)
 {
-    if (request->descriptor == &wf__get_redactable_text_request__descriptor ||
+    if (request->descriptor == &wf__get_allowed_actions_request__descriptor ||
+        request->descriptor == &wf__get_redactable_text_request__descriptor ||
         request->descriptor == &wf__preview_redaction_request__descriptor ||
         request->descriptor == &wf__list_audit_entries_request__descriptor ||
         request->descriptor == &wf__get_evidence_request__descriptor ||

@@ -8,6 +8,7 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "proto/time.h"
+#include "query/actions/actions.h"
 #include "query/outages/silent_sources.h"
 #include "query/postmortems/follow_ups.h"
 #include "state/accounts/accounts.h"

@@ -213,10 +213,19 @@ static int least_role(const struct wf_op *op, const struct rule *rule)
     }
 }
 
+bool wf_need_method(struct wf_op *op)
+{
+    const struct rule *rule = find_rule(op->cmd);
+    struct wf_err why;
+
+    return (wf_check_credential(op->who, (int)op->cmd->request_case, &why) == WF_OK &&
+            wf_check_call(op->who, rule->method, least_role(op, rule), &why) == WF_OK) ||
+           wf_refuse_err(op, &why);
+}
+
 static bool may_ask(struct wf_op *op, const struct rule *rule)
 {
     bool node = op->actor->kind == WF__ACTOR_KIND__NODE;
-    struct wf_err why;
 
     if (rule->role == BY_NODE)
         return node ? wf_need_signature(op)
@@ -226,11 +235,7 @@ static bool may_ask(struct wf_op *op, const struct rule *rule)
         return wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_NODE,
                          "%s is a node, and cannot make changes: use a user's certificate or token",
                          op->actor->name);
-    if (!wf_need_certificate(op))
-        return false;
-    return (wf_check_credential(op->who, (int)op->cmd->request_case, &why) == WF_OK &&
-            wf_check_call(op->who, rule->method, least_role(op, rule), &why) == WF_OK) ||
-           wf_refuse_err(op, &why);
+    return wf_need_certificate(op) && wf_need_method(op);
 }
 
 // Logins and changes of command have their own rules without a quorum.

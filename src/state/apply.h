@@ -27,6 +27,9 @@ int wf_apply_command(struct wf_state *s, struct wf_bytes command, uint64_t via, 
 // refused part changes nothing.
 void wf_apply_part(struct wf_op *op);
 
+// Checks that the caller's role, scopes and credential allow op->cmd, which must be a user's command.
+bool wf_need_method(struct wf_op *op);
+
 // Call when the time of this batch is before that of the previous one: see wf_cluster_set_back().
 void wf_apply_set_back(struct wf_state *s, wf_unix_ms before);
 

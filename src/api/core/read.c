@@ -25,6 +25,7 @@
 #include "query/caller_reads.h"
 #include "query/wording/descriptions.h"
 #include "query/alerts/alert_search.h"
+#include "watchfire/v1/action.pb-c.h"
 #include "watchfire/v1/log.pb-c.h"
 
 enum {
@@ -389,6 +390,9 @@ static void answer_on_pool(struct wf_api *api, struct wf_call *call,
 static bool stays_on_loop(const ProtobufCMessage *request)
 {
     const ProtobufCMessageDescriptor *d = request->descriptor;
+    const Wf__GetAllowedActionsRequest *actions = (const void *)request;
+    if (d == &wf__get_allowed_actions_request__descriptor)
+        return actions->n_objects == 1 && !actions->with_targets;
     return d == &wf__get_incident_request__descriptor || d == &wf__get_brief_request__descriptor ||
            d == &wf__get_alert_request__descriptor || d == &wf__get_user_request__descriptor ||
            d == &wf__get_alert_runbook_request__descriptor ||

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/core/spooling.h"
 
+#include <string.h>
+
 #include "api/core/trust.h"
 #include "api/core/visit.h"
 #include "base/limits/alerts.h"
@@ -15,6 +17,7 @@
 #include "state/degraded/posts.h"
 #include "state/degraded/spooled.h"
 #include "query/alerts/alert_search.h"
+#include "watchfire/v1/action.pb-c.h"
 
 // The board shows a new leader first, and also if the thread of degraded mode has stopped.
 bool wf_quorum_is_lost(const struct wf_api *api)
@@ -134,8 +137,21 @@ static bool copy_has_page(const Wf__ListAlertsRequest *list)
             page.below >= WF_PROVISIONAL);
 }
 
+// True if GetAllowedActions asks about something that only this server's copy shows as it is now.
+static bool has_spooled_object(const struct wf_api *api, const Wf__GetAllowedActionsRequest *q)
+{
+    static const char alert[] = "alert/", incident[] = "incident/";
+    const char *first = q->n_objects > 0 ? q->objects[0] : "";
+
+    if (strncmp(first, incident, strlen(incident)) == 0)
+        return wf_spool_has_incident(api, first + strlen(incident));
+    return strncmp(first, alert, strlen(alert)) == 0 && wf_spool_stranded(api);
+}
+
 bool wf_spool_answers(const struct wf_api *api, const ProtobufCMessage *request)
 {
+    if (request->descriptor == &wf__get_allowed_actions_request__descriptor)
+        return has_spooled_object(api, (const void *)request);
     if (wf_spool_has_incident(api, wf_field_text(request, "incident_id")) ||
         (wf_spool_has_posts(api) &&
          (request->descriptor == &wf__get_prompt_request__descriptor ||

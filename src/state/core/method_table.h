@@ -255,6 +255,7 @@
     READ(Migration, ListImportRecords, ADMIN, PLAIN, NULL, wf_query_import_records) \
     READ(Config, ListDependents, VIEWER, PROVISIONAL, NULL, wf_query_dependents_and_keys) \
     READ(Name, GetDisplayNames, VIEWER, PROVISIONAL, NULL, wf_query_display_names) \
+    READ(Action, GetAllowedActions, VIEWER, PROVISIONAL, NULL, wf_query_allowed_actions) \
     WF_KINDS(WF_KIND_METHODS, WRITE, READ) \
     WRITE(Silence, CreateSilence, RESPONDER, CHAT, CREATE_SILENCE, create_silence, wf_thing_create) \
     WRITE(Silence, UpdateSilence, RESPONDER, PLAIN, UPDATE_SILENCE, update_silence, wf_thing_update) \

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "query/actions/actions.h"
+
+#include <string.h>
+
+#include "query/actions/trial.h"
+#include "state/core/queries/reader.h"
+
+enum { OBJECTS_MAX = 200, OBJECTS_WITH_TARGETS_MAX = 10 };
+
+static const struct kind {
+    const char *prefix;
+    bool (*try)(struct wf_trial *t, const char *id);
+} kinds[] = {
+    {"alert/", wf_try_alert},
+    {"incident/", wf_try_incident},
+    {"maintenance/", wf_try_maintenance},
+    {"override/", wf_try_override},
+    {"service/", wf_try_service},
+    {"server/", wf_try_server},
+};
+
+static const struct kind *kind_of(const char *object)
+{
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+        if (strncmp(object, kinds[i].prefix, strlen(kinds[i].prefix)) == 0)
+            return &kinds[i];
+    return NULL;
+}
+
+static Wf__ObjectActions *try_object(struct wf_trial *t, const char *object)
+{
+    const struct kind *kind = kind_of(object);
+
+    t->out = WF_NEW(t->op.arena, Wf__ObjectActions, wf__object_actions__init);
+    t->out->object = object;
+    t->op.incident = NULL;
+    t->op.private_incident = 0;
+    return kind && kind->try(t, object + strlen(kind->prefix)) ? t->out : NULL;
+}
+
+static int check_request(const Wf__GetAllowedActionsRequest *q, struct wf_err *err)
+{
+    int max = q->with_targets ? OBJECTS_WITH_TARGETS_MAX : OBJECTS_MAX;
+
+    if (q->n_objects > (size_t)max)
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_MANY,
+                              "objects has %zu entries: ask for at most %d at once", q->n_objects,
+                              max);
+    for (size_t i = 0; i < q->n_objects; i++)
+        if (!kind_of(q->objects[i]))
+            return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_BAD_NAME,
+                                  "objects[%zu] is not KIND/ID: the kinds are alert, incident, "
+                                  "maintenance, override, service and server",
+                                  i);
+    return WF_OK;
+}
+
+int wf_query_allowed_actions(struct wf_state_reader *r, const Wf__GetAllowedActionsRequest *q,
+                             ProtobufCMessage **out, struct wf_err *err)
+{
+    static const struct wf_principal nobody = {0};
+    Wf__GetAllowedActionsResponse *answer =
+        WF_NEW(&r->arena, Wf__GetAllowedActionsResponse, wf__get_allowed_actions_response__init);
+    struct wf_trial t;
+    int rc = check_request(q, err);
+
+    if (rc != WF_OK)
+        return rc;
+    answer->objects = wf_reader_rows(r, q->n_objects);
+    wf_trial_open(&t, r, r->caller ? r->caller : &nobody);
+    t.with_targets = q->with_targets;
+    for (size_t i = 0; i < q->n_objects; i++)
+        if ((answer->objects[answer->n_objects] = try_object(&t, q->objects[i])))
+            answer->n_objects++;
+    wf_trial_close(&t);
+    // The copy for degraded mode lacks resolved alerts. The caller then asks the real state.
+    if (r->state->alone && answer->n_objects == 0)
+        return wf_fail(err, WF_NOT_FOUND, "this server's copy has none of these objects");
+    *out = &answer->base;
+    return WF_OK;
+}
+
+const Wf__ObjectActions *wf_allowed_actions(struct wf_state_reader *r,
+                                            const struct wf_principal *who, const char *object,
+                                            bool with_targets)
+{
+    struct wf_trial t;
+
+    wf_trial_open(&t, r, who);
+    t.with_targets = with_targets;
+    const Wf__ObjectActions *actions = try_object(&t, object);
+    wf_trial_close(&t);
+    return actions;
+}
+
+const Wf__ObjectAction *wf_action_possible(const Wf__ObjectActions *actions, const char *name)
+{
+    for (size_t i = 0; actions && i < actions->n_actions; i++)
+        if (strcmp(actions->actions[i]->name, name) == 0 && !*actions->actions[i]->refusal_reason)
+            return actions->actions[i];
+    return NULL;
+}
