@@ -145,7 +145,8 @@ static bool has_spooled_object(const struct wf_api *api, const Wf__GetAllowedAct
 
     if (strncmp(first, incident, strlen(incident)) == 0)
         return wf_spool_has_incident(api, first + strlen(incident));
-    return strncmp(first, alert, strlen(alert)) == 0 && wf_spool_stranded(api);
+    // The copy is read on the loop. Every action with targets needs a quorum anyway.
+    return strncmp(first, alert, strlen(alert)) == 0 && !q->with_targets && wf_spool_stranded(api);
 }
 
 bool wf_spool_answers(const struct wf_api *api, const ProtobufCMessage *request)

@@ -6,7 +6,9 @@
 #include "query/actions/trial.h"
 #include "state/core/queries/reader.h"
 
-enum { OBJECTS_MAX = 200, OBJECTS_WITH_TARGETS_MAX = 10 };
+enum { OBJECTS_MAX = 200, OBJECTS_WITH_TARGETS_MAX = 10, ACTIONS_MAX = 32 };
+// For each action. A storm can have a hundred times as many alerts to merge into.
+enum { CANDIDATES_MAX = 2000 };
 
 static const struct kind {
     const char *prefix;
@@ -16,6 +18,7 @@ static const struct kind {
     {"incident/", wf_try_incident},
     {"maintenance/", wf_try_maintenance},
     {"override/", wf_try_override},
+    {"schedule/", wf_try_schedule},
     {"service/", wf_try_service},
     {"server/", wf_try_server},
 };
@@ -47,11 +50,15 @@ static int check_request(const Wf__GetAllowedActionsRequest *q, struct wf_err *e
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_MANY,
                               "objects has %zu entries: ask for at most %d at once", q->n_objects,
                               max);
+    if (q->n_actions > ACTIONS_MAX)
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_MANY,
+                              "actions has %zu entries: name at most %d, or none for all",
+                              q->n_actions, ACTIONS_MAX);
     for (size_t i = 0; i < q->n_objects; i++)
         if (!kind_of(q->objects[i]))
             return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_BAD_NAME,
                                   "objects[%zu] is not KIND/ID: the kinds are alert, incident, "
-                                  "maintenance, override, service and server",
+                                  "maintenance, override, schedule, service and server",
                                   i);
     return WF_OK;
 }
@@ -70,6 +77,9 @@ int wf_query_allowed_actions(struct wf_state_reader *r, const Wf__GetAllowedActi
     answer->objects = wf_reader_rows(r, q->n_objects);
     wf_trial_open(&t, r, r->caller ? r->caller : &nobody);
     t.with_targets = q->with_targets;
+    t.only = q->actions;
+    t.n_only = q->n_actions;
+    t.candidates_max = CANDIDATES_MAX;
     for (size_t i = 0; i < q->n_objects; i++)
         if ((answer->objects[answer->n_objects] = try_object(&t, q->objects[i])))
             answer->n_objects++;
@@ -92,6 +102,21 @@ const Wf__ObjectActions *wf_allowed_actions(struct wf_state_reader *r,
     const Wf__ObjectActions *actions = try_object(&t, object);
     wf_trial_close(&t);
     return actions;
+}
+
+const Wf__ObjectAction *wf_allowed_targets(struct wf_state_reader *r,
+                                           const struct wf_principal *who, const char *object,
+                                           const char *action)
+{
+    struct wf_trial t;
+
+    wf_trial_open(&t, r, who);
+    t.with_targets = true;
+    t.only = &action;
+    t.n_only = 1;
+    const Wf__ObjectActions *actions = try_object(&t, object);
+    wf_trial_close(&t);
+    return wf_action_possible(actions, action);
 }
 
 const Wf__ObjectAction *wf_action_possible(const Wf__ObjectActions *actions, const char *name)

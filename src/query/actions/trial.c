@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "query/actions/trial.h"
 
+#include <string.h>
+
+#include "base/text/words.h"
 #include "state/alert_rules/holds.h"
 #include "state/apply.h"
 #include "state/auth/principal.h"
+#include "state/core/allowance.h"
 #include "state/core/db/schema.h"
 #include "state/core/methods.h"
 #include "state/core/queries/read_time.h"
@@ -29,12 +33,14 @@ static struct wf_state *borrow(struct wf_state_reader *r)
     return s;
 }
 
-// Forgets the last refusal, and keeps the command.
+// Forgets the last refusal and what wf_as_admin() has noted, and keeps the command.
 static void clear(struct wf_op *op)
 {
     wf__result__init(&op->result);
     wf__error_detail__init(&op->detail);
     op->within = "";
+    op->display = op->who->display_name;
+    op->by_admin = false;
 }
 
 void wf_trial_open(struct wf_trial *t, struct wf_state_reader *r, const struct wf_principal *who)
@@ -78,37 +84,48 @@ static const Wf__Command *command_of(struct wf_arena *a, int command_case)
     return c;
 }
 
+static bool is_wanted(const struct wf_trial *t, const char *name)
+{
+    for (size_t i = 0; i < t->n_only; i++)
+        if (strcmp(t->only[i], name) == 0)
+            return true;
+    return t->n_only == 0;
+}
+
 bool wf_trial_begin(struct wf_trial *t, const char *name, int command_case)
 {
     struct wf_op *op = &t->op;
 
     clear(op);
-    op->cmd = command_of(op->arena, command_case);
+    t->candidates = 0;
     t->action = WF_NEW(op->arena, Wf__ObjectAction, wf__object_action__init);
+    if (!is_wanted(t, name)) {
+        t->action->refusal_reason = "NOT_TRIED"; // the answer leaves this action out
+        return false;
+    }
+    op->cmd = command_of(op->arena, command_case);
     t->action->name = name;
     t->action->method = wf_method_of(op->cmd);
     t->action->needs_quorum = !wf_command_is(command_case, WF_TRAIT_SPOOLED | WF_TRAIT_POST) &&
                               !wf_is_command_change(command_case);
     t->out->actions = wf_arena_grow(op->arena, t->out->actions, t->out->n_actions, t->action);
     t->out->n_actions++;
-    return wf_need_method(op);
+    return wf_need_method(op) && wf_need_allowance(op);
 }
 
 bool wf_trial_end(struct wf_trial *t)
 {
-    bool possible = wf_fits(&t->op);
-
-    if (!possible) {
-        t->action->refusal_reason = t->op.detail.reason;
+    if (!wf_fits(&t->op)) {
+        t->action->refusal_reason = wf_text_or(t->op.detail.reason, "REFUSED");
         t->action->refusal = t->op.result.messages[0];
     }
     clear(&t->op);
-    return possible;
+    return !*t->action->refusal_reason;
 }
 
 bool wf_trial_wants_targets(const struct wf_trial *t)
 {
-    return t->with_targets && !*t->action->refusal_reason;
+    return t->with_targets && !*t->action->refusal_reason && !t->action->more_targets;
 }
 
 void wf_trial_target(struct wf_trial *t, const char *id, bool accepted)
@@ -120,5 +137,7 @@ void wf_trial_target(struct wf_trial *t, const char *id, bool accepted)
             wf_arena_grow(t->op.arena, a->targets, a->n_targets, wf_arena_text(t->op.arena, id));
         a->n_targets++;
     }
+    if (wf_trial_wants_targets(t) && ++t->candidates == t->candidates_max)
+        a->more_targets = true;
     clear(&t->op);
 }

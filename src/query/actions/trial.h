@@ -15,12 +15,16 @@ struct wf_trial {
     struct wf_op op; // of the caller, at the time of the read
     struct wf_state_reader *reader;
     bool with_targets;
+    const char *const *only; // if n_only > 0, the other actions are neither tried nor listed
+    size_t n_only;
+    size_t candidates, candidates_max; // tried as targets of the last action; max 0: no limit
     Wf__ObjectActions *out;
     Wf__ObjectAction *action; // the last one that was tried
     struct wf_db *lender;     // whose connection op.s has borrowed, or NULL
 };
 
 // Until wf_trial_close(), the reader's connection is op.s->db. Use it through either.
+// Call no wf_state_...() query meanwhile: it would reset the arena, which holds op.s.
 void wf_trial_open(struct wf_trial *t, struct wf_state_reader *r, const struct wf_principal *who);
 void wf_trial_close(struct wf_trial *t);
 
@@ -32,7 +36,7 @@ void wf_trial_close(struct wf_trial *t);
 // Adds a target to the last action, unless the check is false or refuses.
 #define WF_TRY_TARGET(t, id, check) wf_trial_target(t, id, wf_trial_wants_targets(t) && (check))
 
-// True if targets were asked for, and the last action is possible.
+// True if targets were asked for, the last action is possible, and more candidates may be tried.
 bool wf_trial_wants_targets(const struct wf_trial *t);
 
 // The parts of the macros. wf_trial_end() returns whether the action is possible.
@@ -45,6 +49,7 @@ bool wf_try_alert(struct wf_trial *t, const char *id);
 bool wf_try_incident(struct wf_trial *t, const char *id);
 bool wf_try_maintenance(struct wf_trial *t, const char *name);
 bool wf_try_override(struct wf_trial *t, const char *id);
+bool wf_try_schedule(struct wf_trial *t, const char *name);
 bool wf_try_service(struct wf_trial *t, const char *name);
 bool wf_try_server(struct wf_trial *t, const char *name);
 

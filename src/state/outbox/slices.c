@@ -223,7 +223,10 @@ void wf_slices_before_all(struct wf_db *db, const char *user)
 
 void wf_slices_before_alert(struct wf_op *op, int64_t alert)
 {
-    if (!wf_has_schema(op, WF_SCHEMA_7))
+    // No real command: query/actions/trial.h runs checks on a reader, which cannot write.
+    bool only_checks = op->dry && !op->undo && !op->cmd->caller;
+
+    if (!wf_has_schema(op, WF_SCHEMA_7) || only_checks)
         return;
     unsigned jobs = catch_up(&op->s->db, NULL, alert, alert);
     // Tests compare runs with tiny slices and without any, so their ticks must end after the same timers.

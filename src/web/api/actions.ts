@@ -3,7 +3,7 @@
 import { ActionService, type ObjectAction, type ObjectActions } from '$proto/action_pb';
 import { client } from './client';
 
-export type ObjectKind = 'alert' | 'incident' | 'maintenance' | 'override' | 'service' | 'server';
+export type ObjectKind = 'alert' | 'incident' | 'maintenance' | 'override' | 'schedule' | 'service' | 'server';
 
 const BATCH = 200; // the API's limit
 
@@ -31,13 +31,15 @@ export class Actions {
   // Keeps the candidates that the action accepts. They must have been read with targets.
   targets<T>(name: string, candidates: T[], idOf: (candidate: T) => string): T[] {
     const valid = new Set(this.get(name)?.targets);
-    return this.answer ? candidates.filter((candidate) => valid.has(idOf(candidate))) : candidates;
+    return this.answer && !this.get(name)?.moreTargets
+      ? candidates.filter((candidate) => valid.has(idOf(candidate)))
+      : candidates;
   }
 }
 
-async function read(objects: string[], withTargets: boolean): Promise<ObjectActions[]> {
+async function read(objects: string[], withTargets: boolean, actions: string[] = []): Promise<ObjectActions[]> {
   try {
-    return (await client(ActionService).getAllowedActions({ objects, withTargets })).objects;
+    return (await client(ActionService).getAllowedActions({ objects, withTargets, actions })).objects;
   } catch {
     return []; // see Actions
   }
@@ -47,11 +49,19 @@ async function read(objects: string[], withTargets: boolean): Promise<ObjectActi
 export const readActions = async (kind: ObjectKind, id: string, withTargets = false): Promise<Actions> =>
   new Actions((await read([`${kind}/${id}`], withTargets))[0]);
 
-// The same for the rows of a list.
-export async function readAllActions(kind: ObjectKind, ids: string[]): Promise<(id: string) => Actions> {
+// Only one action, with its targets.
+export const readTargets = async (kind: ObjectKind, id: string, action: string): Promise<Actions> =>
+  new Actions((await read([`${kind}/${id}`], true, [action]))[0]);
+
+// The same as readActions() for the rows of a list. `only` names the actions that the rows offer.
+export async function readAllActions(
+  kind: ObjectKind,
+  ids: string[],
+  only?: string[],
+): Promise<(id: string) => Actions> {
   const objects = ids.map((id) => `${kind}/${id}`),
     batches = [];
-  while (objects.length) batches.push(read(objects.splice(0, BATCH), false));
+  while (objects.length) batches.push(read(objects.splice(0, BATCH), false, only));
   const answers = new Map((await Promise.all(batches)).flat().map((answer) => [answer.object, answer]));
   return (id) => new Actions(answers.get(`${kind}/${id}`));
 }
