@@ -20,12 +20,12 @@ const WORDING: Record<string, string | ((names: Names, violation?: Violation) =>
     Object.values(names).map((name) => `${name} already has this ID. Choose another ID`)[0],
   NO_PROMPT: 'That question is not open, or is already answered',
   'NO_PROVIDER CreateContact': 'No provider sends on this channel. Ask an admin to add a provider',
-  NO_ROLE: 'You have no role in this cluster. Ask an admin for a role',
+  NO_ROLE: 'You have no access to this cluster. Ask an admin for access',
   'NOT_VERIFIED TestContact': 'Verify and enable a contact method first',
   OVERLAPS: ({ user }) =>
     `An override or a cover request${user ? ` for ${user}` : ''} already covers this period. Cancel it first`,
   PARTS_MISSING: 'Fill in this part before you publish',
-  RECIPIENT_ROLE: ({ user }) => user && `${user} lacks the role that this needs. An admin can change their role`,
+  RECIPIENT_ROLE: ({ user }) => user && `${user} lacks the access level that this needs. An admin can change it`,
   REQUEST_ID_REUSED: 'Your earlier attempt was saved, so this was not sent. Send it again only if you want both',
   'REQUEST_ID_REUSED DeclareIncident':
     'Your earlier attempt has already declared an incident. Declare again only if you need a second incident',

@@ -14,7 +14,7 @@ const NAMES: Record<string, string[] | undefined> = {
   '/schedules': ['Rotations'],
   '/time-off': ['Vacation', 'Absences'],
   '/holidays': ['Holiday calendars'],
-  '/people': ['Users', 'Invite people', 'Roles', 'Service accounts', 'Propose contact method'],
+  '/people': ['Users', 'Invite people', 'Access levels', 'Roles', 'Service accounts', 'Propose contact method'],
   '/services': ['Dependencies', 'Deploys', 'Alert rules', 'Responder labels', 'Fixed responders'],
   '/integrations': ['Integration keys', 'Routing keys', 'Intake'],
   '/health-metrics': ['Vitals'],
