@@ -9,3 +9,15 @@ export const reasonOf = (error: unknown) => ConnectError.from(error).findDetails
 export const passing = (error: unknown) =>
   [Code.Unavailable, Code.DeadlineExceeded, Code.Unknown, Code.Canceled].includes(ConnectError.from(error).code) ||
   reasonOf(error) === 'UNKNOWN_OUTCOME';
+
+// True if the error is the server's answer, such as "not found", and not a failure to answer.
+export const isRefusal = (error: unknown): boolean =>
+  !passing(error) && ConnectError.from(error).code !== Code.Internal;
+
+// For a read whose refusal is expected: `.catch(ifRefused(undefined))`. A failure still fails the query.
+export const ifRefused =
+  <T>(value: T) =>
+  (error: unknown): T => {
+    if (isRefusal(error)) return value;
+    throw error;
+  };

@@ -5,7 +5,9 @@ import { MemberHealth } from '$proto/common_pb';
 import { LogService, type Event } from '$proto/log_pb';
 import { storeAddresses } from './addresses';
 import { client, defuse, editedSince, explain, logInIfNeeded, passing, reasonOf } from './client';
+import { isRefusal } from './errors';
 import { backOff, link, pause, report, type Link } from './link';
+import { NOT_LOADED, track, type Answer } from './reads';
 import { Store } from './store';
 import { SharedTask } from './tabs';
 import { clock, zone } from './time';
@@ -14,6 +16,7 @@ const SILENCE_MS = 12_000; // a node gives a sign of life every 5 s
 const REGIONS_MS = 15_000;
 const RELOAD_MS = 250,
   RELOAD_MS_MAX = 3000; // in a storm of events a read rests as long as it took, within these
+const QUIET_TRIES = 3; // a refresh may fail this often, as in an election, before the screen says so
 const LONG_LIST = 500,
   ROW_REST_MS = 5,
   REST_MS_MAX = 60_000;
@@ -131,10 +134,7 @@ export function watch() {
   new SharedTask<News>(`events ${import.meta.url}`, SILENCE_MS, keepStreaming, receive).start();
 }
 
-export interface Answer<T> {
-  data?: T; // the last good answer
-  error?: string; // why there is none
-}
+export type { Answer };
 
 export interface Query<T> extends Store<Answer<T>> {
   reload(): void;
@@ -143,7 +143,7 @@ export interface Query<T> extends Store<Answer<T>> {
 // A read that stays true: it is made again after each event that concerns it, and after a lost connection.
 // everyMs is for what changes without an event. It runs only while somebody reads the store.
 // rows counts what a read has fetched. A long list rests between automatic reloads, 15 s for 3,000 rows,
-// except after the viewer's own changes.
+// except after the viewer's own changes. The shell shows that the read is loading or has failed (reads.ts).
 export function query<T>(
   read: () => Promise<T>,
   concerns: (event: Event) => boolean = () => true,
@@ -156,6 +156,7 @@ export function query<T>(
     outdated = false;
   let readAt = 0,
     resting: ReturnType<typeof setTimeout> | undefined;
+  let wake: (() => void) | undefined; // ends the pause after a failure
   function refresh() {
     const { data } = store.value,
       size = data && rows ? rows(data) : 0;
@@ -181,25 +182,45 @@ export function query<T>(
       try {
         const began = clock();
         readAt = performance.now();
-        store.set({ data: await read() });
+        const data = await read();
+        track(store);
+        store.set({ data });
         tries = 0;
         await pause(Math.min(Math.max(clock() - began, RELOAD_MS), RELOAD_MS_MAX));
       } catch (error) {
-        if (!passing(error) || store.value.data === undefined) store.set({ error: explain(error) });
+        fail(error, ++tries);
         wanted ||= passing(error);
-        await backOff(++tries);
+        await Promise.race([backOff(tries), new Promise<void>((resolve) => (wake = resolve))]);
       }
     }
     busy = false;
     if (outdated) refresh();
   }
-  const store = new Store<Answer<T>>({}, () => {
+  function retry(): void {
+    void reload();
+    wake?.();
+  }
+  function fail(error: unknown, tries: number): void {
+    const reason = explain(error),
+      refused = isRefusal(error),
+      keepsData = passing(error) && 'data' in store.value;
+    if (refused || !active) track(store);
+    else if (!keepsData) track(store, { state: 'failed', reason, retry });
+    else if (tries > QUIET_TRIES) track(store, { state: 'outdated', reason, retry });
+    if (!keepsData) store.set({ error: refused ? reason : NOT_LOADED });
+  }
+  const store: Store<Answer<T>> = new Store<Answer<T>>({}, () => {
     const stop = listen((event) => (!event || event.what.case === 'redactionJob' || concerns(event)) && refresh());
     const timer = everyMs ? setInterval(() => document.hidden || refresh(), everyMs) : undefined;
     active = true;
-    void reload();
+    if (!('data' in store.value)) {
+      store.value = {}; // an earlier screen's error is not this screen's
+      track(store, { state: 'loading' });
+    }
+    retry();
     return () => {
       active = false;
+      track(store);
       clearInterval(timer);
       stop();
     };

@@ -3,9 +3,11 @@
 import { PagerAction } from '$proto/alert_pb';
 import type { TimelineLine } from '$proto/incident_pb';
 import type { Event } from '$proto/log_pb';
-import { passing } from './client';
+import { explain, passing } from './client';
+import { isRefusal } from './errors';
 import { backOff } from './link';
 import { listen, log } from './live';
+import { track } from './reads';
 import { Store } from './store';
 import { moment } from './time';
 
@@ -55,9 +57,11 @@ export class Timeline extends Store<{ events: Event[]; cut: boolean; loaded: boo
         if (event?.pins.length) this.#inTurn(() => this.#reread(new Set(event.pins.map(({ seq }) => seq))));
       });
       this.#active = true;
+      if (!this.value.loaded) track(this, { state: 'loading' });
       this.#inTurn(() => this.#catchUp());
       return () => {
         this.#active = false;
+        track(this);
         stop();
       };
     });
@@ -78,8 +82,12 @@ export class Timeline extends Store<{ events: Event[]; cut: boolean; loaded: boo
     this.#work = this.#work.then(async () => {
       for (let tries = 1; this.#active; await backOff(tries++)) {
         try {
-          return await step();
+          await step();
+          return track(this);
         } catch (error) {
+          if (isRefusal(error) || !this.#active) return track(this);
+          const state = this.value.loaded ? 'outdated' : 'failed';
+          track(this, { state, reason: explain(error), retry: passing(error) ? undefined : () => this.#inTurn(step) });
           if (!passing(error)) return;
         }
       }

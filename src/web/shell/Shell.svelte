@@ -3,11 +3,13 @@
   import type { Component } from 'svelte';
   import { overview } from '../api/cluster';
   import { zone } from '../api/time';
+  import ReadFailure from '../parts/ReadFailure.svelte';
   import { keys, offer, press } from './actions.svelte';
   import { keepFocus } from './focus';
   import Navigation from './Navigation.svelte';
   import Outage from './Outage.svelte';
   import Paged from './Paged.svelte';
+  import Progress from './Progress.svelte';
   import Reminders from './Reminders.svelte';
   import { address, go } from './router.svelte';
   import { screenAt, screens } from './screens';
@@ -64,11 +66,13 @@
 
 <svelte:window {onkeydown} />
 
+<Progress />
 <div class="app">
   <Navigation screen={here?.screen} onsearch={() => show(palette)} onhelp={() => show(help)} onskip={skip} />
   <div class="content" tabindex="-1" bind:this={content} {@attach keepFocus}>
     <Outage />
     {#if section !== '/' && section !== '/alerts'}<Paged />{/if}
+    <ReadFailure banner />
     <Reminders />
     {#if handoff}
       {#await import('./Offer.svelte') then { default: Offer }}<Offer />{:catch}
@@ -98,7 +102,7 @@
         {/await}
       {:else if me.name}
         <main class="page">
-          <h1>Your role cannot open this page</h1>
+          <h1>Your access level cannot open this page</h1>
           <p>Ask an admin for access.</p>
         </main>
       {/if}

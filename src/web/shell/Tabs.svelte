@@ -1,5 +1,6 @@
 <!-- The tabs of the current sidebar entry, with the menu "More". -->
 <script lang="ts">
+  import { query } from '../api/live';
   import { keep, recall } from '../api/store';
   import Icon from '../parts/Icon.svelte';
   import { screensOf, type Screen } from './screens';
@@ -12,17 +13,16 @@
 
   // By path. The browser remembers it, so that the tabs do not move after each load.
   const used = $state(recall<Record<string, boolean>>('used', {}));
-  let checking = $state(false);
   $effect(() => keep('used', used));
   const optional = $derived(pages.flatMap(({ more, path }) => (more === 'unused' ? path : [])).join());
-  $effect(() => {
-    const paths = optional.split(',');
-    if (!optional) return;
-    checking = true;
-    void Promise.allSettled(
-      paths.map(async (path) => (used[path] = await (await import('./usage')).inUse[path]())),
-    ).then(() => (checking = false));
-  });
+  const usageOf = (paths: string[]) =>
+    query(
+      async () => (await import('./usage')).readUsage(paths),
+      () => false,
+    );
+  const usage = $derived(optional ? usageOf(optional.split(',')) : undefined);
+  const checking = $derived(!!usage && !$usage?.data && !$usage?.error);
+  $effect(() => void Object.assign(used, $usage?.data));
 
   const tabOf = ({ tab, title }: Screen): string | undefined => tab ?? title;
   const shown = $derived(pages.filter((page) => page === current || !page.more || used[page.path]));

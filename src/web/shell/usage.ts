@@ -8,10 +8,11 @@ import { StakeholderService } from '$proto/stakeholder_pb';
 import { TeamService } from '$proto/team_pb';
 import { WebhookService } from '$proto/webhook_pb';
 import { client } from '../api/client';
+import { ifRefused } from '../api/errors';
 
 const first = { pageSize: 1 };
 
-export const inUse: Record<string, () => Promise<boolean>> = {
+const inUse: Record<string, () => Promise<boolean>> = {
   [paths.team]: async () => !!(await client(TeamService).listTeams(first)).teams.length,
   [paths.webhook]: async () => !!(await client(WebhookService).listWebhooks(first)).webhooks.length,
   [paths.primary_pager]: async () =>
@@ -22,3 +23,8 @@ export const inUse: Record<string, () => Promise<boolean>> = {
   '/services/lifecycle/board': async () =>
     (await client(ServiceService).listServices({})).services.some(({ stage }) => stage),
 };
+
+export const readUsage = async (screens: string[]): Promise<Record<string, boolean>> =>
+  Object.fromEntries(
+    await Promise.all(screens.map(async (path) => [path, await inUse[path]().catch(ifRefused(false))])),
+  );

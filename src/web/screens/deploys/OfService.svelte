@@ -50,6 +50,7 @@
   {#if $answer.data?.changes.length}<List changes={$answer.data.changes} />
   {:else if $answer.data}
     <Empty
+      of={$answer}
       title="No deploys reported"
       text="Reported deploys appear beside this service’s alerts and incidents. They page nobody."
     />

@@ -7,6 +7,7 @@
   import { changes } from '../../api/words';
   import Copy from '../../parts/Copy.svelte';
   import Name from '../../parts/Name.svelte';
+  import None from '../../parts/None.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import Problem from '../../parts/Problem.svelte';
   import When from '../../parts/When.svelte';
@@ -40,7 +41,7 @@
   <PageHead title={hotline?.displayName || name} parent={['Integrations', '/integrations']}>
     {#if hotline && mayManage(hotline)}<a class="button" href="/hotlines/{name}/edit">Edit</a>{/if}
   </PageHead>
-  <Problem text={$answer.error || $calls.error} />
+  <Problem text={$answer.error} />
   {#if hotline?.condition}
     {#if hotline.condition.problem}<p class="notice warn">Calls fail, because {hotline.condition.problem}.</p>{/if}
     {#if hotline.condition.skips.length}
@@ -96,7 +97,7 @@
           </li>
         {:else}
           <li class="dim">
-            {$calls.data ? 'No calls in the last 30 days. Connect the number, then call it.' : 'Loading…'}
+            <None of={$calls}>No calls in the last 30 days. Connect the number, then call it.</None>
           </li>
         {/each}
       </ul>

@@ -42,6 +42,7 @@
     />
   {:else if $answer.data}
     <Empty
+      of={$answer}
       title="No runbooks"
       text="Write down what to do about this service’s alerts. Responders can read it even while your wiki is down."
     />
