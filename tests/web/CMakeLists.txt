@@ -10,6 +10,11 @@ foreach(test ${tests})
 endforeach()
 set_tests_properties(web.concurrent_edits PROPERTIES TIMEOUT 1500) # it has about 60 scenarios with two browsers
 
+# web.everywhere tries a sample of the routes and dialogs, and this tries all of them.
+add_test(NAME web.everywhere_full COMMAND ${run} node ${CMAKE_CURRENT_SOURCE_DIR}/test_everywhere.mjs --full)
+set_tests_properties(web.everywhere_full PROPERTIES LABELS "web;real;full" TIMEOUT 3600 PROCESSORS 2
+  ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};WF_HEADLESS_SHELL=1")
+
 # web.shell limits the console's size, so it runs a server with the console of packages, in the folder "packaged".
 # That takes a minute to build, so only the pool builds it, when a selected test's command names it.
 set(packaged ${PROJECT_BINARY_DIR}/packaged)
