@@ -59,7 +59,7 @@ static const struct wf_cli_command commands[] = {
      .show = wf_cli_show_maintenance_change},
     {.noun = "maintenance",
      .verb = "extend",
-     .summary = "Give a window a later end, also after it has ended",
+     .summary = "Give a running or scheduled window a later end",
      ADJUST("extend"),
      .params = PARAMS(NAME_ARG, FLAG("by", 0, "extend_by", MINUTES, "add this time: 30m, 2h"),
                       FLAG("until", 0, "ends_at", WHEN, "its new end: 18:00"), WINDOW_FLAG)},

@@ -149,7 +149,7 @@ static void keep_silenced_services(const struct wf_manual_options *o, struct wf_
         m->include_open_alerts = stored->include_open_alerts;
 }
 
-// Pruning spares every maintenance. The cluster deletes it a day after its end, and until then it can be extended.
+// Pruning spares every maintenance. The cluster deletes it after its end, and until then it can be corrected.
 static void keep_booking(const struct wf_manual_options *o, struct wf_setup *files,
                          const Wf__Maintenance *stored)
 {

@@ -216,7 +216,7 @@ static bool repeats(const json_t *maintenance)
 }
 
 // Extending, ending or correcting a single window is no drift, so the state keeps its planned times. Nor is its
-// absence: the cluster deletes a window when it is cancelled, and a day after it was ended.
+// absence: the cluster deletes a window when it is cancelled, and some time after it was ended.
 static json_t *read_maintenance(struct wf_tf_op *op, json_t *state)
 {
     json_t *stored = read_named(op, state);

@@ -107,21 +107,6 @@ static void check_before_schema_9(struct wf_op *op, const Wf__Maintenance *old,
         check_single(op, m, 0);
 }
 
-static bool need_own_service(struct wf_op *op, const char *name)
-{
-    struct wf_arena_mark mark = wf_arena_here(op->arena);
-    const Wf__Service *service =
-        (const Wf__Service *)wf_thing_find(&op->s->db, op->arena, &wf_kind_service, name);
-    // An unknown name is refused later.
-    bool allowed = !service || op->actor->role == WF__ROLE__ADMIN || wf_may_maintain(op, service);
-
-    wf_arena_back(op->arena, mark);
-    return allowed || wf_refuse_at(op, WF_PERMISSION_DENIED, WF_WHY_NOT_MANAGER, "services", 0,
-                                   "only the owners and the team of the service %s, or an admin, "
-                                   "can put it in maintenance: ask them, or leave it out",
-                                   wf_named(op, "service", name));
-}
-
 static void check_services(struct wf_op *op, const Wf__Maintenance *old, const Wf__Maintenance *m)
 {
     g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
@@ -139,7 +124,7 @@ static void check_services(struct wf_op *op, const Wf__Maintenance *old, const W
             wf_refuse_field(op, WF_WHY_BAD_RULE, "services", 0, "the service %s is listed twice",
                             m->services[i]);
         else if (!g_hash_table_contains(had, m->services[i]))
-            need_own_service(op, m->services[i]);
+            wf_need_addable_service(op, m->services[i]);
     }
 }
 
@@ -170,13 +155,24 @@ static void limit_exceptions(struct wf_op *op, Wf__Maintenance *m)
     }
 }
 
+// Returns the start of a single window that has no starts_at. Finished work that is booked again begins anew.
+static wf_unix_ms implied_start(struct wf_op *op, const Wf__Maintenance *old,
+                                const Wf__Maintenance *m)
+{
+    if (!old || wf_maintenance_repeats(old))
+        return op->time;
+    struct wf_window was = wf_window_only(old);
+    bool again = was.ends <= op->time && wf_timestamp_ms(m->ends_at) > op->time;
+    return again && wf_has_schema(op, WF_SCHEMA_10) ? op->time : MIN(was.starts, op->time);
+}
+
 // Sets the stored fields that belong to the cluster.
 static void derive_fields(struct wf_op *op, const Wf__Maintenance *old, Wf__Maintenance *m)
 {
     bool repeats = wf_maintenance_repeats(m);
-    wf_unix_ms began = old && !wf_maintenance_repeats(old) ? wf_window_only(old).starts : op->time;
 
-    m->began_at = repeats || m->starts_at ? NULL : wf_arena_time(op->arena, MIN(began, op->time));
+    m->began_at =
+        repeats || m->starts_at ? NULL : wf_arena_time(op->arena, implied_start(op, old, m));
     m->from_service =
         old && old->from_service && wf_maintenance_is_simple(m) && !differs(old, m, "services");
     if (!old)
@@ -188,6 +184,52 @@ static void derive_fields(struct wf_op *op, const Wf__Maintenance *old, Wf__Main
         m->exceptions[0]->closing_text = ""; // after the end, the new text takes its place
     else if (repeats && m->ends_at && differs(old, m, "ends_at"))
         limit_exceptions(op, m);
+}
+
+static void drop_finished(struct wf_op *op, Wf__Maintenance *m)
+{
+    const Wf__Actor *caller = op->actor;
+
+    op->actor = &wf_the_pager;
+    wf_thing_drop(
+        op, &wf_kind_maintenance, &m->base,
+        wf_arena_printf(op->arena, "The maintenance %s is over, and is deleted", m->name));
+    op->actor = caller;
+}
+
+// Work that has ended early stays until its planned end, or else a file would create it again.
+static wf_unix_ms kept_until(struct wf_op *op, const Wf__Maintenance *m, int64_t kept_ms)
+{
+    struct wf_window w;
+
+    if (!wf_window_previous(&op->s->db, op->arena, m, op->time, &w))
+        return 0;
+    return MAX(w.ends + kept_ms, w.exception ? wf_window_of_span(w.exception->planned).ends : 0);
+}
+
+// Work that is kept only for corrections gives way to new work with its name, which scripts reuse.
+static void free_name(struct wf_op *op, const char *name)
+{
+    Wf__Maintenance *m = wf_maintenance_find(&op->s->db, op->arena, name);
+
+    if (m && *m->body &&
+        !wf_window_next(&op->s->db, op->arena, m, op->time, &(struct wf_window){0}) &&
+        kept_until(op, m, WF_MAINTENANCE_KEPT_MS) <= op->time)
+        drop_finished(op, m);
+}
+
+static void check_times(struct wf_op *op, const Wf__Maintenance *old, const Wf__Maintenance *m)
+{
+    bool was_single = old && !wf_maintenance_repeats(old);
+
+    wf_need_hours(op, "hours", m->hours, m->n_hours, m->time_zone);
+    if (wf_maintenance_repeats(m)) {
+        check_series(op, m);
+        return;
+    }
+    check_single(op, m, was_single ? wf_window_only(old).ends : 0);
+    if (was_single && wf_fits(op))
+        wf_need_no_reopening(op, m, wf_window_only(old), wf_window_only(m));
 }
 
 static void check(struct wf_op *op, ProtobufCMessage *thing)
@@ -215,11 +257,9 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
                         "components are only for announced maintenance: add the text for "
                         "customers, or remove the components");
     derive_fields(op, old, m);
-    wf_need_hours(op, "hours", m->hours, m->n_hours, m->time_zone);
-    if (wf_maintenance_repeats(m))
-        check_series(op, m);
-    else
-        check_single(op, m, old && !wf_maintenance_repeats(old) ? wf_window_only(old).ends : 0);
+    check_times(op, old, m);
+    if (m->revision == 0 && wf_fits(op) && wf_has_schema(op, WF_SCHEMA_10))
+        free_name(op, m->name);
 }
 
 static bool may_go(struct wf_op *op, const char *name)
@@ -312,22 +352,10 @@ static void changed(struct wf_op *op, const void *before, const void *after)
         wf_grant_forget(op, WF_GRANT_MAINTENANCE, old->name);
 }
 
-// Work that has ended early stays until its planned end, or else a file would create it again.
-static wf_unix_ms kept_until(struct wf_op *op, const Wf__Maintenance *m)
-{
-    struct wf_window w;
-
-    if (!wf_window_previous(&op->s->db, op->arena, m, op->time, &w))
-        return 0;
-    return MAX(w.ends + WF_MAINTENANCE_KEPT_MS,
-               w.exception ? wf_window_of_span(w.exception->planned).ends : 0);
-}
-
 void wf_maintenance_fall_due(struct wf_op *op, const char *name)
 {
     struct wf_db *db = &op->s->db;
     Wf__Maintenance *m = wf_maintenance_find(db, op->arena, name);
-    const Wf__Actor *caller = op->actor;
     struct wf_window w;
 
     if (!m)
@@ -338,14 +366,11 @@ void wf_maintenance_fall_due(struct wf_op *op, const char *name)
         follow(op, m);
         return;
     }
-    if (wf_has_schema(op, WF_SCHEMA_9) && kept_until(op, m) > op->time) {
-        wf_due_set(op, WF_DUE_WORKS, name, kept_until(op, m));
-        return;
-    }
-    op->actor = &wf_the_pager;
-    wf_thing_drop(op, &wf_kind_maintenance, &m->base,
-                  wf_arena_printf(op->arena, "The maintenance %s is over, and is deleted", name));
-    op->actor = caller;
+    wf_unix_ms kept = kept_until(op, m, wf_maintenance_kept_ms(db, m));
+    if (wf_has_schema(op, WF_SCHEMA_9) && kept > op->time)
+        wf_due_set(op, WF_DUE_WORKS, name, kept);
+    else
+        drop_finished(op, m);
 }
 
 // --- responses ---

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The resource Maintenance: its checks, and its announcement on the status page (state/status_page/announcement.h).
-// state/maintenance/maintenance_*.h have its windows, and what they do to alerts. A day after its last window it is
-// deleted; its entries on the page stay.
+// state/maintenance/maintenance_*.h have its windows, and what they do to alerts. It is deleted a day after its last
+// window, or 30 days after it if it is announced. Its entries on the page stay.
 #ifndef WF_STATE_MAINTENANCE_H
 #define WF_STATE_MAINTENANCE_H
 

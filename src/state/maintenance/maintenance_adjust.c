@@ -28,6 +28,27 @@ bool wf_may_maintain(struct wf_op *op, const Wf__Service *service)
     return wf_caller_owns(op, &service->base) || wf_caller_in_team(op, service->team);
 }
 
+bool wf_may_add_to_maintenance(struct wf_op *op, const char *name)
+{
+    if (op->actor->role == WF__ROLE__ADMIN)
+        return true;
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    const Wf__Service *service = find_service(op, name);
+    bool allowed = !service || wf_may_maintain(op, service);
+
+    wf_arena_back(op->arena, mark);
+    return allowed;
+}
+
+bool wf_need_addable_service(struct wf_op *op, const char *name)
+{
+    return wf_may_add_to_maintenance(op, name) ||
+           wf_refuse_at(op, WF_PERMISSION_DENIED, WF_WHY_NOT_MANAGER, "services", 0,
+                        "only the owners and the team of the service %s, or an admin, can put it "
+                        "in maintenance: ask them, or leave it out",
+                        wf_named(op, "service", name));
+}
+
 bool wf_maintenance_is_shared(struct wf_op *op, const ProtobufCMessage *thing)
 {
     const Wf__Maintenance *m = (const Wf__Maintenance *)thing;
@@ -81,17 +102,38 @@ bool wf_may_change_maintenance(struct wf_op *op, const Wf__Maintenance *m)
 
 // --- which window ---
 
+static bool is_kept(struct wf_op *op, const Wf__Maintenance *m, struct wf_window w)
+{
+    struct wf_window previous;
+
+    return w.ends > op->time - WF_MAINTENANCE_KEPT_MS ||
+           (wf_window_previous(&op->s->db, op->arena, m, op->time, &previous) &&
+            previous.ends == w.ends);
+}
+
 static bool find_named_window(struct wf_op *op, const Wf__Maintenance *m, wf_unix_ms at,
                               struct wf_window *w)
 {
-    if (at > op->time - 2 * WF_MAINTENANCE_KEPT_MS && at < op->time + AHEAD_DAYS * DAY_MS &&
+    wf_unix_ms earliest = op->time - wf_maintenance_kept_ms(&op->s->db, m) - DAY_MS;
+
+    if (at > earliest && at < op->time + AHEAD_DAYS * DAY_MS &&
         wf_window_next(&op->s->db, op->arena, m, at, w) && w->starts < at + DAY_MS &&
-        w->ends > op->time - WF_MAINTENANCE_KEPT_MS)
+        is_kept(op, m, *w))
         return true;
     return wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "window", 0,
                            "%s has no window at that time that can be changed: give a time "
                            "within a window of the last day or the next year",
                            wf_named(op, "maintenance", m->name));
+}
+
+// True if a request that names no window is about the window that has ended, and not about the next.
+static bool means_previous(const struct wf_op *op, Wf__MaintenanceAction action,
+                           struct wf_window previous, struct wf_window next)
+{
+    int64_t since = op->time - previous.ends;
+
+    return action != WF__MAINTENANCE_ACTION__CANCEL && since < next.starts - op->time &&
+           (since < WF_MAINTENANCE_KEPT_MS || action == WF__MAINTENANCE_ACTION__CORRECT);
 }
 
 static bool find_window(struct wf_op *op, const Wf__Maintenance *m,
@@ -107,14 +149,26 @@ static bool find_window(struct wf_op *op, const Wf__Maintenance *m,
         return find_named_window(op, m, wf_timestamp_ms(r->window), w);
     bool ahead = wf_window_next(db, op->arena, m, op->time, w);
     if (wf_window_previous(db, op->arena, m, op->time, &previous) &&
-        (!ahead || (r->action != WF__MAINTENANCE_ACTION__CANCEL &&
-                    op->time - previous.ends < w->starts - op->time))) {
+        (!ahead || means_previous(op, r->action, previous, *w))) {
         *w = previous;
         return true;
     }
     return ahead || wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_OUT_OF_RANGE,
                               "%s has no window left: schedule new maintenance",
                               wf_named(op, "maintenance", m->name));
+}
+
+bool wf_need_no_reopening(struct wf_op *op, const Wf__Maintenance *m, struct wf_window was,
+                          struct wf_window is)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_10) || was.ends > op->time || is.ends <= op->time ||
+        (is.starts >= was.ends && is.starts != was.starts))
+        return true;
+    return wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_OUT_OF_RANGE, "ends_at", 0,
+                        "%s%s is over, and cannot be extended: schedule new maintenance, or "
+                        "correct its end to a time that has passed",
+                        wf_maintenance_repeats(m) ? "this window of " : "",
+                        wf_named(op, "maintenance", m->name));
 }
 
 // --- the actions. Each changes *w, or refuses. ---
@@ -213,6 +267,30 @@ static bool suppresses_more(const struct wf_op *op, struct wf_window was, struct
            (is.ends > was.ends || MAX(is.starts, op->time) < MAX(was.starts, op->time));
 }
 
+// Finds the window and its new times, and writes nothing. Returns NULL after refusing.
+static Wf__Maintenance *plan(struct wf_op *op, const Wf__AdjustMaintenanceRequest *r,
+                             struct wf_window *was, struct wf_window *is)
+{
+    Wf__Maintenance *m =
+        (Wf__Maintenance *)wf_need_own_thing(op, &wf_kind_maintenance, "name", r->name);
+
+    if (!m || !need_request(op, m, r) || !find_window(op, m, r, was))
+        return NULL;
+    *is = adjusted(op, m, r, *was);
+    if (!wf_fits(op) || !wf_need_no_reopening(op, m, *was, *is) ||
+        (suppresses_more(op, *was, *is) && !wf_need_maintainable(op, m)) ||
+        !wf_need_change(op, is->starts != was->starts || is->ends != was->ends, m->name))
+        return NULL;
+    return m;
+}
+
+bool wf_check_adjustment(struct wf_op *op, const Wf__AdjustMaintenanceRequest *r)
+{
+    struct wf_window was, is;
+
+    return plan(op, r, &was, &is) != NULL;
+}
+
 // Returns false after refusing.
 static bool change_window(struct wf_op *op, Wf__Maintenance *m, struct wf_window was,
                           struct wf_window is, const char *closing_text)
@@ -232,18 +310,14 @@ void wf_maintenance_adjust(struct wf_op *op, const Wf__AdjustMaintenanceRequest 
                                         [WF__MAINTENANCE_ACTION__END] = "ended",
                                         [WF__MAINTENANCE_ACTION__CANCEL] = "cancelled",
                                         [WF__MAINTENANCE_ACTION__CORRECT] = "corrected"};
-    Wf__Maintenance *m =
-        (Wf__Maintenance *)wf_need_own_thing(op, &wf_kind_maintenance, "name", r->name);
-    struct wf_window was;
+    struct wf_window was, is;
+    Wf__Maintenance *m = plan(op, r, &was, &is);
 
-    if (!m || !need_request(op, m, r) || !find_window(op, m, r, &was))
+    if (!m)
         return;
-    struct wf_window is = adjusted(op, m, r, was);
     bool repeats = wf_maintenance_repeats(m);
     bool deletes = r->action == WF__MAINTENANCE_ACTION__CANCEL && !repeats;
-    if (!wf_fits(op) || (suppresses_more(op, was, is) && !wf_need_maintainable(op, m)) ||
-        !wf_need_change(op, is.starts != was.starts || is.ends != was.ends, m->name) ||
-        (!deletes && !change_window(op, m, was, is, r->closing_text)))
+    if (!deletes && !change_window(op, m, was, is, r->closing_text))
         return;
     const char *sentence =
         wf_arena_printf(op->arena, "%s %s %sthe maintenance %s", op->display, verbs[r->action],

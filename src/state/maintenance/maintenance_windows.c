@@ -6,6 +6,7 @@
 
 #include "domain/pager/time/monthly.h"
 #include "proto/time.h"
+#include "state/core/db/schema.h"
 #include "state/core/resources/things.h"
 #include "state/alert_rules/clocks.h"
 
@@ -14,6 +15,12 @@ static const int64_t DAY_MS = 86400000;
 Wf__Maintenance *wf_maintenance_find(struct wf_db *db, struct wf_arena *a, const char *name)
 {
     return (Wf__Maintenance *)wf_thing_find(db, a, &wf_kind_maintenance, name);
+}
+
+int64_t wf_maintenance_kept_ms(struct wf_db *db, const Wf__Maintenance *m)
+{
+    return *m->body && wf_schema_version(db) >= WF_SCHEMA_10 ? WF_ANNOUNCEMENT_KEPT_MS
+                                                             : WF_MAINTENANCE_KEPT_MS;
 }
 
 Wf__TimeSpan *wf_window_span(struct wf_arena *a, struct wf_window w)
@@ -122,21 +129,30 @@ bool wf_window_running(struct wf_db *db, struct wf_arena *a, const Wf__Maintenan
     return wf_window_next(db, a, m, at, out) && out->starts <= at;
 }
 
-bool wf_window_previous(struct wf_db *db, struct wf_arena *a, const Wf__Maintenance *m,
-                        wf_unix_ms at, struct wf_window *out)
+static bool last_between(struct wf_db *db, struct wf_arena *a, const Wf__Maintenance *m,
+                         wf_unix_ms since, wf_unix_ms at, struct wf_window *out)
 {
     struct wf_window w;
     bool found = false;
 
-    *out = m ? wf_window_only(m) : (struct wf_window){0};
-    if (!m || !wf_maintenance_repeats(m))
-        return m && out->ends <= at;
-    wf_unix_ms since = at - WF_MAINTENANCE_KEPT_MS;
     for (; wf_window_next(db, a, m, since, &w) && w.ends <= at; since = w.ends) {
         *out = w;
         found = true;
     }
     return found;
+}
+
+bool wf_window_previous(struct wf_db *db, struct wf_arena *a, const Wf__Maintenance *m,
+                        wf_unix_ms at, struct wf_window *out)
+{
+    *out = m ? wf_window_only(m) : (struct wf_window){0};
+    if (!m || !wf_maintenance_repeats(m))
+        return m && out->ends <= at;
+    if (last_between(db, a, m, at - WF_MAINTENANCE_KEPT_MS, at, out))
+        return true;
+    // The rule also yields windows from before it was written, which never took place.
+    return last_between(db, a, m, at - wf_maintenance_kept_ms(db, m), at, out) &&
+           (out->exception || out->ends > wf_timestamp_ms(m->updated_at));
 }
 
 static bool contains(const char *const *names, size_t n, const char *name)
@@ -160,22 +176,22 @@ bool wf_maintenance_has_service(const Wf__Maintenance *m, const char *service)
 
 // --- changing windows ---
 
-static bool is_forgotten(const Wf__MaintenanceException *e, wf_unix_ms now)
+static bool ended_before(const Wf__MaintenanceException *e, wf_unix_ms at)
 {
-    return MAX(wf_window_of_span(e->planned).ends, wf_window_of_span(e->actual).ends) <
-           now - WF_MAINTENANCE_KEPT_MS;
+    return MAX(wf_window_of_span(e->planned).ends, wf_window_of_span(e->actual).ends) < at;
 }
 
 Wf__MaintenanceException *wf_window_except(struct wf_op *op, Wf__Maintenance *m, struct wf_window w)
 {
     Wf__MaintenanceException **kept =
         (Wf__MaintenanceException **)wf_arena_calloc(op->arena, m->n_exceptions + 1, sizeof *kept);
+    wf_unix_ms forgotten = op->time - wf_maintenance_kept_ms(&op->s->db, m);
     size_t n = 0;
 
     for (size_t i = 0; i < m->n_exceptions; i++) {
         if (m->exceptions[i] == w.exception)
             return m->exceptions[i];
-        if (!is_forgotten(m->exceptions[i], op->time))
+        if (!ended_before(m->exceptions[i], forgotten))
             kept[n++] = m->exceptions[i];
     }
     kept[n] = wf_arena_message(op->arena, &wf__maintenance_exception__descriptor);

@@ -6,8 +6,9 @@
 
 #include "state/core/machine.h"
 
-// How long a window can be extended or corrected after its end.
-#define WF_MAINTENANCE_KEPT_MS INT64_C(86400000)
+// How long a window is kept after its end. Announced work is kept longer, so that its public times can be corrected.
+#define WF_MAINTENANCE_KEPT_MS  INT64_C(86400000)
+#define WF_ANNOUNCEMENT_KEPT_MS (30 * WF_MAINTENANCE_KEPT_MS)
 
 struct wf_window {
     wf_unix_ms starts, ends;
@@ -33,6 +34,9 @@ static inline bool wf_windows_overlap(struct wf_window a, struct wf_window b)
 // Returns NULL if there is none with that name. In the arena.
 Wf__Maintenance *wf_maintenance_find(struct wf_db *db, struct wf_arena *a, const char *name);
 
+// Returns which of the two periods above applies.
+int64_t wf_maintenance_kept_ms(struct wf_db *db, const Wf__Maintenance *m);
+
 // Returns the times of a maintenance that does not repeat, even if they are past.
 struct wf_window wf_window_only(const Wf__Maintenance *m);
 // Each is false if there is no such window. m may be NULL.
@@ -41,7 +45,7 @@ bool wf_window_next(struct wf_db *db, struct wf_arena *a, const Wf__Maintenance 
                     struct wf_window *out);
 bool wf_window_running(struct wf_db *db, struct wf_arena *a, const Wf__Maintenance *m,
                        wf_unix_ms at, struct wf_window *out);
-// Finds the last window that has ended, within WF_MAINTENANCE_KEPT_MS if the maintenance repeats.
+// Finds the last window that has ended, within wf_maintenance_kept_ms() if the maintenance repeats.
 bool wf_window_previous(struct wf_db *db, struct wf_arena *a, const Wf__Maintenance *m,
                         wf_unix_ms at, struct wf_window *out);
 

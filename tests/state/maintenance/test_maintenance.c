@@ -159,11 +159,13 @@ CASE(ending_it_pages_and_completes_the_entry)
     assert_string_equal(facts.stories[0].posts[0]->body, "Done.");
     assert_int_equal(maintenance()->status->state, WF__MAINTENANCE_STATE__ENDED);
     assert_int_equal(ADJUST("ada", "END", ""), WF_FAILED_PRECONDITION);
-    until(600 + DAY + 1);
+    until(600 + 30 * DAY - 1);
+    assert_int_equal(all()->n_maintenances, 1);
+    until(600 + 30 * DAY + 1);
     assert_int_equal(all()->n_maintenances, 0);
 }
 
-CASE(extending_it_keeps_alerts_silent_also_after_its_end)
+CASE(before_schema_10_it_is_extended_also_after_its_end)
 {
     begin();
     DONE(book("ada", "'web'", 0, HOUR, TOLD));
@@ -180,6 +182,53 @@ CASE(extending_it_keeps_alerts_silent_also_after_its_end)
     DONE(ADJUST("ada", "CORRECT", ",'starts_at':'%s','ends_at':'%s'", at(60), at(6500)));
     entry_is(0, WF__BULLETIN_KIND__COMPLETED, 60, 6500);
     assert_int_equal(ADJUST("ada", "EXTEND", ",'ends_at':'%s'", at(7000)), WF_INVALID_ARGUMENT);
+}
+
+CASE(finished_work_is_corrected_days_later_but_not_extended)
+{
+    begin();
+    DONE(book("ada", "'web'", 0, HOUR, TOLD));
+    fire("a");
+    DONE(ADJUST("ada", "EXTEND", ",'extend_by':'1800s'"));
+    until(5400);
+    got("5400 sam NTFY ALT-1");
+    act("sam", "resolve", 1);
+    ADJUST("ada", "EXTEND", ",'extend_by':'60s'");
+    refused(&rig.w, "OUT_OF_RANGE", "is over, and cannot be extended");
+    ADJUST("ada", "CORRECT", ",'ends_at':'%s'", at(DAY));
+    refused(&rig.w, "OUT_OF_RANGE", "is over, and cannot be extended");
+    ask("ada", "update_maintenance", "'maintenance':{'name':'m','ends_at':'%s'}", at(DAY));
+    refused(&rig.w, "OUT_OF_RANGE", "is over, and cannot be extended");
+    until(3 * DAY);
+    DONE(ADJUST("ada", "CORRECT", ",'starts_at':'%s','ends_at':'%s'", at(60), at(6500)));
+    entry_is(0, WF__BULLETIN_KIND__COMPLETED, 60, 6500);
+    assert_int_equal(facts.n_stories, 1);
+}
+
+// As a deployment's file does, which has only an end.
+CASE(finished_work_without_a_start_begins_anew)
+{
+    begin();
+    ok("ada", "create_maintenance", "'maintenance':{'name':'m','ends_at':'%s'" TOLD "}", at(HOUR));
+    until(9 * HOUR);
+    ok("ada", "update_maintenance", "'maintenance':{'name':'m','ends_at':'%s'}", at(10 * HOUR));
+    entry_is(0, WF__BULLETIN_KIND__BEGUN, 9 * HOUR, 10 * HOUR);
+    entry_is(1, WF__BULLETIN_KIND__COMPLETED, 0, HOUR);
+}
+
+CASE(new_work_takes_the_name_of_work_that_ended_a_day_ago)
+{
+    begin();
+    DONE(book("ada", "'web'", 0, HOUR, TOLD));
+    until(DAY);
+    assert_int_equal(book("tia", "'web'", 2 * DAY, 3 * DAY, ""), WF_ALREADY_EXISTS);
+    until(2 * DAY);
+    assert_int_equal(book("tia", "'web','none'", 2 * DAY, 3 * DAY, ""), WF_NOT_FOUND);
+    assert_string_equal(maintenance()->body, "Slow.");
+    DONE(book("tia", "'web'", 2 * DAY, 3 * DAY, ""));
+    entry_is(0, WF__BULLETIN_KIND__COMPLETED, 0, HOUR);
+    until(4 * DAY + 1); // without an announcement, there is nothing to correct
+    assert_int_equal(all()->n_maintenances, 0);
 }
 
 CASE(cancelling_it_deletes_it)
@@ -255,6 +304,33 @@ CASE(one_window_of_a_series_is_extended_or_ended)
     assert_string_equal(facts.stories[1].posts[0]->body, "Done.");
     assert_string_equal(facts.stories[0].posts[0]->body, "Slow.");
     windows_are("web", "1212120-1215720");
+}
+
+CASE(the_last_window_of_a_series_is_corrected_days_later)
+{
+    begin();
+    every_saturday("'web'", TOLD);
+    until(FIVE + 60);
+    ADJUST("ada", "EXTEND", ",'extend_by':'600s'");
+    refused(&rig.w, "OUT_OF_RANGE", "is over, and cannot be extended");
+    until(3 * DAY);
+    DONE(ADJUST("ada", "CORRECT", ",'ends_at':'%s'", at(FIVE + 600)));
+    until(6 * DAY);
+    assert_int_equal(second_of(maintenance()->status->previous->ends_at), FIVE + 600);
+    DONE(ADJUST("ada", "CORRECT", ",'window':'%s','starts_at':'%s'", at(FIVE), at(FOUR + 60)));
+    entry_is(1, WF__BULLETIN_KIND__COMPLETED, FOUR + 60, FIVE + 600);
+    entry_is(0, WF__BULLETIN_KIND__SCHEDULED, WEEK + FOUR, WEEK + FIVE);
+    until(WEEK + 3 * DAY);
+    assert_int_equal(ADJUST("ada", "CORRECT", ",'window':'%s','ends_at':'%s'", at(FIVE), at(FIVE)),
+                     WF_INVALID_ARGUMENT);
+}
+
+CASE(a_new_series_has_no_earlier_window)
+{
+    begin();
+    until(3 * DAY);
+    every_saturday("'web'", TOLD);
+    assert_null(maintenance()->status->previous);
 }
 
 CASE(one_window_of_a_series_is_cancelled)
@@ -472,6 +548,14 @@ static int open_at_schema_8(void **state)
     return rc;
 }
 
+static int open_at_schema_9(void **state)
+{
+    world_schema = WF_SCHEMA_9;
+    int rc = rig_open(state);
+    world_schema = WF_SCHEMA_VERSION;
+    return rc;
+}
+
 CASE(the_upgrade_keeps_windows_and_announcements_and_pages_nobody)
 {
     begin();
@@ -550,7 +634,13 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(ending_it_pages_and_completes_the_entry),
-        PAGING_TEST(extending_it_keeps_alerts_silent_also_after_its_end),
+        cmocka_unit_test_setup_teardown(before_schema_10_it_is_extended_also_after_its_end,
+                                        open_at_schema_9, rig_close),
+        PAGING_TEST(finished_work_is_corrected_days_later_but_not_extended),
+        PAGING_TEST(finished_work_without_a_start_begins_anew),
+        PAGING_TEST(new_work_takes_the_name_of_work_that_ended_a_day_ago),
+        PAGING_TEST(the_last_window_of_a_series_is_corrected_days_later),
+        PAGING_TEST(a_new_series_has_no_earlier_window),
         PAGING_TEST(cancelling_it_deletes_it),
         PAGING_TEST(the_page_follows_a_window_without_a_quorum),
         PAGING_TEST(the_page_shows_the_next_window_of_a_series_without_a_quorum),

@@ -211,7 +211,7 @@ static void monthly_maintenance_is_announced_a_week_ahead(void **state)
     ok("chris", "update_maintenance", "'maintenance':{'name':'m','monthly':'day 25'}");
 #define MOVED "2 level 0 'Patches' Dev: Cancelled Scheduled | 1 " DONE
     shown(MOVED);
-    until(JULY(70, 0));
+    until(JULY(90, 0));
     shown("3 " DONE " | " MOVED);
     assert_int_equal(recorded("is over, and is deleted"), 1);
 }

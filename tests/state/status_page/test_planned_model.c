@@ -192,10 +192,23 @@ static void set_times(struct work *w, int starts, int ends)
     ok("ada", "adjust_maintenance",                                                                \
        "'name':'m%d','action':'MAINTENANCE_ACTION_" action "'" fields, (w)->name, ##__VA_ARGS__)
 
+// True if finished work would run on. That must be refused.
+static bool is_refused(const struct work *w, int starts, int ends)
+{
+    if (w->stage != DONE || ends <= model.now || starts >= w->ends)
+        return false;
+    ask("ada", "update_maintenance", "'maintenance':{'name':'m%d','starts_at':'%s','ends_at':'%s'}",
+        w->name, at(starts), at(ends));
+    refused(&rig.w, "OUT_OF_RANGE", "cannot be extended");
+    return true;
+}
+
 static void extend(struct work *w)
 {
     int ends = MAX(w->ends, model.now) + 1 + below(4);
 
+    if (is_refused(w, w->starts, ends))
+        return;
     ADJUST(w, "EXTEND", ",'ends_at':'%s'", at(ends));
     set_times(w, w->starts, ends);
 }
@@ -208,7 +221,7 @@ static void move(struct work *w)
     for (const struct work *other = model.works; other < w; other++)
         if (other->name == w->name && starts < other->ends)
             return;
-    if (starts == w->starts && ends == w->ends)
+    if ((starts == w->starts && ends == w->ends) || is_refused(w, starts, ends))
         return;
     if (below(2))
         ADJUST(w, "CORRECT", ",'starts_at':'%s','ends_at':'%s'", at(starts), at(ends));

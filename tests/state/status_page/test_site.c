@@ -307,7 +307,7 @@ static void maintenance_begins_and_ends_by_itself(void **state)
     shown(CANCELLED "1 level 1 'Upgrade' Dev: Scheduled");
     until(120);
     shown(CANCELLED "1 level 2 'Upgrade' Dev: In progress Scheduled");
-    until(2 * 86400);
+    until(31 * 86400);
     shown(CANCELLED "1 level 0 'Upgrade' Dev: Completed In progress Scheduled");
     assert_int_equal(recorded("is over, and is deleted"), 1);
 }

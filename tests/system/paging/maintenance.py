@@ -44,6 +44,9 @@ def one_command():
     wf("maintenance list", "work +in.progress .* Upgrade +web")
     wf("maintenance end work --text Done.", "work is over", "no longer silences web")
     wf("maintenance end work", "already over", code=1)
+    wf("maintenance extend work --by 1h", "is over, and cannot be extended", code=1)
+    started = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - 600))
+    wf(f"maintenance correct work --from {started}", "work is over")
     check("pages nobody" not in wf("service list"), "web is still in maintenance")
     wf("maintenance create long --service web --until 30d --dry-run", "will wake nobody")
 
