@@ -10,6 +10,7 @@
 #include "html/standalone/reader_clock.h"
 #include "proto/arena.h"
 #include "proto/time.h"
+#include "query/actions/maintenance_actions.h"
 #include "watchfire/v1/maintenance.pb-c.h"
 #include "watchfire/v1/user.pb-c.h"
 
@@ -20,7 +21,7 @@ struct view {
     const Wf__MessageFacts *facts;
     const Wf__Maintenance *m; // NULL: it is deleted
     wf_unix_ms ends;          // 0: the window is gone
-    bool extendable;          // it still has the end that the notice gave
+    bool unchanged;           // it still has the end that the notice gave
 };
 
 bool wf_link_is_about_maintenance(const Wf__Delivery *d)
@@ -55,14 +56,23 @@ static struct view look(struct wf_visit *v, const Wf__Delivery *d)
         view.ends = wf_timestamp_ms(s->ends_at);
     else if (s->previous)
         view.ends = wf_timestamp_ms(s->previous->ends_at);
-    view.extendable = view.ends == told;
+    view.unchanged = view.ends == told;
     return view;
+}
+
+static Wf__AnswerCommand extension(const Wf__Delivery *d, bool personal, uint32_t minutes)
+{
+    Wf__AnswerCommand c = WF__ANSWER_COMMAND__INIT;
+
+    c.page = d->page->number;
+    c.credential = personal ? WF__PAGE_CREDENTIAL__PERSONAL_LINK : WF__PAGE_CREDENTIAL__SHARED_LINK;
+    c.extend_minutes = minutes;
+    return c;
 }
 
 int wf_link_maintenance_extend(struct wf_visit *v, const Wf__Delivery *d, bool personal,
                                const char *minutes, struct wf_err *err)
 {
-    Wf__AnswerCommand c = WF__ANSWER_COMMAND__INIT;
     guint64 n = 0;
 
     if (!personal)
@@ -70,15 +80,13 @@ int wf_link_maintenance_extend(struct wf_visit *v, const Wf__Delivery *d, bool p
                        "this link was posted in a shared channel: log in to the console for that");
     if (!g_ascii_string_to_unsigned(minutes, 10, 1, MINUTES_MAX, &n, NULL))
         return wf_fail(err, WF_INVALID_ARGUMENT, "'do' must be 1 to %d minutes", MINUTES_MAX);
-    c.page = d->page->number;
-    c.credential = WF__PAGE_CREDENTIAL__PERSONAL_LINK;
-    c.extend_minutes = (uint32_t)n;
+    Wf__AnswerCommand c = extension(d, personal, (uint32_t)n);
     // A second tap changes nothing, and stays out of the log.
-    return look(v, d).extendable ? wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, &c, 1, err) : WF_OK;
+    return look(v, d).unchanged ? wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, &c, 1, err) : WF_OK;
 }
 
 static void put_state(struct wf_buf *out, const struct view *view,
-                      const struct wf_reader_clock *clock)
+                      const struct wf_reader_clock *clock, bool extendable)
 {
     bool running = view->ends > clock->now;
     bool extended = running && view->ends > wf_timestamp_ms(view->facts->ends_at);
@@ -98,9 +106,9 @@ static void put_state(struct wf_buf *out, const struct view *view,
     if (held > 0)
         wf_buf_printf(out, " %u %s still firing, and will page then.", held,
                       held == 1 ? "alert is" : "alerts are");
-    if (!running && view->extendable && !view->m->include_open_alerts)
-        wf_buf_puts(out, " Extending it silences new alerts. Those that are paging continue.");
-    if (*view->m->body && view->extendable)
+    if (!running && !extendable)
+        wf_buf_puts(out, " If the work goes on, schedule new maintenance in the console.");
+    if (*view->m->body && extendable)
         wf_buf_puts(out, " If you extend it, customers are told.");
     wf_buf_puts(out, WF_NOTICE_END);
 }
@@ -112,6 +120,7 @@ int wf_link_maintenance_page(struct wf_visit *v, const Wf__Delivery *d, bool per
     Wf__GetUserRequest q = WF__GET_USER_REQUEST__INIT;
 
     q.name = wf_arena_text(v->arena, d->page->user);
+    const Wf__AnswerCommand shortest = extension(d, personal, 1);
     const struct view view = look(v, d);
     const Wf__GetUserResponse *reader = read_state(v, &q.base);
     const char *zone = reader ? reader->user->time_zone : "";
@@ -129,8 +138,14 @@ int wf_link_maintenance_page(struct wf_visit *v, const Wf__Delivery *d, bool per
                 : wf_describe_reply(&(struct wf_audience){.arena = v->arena}, err->msg),
             TEXT_MAX, WF_NOTICE_END);
     }
-    put_state(out, &view, &clock);
-    if (view.extendable && personal)
+    const char *refusal = wf_link_extension_refusal(v->api->reader, &shortest, clock.now);
+    bool extendable = view.unchanged && personal && !refusal;
+    put_state(out, &view, &clock, extendable);
+    if (refusal && !err && view.ends > clock.now && view.unchanged)
+        wf_standalone_put(out, "<p>You cannot extend it here: ",
+                          wf_describe_reply(&(struct wf_audience){.arena = v->arena}, refusal),
+                          TEXT_MAX, ".</p>\n");
+    if (extendable)
         wf_buf_puts(out,
                     "<button class=\"go huge\" name=\"do\" value=\"60\">Extend by 1 hour</button>\n"
                     "<button name=\"do\" value=\"30\">Extend by 30 minutes</button>\n"

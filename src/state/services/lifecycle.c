@@ -198,22 +198,29 @@ const char *wf_lifecycle_updating(struct wf_op *op, const ProtobufCMessage *thin
     return waivers.n > 0 ? say_moved(op, s, waivers) : NULL;
 }
 
-void wf_lifecycle_advance(struct wf_op *op, const Wf__AdvanceServiceRequest *r)
+Wf__Service *wf_need_advance(struct wf_op *op, const Wf__AdvanceServiceRequest *r)
 {
     Wf__Service *s = (void *)wf_need_own_thing(op, &wf_kind_service, "name", r->name);
 
     if (!s)
-        return;
+        return NULL;
     if (!r->stage && (!s->stage || (int)s->stage == LAST)) {
         wf_refuse_field(op, WF_WHY_REQUIRED, "stage", 0, "stage is missing: %s %s", s->name,
                         s->stage ? "is in its last stage" : "has no stage yet, so name one");
-        return;
+        return NULL;
     }
     if (!wf_need_change(op, !r->stage || r->stage != s->stage, s->name))
-        return;
+        return NULL;
     s->stage = r->stage ? r->stage : s->stage + 1;
     wf_lifecycle_check(op, s);
-    if (!wf_fits(op))
+    return wf_fits(op) ? s : NULL;
+}
+
+void wf_lifecycle_advance(struct wf_op *op, const Wf__AdvanceServiceRequest *r)
+{
+    Wf__Service *s = wf_need_advance(op, r);
+
+    if (!s)
         return;
     struct waivers waivers = waivers_of(op, s);
     wf_thing_replace(op, &wf_kind_service, &s->base, say_moved(op, s, waivers));
@@ -264,15 +271,25 @@ static const char *say(struct wf_op *op, const Wf__Service *s, const Wf__Check *
                            *c->evidence ? "gave evidence for" : "reopened", c->point, s->name);
 }
 
+bool wf_owns_check(const struct wf_op *op, const Wf__Service *s, const char *point)
+{
+    size_t at = place_of(s, point);
+
+    return wf_is(op, at < s->n_checks ? s->checks[at]->owner : "");
+}
+
+bool wf_need_check_right(struct wf_op *op, const Wf__Service *s, const char *point)
+{
+    return wf_owns_check(op, s, point) || wf_need_own_thing(op, &wf_kind_service, "name", s->name);
+}
+
 void wf_lifecycle_set_check(struct wf_op *op, const Wf__SetCheckRequest *r)
 {
     Wf__Service *s = (void *)wf_need_thing(op, &wf_kind_service, "name", r->name);
 
-    if (!s || !need_point(op, s, r->point))
+    if (!s || !need_point(op, s, r->point) || !wf_need_check_right(op, s, r->point))
         return;
     Wf__Check *c = check_for(op, s, r->point), was = *c;
-    if (!wf_is(op, c->owner) && !wf_need_own_thing(op, &wf_kind_service, "name", r->name))
-        return;
     c->owner = *r->owner ? r->owner : *c->owner ? c->owner : op->actor->name;
     c->evidence = r->reopen || *r->evidence ? r->evidence : c->evidence;
     if (r->reopen && *r->evidence)

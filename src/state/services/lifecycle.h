@@ -20,6 +20,13 @@ const char *wf_lifecycle_updating(struct wf_op *op, const ProtobufCMessage *thin
 // Keeps the board. old is NULL for a new service, s for a deleted one.
 void wf_lifecycle_changed(struct wf_op *op, const Wf__Service *old, const Wf__Service *s);
 
+// The checks of the requests below. They write nothing.
+// Returns a copy of the service in its new stage, or NULL after refusing.
+Wf__Service *wf_need_advance(struct wf_op *op, const Wf__AdvanceServiceRequest *r);
+// True if the caller is the owner of that checklist item.
+bool wf_owns_check(const struct wf_op *op, const Wf__Service *s, const char *point);
+bool wf_need_check_right(struct wf_op *op, const Wf__Service *s, const char *point);
+
 // The rules of the requests, and the queries.
 void wf_lifecycle_advance(struct wf_op *op, const Wf__AdvanceServiceRequest *r);
 void wf_lifecycle_set_check(struct wf_op *op, const Wf__SetCheckRequest *r);

@@ -100,7 +100,7 @@ enum wf_match wf_service_matchers_test(struct wf_arena *a, const char *const *ma
 
 // --- renaming -----------------------------------------------------------------------------------
 
-static bool need_renamable(struct wf_op *op, const Wf__Service *s)
+bool wf_need_renamable(struct wf_op *op, const Wf__Service *s)
 {
     struct wf_db *db = &op->s->db;
 
@@ -214,7 +214,7 @@ void wf_service_rename(struct wf_op *op, const Wf__RenameServiceRequest *r)
 
     if (!old || !wf_need_revision(op, r->revision, old->revision) ||
         !wf_need_change(op, strcmp(r->new_name, old->name) != 0, old->name) ||
-        !need_free(op, "new_name", r->new_name, old->name) || !need_renamable(op, old))
+        !need_free(op, "new_name", r->new_name, old->name) || !wf_need_renamable(op, old))
         return;
     Wf__Service *s = renamed(op->arena, old, r->new_name);
     if (!wf_need_names(op, "former_names", s->former_names, s->n_former_names))

@@ -10,6 +10,8 @@
 #include "domain/pager/match/matcher.h"
 #include "state/core/machine.h"
 
+// Refuses what no new name would change, apart from the caller's right to the service. Writes nothing.
+bool wf_need_renamable(struct wf_op *op, const Wf__Service *s);
 void wf_service_rename(struct wf_op *op, const Wf__RenameServiceRequest *r);
 
 // For struct wf_kind. before is NULL for a new service, and after for a deleted one.

@@ -19,6 +19,7 @@
 #include "state/core/near.h"
 #include "state/core/resources/change_refusal.h"
 #include "state/core/resources/dependents.h"
+#include "state/core/resources/deletion.h"
 #include "state/core/resources/ownership.h"
 #include "state/core/queries/page.h"
 #include "state/core/queries/reader.h"
@@ -680,19 +681,28 @@ void wf_thing_drop(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *
         k->changed(op, thing, NULL);
 }
 
+ProtobufCMessage *wf_need_deletable(struct wf_op *op, const struct wf_kind *k, const char *name,
+                                    uint64_t revision)
+{
+    ProtobufCMessage *thing = wf_thing_find(&op->s->db, op->arena, k, name);
+
+    if (!thing || !wf_caller_may_remove(op, k, thing))
+        thing = wf_need_own_thing(op, k, "name", name);
+    if (!thing || !wf_need_revision(op, revision, *(uint64_t *)wf_field_at(thing, "revision")) ||
+        !need_unused(op, k, name))
+        return NULL;
+    return thing;
+}
+
 void wf_thing_delete(struct wf_op *op, const void *request)
 {
     int method;
     const struct wf_kind *k = kind_of(op->s, request, &method);
     const char *name = wf_field_text(request, "name");
-    ProtobufCMessage *thing = wf_thing_find(&op->s->db, op->arena, k, name);
+    ProtobufCMessage *thing = wf_need_deletable(
+        op, k, name, *(uint64_t *)wf_field_at((ProtobufCMessage *)request, "revision"));
 
-    if (!thing || !wf_caller_may_remove(op, k, thing))
-        thing = wf_need_own_thing(op, k, "name", name);
-    if (!thing ||
-        !wf_need_revision(op, *(uint64_t *)wf_field_at((ProtobufCMessage *)request, "revision"),
-                          *(uint64_t *)wf_field_at(thing, "revision")) ||
-        !need_unused(op, k, name))
+    if (!thing)
         return;
     wf_thing_drop(op, k, thing, say(op, k, "deleted", name));
     op->response = answer_of(op->arena, k, DELETE, NULL);
