@@ -11,7 +11,7 @@
   import { setParams } from '../shell/router.svelte';
   import { matches, PageCache, type FetchPage } from './pages';
   import type { Column } from './resource';
-  import Table, { cellOf } from './Table.svelte';
+  import Table, { searchTextOf } from './Table.svelte';
 
   interface Props {
     plural: string;
@@ -30,19 +30,13 @@
     cache: PageCache<T> | undefined,
     reuse = false;
 
-  const textOf = (item: T) =>
-    columns
-      .map((column) => cellOf(column, item))
-      .map(({ text, note, keywords }) => `${text} ${note ?? ''} ${keywords ?? ''}`)
-      .join(' ');
-
   async function read() {
     if (!reuse || !cache) cache = new PageCache(page);
     reuse = false;
     const pages = cache,
       text = search;
     const onServer = !!text && !order && (await pages.searchesOnServer()); // an ordered list is loaded whole anyway
-    const wanted = (item: T) => !text || onServer || matches(textOf(item), text);
+    const wanted = (item: T) => !text || onServer || matches(searchTextOf(columns, item), text);
     const run = () => pages.find(wanted, limit, { order, search: onServer ? text : '' });
     let result = await run();
     // The search reads the names of related resources, which may have had to be fetched.

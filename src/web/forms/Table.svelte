@@ -6,6 +6,13 @@
     const cell = column.cell(item);
     return typeof cell === 'string' ? { text: cell } : cell;
   }
+
+  // What a list's search looks at.
+  export const searchTextOf = <Item,>(columns: Column<Item>[], item: Item): string =>
+    columns
+      .map((column) => cellOf(column, item))
+      .map(({ text, note, keywords }) => `${text} ${note ?? ''} ${keywords ?? ''}`)
+      .join(' ');
 </script>
 
 <script lang="ts" generics="T">

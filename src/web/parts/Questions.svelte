@@ -6,6 +6,7 @@
     label: string;
     value?: string;
     choices?: [value: string, label: string][];
+    offers?: (choice: string, ...answers: string[]) => boolean; // narrows `choices` by the other answers
     // groups: those of the status site. Like services, it has one name on each line, and its own label.
     type?: 'url' | 'number' | 'date' | 'datetime-local' | 'groups' | 'services' | 'hidden';
     path?: string; // for the update mask of an edit
@@ -53,6 +54,16 @@
   const answers: Record<number, string> = untrack(() => edit?.value ?? fresh);
   const given: string[] = $derived(ask.fields.map((_, i) => String(answers[i] ?? '').trim()));
 
+  const offered = $derived(
+    ask.fields.map(({ choices, offers }) => choices?.filter(([value]) => offers?.(value, ...given) ?? true)),
+  );
+
+  // An answer that is no longer offered has to be given again.
+  $effect(() => {
+    for (const [i, { offers }] of ask.fields.entries())
+      if (offers && answers[i] && !offered[i]?.some(([value]) => value === answers[i])) answers[i] = '';
+  });
+
   function submit() {
     const { edits, fields } = ask;
     if (!ask.edits) return ask.submit(...given);
@@ -92,7 +103,7 @@
         <p class="dim">The services could not be loaded.</p>
       {/await}
     {:else if choices && type !== 'hidden'}
-      <Choose {label} {choices} required={!optional} bind:value={answers[i]} />
+      <Choose {label} choices={offered[i] ?? []} required={!optional} bind:value={answers[i]} />
     {:else if type !== 'hidden'}
       <label>
         {label}{optional && !label.endsWith(')') ? ' (optional)' : ''}
