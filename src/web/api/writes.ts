@@ -3,6 +3,7 @@
 // cluster has confirmed that it has no quorum, and never after its form has closed.
 import type { DescMethod } from '@bufbuild/protobuf';
 import { Code, ConnectError } from '@connectrpc/connect';
+import { noteSending } from './clicks';
 import { passing, reasonOf } from './errors';
 import { entryFor, journal, type Entry } from './journal';
 import { backOff } from './link';
@@ -29,6 +30,7 @@ const URGENT = /^(Alert|Incident|Session|Status)Service/;
 export async function submitting<T>(closed: AbortSignal, action: () => Promise<T>, withoutQuorum = false) {
   const submission = { closed, withoutQuorum };
   submissions.add(submission);
+  noteSending();
   try {
     return await action();
   } finally {
@@ -69,6 +71,7 @@ export async function write<T>(
   const method = descriptor.name;
   const entry = message.requestId || message.dryRun ? undefined : entryFor(method, message);
   const form = entry && currentSubmission();
+  if (!message.dryRun) noteSending();
   // A submission that has saved its first part also tries the rest once.
   if (form?.closed.aborted && !form.begun) throw new ConnectError('Not sent.', Code.Unavailable);
   if (form && !URGENT.test(descriptor.parent.name))

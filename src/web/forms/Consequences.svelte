@@ -1,7 +1,9 @@
-<!-- What an unsaved change would cause: in a dialog, or as a card beside an editor. -->
+<!-- What an unsaved change would cause: as a card beside an editor, or in a dialog, whose footer gets the worst. -->
 <script lang="ts">
   import type { Consequence } from '$proto/preview_pb';
   import type { Call } from '../api/writes';
+  import { dialogWarnings } from '../parts/warningList.svelte';
+  import Worst from '../parts/Worst.svelte';
   import { Preview } from '../screens/oncall/preview.svelte';
   import ConsequenceList from './ConsequenceList.svelte';
   import { consequencesOf, isWarning, shownInDialogs } from './dryRun';
@@ -18,13 +20,19 @@
   // A half-filled form is refused all the time. Saving reports that.
   const consequences = $derived(result?.filter((one) => (warningsOnly ? isWarning(one) : !one.refusal)) ?? []);
 
+  const inDialog = !!dialogWarnings();
+  const worst = $derived(
+    inDialog ? (consequences.find(({ unpageable }) => unpageable) ?? consequences.find(isWarning)) : undefined,
+  );
+  const others = $derived(consequences.filter((one) => one !== worst));
+
   // In a long dialog, the list may be hidden behind the buttons. Saving then asks.
   let section = $state<HTMLElement>();
   function shown(): Consequence[] {
     const buttons = section?.closest('dialog')?.querySelector('footer');
     return section && buttons && section.getBoundingClientRect().bottom <= buttons.getBoundingClientRect().top
       ? consequences
-      : [];
+      : consequences.filter((one) => one === worst);
   }
 
   $effect(() => {
@@ -33,10 +41,13 @@
   });
 </script>
 
-{#if consequences.length}
+<Worst text={worst?.description} grave={worst?.unpageable} />
+{#if others.length}
   <section bind:this={section} class={card ? 'card' : 'field'} aria-label="What this changes" aria-live="polite">
-    {#if card}<header><h2>What this changes</h2></header>{:else}<span>What this changes</span>{/if}
-    <div class={{ boxed: !card }}><ConsequenceList {consequences} /></div>
+    {#if card}<header><h2>What this changes</h2></header>{:else}<span>
+        What this {worst ? 'also ' : ''}changes
+      </span>{/if}
+    <div class={{ boxed: !card }}><ConsequenceList consequences={others} /></div>
   </section>
 {:else if result === null}
   <p class="dim" role="status">The effect on paging could not be checked. You can still make this change.</p>

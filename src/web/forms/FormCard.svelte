@@ -1,6 +1,9 @@
 <!-- A complete form in a card: the form's fields, or the children, and the buttons. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import Steady from '../parts/Steady.svelte';
+  import { pageWarnings } from '../parts/warningList.svelte';
+  import Warnings from '../parts/Warnings.svelte';
   import Fields from './Fields.svelte';
   import type { Form } from './form.svelte';
   import FormFrame from './FormFrame.svelte';
@@ -34,6 +37,7 @@
     </fieldset>
     {#if !readonly}
       <footer>
+        <Warnings list={pageWarnings} />
         <span class="grow" role="status">
           {#if form.dirty}<span class="wide">Unsaved changes</span>{:else if saved}Saved{/if}
         </span>
@@ -41,7 +45,9 @@
           {#if oncancel || form.dirty}<button type="button" onclick={cancel}>
               {oncancel ? 'Cancel' : 'Discard'}
             </button>{/if}
-          <button class="go" aria-disabled={form.busy}>{form.busy ? 'Saving…' : verb}</button>
+          <button class="go" aria-disabled={form.busy}>
+            <Steady text={form.busy ? 'Saving…' : verb} fits={[verb, 'Saving…']} />
+          </button>
         </div>
       </footer>
     {/if}

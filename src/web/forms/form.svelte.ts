@@ -3,14 +3,15 @@
 import type { DescMessage, Message, MessageInitShape } from '@bufbuild/protobuf';
 import type { GenMessage } from '@bufbuild/protobuf/codegenv2';
 import { ConnectError } from '@connectrpc/connect';
+import { untrack } from 'svelte';
 import { ErrorDetailSchema } from '$proto/common_pb';
-import { explain, reasonOf } from '../api/client';
-import { keep, recall } from '../api/store';
+import { explain, passing, reasonOf } from '../api/client';
 import { submitter } from '../parts/sending.svelte';
+import { keepDraft, recallDraft } from '../parts/storedDrafts';
 import { myName } from '../shell/who.svelte';
 import { Edit } from './edit.svelte';
 import { clearHidden, prefill, prefillParameters, type AnyField, type Field } from './fields';
-import { copy, deserialise, differences, SecretValue, serialise, setAt, toMessage } from './values';
+import { copy, deserialise, differences, getAt, SecretValue, serialise, setAt, toMessage } from './values';
 
 export interface Change {
   creating: boolean;
@@ -54,6 +55,8 @@ export class Form<M extends Message = Message> extends Edit<M> {
   #schema: DescMessage;
   #server: Pick<FormOptions<Message>, 'save' | 'reload'>;
   #draftKey = $state('');
+  #asRestored?: string; // a tab that only shows a draft does not store it again
+  #refused = $state.raw<M>(); // the value that the errors are about
   #submit = submitter();
 
   constructor(options: FormOptions<M>) {
@@ -69,6 +72,11 @@ export class Form<M extends Message = Message> extends Edit<M> {
     this.creating = $state(!saved);
     void myName().then((user) => this.#restore(`form ${user} ${options.draft} ${parameters}`));
     $effect(() => this.#store());
+    $effect(() => {
+      const refused = this.#refused,
+        value = refused && copy(this.value);
+      if (value) untrack(() => this.#dropCorrected(refused, value));
+    });
   }
 
   #complete(value: object) {
@@ -103,13 +111,19 @@ export class Form<M extends Message = Message> extends Edit<M> {
     return differences(this.#schema, from, to).map(({ localName }) => localName);
   }
 
+  get #draft() {
+    return this.edited().length ? serialise({ base: this.base, value: this.value }) : undefined;
+  }
+
   #store() {
-    if (this.#draftKey)
-      keep(this.#draftKey, this.edited().length ? serialise({ base: this.base, value: this.value }) : undefined);
+    const draft = this.#draft;
+    if (!this.#draftKey || (draft && draft === this.#asRestored)) return;
+    this.#asRestored = undefined;
+    keepDraft(this.#draftKey, draft);
   }
 
   #restore(key: string) {
-    const draft = deserialise(recall(key, 'null')) as { base: M; value: M } | null,
+    const draft = deserialise(recallDraft(key, 'null')) as { base: M; value: M } | null,
       latest = this.base;
     this.#draftKey = key;
     if (!draft || this.dirty) return;
@@ -117,6 +131,7 @@ export class Form<M extends Message = Message> extends Edit<M> {
     this.value = this.#complete(draft.value);
     const conflicts = this.rebase(latest);
     this.restored = this.dirty;
+    this.#asRestored = this.#draft;
     if (this.restored && conflicts.length && !this.creating) this.conflicts = conflicts;
   }
 
@@ -129,14 +144,23 @@ export class Form<M extends Message = Message> extends Edit<M> {
   discard() {
     this.value = copy(this.base);
     this.#clearMessages();
+    this.restored = false;
     this.#store();
   }
 
   #clearMessages() {
     this.error = '';
     this.errors = {};
+    this.#refused = undefined;
     this.conflicts = undefined;
-    this.restored = false;
+  }
+
+  // An end that is too early can also be corrected at the start, so all times count as one field.
+  #dropCorrected(refused: M, value: M) {
+    const changed = (path: string) => serialise(getAt(refused, path)) !== serialise(getAt(value, path));
+    const times = [...this.mounted].filter(({ field }) => field.kind === 'time').map(({ path }) => path);
+    if (changed('')) this.error = '';
+    for (const path in this.errors) if ((times.includes(path) ? times : [path]).some(changed)) this.errors[path] = '';
   }
 
   // Returns true if the value is saved.
@@ -190,6 +214,8 @@ export class Form<M extends Message = Message> extends Edit<M> {
     }
     this.errors = errors;
     this.error = rest.join('; ');
+    // No edit corrects a lost connection.
+    this.#refused = violations.length || !passing(error) ? copy(this.value) : undefined;
   }
 
   // Finds the innermost field for a path like "policy.steps[1].wait_for". The first part may name the message itself.

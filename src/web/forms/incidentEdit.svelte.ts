@@ -4,9 +4,10 @@
 import { Code, ConnectError } from '@connectrpc/connect';
 import { untrack } from 'svelte';
 import { passing, reasonOf } from '../api/client';
-import { keep, recall, showsPrivate } from '../api/store';
+import { showsPrivate } from '../api/store';
 import { clock } from '../api/time';
 import { lines } from '../api/words';
+import { keepDraft, recallDraft } from '../parts/storedDrafts';
 import { me } from '../shell/who.svelte';
 import { Edit, type Conflict } from './edit.svelte';
 import { copy, type Values } from './values';
@@ -47,6 +48,7 @@ export class IncidentEdit<T extends object = object> extends Edit<T> {
   #options: Options<T>;
   #revision: bigint;
   #draftKey: string;
+  #drafted?: { text: string; at: number }; // a tab that only shows a draft must not make it a newer one
   #isPrivate = showsPrivate();
   #unconfirmed?: T; // what an attempt sent that may have been saved
   #unseen = false; // the conflicts came while the user was typing, perhaps outside the screen
@@ -161,19 +163,22 @@ export class IncidentEdit<T extends object = object> extends Edit<T> {
   }
 
   #restore(): void {
-    const { draftBase = this.base, draftTime = clock(), ...value } = recall<Draft<T>>(this.#draftKey, {});
+    const { draftBase = this.base, draftTime = clock(), ...value } = recallDraft<Draft<T>>(this.#draftKey, {});
     if (!Object.keys(value).length || clock() - draftTime > (this.#options.draftMs ?? Infinity)) return;
     this.base = draftBase;
     Object.assign(this.value, value);
     const news = this.#merge(this.#options.stored);
     this.conflicts = news.length ? news : undefined;
     this.restored = true;
+    this.#drafted = { text: JSON.stringify(this.value), at: draftTime };
     this.merges++;
   }
 
   storeDraft(wanted: boolean): void {
-    const draft = wanted ? { ...this.value, draftBase: this.base, draftTime: clock() } : undefined;
-    keep(this.#draftKey, draft, this.#isPrivate || showsPrivate());
+    const text = JSON.stringify(this.value);
+    if (this.#drafted?.text !== text) this.#drafted = { text, at: clock() };
+    const draft = wanted ? { ...this.value, draftBase: this.base, draftTime: this.#drafted.at } : undefined;
+    keepDraft(this.#draftKey, draft, this.#isPrivate || showsPrivate());
   }
 
   discard(): void {

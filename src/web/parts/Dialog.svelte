@@ -3,8 +3,13 @@
   import { tick, type Snippet } from 'svelte';
   import { passing } from '../api/client';
   import { dialogDraft } from './dialogDraft';
+  import { holdStill } from './footer';
   import Problem from './Problem.svelte';
+  import ReadFailure from './ReadFailure.svelte';
   import { Sending, type Planned } from './sending.svelte';
+  import Steady from './Steady.svelte';
+  import { collectWarnings } from './warningList.svelte';
+  import Warnings from './Warnings.svelte';
   import WithoutQuorum from './WithoutQuorum.svelte';
 
   interface Props {
@@ -21,16 +26,19 @@
   }
   let { title, verb, dismiss = 'Cancel', danger, noDraft, planned, edit, submit, onclose, children }: Props = $props();
   const id = $props.id();
-  const sending = new Sending();
+  const sending = new Sending(),
+    warnings = collectWarnings();
   let dialog: HTMLDialogElement;
 
   let draft: ReturnType<typeof dialogDraft>,
+    keepsDraft = $state(false),
     drafted = $state(false);
 
   $effect(() => {
     dialog.showModal();
     void tick().then(() => {
       if (dialog && submit && !danger && !noDraft) draft = edit ?? dialogDraft(dialog, title);
+      keepsDraft = !!draft;
       drafted = !!draft?.restored;
     });
   });
@@ -64,24 +72,43 @@
   <form {onsubmit} oninput={updateDraft} onchange={updateDraft}>
     <header><h2 class="title" {id}>{title}</h2></header>
     <div class="body form">
+      <ReadFailure />
       {@render children()}
       <WithoutQuorum {sending} {planned} />
     </div>
-    <footer>
+    <footer {@attach holdStill}>
+      <Warnings list={warnings} />
       <Problem text={sending.error} />
-      {#if drafted && !sending.busy}<button type="button" class="plain" onclick={discard}>Discard</button>{/if}
+      {#if drafted && !sending.busy}
+        <p class="draft dim">
+          Your text is kept in this browser. <button type="button" class="link" onclick={discard}>Discard</button>
+        </p>
+      {/if}
       <!-- svelte-ignore a11y_autofocus (a dialog takes the focus anyway) -->
       <button type="button" autofocus={!verb} onclick={() => dialog.close()}>
-        {!verb || sending.busy ? 'Close' : drafted ? 'Keep as draft' : dismiss}
+        {#if verb}
+          <Steady
+            text={sending.busy ? 'Close' : drafted ? 'Keep as draft' : dismiss}
+            fits={[dismiss, keepsDraft ? 'Keep as draft' : 'Close']}
+          />
+        {:else}Close{/if}
       </button>
-      <!-- A double click must not override a refusal that the user has not read. -->
-      {#if verb}<button
-          onclick={(click) => click.detail > 1 && click.preventDefault()}
-          class={['go', { danger }]}
-          aria-disabled={sending.busy}
-        >
-          {sending.label(verb)}
-        </button>{/if}
+      {#if verb}
+        <button class={['go', { danger }]} aria-disabled={sending.busy}>
+          <Steady text={sending.label(verb)} fits={[sending.confirmation(verb), 'Sending']} />
+        </button>
+      {/if}
     </footer>
   </form>
 </dialog>
+
+<style>
+  .draft {
+    flex-basis: 100%;
+    font-size: var(--small);
+  }
+  /* The link's larger target must not cover the buttons below it. */
+  footer > button {
+    position: relative;
+  }
+</style>

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Keeps the text and the menu choices of a dialog that an outage has kept from being sent.
-import { keep, recall, showsPrivate } from '../api/store';
+import { showsPrivate } from '../api/store';
 import { DAY, clock } from '../api/time';
 import { me } from '../shell/who.svelte';
+import { keepDraft, recallDraft } from './storedDrafts';
 
 // Not passwords, searches or typed confirmations.
 const FIELDS = 'textarea, select, input:is(:not([type]), [type=url]):not([role], [pattern])';
@@ -12,7 +13,7 @@ export function dialogDraft(dialog: HTMLElement, title: string) {
   const fields = [...dialog.querySelectorAll<HTMLInputElement>(FIELDS)];
   const values = () => fields.map(({ value }) => value);
   const key = `dialog ${me.name} ${location.pathname.split('/')[2] ?? ''} ${title} ${values()}`;
-  const [at, saved] = recall<[number, string[]]>(key, [0, []]);
+  const [at, saved] = recallDraft<[number, string[]]>(key, [0, []]);
   const restored = clock() - at < DAY;
   if (restored)
     fields.forEach((field, i) => {
@@ -21,6 +22,6 @@ export function dialogDraft(dialog: HTMLElement, title: string) {
     });
   const onPrivateScreen = showsPrivate();
   const storeDraft = (wanted: boolean) =>
-    keep(key, wanted ? [clock(), values()] : undefined, onPrivateScreen || showsPrivate(dialog));
+    keepDraft(key, wanted ? [clock(), values()] : undefined, onPrivateScreen || showsPrivate(dialog));
   return fields.length ? { restored, storeDraft } : undefined;
 }

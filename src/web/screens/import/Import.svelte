@@ -7,6 +7,7 @@
   import Problem from '../../parts/Problem.svelte';
   import Segments from '../../parts/Segments.svelte';
   import { Sending } from '../../parts/sending.svelte';
+  import Steady from '../../parts/Steady.svelte';
   import Snippet from '../monitoring/Snippet.svelte';
   import Confirmations from './Confirmations.svelte';
   import { apply, contactsOf, PAGERS, preview, problemOf, type Preview } from './importer';
@@ -136,7 +137,9 @@
           {/if}
           <Problem text={reading.error} />
           <div>
-            <button class={{ go: !previewed && !failures }}>{reading.busy ? 'Reading…' : 'Preview import'}</button>
+            <button class={{ go: !previewed && !failures }}>
+              <Steady text={reading.busy ? 'Reading…' : 'Preview import'} fits={['Preview import', 'Reading…']} />
+            </button>
           </div>
         </div>
       </section>

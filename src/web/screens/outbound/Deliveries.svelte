@@ -7,6 +7,7 @@
   import { changes } from '../../api/words';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
+  import Steady from '../../parts/Steady.svelte';
   import { statusCell } from './common';
 
   interface Props {
@@ -48,7 +49,9 @@
       </dl>
       {#if test}
         <div class="actions">
-          <button aria-disabled={testing} onclick={send}>{testing ? 'Sending…' : 'Send test'}</button>
+          <button aria-disabled={testing} onclick={send}>
+            <Steady text={testing ? 'Sending…' : 'Send test'} fits={['Send test', 'Sending…']} />
+          </button>
           <span role="status" class={status.lastTest?.ok ? 'ok' : 'fire'}>
             {#if status.lastTest && !testing}Last test {status.lastTest.ok ? 'delivered' : 'failed'}{/if}
           </span>

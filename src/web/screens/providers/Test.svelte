@@ -7,6 +7,7 @@
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
+  import Steady from '../../parts/Steady.svelte';
   import { me } from '../../shell/who.svelte';
   import { channelOf, kindOf, providers } from './providers';
   import Sample from './Sample.svelte';
@@ -46,7 +47,7 @@
       {/if}
       <div>
         <button disabled={form.dirty} aria-disabled={sending.busy}>
-          <Icon name="send" />{sending.busy ? 'Sending…' : 'Send test'}
+          <Icon name="send" /><Steady text={sending.busy ? 'Sending…' : 'Send test'} fits={['Send test', 'Sending…']} />
         </button>
       </div>
       {#if form.dirty}<small>Save your changes before testing.</small>{/if}

@@ -8,6 +8,7 @@
   import type { Form } from '../../forms/form.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
+  import Steady from '../../parts/Steady.svelte';
   import { me } from '../../shell/who.svelte';
   import { trackerStatus } from './status';
 
@@ -38,7 +39,9 @@
       {#if status.pending}<p>Tickets waiting to be opened or changed: {status.pending}</p>{/if}
       {#if me.admin}
         <div class="actions">
-          <button aria-disabled={testing} onclick={test}>{testing ? 'Testing…' : 'Test connection'}</button>
+          <button aria-disabled={testing} onclick={test}>
+            <Steady text={testing ? 'Testing…' : 'Test connection'} fits={['Test connection', 'Testing…']} />
+          </button>
         </div>
         <p role="status" class={status.lastTest?.ok ? 'ok' : 'fire'}>
           {#if status.lastTest && !testing}
