@@ -240,6 +240,22 @@ static void notify_closed(struct wf_op *op, enum wf_cover_event event, Wf__Overr
         wf_notices_tell_of_shifts(op, list[0]->instead_of, c.linked, &notice);
 }
 
+// A request to everyone, and from schema 10 its cancellation, go to everyone in its schedules.
+static void notify_asked(const struct context *c, int event, Wf__Override *const *list, size_t n,
+                         const struct wf_notice *notice)
+{
+    bool to_everyone =
+        !*list[0]->user && (event == WF_COVER_REQUESTED ||
+                            (event == WF_COVER_CANCELLED && wf_has_schema(c->op, WF_SCHEMA_10)));
+
+    for (size_t i = 0; i < n; i++) {
+        const Wf__Schedule *s = to_everyone ? next_schedule(c->op, list, i) : NULL;
+        if (s)
+            notify_everyone(c, s, notice);
+        notify(c, list[i]->user, notice);
+    }
+}
+
 void wf_notify_cover(struct wf_op *op, int event, Wf__Override *const *list, size_t n)
 {
     const Wf__Override *o = list[0];
@@ -283,13 +299,7 @@ void wf_notify_cover(struct wf_op *op, int event, Wf__Override *const *list, siz
         text = wf_arena_printf(op->arena, "%s %s%s%s", text, wf_cover_request_sentence(op, o, n),
                                *o->reason ? " Reason: " : "", o->reason);
     notice.text = text;
-    for (size_t i = 0; i < n; i++) {
-        const Wf__Schedule *s =
-            event == WF_COVER_REQUESTED && !*o->user ? next_schedule(op, list, i) : NULL;
-        if (s)
-            notify_everyone(&c, s, &notice);
-        notify(&c, list[i]->user, &notice);
-    }
+    notify_asked(&c, event, list, n, &notice);
     notify(&c, o->instead_of, &notice);
     if (wf_has_schema(op, WF_SCHEMA_7))
         follow_up(op, event, list, n);

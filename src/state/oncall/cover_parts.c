@@ -9,6 +9,7 @@
 #include "state/core/actors.h"
 #include "state/core/hooks.h"
 #include "state/core/refuse.h"
+#include "state/oncall/override_checks.h"
 #include "state/oncall/override_rules.h"
 #include "state/oncall/time_off.h"
 #include "state/oncall/user_shifts.h"
@@ -200,16 +201,34 @@ static void accept_parts(struct wf_op *op, const struct pieces *parts, size_t n)
     wf_close_covered_requests(op, &all);
 }
 
+// Returns the number of parts, or 0 after refusing. Writes nothing.
+static size_t need_parts(struct wf_op *op, const Wf__AcceptShiftRequest *r, Wf__Override ***list,
+                         struct pieces **parts)
+{
+    size_t n = need_requests(op, r, list);
+
+    if (n == 0 || !wf_need_recipient(op, "", op->actor->name, WF__INCIDENT_ROLE__UNSPECIFIED))
+        return 0;
+    *parts = wf_arena_calloc(op->arena, n, sizeof **parts);
+    n = cut_requests(op, r, *list, n, *parts);
+    return n > 0 && need_room(op, *parts, n) ? n : 0;
+}
+
+bool wf_override_check_accept_parts(struct wf_op *op, const Wf__AcceptShiftRequest *r)
+{
+    Wf__Override **list;
+    struct pieces *parts;
+
+    return need_parts(op, r, &list, &parts) > 0;
+}
+
 void wf_cover_accept_parts(struct wf_op *op, const Wf__AcceptShiftRequest *r)
 {
     Wf__Override **list;
-    size_t n = need_requests(op, r, &list);
+    struct pieces *parts = NULL;
+    size_t n = need_parts(op, r, &list, &parts);
 
-    if (n == 0 || !wf_need_recipient(op, "", op->actor->name, WF__INCIDENT_ROLE__UNSPECIFIED))
-        return;
-    struct pieces *parts = wf_arena_calloc(op->arena, n, sizeof *parts);
-    n = cut_requests(op, r, list, n, parts);
-    if (n == 0 || !need_room(op, parts, n))
+    if (n == 0)
         return;
     for (size_t first = 0, same = 0; first < n; first += same) {
         same = in_one_schedule(parts + first, n - first);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What overrides.c shares with the rules of time off and of cover in parts. Only state/oncall includes this.
+// What overrides.c shares with the rules of time off and of cover in parts. Only state/oncall and
+// query/actions include this.
 #ifndef WF_STATE_OVERRIDE_RULES_H
 #define WF_STATE_OVERRIDE_RULES_H
 

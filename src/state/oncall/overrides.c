@@ -19,6 +19,7 @@
 #include "state/core/resources/things.h"
 #include "state/oncall/cover_chains.h"
 #include "state/oncall/cover_parts.h"
+#include "state/oncall/override_checks.h"
 #include "state/oncall/override_rules.h"
 #include "state/oncall/restricted_shifts.h"
 #include "state/oncall/skipped_days.h"
@@ -57,12 +58,13 @@ bool wf_need_shift_period(struct wf_op *op, const char *schedule,
 
 // True if that user is on call all the time between.
 static bool is_on_call(struct wf_op *op, const char *schedule, const char *user, wf_unix_ms from,
-                       wf_unix_ms until)
+                       wf_unix_ms until, enum wf_checked_by by)
 {
     const struct wf_shifts_asked q = {from, until, 1, WF_SHIFTS_WITHOUT, user};
     Wf__Shift **list;
 
-    wf_shifts_catch_up(op, schedule);
+    if (by == WF_CHECKED_BY_RULE)
+        wf_shifts_catch_up(op, schedule);
     return wf_shifts_find(&op->s->db, op->arena, schedule, &q, &list) == 0;
 }
 
@@ -78,7 +80,8 @@ bool wf_has_hours(struct wf_op *op, const char *schedule, const char *user,
 }
 
 // Whether one that was made before has already done what o is to do, in a part of its hours.
-static bool collides(struct wf_op *op, const Wf__Override *o, const Wf__Override *before)
+static bool collides(struct wf_op *op, const Wf__Override *o, const Wf__Override *before,
+                     enum wf_checked_by by)
 {
     wf_unix_ms a = wf_timestamp_ms(o->starts_at), b = wf_timestamp_ms(o->ends_at);
     wf_unix_ms c = wf_timestamp_ms(before->starts_at), d = wf_timestamp_ms(before->ends_at);
@@ -88,10 +91,11 @@ static bool collides(struct wf_op *op, const Wf__Override *o, const Wf__Override
         return false;
     if (o->instead_of[0] == '\0')
         return strcmp(o->user, before->user) == 0;
-    return !is_on_call(op, o->schedule, o->instead_of, a > c ? a : c, b < d ? b : d);
+    return !is_on_call(op, o->schedule, o->instead_of, a > c ? a : c, b < d ? b : d, by);
 }
 
-static bool need_free_hours(struct wf_op *op, const Wf__Override *o)
+static const Wf__Override *find_collision(struct wf_op *op, const Wf__Override *o,
+                                          enum wf_checked_by by)
 {
     Wf__Override **list;
     size_t n =
@@ -99,17 +103,24 @@ static bool need_free_hours(struct wf_op *op, const Wf__Override *o)
                              wf_timestamp_ms(o->ends_at), &list);
 
     for (size_t i = 0; i < n; i++)
-        if (collides(op, o, list[i]))
-            return wf_refuse_holder(
-                op, WF_ALREADY_EXISTS, WF_WHY_OVERLAPS, list[i]->user, 0,
-                "%s already covers this period: %s is on call%s%s from %s until %s; cancel it "
-                "first: watchfire oncall cancel %s",
-                list[i]->id,
-                list[i]->user[0] != '\0' ? wf_named(op, "user", list[i]->user) : "nobody",
-                list[i]->instead_of[0] != '\0' ? " instead of " : "", list[i]->instead_of,
-                wf_override_time(op, list[i]->starts_at), wf_override_time(op, list[i]->ends_at),
-                list[i]->id);
-    return true;
+        if (collides(op, o, list[i], by))
+            return list[i];
+    return NULL;
+}
+
+static bool need_free_hours(struct wf_op *op, const Wf__Override *o, enum wf_checked_by by)
+{
+    const Wf__Override *other = find_collision(op, o, by);
+
+    return !other ||
+           wf_refuse_holder(
+               op, WF_ALREADY_EXISTS, WF_WHY_OVERLAPS, other->user, 0,
+               "%s already covers this period: %s is on call%s%s from %s until %s; cancel it "
+               "first: watchfire oncall cancel %s",
+               other->id, other->user[0] != '\0' ? wf_named(op, "user", other->user) : "nobody",
+               other->instead_of[0] != '\0' ? " instead of " : "", other->instead_of,
+               wf_override_time(op, other->starts_at), wf_override_time(op, other->ends_at),
+               other->id);
 }
 
 static int overrides_max(const struct wf_op *op)
@@ -171,8 +182,7 @@ bool wf_need_override_room(struct wf_op *op, const char *schedule, size_t more)
                wf_named(op, "schedule", schedule), overrides_max(op));
 }
 
-// Whether the caller may decide over the schedule; else whether it is about hours of their own.
-static bool need_say(struct wf_op *op, const char *schedule, bool own)
+bool wf_need_shift_say(struct wf_op *op, const char *schedule, bool own)
 {
     ProtobufCMessage *s = wf_need_thing(op, &wf_kind_schedule, "schedule", schedule);
     const char *manager = s ? ((Wf__Schedule *)s)->manager : "";
@@ -220,7 +230,7 @@ static size_t gaps_of(struct wf_op *op, const Wf__Override *o, Wf__Shift ***out)
     return wf_shifts_and_skips(&op->s->db, op->arena, o->schedule, &q, out);
 }
 
-static void check_people(struct wf_op *op, const Wf__Override *o)
+bool wf_need_override_people(struct wf_op *op, const Wf__Override *o)
 {
     if (o->user[0] == '\0' && o->instead_of[0] == '\0')
         wf_refuse_field(op, WF_WHY_REQUIRED, "user", 0,
@@ -232,6 +242,7 @@ static void check_people(struct wf_op *op, const Wf__Override *o)
     if (o->user[0] != '\0' && strcmp(o->user, o->instead_of) == 0)
         wf_refuse_field(op, WF_WHY_TWICE, "instead_of", 0, "%s cannot replace themselves",
                         wf_named(op, "user", o->user));
+    return wf_fits(op);
 }
 
 void wf_close_covered_requests(struct wf_op *op, const Wf__Override *cover)
@@ -303,14 +314,15 @@ void wf_override_create(struct wf_op *op, const Wf__CreateOverrideRequest *r)
     o->instead_of = r->override->instead_of;
     o->reason = r->override->reason;
     op->within = "override.";
-    if (!need_say(op, o->schedule, wf_is(op, o->user)))
+    if (!wf_need_shift_say(op, o->schedule, wf_is(op, o->user)))
         return;
     wf_need_line(op, "reason", o->reason, 0, WF_TITLE_MAX);
-    check_people(op, o);
+    wf_need_override_people(op, o);
     wf_need_shift_period(op, o->schedule, &o->starts_at, o->ends_at);
     bool replaces = r->replace && !*o->instead_of;
     if (!wf_fits(op) || !wf_need_open_schedule(op, o->schedule) ||
-        (replaces && !need_one_on_call(op, o)) || (!o->taken && !need_free_hours(op, o)) ||
+        (replaces && !need_one_on_call(op, o)) ||
+        (!o->taken && !need_free_hours(op, o, WF_CHECKED_BY_RULE)) ||
         !wf_need_override_room(op, o->schedule, 1) ||
         !wf_need_roster_room(op, o->schedule, o->user, ""))
         return;
@@ -381,12 +393,17 @@ static void announce_cancelled_swap(struct wf_op *op, Wf__Override swap,
     op->s->hooks->notify_cover(op, WF_COVER_SWAP_CANCELLED, (Wf__Override *[]){&swap}, 1);
 }
 
+bool wf_override_check_cancel(struct wf_op *op, const Wf__Override *o)
+{
+    return wf_need_shift_say(op, o->schedule, wf_is(op, o->made_by) || wf_is(op, o->user));
+}
+
 void wf_override_delete(struct wf_op *op, const Wf__DeleteOverrideRequest *r)
 {
     Wf__Override *cancelled = wf_override_find_cancelled(op, r->id);
     Wf__Override *o = cancelled ? cancelled : wf_need_override(op, wf_swap_open_half(op, r->id));
 
-    if (!o || !need_say(op, o->schedule, wf_is(op, o->made_by) || wf_is(op, o->user)))
+    if (!o || !wf_override_check_cancel(op, o))
         return;
     Wf__DeleteOverrideResponse *answer =
         WF_NEW(op->arena, Wf__DeleteOverrideResponse, wf__delete_override_response__init);
@@ -415,7 +432,7 @@ void wf_override_delete(struct wf_op *op, const Wf__DeleteOverrideRequest *r)
 
 // --- offers -------------------------------------------------------------------------------------
 
-static bool need_own_hours(struct wf_op *op, const Wf__Override *o)
+bool wf_need_own_hours(struct wf_op *op, const Wf__Override *o)
 {
     return wf_has_hours(op, o->schedule, o->instead_of, o->starts_at, o->ends_at) ||
            wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_ON_CALL,
@@ -454,46 +471,6 @@ static bool need_new_request(struct wf_op *op, const Wf__Override *o)
     return true;
 }
 
-void wf_shift_offer(struct wf_op *op, const Wf__OfferShiftRequest *r)
-{
-    Wf__Override *o = WF_NEW(op->arena, Wf__Override, wf__override__init);
-
-    o->schedule = r->schedule;
-    o->starts_at = r->starts_at;
-    o->ends_at = r->ends_at;
-    o->user = r->to;
-    o->instead_of = op->actor->name;
-    o->reason = r->reason;
-    o->in_return = r->in_return;
-    o->offered = true;
-    if (!need_say(op, o->schedule, true))
-        return;
-    wf_need_line(op, "reason", o->reason, 0, WF_TITLE_MAX);
-    check_people(op, o);
-    wf_need_shift_period(op, o->schedule, &o->starts_at, o->ends_at);
-    if (o->in_return) {
-        op->within = "in_return.";
-        wf_need_shift_period(op, o->schedule, &o->in_return->starts_at, o->in_return->ends_at);
-        op->within = "";
-    }
-    if (!wf_fits(op) || !need_own_hours(op, o) || !need_new_request(op, o) ||
-        !wf_need_override_room(op, o->schedule, 1) ||
-        !wf_need_roster_room(op, o->schedule, o->user, ""))
-        return;
-    wf_override_put(op, o,
-                    wf_arena_printf(op->arena, "%s offered %s their hours in %s from %s until %s",
-                                    op->display, o->user[0] != '\0' ? o->user : "everybody",
-                                    o->schedule, wf_override_time(op, o->starts_at),
-                                    wf_override_time(op, o->ends_at)));
-    op->s->hooks->notify_cover(op, WF_COVER_REQUESTED, &o, 1);
-    if (o->in_return && wf_has_schema(op, WF_SCHEMA_5))
-        wf_due_by(op, WF_DUE_COVER, o->schedule, wf_timestamp_ms(o->in_return->ends_at));
-    Wf__OfferShiftResponse *answer =
-        WF_NEW(op->arena, Wf__OfferShiftResponse, wf__offer_shift_response__init);
-    answer->override = o;
-    op->response = &answer->base;
-}
-
 // The other half of a swap; NULL: there is none.
 static Wf__Override *in_return(struct wf_op *op, const Wf__Override *o)
 {
@@ -509,35 +486,107 @@ static Wf__Override *in_return(struct wf_op *op, const Wf__Override *o)
     return back;
 }
 
+bool wf_need_return_shift(struct wf_op *op, const Wf__Override *o)
+{
+    return !wf_has_schema(op, WF_SCHEMA_10) ||
+           wf_has_hours(op, o->schedule, o->user, o->in_return->starts_at, o->in_return->ends_at) ||
+           wf_refuse(
+               op, WF_FAILED_PRECONDITION, WF_WHY_NOT_ON_CALL,
+               "%s has no shift in the period in return: choose another period, or request cover",
+               wf_named(op, "user", o->user));
+}
+
+// Refuses a swap that its partner could not accept.
+static bool need_possible_swap(struct wf_op *op, const Wf__Override *o)
+{
+    const Wf__Override *back = in_return(op, o);
+
+    if (!back || !wf_has_schema(op, WF_SCHEMA_10))
+        return true;
+    // The second half would hand back what the first half has moved.
+    if (wf_timestamp_ms(o->starts_at) < wf_timestamp_ms(back->ends_at) &&
+        wf_timestamp_ms(back->starts_at) < wf_timestamp_ms(o->ends_at))
+        return wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "in_return", 0,
+                               "the two periods overlap: choose periods that follow each other");
+    if (*o->user && wf_need_return_shift(op, o) && find_collision(op, back, WF_CHECKED_BY_RULE))
+        wf_refuse(
+            op, WF_FAILED_PRECONDITION, WF_WHY_NOT_ON_CALL,
+            "%s has already given away a part of the period in return: choose a shorter period",
+            wf_named(op, "user", o->user));
+    return wf_fits(op);
+}
+
+void wf_shift_offer(struct wf_op *op, const Wf__OfferShiftRequest *r)
+{
+    Wf__Override *o = WF_NEW(op->arena, Wf__Override, wf__override__init);
+
+    o->schedule = r->schedule;
+    o->starts_at = r->starts_at;
+    o->ends_at = r->ends_at;
+    o->user = r->to;
+    o->instead_of = op->actor->name;
+    o->reason = r->reason;
+    o->in_return = r->in_return;
+    o->offered = true;
+    if (!wf_need_shift_say(op, o->schedule, true))
+        return;
+    wf_need_line(op, "reason", o->reason, 0, WF_TITLE_MAX);
+    wf_need_override_people(op, o);
+    wf_need_shift_period(op, o->schedule, &o->starts_at, o->ends_at);
+    if (o->in_return) {
+        op->within = "in_return.";
+        wf_need_shift_period(op, o->schedule, &o->in_return->starts_at, o->in_return->ends_at);
+        op->within = "";
+    }
+    if (!wf_fits(op) || !wf_need_own_hours(op, o) || !need_new_request(op, o) ||
+        !wf_need_override_room(op, o->schedule, 1) ||
+        !wf_need_roster_room(op, o->schedule, o->user, "") || !need_possible_swap(op, o))
+        return;
+    wf_override_put(op, o,
+                    wf_arena_printf(op->arena, "%s offered %s their hours in %s from %s until %s",
+                                    op->display, o->user[0] != '\0' ? o->user : "everybody",
+                                    o->schedule, wf_override_time(op, o->starts_at),
+                                    wf_override_time(op, o->ends_at)));
+    op->s->hooks->notify_cover(op, WF_COVER_REQUESTED, &o, 1);
+    if (o->in_return && wf_has_schema(op, WF_SCHEMA_5))
+        wf_due_by(op, WF_DUE_COVER, o->schedule, wf_timestamp_ms(o->in_return->ends_at));
+    Wf__OfferShiftResponse *answer =
+        WF_NEW(op->arena, Wf__OfferShiftResponse, wf__offer_shift_response__init);
+    answer->override = o;
+    op->response = &answer->base;
+}
+
+bool wf_override_check_accept(struct wf_op *op, Wf__Override *o, Wf__Override **other_half,
+                              enum wf_checked_by by)
+{
+    if (!o->offered || (o->user[0] != '\0' && !wf_is(op, o->user)))
+        return wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_NO_OFFER, o->user, 0,
+                                "you cannot accept %s: it is assigned to %s", o->id,
+                                o->user[0] != '\0' ? o->user : "nobody");
+    o->user = op->actor->name;
+    o->offered = false;
+    Wf__Override *back = *other_half = in_return(op, o);
+    wf_need_override_people(op, o);
+    wf_need_shift_period(op, o->schedule, &o->starts_at, o->ends_at);
+    if (back)
+        wf_need_shift_period(op, o->schedule, &back->starts_at, back->ends_at);
+    // A request that is partly covered can be accepted. It takes only the hours that are left.
+    return wf_fits(op) && wf_need_own_hours(op, o) &&
+           (wf_has_schema(op, WF_SCHEMA_4) || need_free_hours(op, o, by)) &&
+           wf_need_roster_room(op, o->schedule, o->user, back ? back->user : "") &&
+           (!back || (wf_need_own_hours(op, back) && need_free_hours(op, back, by) &&
+                      wf_need_override_room(op, o->schedule, 1)));
+}
+
 void wf_shift_accept(struct wf_op *op, const Wf__AcceptShiftRequest *r)
 {
     if (wf_is_time_off_id(op, r->id) || r->starts_at || r->ends_at || *r->schedule) {
         wf_cover_accept_parts(op, r);
         return;
     }
-    Wf__Override *o = wf_need_override(op, r->id);
+    Wf__Override *o = wf_need_override(op, r->id), *back = NULL;
 
-    if (!o)
-        return;
-    if (!o->offered || (o->user[0] != '\0' && !wf_is(op, o->user))) {
-        wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_NO_OFFER, o->user, 0,
-                         "you cannot accept %s: it is assigned to %s", o->id,
-                         o->user[0] != '\0' ? o->user : "nobody");
-        return;
-    }
-    o->user = op->actor->name;
-    o->offered = false;
-    Wf__Override *back = in_return(op, o);
-    check_people(op, o);
-    wf_need_shift_period(op, o->schedule, &o->starts_at, o->ends_at);
-    if (back)
-        wf_need_shift_period(op, o->schedule, &back->starts_at, back->ends_at);
-    // A request that is partly covered can be accepted. It takes only the hours that are left.
-    if (!wf_fits(op) || !need_own_hours(op, o) ||
-        (!wf_has_schema(op, WF_SCHEMA_4) && !need_free_hours(op, o)) ||
-        !wf_need_roster_room(op, o->schedule, o->user, back ? back->user : "") ||
-        (back && (!need_own_hours(op, back) || !need_free_hours(op, back) ||
-                  !wf_need_override_room(op, o->schedule, 1))))
+    if (!o || !wf_override_check_accept(op, o, &back, WF_CHECKED_BY_RULE))
         return;
     if (back)
         wf_swap_put(op, o, back);
@@ -573,6 +622,13 @@ static void decline(struct wf_op *op, Wf__Override *o)
     wf_override_put(op, o, sentence);
 }
 
+bool wf_override_check_decline(struct wf_op *op, const Wf__Override *o)
+{
+    return (o->offered && !wf_is(op, o->instead_of) && (!*o->user || wf_is(op, o->user))) ||
+           wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NO_OFFER,
+                     "%s is not a pending request to you, so you cannot decline it", o->id);
+}
+
 void wf_shift_decline(struct wf_op *op, const Wf__DeclineShiftRequest *r)
 {
     Wf__Override *o = NULL, **list = &o;
@@ -580,11 +636,8 @@ void wf_shift_decline(struct wf_op *op, const Wf__DeclineShiftRequest *r)
 
     if (wf_is_time_off_id(op, r->id))
         n = wf_need_time_off_requests(op, r->id, r->schedule, &list);
-    else if (!(o = wf_need_override(op, r->id)))
+    else if (!(o = wf_need_override(op, r->id)) || !wf_override_check_decline(op, o))
         return;
-    else if (!o->offered || wf_is(op, o->instead_of) || (*o->user && !wf_is(op, o->user)))
-        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NO_OFFER,
-                  "%s is not a pending request to you, so you cannot decline it", o->id);
     if (!wf_fits(op))
         return;
     WF_ANSWER(op, Wf__DeclineShiftResponse, wf__decline_shift_response__init)->override = list[0];

@@ -136,6 +136,41 @@ static void swap(void)
     assert_string_equal(told("accepted your swap"), "tia ");
 }
 
+static int offer_swap(const char *to, int from, int until)
+{
+    return ask(
+        "tia", "offer_shift",
+        "'schedule':'ops','to':'%s','starts_at':'%s','ends_at':'%s','in_return':{'starts_at':"
+        "'%s','ends_at':'%s'}",
+        to, at(8), at(16), at(from), at(until));
+}
+
+CASE(a_swap_that_nobody_could_accept_is_refused_at_once)
+{
+    begin();
+    assert_int_equal(offer_swap("chris", 15, 24), WF_INVALID_ARGUMENT);
+    refused(&rig.w, "OUT_OF_RANGE", "the two periods overlap");
+    assert_int_equal(offer_swap("sam", 16, 24), WF_FAILED_PRECONDITION);
+    refused(&rig.w, "NOT_ON_CALL", "sam has no shift in the period in return");
+    ok("ada", "create_override",
+       "'override':{'schedule':'ops','user':'sam','instead_of':'chris','starts_at':'%s','ends_at':'"
+       "%s'}",
+       at(22), at(24));
+    assert_int_equal(offer_swap("chris", 16, 24), WF_FAILED_PRECONDITION);
+    refused(&rig.w, "NOT_ON_CALL", "chris has already given away a part");
+    assert_int_equal(offer_swap("chris", 16, 22), WF_OK);
+    assert_string_equal(told("to swap"), "chris ");
+}
+
+CASE(everyone_who_was_asked_hears_of_a_cancellation)
+{
+    begin();
+    ok("tia", "offer_shift", "'schedule':'ops','starts_at':'%s','ends_at':'%s'", at(8), at(16));
+    assert_string_equal(told("to cover"), "chris ");
+    ok("ada", "delete_override", "'id':'%s'", entry(0)->id);
+    both_told("cancelled a cover request");
+}
+
 static size_t swaps_ended_by_last_edit(void)
 {
     Wf__UpdateScheduleResponse *r = wf__update_schedule_response__unpack(
@@ -439,6 +474,8 @@ CASE(a_swap_that_was_one_sided_ends_at_the_upgrade)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        PAGING_TEST(a_swap_that_nobody_could_accept_is_refused_at_once),
+        PAGING_TEST(everyone_who_was_asked_hears_of_a_cancellation),
         PAGING_TEST(both_halves_have_the_whole_swap),
         PAGING_TEST(an_edit_that_voids_one_half_ends_both_for_good),
         PAGING_TEST(a_half_that_shrinks_ends_the_swap),
