@@ -39,6 +39,18 @@ static int check_room(struct wf_db *db, struct wf_err *err)
                           WF_MEMBERS_MAX);
 }
 
+bool wf_need_inviter(struct wf_op *op)
+{
+    return !wf_has_schema(op, WF_SCHEMA_4) || wf_need_all_scopes(op, "up a node");
+}
+
+bool wf_need_member_room(struct wf_op *op)
+{
+    struct wf_err err;
+
+    return check_room(&op->s->db, &err) == WF_OK || wf_refuse_err(op, &err);
+}
+
 // The replacement of a member that is down may have the same address. A node that has used its token
 // holds its address even before it is a member.
 static int check_address_free(struct wf_db *db, const char *address, struct wf_err *err)
@@ -111,8 +123,7 @@ void wf_invitation_create(struct wf_op *op, const Wf__InviteMemberCommand *c)
     struct wf_err err;
     int64_t ttl = 0;
 
-    if (!wf_need_message(op, "request", r) ||
-        (wf_has_schema(op, WF_SCHEMA_4) && !wf_need_all_scopes(op, "up a node")))
+    if (!wf_need_message(op, "request", r) || !wf_need_inviter(op))
         return;
     wf_need_range(op, "token_hash", c->token_hash.len, WF_HASH_SIZE, WF_HASH_SIZE);
     wf_need_duration(op, "ttl", r->ttl, TTL_S, 1, TTL_MAX_S, &ttl);
@@ -123,9 +134,7 @@ void wf_invitation_create(struct wf_op *op, const Wf__InviteMemberCommand *c)
         wf_refuse_at(op, WF_ALREADY_EXISTS, WF_WHY_NAME_USED, "name", 0,
                      "%s is or was a member, and node names are never reused: choose a new name",
                      r->name);
-    else if (check_room(db, &err) != WF_OK)
-        wf_refuse_err(op, &err);
-    else if (check_address_free(db, r->address, &err) != WF_OK)
+    else if (wf_need_member_room(op) && check_address_free(db, r->address, &err) != WF_OK)
         wf_refuse_field(op, WF_WHY_BAD_ADDRESS, "address", 0, "%s", err.msg);
     if (!wf_fits(op))
         return;

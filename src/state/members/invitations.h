@@ -9,6 +9,10 @@
 
 #include "state/core/machine.h"
 
+// The checks of an invitation that do not depend on its fields. They write nothing.
+bool wf_need_inviter(struct wf_op *op);
+bool wf_need_member_room(struct wf_op *op);
+
 void wf_invitation_create(struct wf_op *op, const Wf__InviteMemberCommand *c);
 void wf_invitation_redeem(struct wf_op *op, const Wf__RedeemInvitationCommand *c);
 // An admin has asked to change or remove the member: its token and automatic promotion end.
