@@ -29,14 +29,30 @@ static void count_test(Wf__ServerChecks *server, const Wf__PathTest *t)
         count(server->test_alert, t->outcome == WF__PATH_OUTCOME__OK);
 }
 
-static void add_tests(struct wf_arena *a, Wf__ServerChecks *server, const Wf__MemberReport *report,
-                      bool own)
+// A test that passed before its server went down says nothing about that server now.
+static Wf__PathTest *as_of_now(struct wf_arena *a, const struct wf_node_ask *node, Wf__PathTest *t)
+{
+    if (t->outcome != WF__PATH_OUTCOME__OK ||
+        (!wf_member_is_down(node, t->server) && !wf_member_is_down(node, t->from)))
+        return t;
+    Wf__PathTest *outdated = wf_arena_alloc(a, sizeof *outdated);
+    *outdated = *t;
+    outdated->outcome = WF__PATH_OUTCOME__NOT_CHECKED;
+    outdated->detail = wf_arena_printf(a, "%s is unreachable",
+                                       wf_member_is_down(node, t->server) ? t->server : t->from);
+    return outdated;
+}
+
+static void add_tests(struct wf_arena *a, const struct wf_node_ask *node, Wf__ServerChecks *server,
+                      const Wf__MemberReport *report, bool own)
 {
     for (size_t i = 0; report && i < report->n_tests; i++) {
         Wf__PathTest *t = report->tests[i];
         if (t->kind == WF__PATH_KIND__URL && own) {
-            server->url_tests = wf_arena_grow(a, server->url_tests, server->n_url_tests++, t);
+            server->url_tests =
+                wf_arena_grow(a, server->url_tests, server->n_url_tests++, as_of_now(a, node, t));
         } else if (t->kind != WF__PATH_KIND__URL && strcmp(t->server, server->name) == 0) {
+            t = as_of_now(a, node, t);
             server->tests = wf_arena_grow(a, server->tests, server->n_tests++, t);
             count_test(server, t);
         }
@@ -48,9 +64,10 @@ static Google__Protobuf__Timestamp *time_if_known(struct wf_arena *a, wf_unix_ms
     return t > 0 && t < INT64_MAX ? wf_arena_time(a, t) : NULL;
 }
 
-static Wf__ServerChecks *describe(struct wf_diagnosis *d, const struct wf_node_status *s,
+static Wf__ServerChecks *describe(struct wf_diagnosis *d, const struct wf_node_ask *node,
                                   unsigned i)
 {
+    const struct wf_node_status *s = &node->status;
     struct wf_arena *a = &d->arena;
     const struct wf_member_status *m = &s->members[i];
     const Wf__MemberReport *report = d->reports[i];
@@ -58,13 +75,13 @@ static Wf__ServerChecks *describe(struct wf_diagnosis *d, const struct wf_node_s
     server->name = m->member.name;
     server->region = m->member.region;
     server->address = m->member.address;
-    server->connected = m->connected;
+    server->connected = m->connected && !wf_member_is_down(node, m->member.name);
     server->version = m->version;
     server->public_hostname = wf_arena_message(a, &wf__test_count__descriptor);
     server->certificate = wf_arena_message(a, &wf__test_count__descriptor);
     server->test_alert = wf_arena_message(a, &wf__test_count__descriptor);
     for (unsigned k = 0; k < s->n; k++)
-        add_tests(a, server, d->reports[k], k == i);
+        add_tests(a, node, server, d->reports[k], k == i);
     if (m->connected && m->backup_age_s != WF_NO_BACKUP) {
         server->backup_age = wf_arena_alloc(a, sizeof *server->backup_age);
         wf_duration_init(server->backup_age, m->backup_age_s * INT64_C(1000));
@@ -89,7 +106,7 @@ static void reply(struct wf_api *api, struct wf_call *call, const struct wf_prin
         return;
     wf_doctor_load_reports(&d, answer);
     for (unsigned i = 0; i < s->n; i++) {
-        servers[i] = describe(&d, s, i);
+        servers[i] = describe(&d, answer, i);
         r.running |= d.reports[i] && s->self.role != WF_SPARE &&
                      d.reports[i]->completed < wf_peer_reports_requested(api->o.reports);
     }
