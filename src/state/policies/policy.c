@@ -350,9 +350,14 @@ int wf_query_policy_preview(struct wf_state_reader *r, const Wf__PreviewPolicyRe
     shown.n_steps = response->n_steps;
     struct wf_forecast_round round =
         wf_forecast_policy(&f, &r->arena, &shown, WF__URGENCY__HIGH, at);
+    // Beyond the planned shifts, the forecast finds nobody and skips the step. By then somebody will be on call.
+    int64_t waited = 0;
     for (uint32_t i = 0; i < response->n_steps; i++) {
-        response->steps[i] = preview_step(r, &f, steps[i], at, round.step_at[i]);
+        response->steps[i] = preview_step(r, &f, steps[i], at, round.step_at[i] + waited);
         response->steps[i]->step = i + 1;
+        if (response->steps[i]->n_unplanned_schedules > 0 && i + 1 < response->n_steps &&
+            round.step_at[i + 1] == round.step_at[i])
+            waited += wf_step_wait_ms(steps[i]);
     }
     response->n_conflicts = wf_conflicts_of_policy(r->db, &r->arena, &shown, wf_timestamp_ms(q->at),
                                                    &response->conflicts);
