@@ -10,6 +10,8 @@
 #include "proto/time.h"
 #include "state/core/resources/display_names.h"
 #include "state/core/events/event_store.h"
+#include "state/core/queries/reader.h"
+#include "state/oncall/schedule_names.h"
 #include "query/reports/hours/interruptions.h"
 
 enum { DAYS_MAX = 7 * WF_REPORT_WEEKS_MAX, SCHEDULES_MAX = 100, MINUTE_MS = 60000 };
@@ -75,6 +77,16 @@ static int read_rules(struct wf_duty *d, const Wf__HoursRules *rules, struct wf_
     return *d->time_zone ? d->ask->zone(d->time_zone, d->now, d->now, &zone, err) : WF_OK;
 }
 
+// A saved link may have a former name of a schedule.
+static const char **current_names(struct wf_state_reader *r, const char **names, size_t n)
+{
+    const char **current = wf_reader_rows(r, n + 1);
+
+    for (size_t i = 0; i < n; i++)
+        current[i] = wf_schedule_current_name(r->db, &r->arena, names[i]);
+    return current;
+}
+
 static int read_request(struct wf_duty *d, struct wf_tally *t, const Wf__GetOnCallHoursRequest *q,
                         struct wf_err *err)
 {
@@ -90,7 +102,7 @@ static int read_request(struct wf_duty *d, struct wf_tally *t, const Wf__GetOnCa
                             "schedules has %zu names: filter by at most %d", q->n_schedules,
                             SCHEDULES_MAX);
     d->user = q->user;
-    d->only = q->schedules;
+    d->only = rc == WF_OK ? current_names(d->r, q->schedules, q->n_schedules) : q->schedules;
     d->n_only = q->n_schedules;
     return rc;
 }
