@@ -47,8 +47,22 @@ await withServer(
     await tile('Servers up', '1 of 1');
     await tile('Quorum survives', 'It depends on fra');
     await tile('Paging', 'At risk');
-    await click('Details', region('Problems'));
-    await sees(region('Problems'), 'Next step:');
+    await click('Details', region('Setup warnings'));
+    await sees(region('Setup warnings'), 'Next step:');
+
+    step('the only voter cannot be removed, for the reason that the leader gives');
+    const { objects } = await cluster.call('ricardo', 'ActionService/GetAllowedActions', {
+      objects: ['server/fra-1'],
+      actions: ['remove'],
+    });
+    assert.equal(objects[0].actions[0].refusalReason, 'IS_LEADER');
+    await assert.rejects(
+      cluster.call('ricardo', 'ClusterService/RemoveMember', { name: 'fra-1', allowFewerVoters: true }),
+      /IS_LEADER|transfer leadership/,
+    );
+    await click('Details of fra-1');
+    await page.getByRole('button', { name: 'Remove fra-1' }).waitFor({ state: 'detached' });
+    await click('Details of fra-1');
 
     step('the terms are explained, also without a mouse');
     const meaning = page.getByText('More than half of the voters');
@@ -115,11 +129,18 @@ await withServer(
 
     step('a lost server is replaced from its finding, across a reload');
     await cluster.kill(syd);
+    const lost = region('Servers').getByRole('row', { name: /syd-1/ });
+    await sees(lost, /Down|Disconnected/);
+    assert.doesNotMatch(await lost.innerText(), /Accepted|Reachable/);
+    assert.equal(await page.getByText('Checks pass').count(), 0);
+    const { servers } = await call('DoctorService/GetServerChecks');
+    assert.equal(servers.find(({ name }) => name === 'syd-1').testAlert.passed, undefined);
+    await look(page, 'cluster-stopped');
     await tile('Quorum survives', 'It depends on fra and iad');
     await until('its address to be free', () =>
       cluster.cli('ricardo', 'cluster', 'invite', `unused@syd=127.0.0.1:${syd.port}`, '--ttl', '1s'),
     );
-    await click('Replace syd-1', region('Problems'));
+    await click('Replace syd-1', region('Setup warnings'));
     await look(page, 'cluster-replace');
     await invite({});
     await page.reload();
@@ -222,8 +243,9 @@ await withServer(
     await page.reload();
     await tile('Servers up', '1 of 2');
     await sees(page, /as seen by iad-1. Checked/);
-    await sees(region('Problems'), /no quorum/);
-    await click('Details', region('Problems'));
+    await sees(region('Setup warnings'), /no quorum/);
+    await click('Details', region('Setup warnings'));
+    assert.equal(await page.getByRole('button', { name: /^Replace/ }).count(), 0);
     await look(page, 'cluster-degraded');
   },
   '--name',

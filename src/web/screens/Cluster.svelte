@@ -9,13 +9,14 @@
   import PageHead from '../parts/PageHead.svelte';
   import Problem from '../parts/Problem.svelte';
   import { Sending } from '../parts/sending.svelte';
+  import Steady from '../parts/Steady.svelte';
   import Terms from '../parts/Terms.svelte';
   import { offer } from '../shell/actions.svelte';
   import { resourceName } from '../shell/names.svelte';
   import { me } from '../shell/who.svelte';
   import Overview from './cluster/Overview.svelte';
   import Providers from './cluster/Providers.svelte';
-  import { checks, isUp, PLAN_KEY, status, type Intent } from './cluster/servers';
+  import { allowed, checks, isUp, PLAN_KEY, status, type Can, type Intent } from './cluster/servers';
   import Servers from './cluster/Servers.svelte';
   import Tiles from './cluster/Tiles.svelte';
   import { findings } from './dashboard/findings';
@@ -24,7 +25,16 @@
   const members = $derived($status.data?.members ?? []);
   const regions = $derived([...new Set(members.map((m) => m.region))].sort());
   const up = $derived(new Set(members.filter(isUp).map((m) => m.region)));
-  const servers = $derived($checks.data?.servers ?? []);
+  // The status may learn a moment before the checks that a server is down. Its results are then out of date.
+  const servers = $derived(
+    $checks.data?.servers.filter(
+      ({ name, connected }) => !connected || members.some((m) => m.name === name && isUp(m)),
+    ) ?? [],
+  );
+  // Each of these actions needs a quorum.
+  const can: Can = (action, server) =>
+    me.admin && !!$status.data?.quorum && ($allowed.data?.(server).can(action) ?? true);
+  const mayAdd = $derived(can('invite', $status.data?.node ?? ''));
   const checkedAt = $derived(Math.max(0, ...servers.map((server) => moment(server.checkedAt))));
   const heading = $derived(
     $status.data &&
@@ -67,7 +77,7 @@
 
   offer(() => [
     me.responds && { label: 'Run checks', cli: 'doctor --now', run: runChecks },
-    me.admin && { label: 'Add a server', cli: 'cluster invite NAME@REGION=HOST:PORT', run: () => ask({ kind: 'add' }) },
+    mayAdd && { label: 'Add a server', cli: 'cluster invite NAME@REGION=HOST:PORT', run: () => ask({ kind: 'add' }) },
     { label: 'Show policies and routes as YAML', key: 'y', cli: 'export', run: () => (exporting = true) },
   ]);
 </script>
@@ -79,18 +89,28 @@
 <main class="page">
   <PageHead title="Servers" text={heading}>
     {#if me.responds}
-      <button onclick={runChecks}><Icon name="repeat" />{running ? 'Checking…' : 'Run checks'}</button>
+      <button onclick={runChecks}>
+        <Icon name="repeat" /><Steady text={running ? 'Checking…' : 'Run checks'} fits={['Run checks', 'Checking…']} />
+      </button>
     {/if}
-    {#if me.admin}<button onclick={() => ask({ kind: 'add' })}><Icon name="plus" />Add a server</button>{/if}
+    {#if me.admin}<button disabled={!mayAdd} onclick={() => ask({ kind: 'add' })}>
+        <Icon name="plus" />Add a server
+      </button>{/if}
   </PageHead>
   <Problem text={$status.error || $checks.error || sending.error} />
   {#if $status.data}
     {const s = $derived($status.data)}
-    {#if s.fenceReason}<div class="notice fire"><Icon name="warning" /><p>{capitalise(s.fenceReason)}</p></div>{/if}
+    {#if s.fenceReason}<div class="notice fire">
+        <Icon name="warning" />
+        <p>{capitalise(s.fenceReason)}</p>
+      </div>{/if}
     <!-- The findings include these warnings, but a node that serves no reads has only its status. -->
     {#if s.fenceReason || $findings.error}
       {#each s.warningDetails as { description }, i (i)}
-        <div class="notice warn"><Icon name="warning" /><p>{capitalise(description)}</p></div>
+        <div class="notice warn">
+          <Icon name="warning" />
+          <p>{capitalise(description)}</p>
+        </div>
       {/each}
     {/if}
     <div>
@@ -100,20 +120,20 @@
 
     {#if me.admin && changing}
       {#await import('./cluster/Changes.svelte') then { default: Changes }}
-        <Changes status={s} bind:intent />
+        <Changes status={s} {can} bind:intent />
       {:catch}{@render notLoaded()}{/await}
     {/if}
 
-    <Findings title="Problems" show="cluster">
+    <Findings title="Setup warnings" show="cluster">
       {#snippet action({ finding })}
         {const server = $derived(members.find(({ name }) => finding?.subject === `node ${name}`))}
-        {#if me.admin && s.quorum && server && /^NODE_(UNREACHABLE|QUARANTINED|ROLLED_BACK)$/.test(finding!.code)}
+        {#if server && can('invite', server.name) && /^NODE_(UNREACHABLE|QUARANTINED|ROLLED_BACK)$/.test(finding!.code)}
           <button class="compact" onclick={() => ask({ kind: 'replace', server })}>Replace {server.name}</button>
-        {:else if me.admin && server && finding?.code === 'NO_SECOND_ADDRESS'}
+        {:else if server && can('set_second_address', server.name) && finding?.code === 'NO_SECOND_ADDRESS'}
           <button class="compact" onclick={() => ask({ kind: 'second address', server })}>
             Set for {server.name}
           </button>
-        {:else if me.admin && finding?.code === 'VOTER_PLACEMENT'}
+        {:else if mayAdd && finding?.code === 'VOTER_PLACEMENT'}
           <button class="compact" onclick={() => ask({ kind: 'add' })}>Add a server</button>
         {/if}
       {/snippet}
@@ -128,7 +148,10 @@
             {#each $findings.data.notChecked as { check, subject, reason }, i (i)}
               <li>
                 <span>
-                  <b>{word(DoctorCheck[check]).replace('url', 'URL')}{subject && `: ${subject.replace(/^provider (.+)/, (_, id) => resourceName('provider', id))}`}</b>
+                  <b>
+                    {word(DoctorCheck[check]).replace('url', 'URL')}{subject &&
+                      `: ${subject.replace(/^provider (.+)/, (_, id) => resourceName('provider', id))}`}
+                  </b>
                   <small>{capitalise(reason).replaceAll('`', '')}</small>
                 </span>
               </li>
@@ -138,14 +161,18 @@
       {/if}
     </Findings>
 
-    <Servers status={s} {servers} {regions} {ask} />
+    <Servers status={s} {servers} {regions} {can} {ask} />
     <Overview {servers} />
     <Providers {regions} {up} />
 
     <details class="fold card" bind:open={exporting}>
-      <summary><h2 class="grow">Escalation policies and routes as YAML</h2><Icon name="down" /></summary>
+      <summary>
+        <h2 class="grow">Escalation policies and routes as YAML</h2>
+        <Icon name="down" />
+      </summary>
       {#if exporting}
-        {#await import('./cluster/Export.svelte') then { default: Export }}<Export />{:catch}{@render notLoaded()}{/await}
+        {#await import('./cluster/Export.svelte') then { default: Export }}<Export
+          />{:catch}{@render notLoaded()}{/await}
       {/if}
     </details>
   {/if}

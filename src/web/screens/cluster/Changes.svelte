@@ -7,9 +7,9 @@
   import Progress from './Progress.svelte';
   import RemoveDialog from './RemoveDialog.svelte';
   import SecondAddressDialog from './SecondAddressDialog.svelte';
-  import { PLAN_KEY, type Intent, type Status } from './servers';
+  import { PLAN_KEY, type Can, type Intent, type Status } from './servers';
 
-  let { status, intent = $bindable() }: { status: Status; intent?: Intent } = $props();
+  let { status, can, intent = $bindable() }: { status: Status; can: Can; intent?: Intent } = $props();
   const stored = recall<Plan | undefined>(PLAN_KEY, undefined);
   let change = $state.raw<{ plan: Plan; token?: string; confirmed?: boolean } | undefined>(stored && { plan: stored });
   let finished = $state(false);
@@ -40,5 +40,5 @@
 {:else if intent?.kind === 'remove'}
   <RemoveDialog {status} server={intent.server} {start} {onclose} />
 {:else if intent}
-  <InviteDialog {status} old={intent.server} {start} {onclose} />
+  <InviteDialog {status} {can} old={intent.server} {start} {onclose} />
 {/if}

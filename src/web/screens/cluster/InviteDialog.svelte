@@ -10,15 +10,16 @@
   import { DEFAULT_PORT, memberOf, SAFE_VOTERS, withPort, type Plan } from './plan';
   import RemovalNotes from './RemovalNotes.svelte';
   import SecondAddressField from './SecondAddressField.svelte';
-  import { isUp, votersOf, type Status } from './servers';
+  import { isUp, votersOf, type Can, type Status } from './servers';
 
   interface Props {
     status: Status;
+    can: Can;
     old?: Member;
     start: (plan: Plan, token?: string) => void;
     onclose: () => void;
   }
-  const { status, old, start, onclose }: Props = $props();
+  const { status, can, old, start, onclose }: Props = $props();
   const id = $props.id();
 
   // "fra-3" in a region that has fra-2.
@@ -37,7 +38,7 @@
     existing = $state('');
   const name = $derived(typedName ?? nextName(region));
   const candidates = $derived(
-    old?.role === MemberRole.VOTER ? status.members.filter((m) => m.role !== MemberRole.VOTER && isUp(m)) : [],
+    old?.role === MemberRole.VOTER ? status.members.filter((m) => can('promote', m.name) && isUp(m)) : [],
   );
   const isLoopback = (host = '') => /^(127\.|localhost\b|\[::1\])/.test(host);
 

@@ -5,15 +5,14 @@
   import { DAY, moment, now, span } from '../../api/time';
   import { count, word } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
-  import { me } from '../../shell/who.svelte';
   import {
     isUp,
     stages,
     succeeded,
     tally,
     troubles,
-    votersOf,
     wasRun,
+    type Can,
     type Intent,
     type Stage,
     type Status,
@@ -23,16 +22,16 @@
     status: Status;
     servers: ServerChecks[];
     regions: string[];
+    can: Can;
     ask: (intent: Intent) => void;
   }
-  const { status, servers, regions, ask }: Props = $props();
+  const { status, servers, regions, can, ask }: Props = $props();
   const EXPIRY_WARNING_DAYS = 14;
   const open = $state<Record<string, boolean>>({});
 
   const checksOf = (m: Member) => servers.find(({ name }) => name === m.name);
   const sendersTo = (m: Member) => [...new Set(checksOf(m)?.tests.map((test) => test.from))].sort();
   const rowsOf = (some: Member[]) => some.reduce((rows, m) => rows + (open[m.name] ? sendersTo(m).length + 2 : 1), 0);
-  const isLastVoter = (m: Member) => m.role === MemberRole.VOTER && votersOf(status).length === 1;
 
   // Until the first of a server's certificates expires. Infinity: not known.
   function daysLeft(server?: ServerChecks) {
@@ -116,7 +115,7 @@
             {/each}
             <td data-label="Version">{m.version || 'Unknown'}</td>
             <td class="buttons">
-              {#if me.admin}
+              {#if can('invite', m.name)}
                 <button
                   class={['compact', { plain: isUp(m) }]}
                   aria-label="Replace {m.name}"
@@ -163,12 +162,12 @@
                     <dd class={{ fire: sight.hearing === Hearing.SILENT }}>{describeSight(sight)}</dd>
                   {/each}
                 </dl>
-                {#if me.admin && status.members.length > 1}
+                {#if can('set_second_address', m.name) && status.members.length > 1}
                   <button class="compact" onclick={() => ask({ kind: 'second address', server: m })}>
                     {m.secondAddress ? 'Change' : 'Add'} second address
                   </button>
                 {/if}
-                {#if me.admin && !isLastVoter(m)}
+                {#if can('remove', m.name)}
                   <button class="compact danger" onclick={() => ask({ kind: 'remove', server: m })}>
                     Remove {m.name}
                   </button>

@@ -1,10 +1,11 @@
 <!-- Four figures about the cluster. Each says only what was tested. -->
 <script lang="ts">
+  import { MemberRole } from '$proto/cluster_pb';
   import { DoctorCheck, DoctorSeverity, type ServerChecks } from '$proto/doctor_pb';
   import { duration, span } from '../../api/time';
   import { count } from '../../api/words';
   import { findings } from '../dashboard/findings';
-  import { isUp, neededRegions, succeeded, votersOf, wasRun, type Status } from './servers';
+  import { checks, isUp, neededRegions, succeeded, votersOf, wasRun, type Status } from './servers';
 
   type Figure = [value: string, note: string, tone?: string];
   const { status, servers }: { status: Status; servers: ServerChecks[] } = $props();
@@ -13,14 +14,24 @@
 
   function paging(): Figure {
     if (!status.quorum) return ['Degraded', 'There is no quorum', 'fire'];
-    if (!$findings.data) return ['Not checked', 'Waiting for the checks', 'dim'];
+    if (!$findings.data) return ['Not checked', $findings.error ?? 'Waiting for the checks', 'dim'];
     const critical = $findings.data.groups.filter(({ severity }) => severity === DoctorSeverity.CRITICAL).length;
-    if (critical) return ['At risk', count(critical, 'critical problem'), 'fire'];
+    if (critical) return ['At risk', count(critical, 'critical setup warning'), 'fire'];
     const tests = servers.flatMap((server) => [...server.tests, ...server.urlTests]).filter(wasRun);
     if (!tests.length) return ['Not checked', 'No test alert was sent yet', 'dim'];
     const accepted = tests.filter(succeeded).length,
       note = `${accepted} of ${count(tests.length, 'test alert')} accepted`;
     if (accepted < tests.length) return ['Tests fail', note, 'warn'];
+    const untested = status.members.filter(
+      ({ name, role }) =>
+        role !== MemberRole.SPARE && !servers.some((one) => one.name === name && one.tests.some(wasRun)),
+    );
+    if (untested.length)
+      return [
+        'Partly checked',
+        `${note}; ${untested.length > 1 ? `${untested.length} servers are` : `${untested[0].name} is`} untested`,
+        'warn',
+      ];
     return $findings.data.notChecked.some(({ check }) => check === DoctorCheck.PROVIDERS)
       ? ['Partly checked', `${note}; a provider is untested`]
       : ['Checks pass', note, 'ok'];
@@ -46,10 +57,10 @@
     if (!ages.length)
       return servers.length
         ? ['None', 'No server reports a backup', 'warn']
-        : ['Not checked', 'Waiting for the checks', 'dim'];
+        : ['Not checked', $checks.error ?? 'Waiting for the checks', 'dim'];
     const newest = `${duration(Math.min(...ages))} ago`;
     return $findings.data?.groups.some(({ finding }) => finding?.check === DoctorCheck.BACKUPS)
-      ? [newest, 'Backups are unsafe: see the problems', 'warn']
+      ? [newest, 'Backups are unsafe: see the setup warnings', 'warn']
       : [newest, `${ages.length} of ${count(servers.length, 'server')} backed up`];
   }
 

@@ -9,6 +9,7 @@ import {
 } from '$proto/cluster_pb';
 import { MemberHealth } from '$proto/common_pb';
 import { DoctorService, PathKind, PathOutcome, type PathTest } from '$proto/doctor_pb';
+import { readAllActions } from '../../api/actions';
 import { client } from '../../api/client';
 import { query } from '../../api/live';
 import { duration, span } from '../../api/time';
@@ -34,6 +35,21 @@ export const checks = query(
   ({ what }) => what.case === 'cluster',
   POLL_MS,
 );
+
+export const allowed = query(
+  async () => {
+    const { members } = await client(ClusterService).getClusterStatus({});
+    return readAllActions(
+      'server',
+      members.map(({ name }) => name),
+    );
+  },
+  ({ what }) => what.case === 'cluster',
+  10 * POLL_MS,
+);
+
+// Whether the viewer can take an action on a server now.
+export type Can = (action: 'invite' | 'promote' | 'remove' | 'set_second_address', server: string) => boolean;
 
 export const isUp = (m: Member) => m.connected && m.health !== MemberHealth.DOWN;
 export const votersOf = ({ members }: Status) => members.filter((m) => m.role === MemberRole.VOTER);
