@@ -6,6 +6,7 @@ import { PrimaryPagerService } from '$proto/primary_pager_pb';
 import { ServiceService } from '$proto/service_pb';
 import { StakeholderService } from '$proto/stakeholder_pb';
 import { TeamService } from '$proto/team_pb';
+import { TrackerService } from '$proto/tracker_pb';
 import { WebhookService } from '$proto/webhook_pb';
 import { client } from '../api/client';
 import { ifRefused } from '../api/errors';
@@ -15,6 +16,7 @@ const first = { pageSize: 1 };
 const inUse: Record<string, () => Promise<boolean>> = {
   [paths.team]: async () => !!(await client(TeamService).listTeams(first)).teams.length,
   [paths.webhook]: async () => !!(await client(WebhookService).listWebhooks(first)).webhooks.length,
+  [paths.tracker]: async () => !!(await client(TrackerService).listTrackers(first)).trackers.length,
   [paths.primary_pager]: async () =>
     !!(await client(PrimaryPagerService).listPrimaryPagers(first)).primaryPagers.length,
   [paths.stakeholder]: async () => !!(await client(StakeholderService).listStakeholders(first)).stakeholders.length,
