@@ -11,10 +11,10 @@ export async function add(page, noun, type) {
   await page.getByRole('dialog').getByRole('link', { name: type }).click();
 }
 
-// Opens the first "Change shift", and chooses the kind of change.
+// Opens the first "Override", "Request cover" or "Swap", and waits for its fields.
 export async function changeShift(page, kind, within = page) {
-  await within.getByRole('button', { name: 'Change shift' }).first().click();
-  await page.getByRole('dialog').getByRole('radio', { name: kind }).check();
+  await within.getByRole('button', { name: kind, exact: true }).first().click();
+  await page.getByRole('dialog').getByLabel('Reason').waitFor();
 }
 
 // Unfolds the dashboard's line of problems.

@@ -123,9 +123,9 @@ await withServer(async (server) => {
   await goTo(page, '/policies/broken');
   await sees(page, 'is their own backup');
   await sees(page, /after 6.min 30.s/);
-  assert.equal(await page.getByText('This change causes conflicts').count(), 0);
+  assert.equal(await page.locator('footer').getByText('their own backup').count(), 0);
   await field('Preview another time').fill(inDays(420).slice(0, 16));
-  await sees(page, 'is known only 400 days ahead');
+  await sees(page, /after 6.min 30.s\. .* is known only 400 days ahead/);
   await look(page, 'policy-beyond-plan');
 
   step("the schedule's page offers the conversion too");

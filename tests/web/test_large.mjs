@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { company, recordCalls, SCREENS } from './company.mjs';
-import { formSteps } from './forms.mjs';
+import { acceptWarnings, formSteps } from './forms.mjs';
 import { look, receiver, sees, step, until, visitor, withServer } from './harness.mjs';
 
 const MANY = 1050,
@@ -78,10 +78,11 @@ async function checkEditors(server, page, visit) {
   await look(page, 'large-people');
 
   await visit('/schedules');
-  await press('Change shift');
+  await acceptWarnings(page);
+  await press('Override');
   await pick('Schedule', 'rota999');
-  await look(page, 'large-take-over');
-  await press('Take over', page.getByRole('dialog'));
+  await look(page, 'large-override');
+  await press('Save override', page.getByRole('dialog'));
   await sees(page, 'You are on call in rota999');
   await sees(page, 'Pages cannot reach you');
   await visit('/');

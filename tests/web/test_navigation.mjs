@@ -23,7 +23,7 @@ const TASKS = {
   'silence alerts': [[/^Alerts/, 'Silences', 'Create silence'], 'Add condition'],
   'declare an incident': [['Declare incident'], 'Severity'],
   'review action items': [[/^Incidents/, 'Action items'], 'Alert on disk usage'],
-  'change a shift': [[/^On-call$/, 'Change shift'], 'Request cover'],
+  'change a shift': [[/^On-call$/, /^Override$/], 'Instead of'],
   'add time off': [[/^On-call$/, 'Add time off'], 'Cancel'],
   'create a schedule': [[/^On-call$/, /^Schedules$/, 'Create schedule'], 'Handoff time'],
   'invite a colleague': [[/^On-call$/, /^People$/, 'Invite people'], 'Team (optional)'],

@@ -116,7 +116,7 @@ await withServer(async (server) => {
   await notified('ana', 'accepted your swap request');
   assert.deepEqual(await Promise.all([6, 13].map(onCall)), ['blake', 'ana']);
 
-  step('an override is previewed and leaves a gap, which Blake fills; Ana takes over');
+  step('an override is previewed and leaves a gap, which Blake fills; Ana takes the running shift');
   await acceptWarnings(admin);
   await changeShift(admin, 'Override');
   await admin.getByRole('combobox', { name: 'On call' }).selectOption('');
@@ -129,9 +129,19 @@ await withServer(async (server) => {
   await blake.getByRole('link', { name: 'Platform', exact: true }).click();
   await press(blake, 'Fill gap');
   await press(blake, 'Save override');
+  await acceptWarnings(ana);
   await goTo(ana, '/schedules');
-  await changeShift(ana, 'Take over');
-  await press(ana.getByRole('dialog'), 'Take over');
+  await changeShift(ana, 'Override');
+  assert.deepEqual(
+    await ana
+      .getByRole('combobox', { name: 'On call' })
+      .locator('option')
+      .evaluateAll((all) => all.map(({ value }) => value)),
+    ['ana'],
+  );
+  await sees(ana, /Ana Lima. would be on call .* instead of .ricardo/);
+  await look(ana, 'override-for-oneself');
+  await press(ana, 'Save override');
   await sees(ana, 'You are on call in Platform');
   assert.equal(await onCall(6), 'blake');
 
@@ -158,6 +168,7 @@ await withServer(async (server) => {
   await pick(admin.getByLabel('Who to page').last(), 'Blake');
   await sees(admin, 'Paged after 5 min');
   await sees(region(admin, 'What this changes'), /Step 2 .* will page .?Blake Turner/);
+  await sees(admin, 'triggered alerts keep their step');
   await look(admin, 'policy-editor');
   await press(admin, 'Save escalation policy');
   await sees(admin, 'On call in platform → Blake Turner');
@@ -172,7 +183,7 @@ await withServer(async (server) => {
   await look(admin, 'commanders');
 
   step('a viewer gets no write controls');
-  const writes = /Create|Edit|Save|Delete|Cancel|Accept|Change shift|Time off|Remove|Add/;
+  const writes = /Create|Edit|Save|Delete|Cancel|Accept|Override$|Request cover|Swap$|Time off|Remove|Add/;
   for (const [path, text] of [
     ['/oncall', 'Paged first'],
     ['/schedules', 'On call now'],

@@ -48,7 +48,10 @@ await withServer(async (server) => {
   await goTo(page, '/oncall/second/edit');
   await field('Who is on call here').selectOption('The previous person');
   await field('Apply the edit now').check();
-  await sees(timing, /ben.? goes on call now/i);
+  await sees(
+    page.locator('footer', { has: page.getByRole('button', { name: 'Save schedule' }) }),
+    /ben.? goes on call now/i,
+  );
   await look(page, 'edit-now');
   await submit('Save schedule', '/oncall/second');
   assert.equal(await onCall('second'), 'ben');
@@ -57,9 +60,8 @@ await withServer(async (server) => {
   await goTo(page, '/schedules');
   await sees(page.getByRole('row', { name: /triage/ }), /Nobody \(skipped day\)|anna|ben|clara/i);
   await look(page, 'schedules');
-  await press('Change shift');
+  await press('Override');
   await dialog.getByLabel('Schedule').selectOption('first');
-  await dialog.getByText('Override', { exact: true }).click();
   await dialog.getByLabel('On call', { exact: false }).first().selectOption('david');
   await sees(dialog.getByRole('status').first(), /david.? would be on call/i);
   await look(page, 'override');

@@ -69,8 +69,7 @@ await withServer(async (server) => {
   step('on a phone, a refusal in a tall dialog is not behind its buttons');
   await call('ricardo', 'OfferShift', { schedule: 'ops', ...week(5) });
   await page.setViewportSize({ ...PHONE, height: 600 });
-  await press(page, 'Change shift');
-  await dialog.getByText('Request cover', { exact: true }).click();
+  await press(page, 'Request cover');
   await dialog.getByLabel('From').fill(`${day(6)}T00:00`);
   await dialog.getByLabel('Until').fill(`${day(6)}T00:00`);
   await press(dialog, 'Send request');
@@ -80,6 +79,23 @@ await withServer(async (server) => {
   const refusal = dialog.getByRole('alert').filter({ hasText: /already/ });
   await until('the refusal to be in view', () => refusal.evaluate(isUncovered), 100);
   await press(dialog, 'Cancel');
+
+  step('cancelling a request asks first, and a colleague can answer it but not cancel it');
+  const gus = await server.open('gus', '/oncall/ops');
+  await sees(region(gus, 'Cover requests'), 'asked everyone');
+  assert.deepEqual(await region(gus, 'Cover requests').getByRole('button').allInnerTexts(), [
+    'Accept',
+    'Accept part',
+    'Decline',
+  ]);
+  assert.equal(await region(gus, 'Overrides').getByRole('button').count(), 0);
+  await gus.close();
+  assert.deepEqual(await region(page, 'Cover requests').getByRole('button').allInnerTexts(), ['Cancel request']);
+  await press(page, 'Cancel request');
+  await sees(dialog, 'This notifies everyone who was asked');
+  await look(page, 'cancel-request');
+  await press(dialog, 'Cancel request');
+  await region(page, 'Cover requests').waitFor({ state: 'detached' });
 
   step("time off for somebody else has that person's days, and a dry run's refusal is in view too");
   await cli('ricardo', 'user profile gus --timezone Asia/Tokyo');
@@ -101,7 +117,7 @@ await withServer(async (server) => {
   assert.deepEqual([timeOff[0].startsAt, timeOff[0].endsAt], [`${day(29)}T15:00:00Z`, `${day(30)}T15:00:00Z`]);
 
   step('whoever accepts a request a moment too late is told on the dashboard');
-  const { requests } = await call('ricardo', 'ListCoverRequests', { schedule: 'ops' });
+  const { requests = [] } = await call('ricardo', 'ListCoverRequests', { schedule: 'ops' });
   for (const { id } of requests) await call('ricardo', 'DeleteOverride', { id });
   const { override } = await call('blake', 'OfferShift', { schedule: 'ops', endsAt: `${day(2)}T00:00:00Z` });
   await goTo(page, '/');
@@ -121,11 +137,19 @@ await withServer(async (server) => {
   step('a renamed schedule keeps its overrides, and its old address leads to it');
   await goTo(page, '/oncall/ops');
   await press(page, 'Rename');
-  await dialog.getByLabel('New ID').fill('platform');
+  await dialog.getByLabel('Name').fill('Core primary');
+  await dialog.getByLabel('ID').fill('Core primary');
+  await sees(dialog, 'The ID becomes core-primary');
   await look(page, 'schedule-rename');
   await press(dialog, 'Rename schedule');
-  await page.waitForURL('**/oncall/platform');
+  await page.waitForURL('**/oncall/core-primary');
+  await page.getByRole('heading', { name: 'Core primary', level: 1 }).waitFor();
+  await goTo(page, '/reports/hours?range=month&schedules=ops');
+  await sees(page, /1 schedule/);
+  await goTo(page, '/oncall/ops/edit');
+  await page.waitForURL('**/oncall/core-primary/edit');
+  await page.getByRole('button', { name: 'Save schedule' }).waitFor();
   await goTo(page, '/oncall/ops');
-  await page.waitForURL('**/oncall/platform');
+  await page.waitForURL('**/oncall/core-primary');
   await sees(overrides, /Gus Rivera. instead of .Blake Turner/);
 });

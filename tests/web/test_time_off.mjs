@@ -106,7 +106,10 @@ await withServer(async (server) => {
   await sees(admin, /Dana Novak. would be on call during their time off/);
   await sees(admin, 'If you save, Watchfire requests cover');
   await admin.setViewportSize(PHONE);
-  await sees(admin, 'This change causes conflicts');
+  await sees(
+    admin.locator('footer', { has: admin.getByRole('button', { name: 'Save schedule' }) }),
+    'during their time off',
+  );
   await look(admin, 'editor-time-off');
   await admin.setViewportSize(DESK);
   await press(admin, 'Save schedule');

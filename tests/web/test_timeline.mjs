@@ -83,6 +83,25 @@ async function timeline({ server, dana, call }) {
   await shift(dana, 'Primary', /Priya Nair.*Override/).waitFor();
   await look(dana, 'timeline');
 
+  step('the timeline is one tab stop, in which the arrow keys move');
+  const focused = () => dana.evaluate(() => document.activeElement.title);
+  async function after(...keys) {
+    for (const key of keys) await dana.keyboard.press(key);
+    return focused();
+  }
+  await dana.getByRole('radio', { name: '3 weeks' }).focus();
+  assert.match(await after('Tab'), /Maria Keller.: Now/);
+  assert.match(await after('ArrowRight'), /Tomas Berg/);
+  assert.match(await after('ArrowDown'), /Dana Novak/);
+  await after('Tab');
+  assert.equal(await region(dana, 'Timeline').locator(':focus').count(), 0);
+  assert.match(await after('Shift+Tab'), /Dana Novak/);
+  assert.match(await after('ArrowUp', 'ArrowLeft'), /Maria Keller/);
+
+  step('a shift that needs cover is listed once');
+  await sees(region(dana, 'Cover requests'), 'You asked everyone');
+  assert.equal(await region(dana, 'Conflicts').getByText('Cover requested').count(), 0);
+
   step('her own shift offers cover for the days off, and names who is free');
   await shift(dana, 'Secondary', /Dana Novak.*Conflict: Time off/).click();
   await sees(dana.getByRole('group', { name: 'Suggestions' }), 'Blake Turner');
@@ -109,6 +128,7 @@ async function timeline({ server, dana, call }) {
   await press(dana, 'Today');
   await until('the first period', async () => (await title.innerText()) === first);
   await dana.getByLabel('Team').selectOption('All schedules');
+  await sees(dana, /On call now: .*Maria Keller. in Primary/);
   await dana.getByRole('radio', { name: 'Day' }).check();
   await sees(region(dana, 'Timeline'), '21:00');
   await press(dana, 'Later'); // a new schedule has no past, and today's shift may be over
@@ -170,8 +190,9 @@ async function handoff({ server, mail, dana, call }) {
 
   await goTo(dana, '/oncall');
   await shift(dana, 'Primary', /Maria Keller/).click();
-  await dana.getByRole('radio', { name: 'Take over' }).check();
-  await press(dana.getByRole('dialog'), 'Take over');
+  await sees(dana.getByRole('dialog'), /Dana Novak. would be on call .* instead of .Maria Keller/);
+  await acceptWarnings(dana);
+  await press(dana, 'Save override');
   const email = await mail.takeEmail('dana@example.org', (one) => one.subject === 'You are on call for Primary');
   console.log(email.body);
   for (const part of [

@@ -3,6 +3,7 @@
   import { TeamService, type Team } from '$proto/team_pb';
   import { all, client } from '../api/client';
   import { query } from '../api/live';
+  import { noneText } from '../api/reads';
   import {
     clock,
     DAY,
@@ -17,7 +18,7 @@
     zone,
     zoneName,
   } from '../api/time';
-  import { changes } from '../api/words';
+  import { changes, count } from '../api/words';
   import Choose from '../parts/Choose.svelte';
   import Empty from '../parts/Empty.svelte';
   import Icon from '../parts/Icon.svelte';
@@ -33,6 +34,7 @@
   import { concernsConflicts } from './oncall/availability';
   import ConflictCard from './oncall/ConflictCard.svelte';
   import MyShifts from './oncall/MyShifts.svelte';
+  import { withActions } from './oncall/requests';
   import Requests from './oncall/Requests.svelte';
   import { concernsShifts, names, schedules, titleOf } from './oncall/shifts';
   import { ALL, MINE, periodAt, periodTitle, RANGES, readBoard, type Range } from './timeline/board';
@@ -42,7 +44,8 @@
     date = param('from'),
     rangeParam = param('range');
   const SHIFTS_MAX = 70, // in three weeks; more are too narrow to click
-    HANDOFFS = 3;
+    HANDOFFS = 3,
+    NAMED = 4; // schedules in the heading
   let width = $state(innerWidth);
   const narrow = $derived(width < 768);
   const chosenRange = $derived(Object.hasOwn(RANGES, rangeParam.value) ? (rangeParam.value as Range) : undefined);
@@ -60,7 +63,7 @@
     () =>
       Promise.all([
         schedules.listUserShifts({ endsAt: wire(clock() + 400 * DAY), pageSize: 1000 }),
-        schedules.listCoverRequests({ pageSize: 1000 }),
+        schedules.listCoverRequests({ pageSize: 1000 }).then(withActions),
       ]),
     (event) => concernsShifts(event) || changes('timeOff')(event),
     MINUTE / 2,
@@ -84,7 +87,7 @@
 
   const board = $derived($answer.data);
   const shifts = $derived($personal.data?.[0].shifts ?? []),
-    requests = $derived($personal.data?.[1].requests ?? []);
+    requests = $derived($personal.data?.[1] ?? []);
   const held = $derived(shifts.filter((shift) => moment(shift.startsAt) <= clock()));
   const range = $derived(
     chosenRange ?? (narrow || board?.lanes.some((lane) => lane.shifts.length > SHIFTS_MAX) ? 'week' : 'weeks'),
@@ -106,18 +109,23 @@
   const summary = $derived.by(() => {
     if (held.length > 1) return `You are on call in ${held.length} schedules.`;
     if (held.length) return `You are on call in ${titleOf(held[0])} until ${local(moment(held[0].endsAt))}.`;
-    const current = (board && board.lanes.length < 3 ? board.lanes : []).flatMap((lane) =>
+    const current = (board?.lanes ?? []).flatMap((lane) =>
       turnsOf(lane)
-        .filter(({ from, until }) => from <= clock() && clock() < until)
-        .map(
-          ({ users, until }) =>
-            `${names(users)} ${users.length > 1 ? 'are' : 'is'} on call in ${titleOf(lane)} until ${wallClock(until)}.`,
-        ),
+        .filter(({ from, until, skipped }) => !skipped && from <= clock() && clock() < until)
+        .map((turn) => ({ ...turn, schedule: titleOf(lane) })),
     );
-    if (current.length) return current.join(' ');
+    if (current.length > 2) {
+      const named = current.slice(0, NAMED).map(({ users, schedule }) => `${names(users)} in ${schedule}`);
+      return `On call now: ${named.join(', ')}${current.length > NAMED ? `, and others in ${count(current.length - NAMED, 'more schedule')}` : ''}.`;
+    }
+    const sentences = current.map(
+      ({ users, until, schedule }) =>
+        `${names(users)} ${users.length > 1 ? 'are' : 'is'} on call in ${schedule} until ${wallClock(until)}.`,
+    );
+    if (sentences.length) return sentences.join(' ');
     return shifts.length
       ? `Your next shift starts ${local(moment(shifts[0].startsAt))}.`
-      : 'You have no upcoming shifts.';
+      : noneText($personal, 'You have no upcoming shifts.');
   });
 
   const step = (later: boolean) =>
@@ -129,10 +137,11 @@
     });
 
   let picked = $state.raw<Picked>(),
-    dialog = $state<'time off' | 'shift' | 'override'>();
+    dialog = $state<'time off' | 'request_cover' | 'override'>();
   const onclose = () => (dialog = undefined);
   const hasNextShift = ({ schedule }: { schedule: string }) => schedule === shifts.at(0)?.schedule;
   const mayOverride = $derived(me.responds && !!board?.lanes.length);
+  const ownSchedules = $derived([...new Map(shifts.map((shift) => [shift.schedule, shift])).values()]);
 
   offer(() => [
     me.responds && {
@@ -141,7 +150,6 @@
       cli: 'oncall away --from DATE --until DATE',
       run: () => (dialog = 'time off'),
     },
-    mayOverride && { label: 'Change shift', run: () => (dialog = 'shift') },
     mayOverride && { label: 'Create override', run: () => (dialog = 'override') },
     { label: 'Today', key: 't', cli: 'oncall timeline', run: () => (date.value = '') },
     { label: 'Earlier', key: '[', run: () => step(false) },
@@ -161,11 +169,14 @@
       {#if !empty}
         <Choose label="Team" choices={scopes} bare bind:value={() => scope, (name) => (team.value = name)} />
         {#if me.responds}<button onclick={() => (dialog = 'time off')}><Icon name="plus" />Add time off</button>{/if}
-        {#if mayOverride}<button onclick={() => (dialog = 'shift')}><Icon name="repeat" />Change shift</button>{/if}
+        {#if me.responds}<button disabled={!shifts.length} onclick={() => (dialog = 'request_cover')}>
+            Request cover
+          </button>{/if}
+        {#if mayOverride}<button onclick={() => (dialog = 'override')}><Icon name="repeat" />Override</button>{/if}
       {/if}
     </PageHead>
     <Requests {requests} titleOf={(name) => resourceName('schedule', name)} />
-    <ConflictCard conflicts={board.conflicts} note={narrow ? undefined : periodTitle(board.period)} />
+    <ConflictCard conflicts={board.conflicts} {requests} note={narrow ? undefined : periodTitle(board.period)} />
     {#if board.lanes.length}
       <section class="card" aria-label="Timeline">
         <header class="wrap">
@@ -195,9 +206,10 @@
     {:else}
       <div class="card">
         <Empty
+          of={$answer}
           title={empty ? 'No schedules yet' : 'No schedules here'}
           text={empty
-            ? 'A schedule decides who is on call, and when the next person takes over.'
+            ? 'A schedule decides who is on call at any time.'
             : board.scope === MINE
               ? 'You are in no schedule.'
               : "A team's timeline has the schedules that it owns, and those that page for its services."}
@@ -222,8 +234,8 @@
 {:else if dialog && board}
   {#await import('./oncall/ChangeShift.svelte') then { default: ChangeShift }}
     <ChangeShift
-      among={board.lanes.toSorted((a, b) => +hasNextShift(b) - +hasNextShift(a))}
-      way={dialog === 'override' ? dialog : undefined}
+      among={dialog === 'override' ? board.lanes.toSorted((a, b) => +hasNextShift(b) - +hasNextShift(a)) : ownSchedules}
+      way={dialog}
       {onclose}
     />
   {:catch}

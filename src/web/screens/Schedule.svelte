@@ -1,6 +1,7 @@
 <!-- One schedule: its calendar, gaps, overrides and load. -->
 <script lang="ts">
   import { RiskKind } from '$proto/common_pb';
+  import { readActions, readAllActions } from '../api/actions';
   import { all } from '../api/client';
   import { query } from '../api/live';
   import { clock, DAY, fromField, local, localDate, MINUTE, moment, startOfDay } from '../api/time';
@@ -23,6 +24,7 @@
   import Month from './oncall/Month.svelte';
   import MyShifts from './oncall/MyShifts.svelte';
   import Overrides from './oncall/Overrides.svelte';
+  import { withActions } from './oncall/requests';
   import Requests from './oncall/Requests.svelte';
   import {
     addMonths,
@@ -58,19 +60,27 @@
       if (current !== linked && location.pathname === path) go(schedulePath(current), true);
       const asked = { schedule: current, ...spanOf(month) };
       const longer = { ...asked, endsAt: spanOf(addMonths(month, 1)).endsAt }; // the layers are shown beyond the month
-      const [{ schedule }, shifts, own, { requests }, { lanes }, followers, conflicts] = await Promise.all([
+      const [{ schedule }, shifts, own, requests, { lanes }, followers, conflicts, actions] = await Promise.all([
         schedules.getSchedule({ name: current }),
         schedules.getShifts(longer),
         schedules.listUserShifts({ ...asked, pageSize: 1000 }),
-        schedules.listCoverRequests({ schedule: current }),
+        schedules.listCoverRequests({ schedule: current }).then(withActions),
         shiftService.getTeamTimeline(longer),
         followersOf(current),
         all(
           (pageToken) => availability.listConflicts({ schedule: current, pageToken }),
           (page) => page.conflicts,
         ),
+        readActions('schedule', current),
       ]);
+      const upcoming = shifts.overrides.filter(({ offered, endsAt }) => !offered && moment(endsAt) > clock());
       return {
+        actions,
+        actionsOf: await readAllActions(
+          'override',
+          upcoming.map(({ id }) => id),
+          ['cancel'],
+        ),
         on: onCall[0],
         schedule: schedule!,
         shifts,
@@ -92,6 +102,7 @@
   // The timeline shows short shifts on fewer days, so that their names fit.
   const length = $derived([DAYS, 7, 3].find((days) => cut(turns, firstDay, firstDay + days * DAY).length <= 30) ?? 1);
   const manages = $derived(mayChange(data?.schedule));
+  const mayOverride = $derived(me.responds && !!data?.actions.can('override'));
   const atRisk = (kind: RiskKind) =>
     data?.shifts.risks
       .filter((risk) => risk.kind === kind && upcoming.some(({ users }) => users.includes(risk.user)))
@@ -101,6 +112,7 @@
     preview = $state.raw<Turn[]>([]),
     picked = $state.raw<Picked>();
   let layersOpen = $state(false),
+    requesting = $state(false),
     renaming = $state(false);
 
   // Suggests the next shift of someone else, or a day of it.
@@ -120,13 +132,12 @@
   }
 
   offer(() => [
-    me.responds &&
-      !!data && {
-        label: 'Create override',
-        key: 'o',
-        cli: `oncall override ${name} NAME --until 8h`,
-        run: () => add(),
-      },
+    mayOverride && {
+      label: 'Create override',
+      key: 'o',
+      cli: `oncall override ${name} NAME --until 8h`,
+      run: () => add(),
+    },
     { label: 'Previous month', key: '[', run: () => show(addMonths(month, -1)) },
     { label: 'Next month', key: ']', run: () => show(addMonths(month, 1)) },
   ]);
@@ -147,17 +158,20 @@
     >
       {#if manages}<button onclick={() => (renaming = true)}>Rename</button>{/if}
       {#if manages}<a class="button" href="/oncall/{name}/edit">Edit schedule</a>{/if}
-      {#if me.responds}<button class="go" onclick={() => add()}><Icon name="repeat" />Change shift</button>{/if}
+      {#if me.responds && data.actions.can('request_cover')}<button onclick={() => (requesting = true)}>
+          Request cover
+        </button>{/if}
+      {#if mayOverride}<button class="go" onclick={() => add()}><Icon name="repeat" />Override</button>{/if}
     </PageHead>
     <FollowNote schedule={data.schedule} />
     <WaitingEdit schedule={data.schedule} {manages} />
-    <Requests {requests} {manages} titleOf={() => titleOf(on)} />
-    <ConflictCard conflicts={data.conflicts} />
+    <Requests {requests} titleOf={() => titleOf(on)} />
+    <ConflictCard conflicts={data.conflicts} {requests} />
     {#if gaps.length}
       <div class="notice fire">
         <Icon name="warning" />
         <p><b>{count(gaps.length, 'gap')}.</b> Nobody is on call: {period(gaps[0].from, gaps[0].until)}.</p>
-        {#if me.responds}<button class="compact" onclick={() => add(gaps[0])}>Fill gap</button>{/if}
+        {#if mayOverride}<button class="compact" onclick={() => add(gaps[0])}>Fill gap</button>{/if}
       </div>
     {/if}
     <Handoff schedule={name} />
@@ -168,7 +182,7 @@
     />
     <MyShifts shifts={data.own} {requests} />
 
-    <Overrides overrides={shifts.overrides} {manages} />
+    <Overrides overrides={shifts.overrides} actionsOf={data.actionsOf} />
     <Followers followers={data.followers} {manages} />
 
     <details class="card fold" bind:open={layersOpen}>
@@ -213,21 +227,21 @@
   {/if}
 </main>
 
-{#if adding}
+{#if adding || requesting}
   {#await import('./oncall/ChangeShift.svelte') then { default: ChangeShift }}
     <ChangeShift
       among={[{ schedule: name }]}
       hours={adding}
-      way="override"
+      way={adding ? 'override' : 'request_cover'}
       onpreview={(some) => (preview = some)}
-      onclose={() => (adding = undefined)}
+      onclose={() => ([adding, requesting] = [undefined, false])}
     />
   {:catch}
     <Problem text="The dialog could not be loaded. Check your connection and reload." />
   {/await}
-{:else if renaming}
+{:else if renaming && data}
   {#await import('./oncall/Rename.svelte') then { default: Rename }}
-    <Rename {name} onclose={() => (renaming = false)} />
+    <Rename schedule={data.schedule} onclose={() => (renaming = false)} />
   {/await}
 {:else if picked}
   {#await import('./timeline/PickedShift.svelte') then { default: PickedShift }}

@@ -66,13 +66,17 @@ function installNetwork({ reason, blank }) {
 
 const linesOn = (page) => page.evaluate(() => network.lines());
 const readsSeen = async (page) =>
-  (await page.evaluate(() => [...network.seen])).filter((one) => !takesRequestId(one) && !MAY_BE_SILENT.test(one)).sort();
+  (await page.evaluate(() => [...network.seen]))
+    .filter((one) => !takesRequestId(one) && !MAY_BE_SILENT.test(one))
+    .sort();
 const showsFailure = (page) =>
   page.evaluate((reason) => network.until(() => document.body.textContent.includes(reason), 10_000), REASON);
 
 async function leave(page) {
   await goTo(page, BLANK);
-  await page.evaluate(() => network.until(() => document.querySelector('h1')?.textContent === 'Page not found', 10_000));
+  await page.evaluate(() =>
+    network.until(() => document.querySelector('h1')?.textContent === 'Page not found', 10_000),
+  );
 }
 
 // Lets all calls through, and presses Retry. Returns false if the failure stays on the screen.
@@ -156,7 +160,9 @@ export async function tryReads(context) {
   await server.apply({ schedules: moreSchedules });
   await page.addInitScript(installNetwork, { reason: REASON, blank: BLANK });
   await page.goto('/alerts');
-  await page.evaluate(() => network.until(() => network.seen.size && !document.querySelector('[data-loading]'), 60_000));
+  await page.evaluate(() =>
+    network.until(() => network.seen.size && !document.querySelector('[data-loading]'), 60_000),
+  );
   await linesOn(page);
   const shellReads = await readsSeen(page);
 

@@ -9,11 +9,14 @@
   import { me, myName } from '../../shell/who.svelte';
 
   const answer = query(
-    async () => client(ScheduleService).listCoverRequests({ user: await myName() }),
+    async () => {
+      const list = await client(ScheduleService).listCoverRequests({ user: await myName() });
+      return list.requests.length ? (await import('../oncall/requests')).withActions(list) : [];
+    },
     changes('schedule', 'override'),
     MINUTE,
   );
-  const requests = $derived($answer.data?.requests.filter(({ declinedBy }) => !declinedBy.includes(me.name)) ?? []);
+  const requests = $derived($answer.data?.filter(({ declinedBy }) => !declinedBy.includes(me.name)) ?? []);
   // The list stays after its last request is gone, because it shows why an answer to that request was refused.
   let needed = $state(false);
   $effect(() => {

@@ -164,7 +164,11 @@
     </dl>
     <section class="card" aria-label="Hours by person">
       {#if report.people.length}<People people={report.people} {total} {selection} />
-      {:else}<Empty title="Nobody was on call in this period" text="Choose other days, or remove a filter." />{/if}
+      {:else}<Empty
+          of={$answer}
+          title="Nobody was on call in this period"
+          text="Choose other days, or remove a filter."
+        />{/if}
       <footer>
         <div class="rules">
           <p>

@@ -1,5 +1,7 @@
 <!-- Offers to separate two rotations that have fallen into step, by moving one of them on by one person. -->
 <script lang="ts">
+  import { ScheduleService } from '$proto/schedule_pb';
+  import Consequences from '../../forms/Consequences.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { scheduleTitle } from './availability';
@@ -42,4 +44,5 @@
   <Problem text={found.error || checked.error} />
   <Conflicts of={checked.result?.shiftReport} asksForCover />
   {#if checked.result}<Impact impact={checked.result.shiftReport?.schedules[0]} />{/if}
+  <Consequences calls={layers.length ? [[ScheduleService.method.updateSchedule, request]] : undefined} warningsOnly />
 </Dialog>

@@ -1,5 +1,6 @@
 <!-- Who is on call if an override is cancelled, and which passed-on cover is cancelled with it. -->
 <script lang="ts">
+  import Worst from '../../parts/Worst.svelte';
   import { Preview } from './preview.svelte';
   import { names, periodOf, schedules } from './shifts';
 
@@ -11,7 +12,7 @@
 
 <div class="stack tight" role="status">
   {#each check.result?.passedOn.filter(({ user }) => user) ?? [] as link (link.id)}
-    <p class="warn">The cover that was passed on to {names([link.user])} is cancelled too.</p>
+    <Worst text="The cover that was passed on to {names([link.user])} is cancelled too." />
   {/each}
   {#each impact?.changes.slice(0, SHOWN) ?? [] as change, i (i)}
     <p><b>{names(change.after)}</b> will be on call: {periodOf(change)}.</p>

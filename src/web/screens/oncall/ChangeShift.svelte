@@ -1,44 +1,47 @@
-<!-- Every way to change who has a shift: cover, swap, override and take over. -->
+<!-- Every way to change who has a shift: Request cover, Swap and Override. -->
 <script lang="ts">
   import { timestampFromMs } from '@bufbuild/protobuf/wkt';
   import { untrack, type Snippet } from 'svelte';
   import type { OnCall } from '$proto/schedule_pb';
+  import { readActions, type Actions } from '../../api/actions';
   import { query } from '../../api/live';
   import { clock, DAY, moment, wire } from '../../api/time';
+  import { capitalise } from '../../api/words';
   import Choose from '../../parts/Choose.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import Problem from '../../parts/Problem.svelte';
   import Segments from '../../parts/Segments.svelte';
   import { resourceName } from '../../shell/names.svelte';
-  import { mayChange } from '../../shell/teams.svelte';
   import { me } from '../../shell/who.svelte';
   import Cover from './Cover.svelte';
   import Override from './Override.svelte';
-  import { schedules, titleOf, turnOf, type Turn } from './shifts';
+  import { schedules, titleOf, turnOf, type Turn, type Way } from './shifts';
   import ShiftSummary from './ShiftSummary.svelte';
   import Swap from './Swap.svelte';
-  import Take from './Take.svelte';
 
   interface Props {
     among: { schedule: string; displayName?: string }[]; // the first is preselected
     shift?: Turn; // the shift or gap that the user has picked
     hours?: Turn; // what to propose instead of the whole shift, such as the days of time off
-    way?: 'override' | 'take'; // by default, cover for the user's own shift
+    way?: Way; // by default, cover for the user's own shift, and an override for any other
     onpreview?: (turns: Turn[]) => void; // who would be on call with the override
     notice?: Snippet; // about the shift
     onclose: () => void;
   }
   const props: Props = $props();
   const { among, shift, hours, way: preferred, onpreview, notice, onclose } = untrack(() => ({ ...props }));
-  const WAYS: Record<string, { label: string; verb: string; hint: string }> = {
-    cover: {
+  const WAYS: Record<Way, { label: string; verb: string; hint: string }> = {
+    request_cover: {
       label: 'Request cover',
       verb: 'Send request',
       hint: 'Ask a colleague to take your shift, or a part of it.',
     },
     swap: { label: 'Swap', verb: 'Send request', hint: 'Trade a shift, or a whole week, with a colleague.' },
-    override: { label: 'Override', verb: 'Save override', hint: 'Change who is on call. Nobody has to accept.' },
-    take: { label: 'Take over', verb: 'Take over', hint: 'Go on call yourself, starting now.' },
+    override: {
+      label: 'Override',
+      verb: 'Save override',
+      hint: 'Put yourself or a colleague on call. Nobody has to accept.',
+    },
   };
   const own = !!shift?.users.includes(me.name),
     choices = among.map(({ schedule, displayName = '' }): [string, string] => [
@@ -46,14 +49,15 @@
       titleOf({ schedule, displayName }),
     ]);
   let schedule = $state(among[0].schedule),
-    wanted = $state<string>(preferred ?? 'cover'),
+    wanted = $state<Way>(preferred ?? (own ? 'request_cover' : 'override')),
     fields = $state.raw<{ submit: () => Promise<unknown> }>();
 
-  async function read(name: string): Promise<{ on: OnCall; manages: boolean; peers: string[]; mine?: Turn }> {
-    const [{ onCall }, saved, { shifts }] = await Promise.all([
+  async function read(name: string): Promise<{ on: OnCall; actions: Actions; peers: string[]; mine?: Turn }> {
+    const [{ onCall }, saved, { shifts }, actions] = await Promise.all([
       schedules.getOnCall({ schedule: name }),
       schedules.getSchedule({ name }),
       schedules.listUserShifts({ schedule: name, endsAt: wire(clock() + 400 * DAY), pageSize: 2 }),
+      readActions('schedule', name, true),
     ]);
     const next = shifts.find(({ startsAt }) => !shift || moment(startsAt) > clock());
     return {
@@ -61,7 +65,7 @@
       peers: (saved.schedule!.followed ?? saved.schedule!).layers.flatMap(({ users }) =>
         users.includes(me.name) ? users : [],
       ),
-      manages: mayChange(saved.schedule),
+      actions,
       mine: own ? shift : next && turnOf({ ...next, users: [me.name] }),
     };
   }
@@ -78,17 +82,18 @@
     if (data || $answer.error) open = true;
   });
 
-  const possible: Record<string, boolean> = $derived({
-    cover: !!data?.mine && (own || !shift),
+  // A picked shift narrows the choice: only its holder asks for cover, and a gap cannot be swapped.
+  const fits: Record<Way, boolean> = $derived({
+    request_cover: !!data?.mine && (own || !shift),
     swap: !!data?.mine && shift?.users.length !== 0,
     override: true,
-    take: !data?.on.users.includes(me.name) && (!shift || shift.from <= clock()),
   });
-  const ways = $derived(Object.keys(WAYS).filter((one) => possible[one]));
-  const way = $derived(possible[wanted] ? wanted : 'override');
-  const today = ({ users }: OnCall): Turn => ({
+  const ways = $derived((Object.keys(WAYS) as Way[]).filter((one) => fits[one] && data?.actions.can(one)));
+  const way = $derived(ways.includes(wanted) ? wanted : ways.at(-1));
+  // The rest of the running shift, which may last for months.
+  const fromNow = ({ users, until }: OnCall): Turn => ({
     from: clock(),
-    until: clock() + DAY,
+    until: until && moment(until) < clock() + 7 * DAY ? moment(until) : clock() + DAY,
     users: users.filter((one) => one === me.name),
   });
   const spanOf = ({ from, until }: Turn) => ({
@@ -98,35 +103,35 @@
   });
 </script>
 
-{#if open}<Dialog title="Change shift" verb={data && WAYS[way].verb} noDraft submit={fields?.submit} {onclose}>
+{#if open}<Dialog title="Change shift" verb={way && WAYS[way].verb} noDraft submit={fields?.submit} {onclose}>
     {#if among.length > 1}<Choose label="Schedule" {choices} required bind:value={schedule} />
     {:else if shift && way !== 'swap'}<ShiftSummary {schedule} {shift} />
     {:else}<p>Schedule: <b><bdi>{resourceName('schedule', schedule)}</bdi></b></p>{/if}
     {@render notice?.()}
     <Problem text={$answer.error} />
-    {#if data && data.on.schedule === schedule}
+    {#if data && !way}
+      <p role="status">{capitalise(data.actions.get('override')?.refusal ?? '')}.</p>
+    {:else if data && way && data.on.schedule === schedule}
       <div class="stack tight">
         {#if ways.length > 1}
           <Segments
             label="Kind of change"
             choices={Object.fromEntries(ways.map((one) => [one, WAYS[one].label]))}
-            bind:value={() => way, (one) => (wanted = one)}
+            bind:value={() => way, (one) => (wanted = one as Way)}
           />
         {/if}
         <small>{WAYS[way].hint}</small>
       </div>
-      {#if way === 'cover' && data.mine}
-        <Cover bind:this={fields} shift={spanOf(own && hours ? hours : data.mine)} />
+      {#if way === 'request_cover' && data.mine}
+        <Cover bind:this={fields} actions={data.actions} shift={spanOf(own && hours ? hours : data.mine)} />
       {:else if way === 'swap' && data.mine}
-        <Swap bind:this={fields} {schedule} peers={data.peers} shift={shift ?? data.mine} />
-      {:else if way === 'take'}
-        <Take bind:this={fields} on={data.on} />
+        <Swap bind:this={fields} actions={data.actions} {schedule} peers={data.peers} shift={shift ?? data.mine} />
       {:else}
         <Override
           bind:this={fields}
           {schedule}
-          manages={data.manages}
-          first={hours ?? shift ?? today(data.on)}
+          actions={data.actions}
+          first={hours ?? shift ?? fromNow(data.on)}
           {onpreview}
         />
       {/if}

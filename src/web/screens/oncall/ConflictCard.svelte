@@ -1,7 +1,8 @@
 <!-- The conflicts in saved schedules, each with the action that resolves it. -->
 <script lang="ts">
-  import { SvelteMap } from 'svelte/reactivity';
   import { ConflictKind, type Conflict } from '$proto/availability_pb';
+  import type { Override } from '$proto/schedule_pb';
+  import { query } from '../../api/live';
   import { DAY, moment, wire } from '../../api/time';
   import { count } from '../../api/words';
   import Avatar from '../../parts/Avatar.svelte';
@@ -22,7 +23,18 @@
   import { Preview } from './preview.svelte';
   import { overlaps, turnOf } from './shifts';
 
-  const { conflicts, note }: { conflicts: Conflict[]; note?: string } = $props();
+  const {
+    conflicts: all,
+    requests = [],
+    note,
+  }: { conflicts: Conflict[]; requests?: Override[]; note?: string } = $props();
+  // A shift that the screen lists under "Cover requests" is not listed again.
+  const isRequested = (conflict: Conflict): boolean =>
+    conflict.coverRequested &&
+    requests.some(
+      (one) => one.schedule === conflict.schedule && one.insteadOf === conflict.user && overlaps(one, conflict),
+    );
+  const conflicts = $derived(all.filter((conflict) => !isRequested(conflict)));
   let limit = $state(3),
     chosen = $state.raw<Conflict>();
   const sorted = $derived(foldUnreachable(conflicts.toSorted((a, b) => moment(a.startsAt) - moment(b.startsAt))));
@@ -35,24 +47,31 @@
   async function wholeOf(shown: Conflict) {
     const { schedule, user, kind } = shown,
       limit = moment(shown.endsAt) + 31 * DAY;
-    const wider = await availability
-      .listConflicts({ schedule, user, startsAt: wire(moment(shown.startsAt) - 31 * DAY), endsAt: wire(limit) })
-      .catch(() => undefined);
-    const whole = wider?.conflicts.find(
-      (one) => one.kind === kind && one.schedule === schedule && overlaps(one, shown),
-    );
+    const wider = await availability.listConflicts({
+      schedule,
+      user,
+      startsAt: wire(moment(shown.startsAt) - 31 * DAY),
+      endsAt: wire(limit),
+    });
+    const whole = wider.conflicts.find((one) => one.kind === kind && one.schedule === schedule && overlaps(one, shown));
     const endless = !!whole && moment(whole.endsAt) >= limit - DAY;
     return { conflict: whole && !endless ? whole : shown, endless };
   }
 
-  const resolve = async (shown: Conflict) => (chosen = (await wholeOf(shown)).conflict);
+  const resolve = async (shown: Conflict) =>
+    (chosen = (await wholeOf(shown).catch(() => undefined))?.conflict ?? shown);
 
   // Conflicts that end before the period does are complete, so only those that end last need another read.
-  const wholes = new SvelteMap<string, Awaited<ReturnType<typeof wholeOf>>>();
-  $effect(() => {
+  async function readWholes(shown: Conflict[]) {
     const end = Math.max(...conflicts.map(({ endsAt }) => moment(endsAt)));
-    for (const shown of sorted.slice(0, limit))
-      if (moment(shown.endsAt) === end) void wholeOf(shown).then((whole) => wholes.set(conflictKey(shown), whole));
+    const last = shown.filter(({ endsAt }) => moment(endsAt) === end);
+    return new Map(await Promise.all(last.map(async (one) => [conflictKey(one), await wholeOf(one)] as const)));
+  }
+  const wider = $derived(query(readWholes.bind(null, sorted.slice(0, limit)), () => false));
+  // The rows keep their last answer while the next is read.
+  let wholes = $state.raw<Awaited<ReturnType<typeof readWholes>>>();
+  $effect(() => {
+    if ($wider.data) wholes = $wider.data;
   });
 </script>
 
@@ -74,7 +93,7 @@
       {/if}
       {#each sorted.slice(0, limit) as conflict, i (i)}
         {const own = $derived(conflict.user === me.name)}
-        {const whole = $derived(wholes.get(conflictKey(conflict)))}
+        {const whole = $derived(wholes?.get(conflictKey(conflict)))}
         <li class="wrap">
           <Avatar user={conflict.user} />
           <div class="grow">

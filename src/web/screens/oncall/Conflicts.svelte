@@ -3,13 +3,14 @@
   import { ConflictKind, type Conflict } from '$proto/availability_pb';
   import { count } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
+  import Worst from '../../parts/Worst.svelte';
   import { conflictNote, conflictsIn, conflictTitle, foldUnreachable } from './availability';
   import FollowOffer from './FollowOffer.svelte';
 
   interface Props {
     of?: { conflicts: Uint8Array[]; conflictCount?: number; conflictsIncomplete?: boolean }; // a response or a shift report
     asksForCover?: boolean; // saving requests cover for shifts during time off
-    // Beside an editor, which names those who cannot be paged itself. Its Save button may be far from the warning.
+    // Beside an editor, which names those who cannot be paged itself.
     editor?: boolean;
     saved?: { conflicts: Uint8Array[] }; // the conflicts that exist without the change
     onfollowed?: (secondary: string) => void; // offers to convert a pair of rotations, and is called afterwards
@@ -27,22 +28,13 @@
   const existing = $derived(conflictsIn(saved).map(subject));
   const isNew = (conflict: Conflict) => !existing.includes(subject(conflict));
   const uncovered = $derived(conflicts.some((one) => one.kind === ConflictKind.TIME_OFF && !one.coverRequested));
-  let limit = $state(3),
-    inView = $state(true),
-    notice = $state<HTMLElement>();
-
-  $effect(() => {
-    if (!editor || !notice) return;
-    const observer = new IntersectionObserver((entries) => (inView = entries.at(-1)!.isIntersecting), {
-      threshold: 0.3,
-    });
-    observer.observe(notice);
-    return () => observer.disconnect();
-  });
+  const worst = $derived(conflicts.find(isNew));
+  let limit = $state(3);
 </script>
 
+{#if editor}<Worst text={worst && `${conflictTitle(worst, true)}.`} />{/if}
 {#if conflicts.length}
-  <div class="notice fire" role="alert" bind:this={notice}>
+  <div class="notice fire" role="alert">
     <Icon name="warning" />
     <div class="stack tight grow">
       {#each conflicts.slice(0, limit) as conflict, i (i)}
@@ -57,11 +49,6 @@
       {#if asksForCover && uncovered}<p>If you save, Watchfire requests cover for the shifts during time off.</p>{/if}
     </div>
   </div>
-  {#if !inView && conflicts.some(isNew)}
-    <button type="button" class="pinned fire" onclick={() => notice?.scrollIntoView({ block: 'center' })}>
-      <Icon name="warning" />This change causes conflicts
-    </button>
-  {/if}
 {/if}
 {#if of?.conflictsIncomplete}<p class="dim">This change is too large to check for all conflicts.</p>{/if}
 
@@ -80,14 +67,5 @@
     align-self: start;
     justify-self: start;
     margin-left: 0;
-  }
-  .pinned {
-    position: fixed;
-    right: 1rem;
-    bottom: calc(var(--tabbar) + 5rem);
-    z-index: 5;
-    border-color: var(--fire-line);
-    background: var(--fire-wash);
-    box-shadow: var(--float);
   }
 </style>

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { Code, ConnectError } from '@connectrpc/connect';
   import { untrack } from 'svelte';
+  import type { Actions } from '../../api/actions';
   import { clock, fromField, moment, toField, wire } from '../../api/time';
   import { me } from '../../shell/who.svelte';
   import Ask from './Ask.svelte';
@@ -9,7 +10,7 @@
   import Conflicts from './Conflicts.svelte';
   import { schedules, type Span } from './shifts';
 
-  const { shift }: { shift: Span & { schedule: string } } = $props();
+  const { shift, actions }: { shift: Span & { schedule: string }; actions: Actions } = $props();
   const { schedule, startsAt, endsAt } = untrack(() => shift);
   let to = $state(''),
     reason = $state(''),
@@ -37,5 +38,5 @@
   <label>Until <input type="datetime-local" required min={from} bind:value={until} /></label>
 </div>
 <label>Reason (optional) <input maxlength="200" dir="auto" bind:value={reason} /></label>
-<Ask bind:to {hours} />
+<Ask bind:to {hours} {actions} />
 <Conflicts of={check.result} />

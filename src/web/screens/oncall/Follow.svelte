@@ -1,5 +1,7 @@
 <!-- Converts a secondary schedule into a follower of its primary, with the turns that keep its shifts. -->
 <script lang="ts">
+  import { ScheduleService } from '$proto/schedule_pb';
+  import Consequences from '../../forms/Consequences.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { scheduleTitle } from './availability';
@@ -39,4 +41,5 @@
     <Conflicts of={checked.result.shiftReport} asksForCover />
     <Impact impact={checked.result.shiftReport?.schedules[0]} />
   {/if}
+  <Consequences calls={[[ScheduleService.method.updateSchedule, request]]} warningsOnly />
 </Dialog>

@@ -9,6 +9,7 @@
   import { selectedTurn, shareOf } from '../timeline/lanes';
   import { Selection, shiftAround } from '../timeline/selection.svelte';
   import SelectionHint from '../timeline/SelectionHint.svelte';
+  import { oneTabStop } from '../timeline/tabStop';
   import ShiftName from './ShiftName.svelte';
   import { addMonths, coloursOf, cut, gridOf, names, period, thisMonth, type Turn } from './shifts';
 
@@ -137,7 +138,7 @@
   <div class="weekdays" aria-hidden="true">
     {#each WEEKDAYS as day (day)}<span>{day}</span>{/each}
   </div>
-  <div class="weeks" {@attach selectable && selection.area}>
+  <div class="weeks" {@attach selectable && selection.area} {@attach oneTabStop}>
     {#each weeks as { from, until } (from)}
       {const shown = $derived(turns.filter((turn) => turn.until > from && turn.from < until))}
       <div class="week" data-week={from}>

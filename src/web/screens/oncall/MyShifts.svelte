@@ -1,21 +1,24 @@
-<!-- The viewer's shifts, each with a button to change it. -->
+<!-- The viewer's shifts, each with the ways to pass it on. -->
 <script lang="ts">
   import type { Override, UserShift } from '$proto/schedule_pb';
   import { clock, moment } from '../../api/time';
   import Problem from '../../parts/Problem.svelte';
   import { offer } from '../../shell/actions.svelte';
   import { me } from '../../shell/who.svelte';
-  import { lasting, overlaps, periodOf, titleOf, turnOf } from './shifts';
+  import { lasting, overlaps, periodOf, titleOf, turnOf, type Way } from './shifts';
 
   let { shifts, requests }: { shifts: UserShift[]; requests: Override[] } = $props();
   let limit = $state(5);
-  let changing = $state.raw<UserShift>();
+  let changing = $state.raw<{ shift: UserShift; way: Way }>();
   const pending = (shift: UserShift) =>
     requests.some((one) => one.insteadOf === me.name && one.schedule === shift.schedule && overlaps(one, shift));
 
   offer(() => [
     me.responds &&
-      shifts.length > 0 && { label: 'Request cover for your next shift', run: () => (changing = shifts[0]) },
+      shifts.length > 0 && {
+        label: 'Request cover for your next shift',
+        run: () => (changing = { shift: shifts[0], way: 'request_cover' }),
+      },
   ]);
 </script>
 
@@ -36,7 +39,12 @@
             </small>
           </div>
           {#if me.responds}
-            <div><button class="compact" onclick={() => (changing = shift)}>Change shift</button></div>
+            <div class="row">
+              <button class="compact" onclick={() => (changing = { shift, way: 'request_cover' })}>
+                Request cover
+              </button>
+              <button class="compact" onclick={() => (changing = { shift, way: 'swap' })}>Swap</button>
+            </div>
           {/if}
         </li>
       {/each}
@@ -49,8 +57,9 @@
 {#if changing}
   {#await import('./ChangeShift.svelte') then { default: ChangeShift }}
     <ChangeShift
-      among={[changing]}
-      shift={turnOf({ ...changing, users: [me.name] })}
+      among={[changing.shift]}
+      way={changing.way}
+      shift={turnOf({ ...changing.shift, users: [me.name] })}
       onclose={() => (changing = undefined)}
     />
   {:catch}

@@ -1,6 +1,7 @@
 <!-- The fields of an override, with who would be on call and what speaks against it. -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import type { Actions } from '../../api/actions';
   import { clock } from '../../api/time';
   import Consequences from '../../forms/Consequences.svelte';
   import { me } from '../../shell/who.svelte';
@@ -11,14 +12,19 @@
 
   interface Props {
     schedule: string;
-    manages: boolean; // others may only take hours themselves
+    actions: Actions; // of the schedule, with targets
     first: Turn; // what the form begins with
     onpreview?: (turns: Turn[]) => void;
   }
-  let { schedule, manages, first, onpreview }: Props = $props();
+  let { schedule, actions, first, onpreview }: Props = $props();
+  const manages = $derived(actions.can('override_others'));
   const { from, until, users } = untrack(() => first);
   const own = users.includes(me.name);
-  const draft = draftOverride(untrack(() => schedule), { from: Math.max(from, clock()), until, users: own ? [me.name] : users }, own ? '' : me.name);
+  const draft = draftOverride(
+    untrack(() => schedule),
+    { from: Math.max(from, clock()), until, users: own ? [me.name] : users },
+    own && untrack(() => manages) ? '' : me.name,
+  );
   export const submit = draft.save;
 
   // For the viewer's own shift, the first person who is free is suggested once.
@@ -36,7 +42,9 @@
   });
 </script>
 
-<div class="fields"><OverrideFields {draft} {manages} /></div>
-{#if own && !manages}<p class="warn">Only the schedule's owners can put others on call. For your own shift, request cover.</p>{/if}
+<div class="fields"><OverrideFields {draft} {actions} /></div>
+{#if own && !manages}<p class="warn">
+    Only the schedule's owners can put others on call. For your own shift, request cover.
+  </p>{/if}
 <OverrideOutcome {draft} {manages} />
 <Consequences calls={[draft.call]} warningsOnly />

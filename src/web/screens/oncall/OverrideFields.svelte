@@ -1,18 +1,18 @@
 <!-- The fields of an override, for a grid. -->
 <script lang="ts">
+  import type { Actions } from '../../api/actions';
   import Choose from '../../parts/Choose.svelte';
-  import { me, nameOf } from '../../shell/who.svelte';
   import { WHOEVER, type OverrideDraft } from './override.svelte';
   import { responders } from './shifts';
 
-  // Those who do not manage the schedule can only put themselves on call.
-  const { draft, manages }: { draft: OverrideDraft; manages: boolean } = $props();
+  const { draft, actions }: { draft: OverrideDraft; actions: Actions } = $props();
   const form = $derived(draft.form);
+  const nobody: [string, string][] = $derived(actions.can('override_others') ? [['', 'Nobody']] : []);
 </script>
 
 <Choose
   label="On call"
-  choices={manages ? [...draft.candidates.choices(), ['', 'Nobody']] : [[me.name, nameOf(me.name)]]}
+  choices={[...draft.candidates.choices(actions, 'override'), ...nobody]}
   bind:value={form.user}
 />
 <Choose

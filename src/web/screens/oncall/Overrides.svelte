@@ -2,14 +2,14 @@
 override that changes nothing says why. -->
 <script lang="ts">
   import { NoEffect, ScheduleService, type Override } from '$proto/schedule_pb';
+  import type { Actions } from '../../api/actions';
   import { clock, moment } from '../../api/time';
   import Consequences from '../../forms/Consequences.svelte';
   import Dialog from '../../parts/Dialog.svelte';
-  import { me } from '../../shell/who.svelte';
   import CancelOutcome from './CancelOutcome.svelte';
   import { dateTime, names, overlaps, periodOf, schedules, type Span } from './shifts';
 
-  const { overrides, manages }: { overrides: Override[]; manages: boolean } = $props();
+  const { overrides, actionsOf }: { overrides: Override[]; actionsOf: (id: string) => Actions } = $props();
   const upcoming = $derived(
     overrides
       .filter(({ offered, endsAt }) => !offered && moment(endsAt) > clock())
@@ -35,8 +35,6 @@ override that changes nothing says why. -->
   // Each half has the whole swap, so the first is enough.
   const rows = $derived(upcoming.filter((o) => halvesOf(o)[0] === o && !sources.get(o)).flatMap(chainOf));
   const isOver = ({ endsAt }: Span): boolean => moment(endsAt) <= clock();
-  const mayCancel = (o: Override): boolean =>
-    manages || (me.responds && [o.madeBy, o.user, o.swap && o.insteadOf].includes(me.name));
 
   function titleOf({ user, insteadOf, swap }: Override): string {
     if (swap) return `Swap: ${names([user, insteadOf])}`;
@@ -78,7 +76,7 @@ override that changes nothing says why. -->
             </b>
             {@render details(o)}
           </div>
-          {#if mayCancel(o)}
+          {#if actionsOf(o.id).can('cancel')}
             <button class="compact" onclick={() => (cancelling = o)}>Cancel {o.swap ? 'swap' : 'override'}</button>
           {/if}
         </li>

@@ -4,17 +4,14 @@
   import type { AcceptShiftResponse, Override } from '$proto/schedule_pb';
   import { reasonOf } from '../../api/client';
   import Avatar from '../../parts/Avatar.svelte';
+  import Dialog from '../../parts/Dialog.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { me } from '../../shell/who.svelte';
-  import { addressOf, describeShifts, groupRequests } from './requests';
+  import { addressOf, describeShifts, groupRequests, type Request } from './requests';
   import { names, schedules } from './shifts';
 
-  let {
-    requests,
-    titleOf,
-    manages = false,
-  }: { requests: Override[]; titleOf: (schedule: string) => string; manages?: boolean } = $props();
+  let { requests, titleOf }: { requests: Request[]; titleOf: (schedule: string) => string } = $props();
   const SHOWN = 4;
   const sending = new Sending();
   // Requests to the viewer come first, then those to everyone, then the viewer's own.
@@ -27,7 +24,8 @@
   const listed = $derived(groups.filter((group, i) => expanded || i < SHOWN || rank(group) === 0));
   const who = (user: string) => (user === me.name ? 'you' : user ? names([user]) : 'everyone');
   const shiftCount = (group: Override[]) => group.reduce((sum, { shifts }) => sum + (shifts?.count ?? 1), 0);
-  let accepting = $state.raw<{ requests: Override[]; checked?: AcceptShiftResponse }>();
+  let accepting = $state.raw<{ requests: Override[]; checked?: AcceptShiftResponse }>(),
+    cancelling = $state.raw<Override[]>();
 
   // Somebody else may have accepted or cancelled the request a moment earlier.
   function explainLoss(error: unknown): never {
@@ -46,8 +44,9 @@
     else await schedules.acceptShift(addressOf(group)).catch(explainLoss);
   }
 
-  async function cancel(group: Override[]) {
-    for (const { id } of group) await schedules.deleteOverride({ id });
+  // A retry leaves out the requests that are already gone.
+  async function cancel(group: Override[]): Promise<void> {
+    for (const { id } of group) if (requests.some((one) => one.id === id)) await schedules.deleteOverride({ id });
   }
 </script>
 
@@ -63,6 +62,7 @@
         {const { user, insteadOf, inReturn, reason, schedule } = $derived(group[0])}
         {const mine = $derived(insteadOf === me.name)}
         {const many = $derived(group.length > 1)}
+        {const can = (action: string) => group.some(({ actions }) => actions.can(action))}
         {const declinedBy = $derived(
           group[0].declinedBy.filter((one) => group.every((part) => part.declinedBy.includes(one))),
         )}
@@ -89,26 +89,26 @@
             {#if reason}<small>“<bdi>{reason}</bdi>”</small>{/if}
             {#if declinedBy.length}<small class="warn">Declined by {declinedBy.map(who).join(', ')}</small>{/if}
           </div>
-          {#if me.responds}
-            <div class="row wrap">
-              {#if !mine && (!user || user === me.name)}
-                <button class={['compact', { you: user }]} onclick={() => sending.run(() => accept(group))}>
-                  {many ? 'Accept all' : 'Accept'}
-                </button>
-                {#if !inReturn}
-                  <button class="compact" onclick={() => (accepting = { requests: group })}>Accept part</button>
-                {/if}
-                {#if !declinedBy.includes(me.name)}
-                  <button class="compact" onclick={() => sending.run(() => schedules.declineShift(addressOf(group)))}>
-                    Decline
-                  </button>
-                {/if}
-              {/if}
-              {#if mine || manages}
-                <button class="compact plain" onclick={() => sending.run(() => cancel(group))}>Cancel request</button>
-              {/if}
-            </div>
-          {/if}
+          <div class="row wrap">
+            <!-- The server accepts a group as it accepts parts. -->
+            {#if can(many ? 'accept_part' : 'accept')}
+              <button class={['compact', { you: user }]} onclick={() => sending.run(() => accept(group))}>
+                {many ? 'Accept all' : 'Accept'}
+              </button>
+            {/if}
+            {#if can('accept_part')}
+              <button class="compact" onclick={() => (accepting = { requests: group })}>Accept part</button>
+            {/if}
+            {#if can('decline')}
+              <button class="compact" onclick={() => sending.run(() => schedules.declineShift(addressOf(group)))}>
+                Decline
+              </button>
+            {/if}
+            <!-- For the person who was asked, cancelling is the same as declining. -->
+            {#if user !== me.name && group.every(({ actions }) => actions.can('cancel'))}
+              <button class="compact plain" onclick={() => (cancelling = group)}>Cancel request</button>
+            {/if}
+          </div>
         </li>
       {/each}
     </ul>
@@ -116,6 +116,27 @@
         <button class="link" onclick={() => (expanded = true)}>Show all {groups.length}</button>
       </footer>{/if}
   </section>
+{/if}
+{#if cancelling}
+  {const group = $derived(cancelling)}
+  {const { user, insteadOf } = $derived(group[0])}
+  {const mine = $derived(insteadOf === me.name)}
+  <Dialog
+    title={mine ? 'Cancel your request?' : `Cancel the request of ${names([insteadOf])}?`}
+    verb="Cancel request"
+    dismiss="Keep it"
+    danger
+    submit={() => cancel(group)}
+    onclose={() => (cancelling = undefined)}
+  >
+    <p>
+      <b>{mine ? 'You stay' : `${names([insteadOf])} stays`} on call:</b>
+      {describeShifts(group.map((part) => part.shifts ?? part))}.
+    </p>
+    <p class="dim">
+      This notifies {mine ? '' : `${names([insteadOf])} and `}{user ? names([user]) : 'everyone who was asked'}.
+    </p>
+  </Dialog>
 {/if}
 {#if accepting}
   {#await import('./Accept.svelte') then { default: Accept }}

@@ -3,6 +3,7 @@
   import { timestampFromMs } from '@bufbuild/protobuf/wkt';
   import { Code, ConnectError } from '@connectrpc/connect';
   import { untrack } from 'svelte';
+  import type { Actions } from '../../api/actions';
   import { query } from '../../api/live';
   import Choose from '../../parts/Choose.svelte';
   import Problem from '../../parts/Problem.svelte';
@@ -15,12 +16,12 @@
   import { Preview } from './preview.svelte';
   import { schedules, type Turn } from './shifts';
   import SwapPeriod from './SwapPeriod.svelte';
-  import { counterpart, readSwappable, shiftsIn, swapProblem, type Swappable } from './swaps';
+  import { counterpart, readSwappable, shiftsIn, type Swappable } from './swaps';
 
   // The shift is the viewer's or a colleague's. The other half follows it, until the viewer chooses that too.
   // Peers share a layer with the viewer, and so have the same hours.
-  const props: { schedule: string; shift: Turn; peers: string[] } = $props();
-  const { schedule, shift, peers } = untrack(() => ({ ...props }));
+  const props: { schedule: string; shift: Turn; peers: string[]; actions: Actions } = $props();
+  const { schedule, shift, peers, actions } = untrack(() => ({ ...props }));
   const isOwn = shift.users.includes(me.name);
   let to = $state(isOwn ? '' : shift.users[0]),
     chosen = $state.raw<[user: string, period: Period][]>([[isOwn ? me.name : shift.users[0], shift]]),
@@ -41,13 +42,12 @@
     of && counterpart(of, period, !!other && shiftsIn(other, period).length > 1);
   const mine = $derived(chosenFor(me.name) ?? matching(own, partner, chosenFor(to))),
     theirs = $derived(chosenFor(to) ?? matching(partner, own, mine));
-  const problem = $derived(mine && theirs && partner ? swapProblem(mine, theirs, partner) : '');
 
   const candidates = new Candidates(() => mine && { ...mine, schedule, insteadOf: me.name });
   const suggested = $derived(candidates.free?.filter(({ user }) => peers.includes(user)));
   const spanOf = ({ from, until }: Period) => ({ startsAt: timestampFromMs(from), endsAt: timestampFromMs(until) });
   const request = $derived(
-    mine && theirs && partner && !problem ? { schedule, to, ...spanOf(mine), inReturn: spanOf(theirs) } : undefined,
+    mine && theirs && partner ? { schedule, to, ...spanOf(mine), inReturn: spanOf(theirs) } : undefined,
   );
   const check = new DryRun(
     () => request && { ...request, dryRun: true },
@@ -77,13 +77,13 @@
 {/snippet}
 
 {@render half('You give', own, mine)}
-<Choose label="Swap with" choices={candidates.choices(me.name)} required bind:value={to} />
+<Choose label="Swap with" choices={candidates.choices(actions, 'swap', me.name)} required bind:value={to} />
 {#if suggested?.length && (!to || check.conflicts.length)}<Free
     users={suggested}
     onchoose={(user) => (to = user)}
   />{/if}
 {@render half('You take in return', partner, theirs)}
-<Problem text={$answer.error || found.error || problem} />
+<Problem text={$answer.error || found.error || check.error} />
 <Conflicts of={check.result} />
 <label>Reason (optional) <input maxlength="200" dir="auto" bind:value={reason} /></label>
 {#if to}<p class="dim">

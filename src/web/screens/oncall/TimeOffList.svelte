@@ -21,16 +21,17 @@
   import { availability, concernsConflicts } from './availability';
   import ConflictCard from './ConflictCard.svelte';
   import Requests from './Requests.svelte';
+  import { withActions } from './requests';
   import { schedules } from './shifts';
   import TimeOffDialog from './TimeOff.svelte';
 
   async function read(teams: string[]) {
-    const [periods, { requests }] = await Promise.all([
+    const [periods, requests] = await Promise.all([
       all(
         (pageToken) => availability.listTimeOff({ teams, pageToken, pageSize: 1000 }),
         (page) => page.timeOff,
       ),
-      schedules.listCoverRequests({ pageSize: 1000 }),
+      schedules.listCoverRequests({ pageSize: 1000 }).then(withActions),
     ]);
     const endsAt = wire(moment(periods.at(-1)?.endsAt) + 1000);
     const conflicts = periods.length
@@ -132,6 +133,7 @@
     {:else}
       <div class="card">
         <Empty
+          of={$answer}
           title="No upcoming time off{myTeams.on ? ' in your teams' : ''}"
           text="Watchfire requests cover for the shifts during time off, and warns when a later change adds more."
         />

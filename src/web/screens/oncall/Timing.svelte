@@ -3,6 +3,7 @@
   import { onDestroy } from 'svelte';
   import type { ScheduleImpact } from '$proto/schedule_pb';
   import { local, moment } from '../../api/time';
+  import Worst from '../../parts/Worst.svelte';
   import { scheduleTitle } from './availability';
   import { names } from './shifts';
   import { timing } from './timing.svelte';
@@ -19,24 +20,26 @@
   onDestroy(() => (timing.immediately = false));
 </script>
 
-{#if kept.length || immediate.length || timing.immediately}
-  <section class={['notice', { warn: immediate.length }]} aria-label="When the edit takes effect">
+<!-- Nothing matters more than a pager that moves the moment the edit is saved. -->
+<Worst
+  grave
+  text={immediate
+    .map(
+      ({ schedule, change: { before, after } }) =>
+        `${names(after)} ${after.length > 1 ? 'go' : 'goes'} on call now in ${scheduleTitle(schedule)}, instead of ${names(before)}.`,
+    )
+    .join(' ')}
+/>
+{#if kept.length || timing.immediately}
+  <section class="notice" aria-label="When the edit takes effect">
     <div class="stack tight">
-      {#each immediate as { schedule, change } (schedule)}
-        <p>
-          <b>{names(change.after)} {change.after.length > 1 ? 'go' : 'goes'} on call now</b>
-          in {scheduleTitle(schedule)}, instead of {names(change.before)}.
-        </p>
-      {/each}
       {#each kept as { schedule, kept: { users, endsAt } } (schedule)}
         <p>
           <b>{names(users)} {users.length > 1 ? 'stay' : 'stays'} on call</b> in {scheduleTitle(schedule)}. The edit
           takes effect at the next handoff, {local(moment(endsAt))}.
         </p>
       {/each}
-      {#if kept.length || timing.immediately}
-        <label class="tick"><input type="checkbox" bind:checked={timing.immediately} /> Apply the edit now</label>
-      {/if}
+      <label class="tick"><input type="checkbox" bind:checked={timing.immediately} /> Apply the edit now</label>
     </div>
   </section>
 {/if}

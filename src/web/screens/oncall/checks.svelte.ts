@@ -2,10 +2,11 @@
 // What a dialog asks the cluster while the viewer fills it in. Create these while a component initialises.
 import { Code, ConnectError } from '@connectrpc/connect';
 import { ConflictKind, type CoverCandidate } from '$proto/availability_pb';
+import type { Actions } from '../../api/actions';
 import { wire } from '../../api/time';
 import { availability, conflictKey, conflictsIn } from './availability';
 import { Preview } from './preview.svelte';
-import { responders } from './shifts';
+import { responders, type Way } from './shifts';
 
 interface WithConflicts {
   conflicts: Uint8Array[];
@@ -84,10 +85,10 @@ export class Candidates {
     return this.#found.result?.candidates.filter(({ free }) => free);
   }
 
-  // For <Choose>: all responders, the schedule's people first, each with their state.
-  choices(except = '') {
+  // For <Choose>: the people whom the server accepts for that change, the schedule's people first, each with their state.
+  choices(actions: Actions | undefined, way: Way, except = ''): [string, string][] {
     const known = this.#found.result?.candidates ?? [],
-      all = responders(except);
+      all = actions?.targets(way, responders(except), ([user]) => user) ?? responders(except);
     const first = known.flatMap((one) =>
       all
         .filter(([user]) => user === one.user)

@@ -9,6 +9,7 @@ import { crud } from '../../forms/resource';
 import { screen } from '../../forms/screen';
 import { schedules as scheduleSource } from '../../forms/sources';
 import { copy } from '../../forms/values';
+import { go } from '../../shell/router.svelte';
 import { me, nameOf } from '../../shell/who.svelte';
 import Detail from '../Schedule.svelte';
 import { followerRole } from './follow';
@@ -206,12 +207,21 @@ const api = crud<Schedule, typeof ScheduleService>(
   'listSchedules',
 );
 
+// A link may have a former name of the schedule.
+async function get(linked: string): Promise<Schedule> {
+  const path = location.pathname;
+  const { onCall } = await schedules.getOnCall({ schedule: linked });
+  if (onCall[0].schedule !== linked && location.pathname === path) go(`/oncall/${onCall[0].schedule}/edit`, true);
+  return api.get(onCall[0].schedule);
+}
+
 export default screen<Schedule>({
   schema: ScheduleSchema,
   title: 'On-call',
-  about: 'A schedule decides who is on call, and when the next person takes over.',
+  about: 'A schedule decides who is on call at any time.',
   api: {
     ...api,
+    get,
     saveCall(schedule, change) {
       const [method, request] = api.saveCall(schedule, change);
       return [method, change.creating ? request : { ...request, ...timing }];

@@ -2,13 +2,25 @@
 // The cover requests of one period of time off are shown, accepted and declined together.
 import type { ShiftSeries } from '$proto/common_pb';
 import type { Override } from '$proto/schedule_pb';
+import { readAllActions, type Actions } from '../../api/actions';
 import { MINUTE, moment, timeOfDay } from '../../api/time';
 import { me } from '../../shell/who.svelte';
 import { dateTime, period, type Span } from './shifts';
 
+export type Request = Override & { actions: Actions };
+
+// Adds what the viewer can do with each request.
+export async function withActions({ requests }: { requests: Override[] }): Promise<Request[]> {
+  const actionsOf = await readAllActions(
+    'override',
+    requests.map(({ id }) => id),
+  );
+  return requests.map((request) => ({ ...request, actions: actionsOf(request.id) }));
+}
+
 // Requests to somebody else stay apart, because the viewer cannot answer them.
-export function groupRequests(requests: Override[]) {
-  const groups = new Map<string, Override[]>();
+export function groupRequests(requests: Request[]): Request[][] {
+  const groups = new Map<string, Request[]>();
   for (const request of requests) {
     const key = request.timeOff ? `${request.timeOff} ${request.user === me.name ? '' : request.user}` : request.id;
     groups.set(key, [...(groups.get(key) ?? []), request]);

@@ -4,7 +4,18 @@ import { ActorKind, Role } from '$proto/common_pb';
 import type { Event } from '$proto/log_pb';
 import { ScheduleService, type OnCall, type Shift } from '$proto/schedule_pb';
 import { client } from '../../api/client';
-import { clock, DAY, duration, fromField, isoDate, localDate, moment, startOfDay, timeOfDay, wire } from '../../api/time';
+import {
+  clock,
+  DAY,
+  duration,
+  fromField,
+  isoDate,
+  localDate,
+  moment,
+  startOfDay,
+  timeOfDay,
+  wire,
+} from '../../api/time';
 import { changes, changesRoles, isolate } from '../../api/words';
 import { resourceName } from '../../shell/names.svelte';
 import { colourOf, isSkipped, nameOf, onCallName, people } from '../../shell/who.svelte';
@@ -13,12 +24,20 @@ export const schedules = client(ScheduleService);
 export const DAYS = 14;
 
 // Who loses their access loses their shifts.
-export const concernsShifts = (event: Event) => changesRoles(event) || changes('schedule', 'override', 'contact', 'provider')(event);
+export const concernsShifts = (event: Event) =>
+  changesRoles(event) || changes('schedule', 'override', 'contact', 'provider')(event);
 
-export const titleOf = (o: Pick<OnCall, 'displayName' | 'schedule'>) => o.displayName || resourceName('schedule', o.schedule);
+export const titleOf = (o: Pick<OnCall, 'displayName' | 'schedule'>) =>
+  o.displayName || resourceName('schedule', o.schedule);
 
 // "24 h", "7 d", "11 h 15": most shifts are round.
-export const lasting = (ms: number) => duration(ms).replace(/ (00|0 h)$/, '').replaceAll(' ', '\u00a0');
+export const lasting = (ms: number) =>
+  duration(ms)
+    .replace(/ (00|0 h)$/, '')
+    .replaceAll(' ', '\u00a0');
+
+// The ways to change a shift, as GetAllowedActions names them.
+export type Way = 'request_cover' | 'swap' | 'override';
 
 export type Span = Pick<Shift, 'startsAt' | 'endsAt'>;
 
@@ -32,12 +51,18 @@ export interface Turn {
   insteadOf?: string;
 }
 
-export const turnOf = (s: Pick<Shift, 'startsAt' | 'endsAt' | 'users'> & { skipped?: boolean }): Turn =>
-  ({ from: moment(s.startsAt), until: moment(s.endsAt), users: s.users, skipped: s.skipped });
+export const turnOf = (s: Pick<Shift, 'startsAt' | 'endsAt' | 'users'> & { skipped?: boolean }): Turn => ({
+  from: moment(s.startsAt),
+  until: moment(s.endsAt),
+  users: s.users,
+  skipped: s.skipped,
+});
 export const isGap = ({ users, skipped }: Pick<Turn, 'users' | 'skipped'>) => !users.length && !skipped;
 
 export const cut = (turns: Turn[], from: number, until: number) =>
-  turns.map((t) => ({ ...t, from: Math.max(t.from, from), until: Math.min(t.until, until) })).filter((t) => t.from < t.until);
+  turns
+    .map((t) => ({ ...t, from: Math.max(t.from, from), until: Math.min(t.until, until) }))
+    .filter((t) => t.from < t.until);
 
 // The turns with others in their place, as far as those reach.
 export const replaced = (turns: Turn[], others: Turn[]) =>
@@ -56,7 +81,8 @@ export function lanes<T extends Turn>(turns: T[]) {
 
 // Returns each person's colour class. People keep their usual colour, unless two of them share it.
 export function coloursOf(turns: Turn[]) {
-  const users = [...new Set(turns.flatMap((turn) => turn.users))].sort(), usual = users.map(colourOf);
+  const users = [...new Set(turns.flatMap((turn) => turn.users))].sort(),
+    usual = users.map(colourOf);
   const free = ['p1', 'p2', 'p3', 'p4', 'p5', 'p6', 'p7', 'p8'].filter((colour) => !usual.includes(colour));
   return new Map(usual.map((colour, i) => [users[i], usual.indexOf(colour) < i ? (free.shift() ?? colour) : colour]));
 }
@@ -65,12 +91,19 @@ export const dateTime = (ms: number) =>
   `${localDate(ms).replace(/(\w{3})\w*$/, '$1')}${Math.abs(ms - clock()) > 300 * DAY ? ` ${isoDate(ms).slice(0, 4)}` : ''} ${timeOfDay(ms)}`;
 
 // "Mon 4 Jan 09:00 to Mon 11 Jan 09:00".
-export const period = (from: number, until: number) => `${from <= clock() && clock() < until ? 'Now' : dateTime(from)} to ${dateTime(until)}`;
+export const period = (from: number, until: number) =>
+  `${from <= clock() && clock() < until ? 'Now' : dateTime(from)} to ${dateTime(until)}`;
 export const periodOf = (s: Span) => period(moment(s.startsAt), moment(s.endsAt));
-export const overlaps = (a: Span, b: Span) => moment(a.startsAt) < moment(b.endsAt) && moment(b.startsAt) < moment(a.endsAt);
+export const overlaps = (a: Span, b: Span) =>
+  moment(a.startsAt) < moment(b.endsAt) && moment(b.startsAt) < moment(a.endsAt);
 export const names = (users: string[]) => users.map((user) => isolate(onCallName(user))).join(' and ') || 'Nobody';
-export const responders = (except = '') => people().filter((user) => user.kind === ActorKind.USER && user.role >= Role.RESPONDER && user.name !== except && !isSkipped(user.name))
-  .map(({ name }): [string, string] => [name, nameOf(name)]);
+export const responders = (except = '') =>
+  people()
+    .filter(
+      (user) =>
+        user.kind === ActorKind.USER && user.role >= Role.RESPONDER && user.name !== except && !isSkipped(user.name),
+    )
+    .map(({ name }): [string, string] => [name, nameOf(name)]);
 export const schedulePath = (name: string) => `/oncall/${name}${name === 'new' ? '?view' : ''}`;
 
 export const lastMonday = (ms: number) => startOfDay(ms, -((new Date(isoDate(ms)).getUTCDay() + 6) % 7));

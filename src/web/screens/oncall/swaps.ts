@@ -8,7 +8,6 @@ export interface Swappable {
   user: string;
   shifts: Period[];
   weeks: Period[]; // shifts on consecutive days, at most a week of them
-  givenAway: Period[]; // the cluster accepts no period in return that contains one of these
 }
 
 const WEEK = 7 * DAY - HOUR; // when the clocks go forward
@@ -44,7 +43,7 @@ export async function readSwappable(
     givenAway = overrides
       .filter(({ offered, noEffect, insteadOf }) => !offered && !noEffect && insteadOf === user)
       .map(periodOf);
-  return { user, shifts, givenAway, weeks: weeksOf(shifts, givenAway) };
+  return { user, shifts, weeks: weeksOf(shifts, givenAway) };
 }
 
 // The period that best matches the other half of a swap: a week for a week, and the first that follows it.
@@ -52,19 +51,4 @@ export function counterpart(of: Swappable, other: Period, several: boolean): Per
   const [weeks, shifts] = [of.weeks, of.shifts].map((list) => list.filter((one) => !overlap(one, other)));
   const list = several && weeks.length ? weeks : shifts;
   return list.find(({ from }) => from > other.from) ?? list.at(-1);
-}
-
-// Says why the swap cannot work, or returns "".
-export function swapProblem(mine: Period, theirs: Period, partner: Swappable): string {
-  // The second half would hand back what the first half has moved.
-  if (overlap(mine, theirs)) return 'The two periods overlap. Choose periods that follow each other.';
-  if (!shiftsIn(partner, theirs).length) return 'They have no shift in the period in return.';
-  const isLost = (one: Period): boolean =>
-    overlap(one, theirs) &&
-    !partner.shifts.some(
-      ({ from, until }) => from <= Math.max(one.from, theirs.from) && Math.min(one.until, theirs.until) <= until,
-    );
-  return partner.givenAway.some(isLost)
-    ? 'They have already given away a part of that period. Choose a shorter period.'
-    : '';
 }

@@ -7,7 +7,7 @@ import { cityOf, clockText, offsetsOf, sinceMidnight, withinDay } from './clocks
 // In a picture, each letter is a person's colour.
 export const PATTERNS = {
   weekly: { label: 'Weekly', picture: ['aaabbb'], about: 'One person is on call for a whole week.' },
-  daily: { label: 'Daily', picture: ['abcabc'], about: 'The next person takes over every day.' },
+  daily: { label: 'Daily', picture: ['abcabc'], about: 'Another person is on call every day.' },
   pair: {
     label: 'Primary and secondary',
     picture: ['aaabbb', 'bbbccc'],

@@ -87,7 +87,10 @@
 />
 <Risks users={after.flatMap(({ unreachable }) => unreachable)} />
 {#if saved.result && !edited.error && form.change.updateMask.paths.includes('steps')}
-  <p class="dim">When you save, triggered alerts restart at step 1.</p>
+  <p class="dim">
+    When you save, triggered alerts keep their step, and page whoever is new in it or in an earlier step.
+    {#if policy.steps.length < form.base.steps.length}Alerts that are past step {policy.steps.length} restart at step 1.{/if}
+  </p>
 {/if}
 {#if saved.result?.services.length}
   <p class="dim">

@@ -8,6 +8,7 @@
   import { dateTime, names, titleOf } from '../oncall/shifts';
   import { CONFLICTS, dateAs, daysIn, holidayOn, type Board, type Period } from './board';
   import { touches, turnsOf, type Picked } from './lanes';
+  import { oneTabStop } from './tabStop';
 
   const { board, period, onpick }: { board: Board; period: Period; onpick: (picked: Picked) => void } = $props();
   const ROWS = 60;
@@ -46,48 +47,50 @@
     );
 </script>
 
-{#each days as day (day.date)}
-  <h3>
-    {day.date === isoDate(clock()) ? 'Today, ' : ''}{dateAs(day.date, {
-      weekday: 'short',
-      day: 'numeric',
-      month: 'long',
-    })}
-    {#if day.holiday}<span class="badge warn"><bdi>{day.holiday}</bdi></span>{/if}
-  </h3>
-  <ul>
-    {#each day.shifts as { lane, turn } (`${lane.schedule} ${turn.from}`)}
-      <li>
-        <button aria-haspopup="dialog" onclick={() => onpick({ lane, turn })}>
-          <span class="when">{turn.from <= start && current ? 'Now' : timeOfDay(Math.max(turn.from, start))}</span>
-          {#if turn.users.length}<Avatar user={turn.users[0]} />{:else}<span class="tile fire">
-              <Icon name="warning" />
-            </span>{/if}
-          <span class="grow">
-            <b class={{ fire: !turn.users.length }}>
-              {names(turn.users)}{turn.users.includes(me.name) ? ' (you)' : ''}
-            </b>
-            {#if turn.mark}<span class="badge">{turn.mark}</span>{/if}
-            {#each conflictsOf({ lane, turn }) as label (label)}
-              <span class="badge solid"><Icon name="warning" />{label}</span>
-            {/each}
-            <small><bdi>{titleOf(lane)}</bdi>, until {dateTime(turn.until)}</small>
-          </span>
-          <Icon name="right" class="dim" />
-        </button>
-      </li>
-    {/each}
-    {#each day.timeOff as off (off.id)}
-      <li class="away">
-        <span class="when"></span>
-        <span class="tile"><Icon name="calendar" /></span>
-        <span class="grow"><b><bdi>{nameOf(off.user)}</bdi></b><small>Time off, {daysOf(off)}</small></span>
-      </li>
-    {/each}
-  </ul>
-{:else}
-  <p class="body dim">No shifts are known for this period.</p>
-{/each}
+<div {@attach oneTabStop}>
+  {#each days as day (day.date)}
+    <h3>
+      {day.date === isoDate(clock()) ? 'Today, ' : ''}{dateAs(day.date, {
+        weekday: 'short',
+        day: 'numeric',
+        month: 'long',
+      })}
+      {#if day.holiday}<span class="badge warn"><bdi>{day.holiday}</bdi></span>{/if}
+    </h3>
+    <ul>
+      {#each day.shifts as { lane, turn } (`${lane.schedule} ${turn.from}`)}
+        <li>
+          <button aria-haspopup="dialog" onclick={() => onpick({ lane, turn })}>
+            <span class="when">{turn.from <= start && current ? 'Now' : timeOfDay(Math.max(turn.from, start))}</span>
+            {#if turn.users.length}<Avatar user={turn.users[0]} />{:else}<span class="tile fire">
+                <Icon name="warning" />
+              </span>{/if}
+            <span class="grow">
+              <b class={{ fire: !turn.users.length }}>
+                {names(turn.users)}{turn.users.includes(me.name) ? ' (you)' : ''}
+              </b>
+              {#if turn.mark}<span class="badge">{turn.mark}</span>{/if}
+              {#each conflictsOf({ lane, turn }) as label (label)}
+                <span class="badge solid"><Icon name="warning" />{label}</span>
+              {/each}
+              <small><bdi>{titleOf(lane)}</bdi>, until {dateTime(turn.until)}</small>
+            </span>
+            <Icon name="right" class="dim" />
+          </button>
+        </li>
+      {/each}
+      {#each day.timeOff as off (off.id)}
+        <li class="away">
+          <span class="when"></span>
+          <span class="tile"><Icon name="calendar" /></span>
+          <span class="grow"><b><bdi>{nameOf(off.user)}</bdi></b><small>Time off, {daysOf(off)}</small></span>
+        </li>
+      {/each}
+    </ul>
+  {:else}
+    <p class="body dim">No shifts are known for this period.</p>
+  {/each}
+</div>
 {#if shifts.length > limit}<footer>
     <button class="link" onclick={() => (limit += 4 * ROWS)}>Show later shifts</button>
   </footer>{/if}

@@ -1,4 +1,4 @@
-<!-- What the person on call in a schedule takes over, and the notes between shifts. -->
+<!-- What the person on call in a schedule inherits, and the notes between shifts. -->
 <script lang="ts">
   import { AlertState } from '$proto/alert_pb';
   import type { HandoffAlert, HandoffNote } from '$proto/shift_pb';
@@ -34,7 +34,7 @@
       : state === AlertState.ACKNOWLEDGED
         ? `Acknowledged by ${names([acknowledgedBy])}`
         : state === AlertState.SILENCED
-          ? 'Suppressed'
+          ? 'Silenced'
           : 'Triggered';
 </script>
 

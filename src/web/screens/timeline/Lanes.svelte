@@ -13,6 +13,7 @@
   import { CONFLICTS, dateAs, daysIn, holidayOn, type Board, type Period } from './board';
   import { selectedTurn, shareOf, touches, turnsOf, type Picked } from './lanes';
   import SelectionHint from './SelectionHint.svelte';
+  import { oneTabStop } from './tabStop';
   import Track from './Track.svelte';
 
   const { board, period, onpick }: { board: Board; period: Period; onpick: (picked: Picked) => void } = $props();
@@ -128,7 +129,7 @@
   </Track>
 {/snippet}
 
-<div class="lanes">
+<div class="lanes" {@attach oneTabStop}>
   <div class="lane backdrop" aria-hidden="true">
     <div></div>
     <div class="track">

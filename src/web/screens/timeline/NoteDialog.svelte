@@ -27,7 +27,7 @@
   <small>
     {late
       ? `It is sent to ${names(handoff.users)} at once.`
-      : 'It is sent to whoever takes over from you, at the handoff.'}
+      : 'It is sent to whoever is on call after you, at the handoff.'}
     Everybody can read it on the schedule's page.
   </small>
 </Dialog>

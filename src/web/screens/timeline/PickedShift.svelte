@@ -2,6 +2,7 @@
 <script lang="ts">
   import { ConflictKind } from '$proto/availability_pb';
   import { untrack } from 'svelte';
+  import { query } from '../../api/live';
   import { clock, DAY, wire } from '../../api/time';
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
@@ -21,17 +22,19 @@
     until = !selected && turn.until - from > 35 * DAY ? from + 7 * DAY : turn.until;
 
   // The dialog checks the change itself, so it also opens if this read fails.
-  const found =
-    from < until
-      ? availability.listConflicts({ schedule: lane.schedule, startsAt: wire(from), endsAt: wire(until) }).then(
-          ({ conflicts }) => conflicts.filter(({ user }) => turn.users.includes(user)),
-          () => [],
-        )
-      : [];
+  const found = query(
+    async () =>
+      from < until
+        ? (await availability.listConflicts({ schedule: lane.schedule, startsAt: wire(from), endsAt: wire(until) }))
+            .conflicts
+        : [],
+    () => false,
+  );
+  const conflicts = $derived($found.data?.filter(({ user }) => turn.users.includes(user)) ?? []);
 </script>
 
-{#await found then conflicts}
-  {const absence = conflicts.find(({ kind, user }) => kind === ConflictKind.TIME_OFF && user === holder)}
+{#if $found.data || $found.error}
+  {const absence = $derived(conflicts.find(({ kind, user }) => kind === ConflictKind.TIME_OFF && user === holder))}
   {#snippet notice()}
     {#if conflicts.length}
       <div class="notice fire">
@@ -48,7 +51,6 @@
       among={[lane]}
       shift={{ ...turn, from, until }}
       hours={absence && !selected ? turnOf({ ...absence, users: [absence.user] }) : undefined}
-      way={holder && !own && !selected ? 'take' : undefined}
       {notice}
       {onclose}
     />
@@ -58,4 +60,4 @@
       {@render notice()}
     </Dialog>
   {/if}
-{/await}
+{/if}

@@ -4,8 +4,8 @@
 </script>
 
 {#if me.responds}<span class="wide">
-    Click a shift or drag across a period to change it. Keyboard: <kbd>Shift</kbd> + <kbd>→</kbd>, then
-    <kbd>Enter</kbd>.
+    Click a shift or drag across a period to change it. Keyboard: the arrow keys move, <kbd>Shift</kbd> + <kbd>→</kbd>
+    selects, and <kbd>Enter</kbd> opens.
   </span>{/if}
 
 <style>

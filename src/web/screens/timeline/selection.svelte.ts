@@ -45,16 +45,16 @@ export class Selection {
 
   #key(event: KeyboardEvent, area: HTMLElement): void {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
+    if (!event.shiftKey && /^(Arrow|Home$|End$)/.test(event.key)) return this.#cancel(); // tabStop.ts moves the focus
     if (event.altKey || event.metaKey || !(step || (this.period && ['Enter', ' '].includes(event.key)))) return;
     event.preventDefault();
     if (!step) return this.#finish();
     const shifts = [...area.querySelectorAll<HTMLElement>(SHIFT)],
       next = shifts[shifts.indexOf(event.target as HTMLElement) + step];
     if (!next) return;
-    const start = event.shiftKey ? (this.start ?? shiftAround(event.target)) : undefined;
+    this.start ??= shiftAround(event.target);
     next.focus();
-    this.start = start;
-    this.period = start && union(start, shiftAround(next)!);
+    this.period = this.start && union(this.start, shiftAround(next)!);
   }
 
   // For the element around the shifts, which are buttons with data-from and data-until.
