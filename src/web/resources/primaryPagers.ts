@@ -6,6 +6,7 @@ import { crud } from '../forms/resource';
 import { screen } from '../forms/screen';
 import { services } from '../forms/sources';
 import Detail from '../screens/backup/PrimaryPager.svelte';
+import { servicesCell } from '../screens/backup/servicesCell';
 import { statusOf, waitOf } from '../screens/backup/status';
 import { me } from '../shell/who.svelte';
 
@@ -13,7 +14,7 @@ export default screen<PrimaryPager>({
   schema: PrimaryPagerSchema,
   title: 'Backup pager',
   about:
-    'Keep PagerDuty or Opsgenie as your primary pager. Watchfire pages when it fails, or nobody acknowledges there.',
+    'Keep PagerDuty or Opsgenie as your primary pager. Live services page when it fails, or nobody acknowledges there.',
   api: crud(
     PrimaryPagerService,
     'createPrimaryPager',
@@ -25,11 +26,11 @@ export default screen<PrimaryPager>({
   mayCreate: () => me.admin,
   initial: () => ({ type: PrimaryPagerType.PAGERDUTY }),
   refresh: { everyMs: 5000 },
-  deleting: 'Its secrets are deleted too, and its services page at once.',
+  deleting: 'Its secrets are deleted too, and alerts no longer wait for it.',
   detail: Detail,
   columns: [
     { label: 'Status', cell: statusOf },
-    { label: 'Services', cell: (pager) => `${pager.services.length}` },
+    { label: 'Services', cell: servicesCell },
     { label: 'Wait', cell: waitOf, wide: true },
     {
       label: 'Backup pager needed',

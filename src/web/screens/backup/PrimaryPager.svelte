@@ -10,6 +10,8 @@
   import Problem from '../../parts/Problem.svelte';
   import { me } from '../../shell/who.svelte';
   import Connection from './Connection.svelte';
+  import InShadowMode from './InShadowMode.svelte';
+  import { followShadowMode } from './shadow';
   import { primaryPagers, vendorOf, waitOf } from './status';
 
   const { name }: { name: string } = $props();
@@ -27,6 +29,14 @@
   );
   const pager = $derived($answer.data?.pager),
     report = $derived($answer.data?.report);
+  // Derived through a string, so that the pager's own refreshes read no statuses.
+  const names = $derived(pager?.services.join() ?? '');
+  const shadow = $derived(followShadowMode(names ? names.split(',') : []));
+  const promise = $derived.by(() => {
+    const silent = $shadow.data?.length;
+    if (!pager || pager.disabled || silent === undefined || silent === pager.services.length) return '';
+    return `${silent ? 'For its live services, ' : ''}Watchfire pages if nobody acknowledges in ${vendorOf(pager)} within ${waitOf(pager)}.`;
+  });
   const columns: Column<Takeover>[] = [
     { label: 'Alert', cell: ({ summary, alertId }) => ({ text: summary, note: alertId, href: `/alerts/${alertId}` }) },
     { label: 'Service', cell: ({ service }) => linkTo('/services', service) },
@@ -40,16 +50,11 @@
 </script>
 
 <main class="page">
-  <PageHead
-    title={pager ? titleOf(pager) : 'Primary pager'}
-    text={pager && !pager.disabled
-      ? `Watchfire pages if nobody acknowledges in ${vendorOf(pager)} within ${waitOf(pager)}.`
-      : ''}
-    parent={['Backup pager', '/backup-pager']}
-  >
+  <PageHead title={pager ? titleOf(pager) : 'Primary pager'} text={promise} parent={['Backup pager', '/backup-pager']}>
     {#if pager && me.admin}<a class="button" href="/backup-pager/{name}/edit">Edit</a>{/if}
   </PageHead>
   <Problem text={$answer.error} />
+  <InShadowMode services={$shadow.data} />
   {#if pager?.condition && report}
     <div class="columns">
       <section class="card">

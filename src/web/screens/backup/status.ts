@@ -10,7 +10,7 @@ export const vendorOf = ({ type }: PrimaryPager) => (type === PrimaryPagerType.O
 export const waitOf = ({ wait }: PrimaryPager) => duration(span(wait) || 5 * MINUTE);
 
 export function statusOf({ disabled, forward, condition }: PrimaryPager): Cell {
-  if (disabled) return { text: 'Disabled', tone: 'dim', note: 'Watchfire pages at once' };
+  if (disabled) return { text: 'Disabled', tone: 'dim', note: 'Alerts do not wait for it' };
   if (condition?.deliveries?.suspended)
     return { text: 'Suspended', tone: 'warn', note: 'The credential that configured it was revoked' };
   if (condition?.deliveries?.failure)

@@ -8,6 +8,8 @@
   import Segments from '../../parts/Segments.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import Steady from '../../parts/Steady.svelte';
+  import InShadowMode from '../backup/InShadowMode.svelte';
+  import { followShadowMode } from '../backup/shadow';
   import Snippet from '../monitoring/Snippet.svelte';
   import Confirmations from './Confirmations.svelte';
   import { apply, contactsOf, PAGERS, preview, problemOf, type Preview } from './importer';
@@ -38,6 +40,10 @@
   const changing = $derived(chosen.filter(({ status }) => status !== ImportStatus.SAME).length);
   const people = $derived(previewed ? contactsOf(previewed, chosen).length : 0);
 
+  // An import leaves the shadow mode of an existing service as it is.
+  let services = $state.raw<string[]>([]);
+  const shadow = $derived(followShadowMode(backup ? services : []));
+
   function reset() {
     previewed = failures = undefined;
     leftovers = [];
@@ -51,6 +57,7 @@
       const response = await preview(pager, dump![0], pager === 'opsgenie' ? keys?.[0] : undefined, backup);
       await choose(response.resources.filter(({ change, recommended }) => change && recommended));
       previewed = response;
+      services = response.resources.filter(({ kind, exists }) => kind === 'service' && exists).map(({ name }) => name);
       leftovers = response.leftovers;
       Object.assign(migration, { pager, dump: dump![0], keys: pager === 'opsgenie' ? keys?.[0] : undefined });
     });
@@ -80,7 +87,7 @@
   <PageHead
     title="Import from another pager"
     text={backup
-      ? `Imported services page when nobody acknowledges in ${PAGERS[pager]}.`
+      ? `New services page when nobody acknowledges in ${PAGERS[pager]}. Services that are already in shadow mode stay in it.`
       : 'Imported services start in shadow mode, so they page nobody.'}
   >
     <a class="button" href="/docs/guides/migration.md" target="_blank">Migration guide<Icon name="out" /></a>
@@ -160,6 +167,7 @@
               none. You can do that below this preview.
             </p>
           {/if}
+          <InShadowMode services={$shadow.data} stay />
           <Summary preview={previewed} {chosen} onchoose={choose} />
           <Problem text={problem && `This cannot be imported. ${problem}`} />
         </div>
@@ -187,6 +195,7 @@
         </header>
         <div class="body stack">
           <Problem text={failures.length ? `Some contact details were refused.\n${failures.join('\n')}` : ''} />
+          <InShadowMode services={$shadow.data} />
           <ol class="stack tight">
             <li>
               <p>Check the <a href="/schedules">schedules</a> and <a href="/policies">escalation policies</a>.</p>
@@ -200,9 +209,9 @@
             </li>
             {#if backup}
               <li><p>Connect the <a href="/backup-pager/{pager}">webhook of {PAGERS[pager]}</a>.</p></li>
-              <li><p>Send your alerts to both pagers.</p></li>
-            {:else}
-              <li><p>Send your alerts to both pagers.</p></li>
+            {/if}
+            <li><p>Send your alerts to both pagers.</p></li>
+            {#if !backup || $shadow.data?.length}
               <li><p><a href="/settings/go-live">Check each service and go live</a>.</p></li>
             {/if}
           </ol>
