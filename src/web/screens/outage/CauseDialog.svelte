@@ -9,9 +9,10 @@
   import Dialog from '../../parts/Dialog.svelte';
   import Name from '../../parts/Name.svelte';
   import Problem from '../../parts/Problem.svelte';
+  import Worst from '../../parts/Worst.svelte';
   import { summaryOf } from '../alerts/alerts';
   import type { Naming } from './naming.svelte';
-  import { ofTeams, serviceName } from './words';
+  import { ofTeams, serviceList, serviceName } from './words';
 
   const { naming }: { naming: Naming } = $props();
   const first = untrack(() => naming.screen().around);
@@ -46,6 +47,7 @@
       teams = new Set(chosen.map(({ team }) => team).filter(Boolean));
     return chosen.length ? `Stop paging for ${count(total, 'alert')}${ofTeams(teams.size)}` : undefined;
   });
+  const stopped = $derived(serviceList([...new Set(chosen.map(({ alert }) => alert!.service))]));
   const submit = (): Promise<void> => naming.name(cause!, chosen, around.alerting);
 </script>
 
@@ -58,6 +60,7 @@
 >
   <Choose label="Cause" {choices} required bind:value={() => causeId, choose} />
   <Problem text={error} />
+  <Worst text={stopped && `Nobody is paged for ${stopped} while those alerts wait. You can undo this.`} />
   {#if rows.length}
     <p>
       The ticked alerts wait while somebody works on <b><bdi>{summaryOf(cause!)}</bdi></b>. Untick any that are

@@ -4,6 +4,7 @@
   import type { HoldPlaceResponse, Incident } from '$proto/incident_pb';
   import { explain } from '../../api/client';
   import { incidents } from '../../api/cluster';
+  import { query } from '../../api/live';
   import { count, isolate } from '../../api/words';
   import Dialog from '../../parts/Dialog.svelte';
   import { alerts } from '../alerts/alerts';
@@ -33,11 +34,8 @@
     }
     return Object.keys(counts).sort((a, b) => counts[b] - counts[a]);
   }
-  let places = $state.raw<string[]>([]);
-  void readPlaces().then(
-    (found) => (places = found),
-    () => undefined, // typing still works
-  );
+  const seen = query(readPlaces, () => false);
+  const places = $derived($seen.data ?? []); // typing works without them
 
   let text = $state('');
   // Spaces and commas separate matchers, except in quotes and around an operator. "eu-west-1" is enough for a known place.
