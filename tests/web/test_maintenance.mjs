@@ -94,6 +94,14 @@ async function bookOverlapping() {
     await press('Schedule maintenance');
     await input('Title').fill(title);
     await input('Starts').fill(field(starts));
+    if (title === 'Vacuum') {
+      assert.equal(await input('Ends').inputValue(), field('21:00'));
+      await input('Starts').fill(field('19:00'));
+      assert.equal(await input('Ends').inputValue(), field('20:00'));
+      await input('Services to silence').click();
+      await sees(hers.getByRole('dialog'), 'No matching services');
+      await input('Starts').fill(field(starts));
+    }
     await input('Ends').fill(field(ends));
     if (title === 'Reindex') await sees(hers.getByRole('dialog'), /Upgrade, 10:15 to 11:00/);
     assert.equal(await input('Announce on the status page').count(), 0);
@@ -131,7 +139,7 @@ async function screensTellTheTruth() {
   await paged('Too many connections');
   await goTo(page, `/alerts/${held[0]}`);
   await page.getByRole('link', { name: 'View maintenance' }).click();
-  await sees(page, 'It suppresses 2 open alerts');
+  await sees(page, 'It silences 2 open alerts');
   await look(page, 'maintenance-detail');
   return held;
 }
@@ -170,6 +178,12 @@ async function extendAndEnd(held) {
 
 async function correct() {
   await goTo(page, '/maintenance/upgrade');
+  await form.press('Schedule again');
+  assert.equal(await page.getByRole('button', { name: 'Extend' }).count(), 0);
+  assert.equal(await form.field('Message').inputValue(), 'Checkout may be slow.');
+  await look(page, 'maintenance-again');
+  await form.confirm('Cancel');
+  await look(page, 'maintenance-ended');
   await form.press('Correct times');
   await dialog().getByLabel('Ends').fill(field('11:20'));
   await look(page, 'maintenance-correct');
@@ -238,6 +252,15 @@ async function silences() {
   await sees(page, 'Silenced until 13:00');
 }
 
+async function correctDaysLater() {
+  await goOnTo(at('13:30') + 3 * 86_400_000);
+  await goTo(page, '/maintenance/upgrade');
+  await form.press('Correct times');
+  await dialog().getByLabel('Ends').fill(field('11:25'));
+  await form.confirm('Save times');
+  await sees(page, /10:15 to 11:25/);
+}
+
 setClock(FIRST - 3_600_000);
 Object.assign(process.env, falseClock);
 await withServer(async (started) => {
@@ -265,4 +288,6 @@ await withServer(async (started) => {
   await compare();
   step('a silence warns of a wildcard, and its service does not read as paging');
   await silences();
+  step('announced work can still be corrected three days later');
+  await correctDaysLater();
 });

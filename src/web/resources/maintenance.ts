@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { MaintenanceSchema, MaintenanceService, MaintenanceState, type Maintenance } from '$proto/maintenance_pb';
+import { Actions, readActions } from '../api/actions';
 import { MINUTE, moment } from '../api/time';
 import { ownerField } from '../forms/common';
 import { crud } from '../forms/resource';
@@ -13,12 +14,16 @@ import {
   timeFields,
   titleField,
 } from '../screens/maintenance/fields';
-import { mayAnnounce, repetitionText, serviceNames, spanText, stateCell } from '../screens/maintenance/maintenance';
+import { repetitionText, serviceNames, spanText, stateCell } from '../screens/maintenance/maintenance';
 import ScheduleButton from '../screens/maintenance/ScheduleButton.svelte';
-import { me } from '../shell/who.svelte';
 
 const ORDER = [MaintenanceState.IN_PROGRESS, MaintenanceState.SCHEDULED, MaintenanceState.ENDED];
 const rank = ({ status }: Maintenance): number => ORDER.indexOf(status?.state ?? MaintenanceState.ENDED);
+// The work that has ended last comes first, because it is the most likely to need a correction.
+const time = ({ status }: Maintenance): number =>
+  moment(status?.startsAt) * (status?.state === MaintenanceState.ENDED ? -1 : 1);
+
+let allowed = new Actions(); // of the maintenance in the editor
 
 export default screen<Maintenance>({
   schema: MaintenanceSchema,
@@ -34,12 +39,11 @@ export default screen<Maintenance>({
     'getMaintenance',
     'listMaintenances',
   ),
-  // The server knows whose services they are.
-  mayEdit: ({ body }) => me.responds && (!body || mayAnnounce()),
+  mayEdit: () => allowed.can('edit'),
   creator: ScheduleButton,
   detail: Detail,
   aside: EditAside,
-  order: (a, b) => rank(a) - rank(b) || moment(a.status?.startsAt) - moment(b.status?.startsAt),
+  order: (a, b) => rank(a) - rank(b) || time(a) - time(b),
   refresh: { everyMs: MINUTE / 4 },
   columns: [
     { label: 'Status', cell: stateCell },
@@ -57,12 +61,15 @@ export default screen<Maintenance>({
     },
     { label: 'Status page', cell: ({ body, groups }) => (body ? groups.join(', ') || 'Announced' : '') },
   ],
-  fields: async (saved) => [
-    titleField,
-    ...serviceFields,
-    ...timeFields,
-    ...repetitionFields,
-    ...(saved?.body || mayAnnounce() ? announcementFields(false) : []),
-    ownerField,
-  ],
+  async fields(saved) {
+    allowed = await readActions('maintenance', saved?.name ?? '', true);
+    return [
+      titleField,
+      ...serviceFields(() => allowed, 'edit'),
+      ...timeFields(),
+      ...repetitionFields,
+      ...(saved?.body || allowed.can('announce') ? announcementFields(false) : []),
+      ownerField,
+    ];
+  },
 });

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { ServiceSchema, ServiceService, type Service } from '$proto/service_pb';
+import { Actions, readActions } from '../api/actions';
 import { MINUTE } from '../api/time';
 import { crud, linkTo } from '../forms/resource';
 import { screen } from '../forms/screen';
@@ -12,6 +13,8 @@ function ownerCell(service: Service) {
   const { team, ownerTeam } = service;
   return { text: ownerOf(service), note: team && team !== ownerTeam ? `For team ${teamTitle(team)}` : '' };
 }
+
+let allowed = new Actions(); // of the service in the editor
 
 export default screen<Service>({
   schema: ServiceSchema,
@@ -31,5 +34,13 @@ export default screen<Service>({
     { label: 'Owner', wide: true, cell: ownerCell },
     { label: 'Stage', wide: true, cell: ({ stage }) => (stage ? stageName(stage) : '') },
   ],
-  fields: async () => (await import('../screens/services/serviceFields')).serviceFields,
+  mayEdit: () => allowed.can('edit'),
+  async fields(saved) {
+    const [{ serviceFields }, answer] = await Promise.all([
+      import('../screens/services/serviceFields'),
+      saved && readActions('service', saved.name),
+    ]);
+    allowed = answer ?? allowed;
+    return serviceFields;
+  },
 });

@@ -11,7 +11,15 @@
   import Dialog from '../../parts/Dialog.svelte';
   import { Preview } from '../oncall/preview.svelte';
   import Dependents from './Dependents.svelte';
-  import { maintenances, repeats, serviceNames, spanText, type Adjustment, type Span } from './maintenance';
+  import {
+    FollowingEnd,
+    maintenances,
+    repeats,
+    serviceNames,
+    spanText,
+    type Adjustment,
+    type Span,
+  } from './maintenance';
   import Overlaps from './Overlaps.svelte';
 
   const { maintenance: opened, action, previous, onclose }: Adjustment & { onclose: () => void } = $props();
@@ -36,12 +44,21 @@
     action === EXTEND ? 'Extend' : action === END ? 'End' : action === CANCEL ? 'Cancel' : 'Change the times of',
   );
 
-  // A window that is over continues from now.
-  const later = (ms: number): string => toField(Math.max(moment(window.endsAt), clock()) + ms);
+  const later = (ms: number): string => toField(moment(window.endsAt) + ms);
   let starts = $state(untrack(() => toField(moment(window.startsAt)))),
     ends = $state(untrack(() => (action === EXTEND ? later(HOUR) : toField(moment(window.endsAt))))),
     closingText = $state('');
   const original = untrack(() => ({ starts, ends: toField(moment(window.endsAt)) }));
+
+  const over = $derived(previous || status?.state === MaintenanceState.ENDED);
+  const latest = $derived(over ? toField(Math.max(clock(), moment(window.endsAt))) : undefined);
+
+  // Only a window that has not begun moves as a whole. Otherwise each time is a correction of its own.
+  const end = new FollowingEnd();
+  function setStart(text: string): void {
+    if (!running && !over && ends) ends = toField(end.after(fromField(starts), fromField(text), fromField(ends)));
+    starts = text;
+  }
 
   // An untouched field sends nothing, because it shows no seconds.
   const changed = (text: string, before: string) => (text && text !== before ? wire(fromField(text)) : undefined);
@@ -49,7 +66,7 @@
     name,
     action,
     revision,
-    window: repeats(maintenance) ? window.startsAt : undefined,
+    window: repeats(maintenance) ? wire(moment(window.endsAt) - 1) : undefined,
     startsAt: action === CORRECT ? changed(starts, original.starts) : undefined,
     endsAt: action === CORRECT || action === EXTEND ? changed(ends, original.ends) : undefined,
   });
@@ -71,7 +88,9 @@
 <Dialog title="{heading} {titleOf(maintenance)}" {verb} danger={action === CANCEL} noDraft {submit} {onclose}>
   <p class="dim">{spanText(window)}{repeats(maintenance) ? '. Its other windows stay as they are' : ''}.</p>
   {#if action === CORRECT}
-    <label>Starts ({zoneName()}) <input type="datetime-local" required bind:value={starts} /></label>
+    <label>
+      Starts ({zoneName()}) <input type="datetime-local" required max={latest} bind:value={() => starts, setStart} />
+    </label>
   {/if}
   {#if action === EXTEND}
     <div class="actions" role="group" aria-label="Extend by">
@@ -81,17 +100,19 @@
     </div>
   {/if}
   {#if action === CORRECT || action === EXTEND}
-    <label>Ends ({zoneName()}) <input type="datetime-local" required bind:value={ends} /></label>
+    <label>Ends ({zoneName()}) <input type="datetime-local" required max={latest} bind:value={ends} /></label>
   {/if}
 
   {#if services.length && action === EXTEND && fromField(ends)}
     <p>Alerts of {silenced} are silenced until {local(fromField(ends))}.</p>
+  {:else if over}
+    <p>This only corrects the record. If the work goes on, schedule new maintenance.</p>
   {:else if services.length && action === CORRECT}
     <p>The new times also decide when alerts of {silenced} are silenced.</p>
   {:else if services.length && running}
     <p>
       It stops silencing {silenced}.
-      {#if status?.heldAlerts}<b>It suppresses {count(status.heldAlerts, 'open alert')}.</b>{/if}
+      {#if status?.heldAlerts}<b>It silences {count(status.heldAlerts, 'open alert')}.</b>{/if}
       Open alerts start paging{trial.result?.overlaps.length ? ', unless other planned work silences them' : ''}.
     </p>
   {:else if services.length && action === CANCEL}

@@ -1,23 +1,23 @@
 <!-- One maintenance: where it stands, what it covers, and what can be done with its window. -->
 <script lang="ts">
   import { paths } from '$proto/kind_paths';
-  import { MaintenanceState } from '$proto/maintenance_pb';
+  import { MaintenanceState, type Maintenance } from '$proto/maintenance_pb';
+  import { readActions } from '../../api/actions';
   import { reasonOf } from '../../api/client';
   import { query } from '../../api/live';
-  import { changes, count } from '../../api/words';
+  import { changes, changesRoles, count } from '../../api/words';
   import { itemPath, titleOf } from '../../forms/resource';
   import Name from '../../parts/Name.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import Problem from '../../parts/Problem.svelte';
-  import { me, nameOf } from '../../shell/who.svelte';
+  import { nameOf } from '../../shell/who.svelte';
   import { services } from '../services/stages';
   import Adjust from './Adjust.svelte';
   import { reloadAt } from './boundaries.svelte';
   import Buttons from './Buttons.svelte';
   import {
     maintenances,
-    mayAnnounce,
-    maySilence,
+    repeats,
     repetitionText,
     routedText,
     serviceNames,
@@ -25,9 +25,9 @@
     stateCell,
     type Adjustment,
   } from './maintenance';
+  import Schedule from './Schedule.svelte';
 
   const { name }: { name: string } = $props();
-  const CHECKED = 20; // services; the server checks the viewer's right to the others
 
   async function read() {
     const found = await maintenances.getMaintenance({ name }).catch((error: unknown) => {
@@ -35,54 +35,55 @@
     });
     if (!found?.maintenance) return {};
     const { maintenance } = found;
-    const [{ activities }, ...some] = await Promise.all([
+    const [{ activities }, allowed] = await Promise.all([
       services.getServiceActivity({
         services: maintenance.services,
         at: maintenance.status?.startsAt,
         listRouted: true,
       }),
-      ...maintenance.services.slice(0, me.admin ? 0 : CHECKED).map((name) => services.getService({ name })),
+      readActions('maintenance', name),
     ]);
-    return { maintenance, activities, some: some.map(({ service }) => service) };
+    return { maintenance, activities, allowed };
   }
   const answer = query(
     read,
-    (event) => event.what.case === 'pager' || changes('maintenance', 'service', 'route')(event),
+    (event) =>
+      event.what.case === 'pager' || changes('maintenance', 'service', 'route', 'team')(event) || changesRoles(event),
   );
   const maintenance = $derived($answer.data?.maintenance);
   const status = $derived(maintenance?.status);
   reloadAt(answer, () => [status]);
 
-  const mayAdjust = $derived(
-    !!maintenance &&
-      me.responds &&
-      (!maintenance.body || mayAnnounce()) &&
-      (me.admin ||
-        maintenance.manager === me.name ||
-        (maintenance.services.length > 0 && $answer.data!.some!.every(maySilence))),
-  );
+  const allowed = $derived($answer.data?.allowed);
 
+  let again = $state.raw<Maintenance>();
   let adjusting = $state.raw<Adjustment>();
   const onask = (adjustment: Adjustment): Adjustment => (adjusting = adjustment);
 </script>
 
 <main class="page">
   <PageHead title={maintenance ? titleOf(maintenance) : 'Maintenance'} parent={['Maintenance', paths.maintenance]}>
-    {#if mayAdjust}<a class="button" href="{paths.maintenance}/{name}/edit">Edit</a>{/if}
+    {#if allowed?.can('edit')}<a class="button" href="{paths.maintenance}/{name}/edit">Edit</a>{/if}
   </PageHead>
   <Problem text={$answer.error} />
-  {#if maintenance && status}
+  {#if maintenance && status && allowed}
     {const { text, tone } = $derived(stateCell(maintenance))}
     <section class="card body stack" aria-label="Window">
       <div class="row wrap"><span class="badge {tone}">{text}</span><b>{status.endsAt ? spanText(status) : ''}</b></div>
-      {#if status.heldAlerts}<p>It suppresses {count(status.heldAlerts, 'open alert')}.</p>{/if}
+      {#if status.heldAlerts}<p>It silences {count(status.heldAlerts, 'open alert')}.</p>{/if}
       {#if status.resumedServices.length}<p>Paging was resumed for {serviceNames(status.resumedServices)}.</p>{/if}
-      {#if mayAdjust && status.endsAt}<Buttons {onask} {name} state={status.state} />{/if}
+      {#if status.endsAt}
+        <Buttons {onask} {name} {allowed} state={status.state}>
+          {#if status.state === MaintenanceState.ENDED && !repeats(maintenance) && allowed.can('edit')}
+            <button onclick={() => (again = maintenance)}>Schedule again</button>
+          {/if}
+        </Buttons>
+      {/if}
     </section>
     {#if status.previous && status.state !== MaintenanceState.ENDED}
       <section class="card body stack" aria-label="Previous window">
         <div class="row wrap"><span class="badge dim">Ended</span><b>{spanText(status.previous)}</b></div>
-        {#if mayAdjust}<Buttons {onask} {name} state={MaintenanceState.ENDED} previous />{/if}
+        <Buttons {onask} {name} {allowed} state={MaintenanceState.ENDED} previous />
       </section>
     {/if}
     <dl class="card body facts">
@@ -115,13 +116,17 @@
   {:else if $answer.data}
     <div class="card empty">
       <h2>This maintenance does not exist</h2>
-      <p>It may have been cancelled. Maintenance is also deleted a day after its end.</p>
+      <p>
+        It may have been cancelled. Maintenance is also deleted a day after its end, or after 30 days if it was
+        announced.
+      </p>
       <a class="button" href={paths.maintenance}>All maintenance</a>
     </div>
   {/if}
 </main>
 
 {#if adjusting}<Adjust {...adjusting} onclose={() => (adjusting = undefined)} />{/if}
+{#if again}<Schedule {again} onclose={() => (again = undefined)} />{/if}
 
 <style>
   .message {

@@ -1,13 +1,14 @@
-<!-- The banners of a service: its running and booked maintenance, and the silences that suppress it. -->
+<!-- The banners of a service: its running and booked maintenance, and the silences that cover it. -->
 <script lang="ts">
   import { HoldKind } from '$proto/alert_pb';
   import type { MaintenanceWindow } from '$proto/common_pb';
   import { paths } from '$proto/kind_paths';
   import { MaintenanceState } from '$proto/maintenance_pb';
   import type { Service } from '$proto/service_pb';
+  import { readAllActions, type Actions } from '../../api/actions';
   import { query } from '../../api/live';
   import { local, MINUTE, moment } from '../../api/time';
-  import { changes } from '../../api/words';
+  import { changes, changesRoles } from '../../api/words';
   import { itemPath } from '../../forms/resource';
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
@@ -17,37 +18,34 @@
   import Adjust from './Adjust.svelte';
   import { reloadAt } from './boundaries.svelte';
   import Buttons from './Buttons.svelte';
-  import {
-    mayAnnounce,
-    maySilence,
-    routedText,
-    serviceNames,
-    spanText,
-    windowPath,
-    type Adjustment,
-  } from './maintenance';
+  import { routedText, serviceNames, spanText, windowPath, type Adjustment } from './maintenance';
 
-  const { service }: { service: Service } = $props();
+  const { service, allowed }: { service: Service; allowed: Actions } = $props();
   const BOOKED_SHOWN = 3;
+  async function read() {
+    const request = { services: [service.name], listWindows: true, listRouted: true };
+    const { activities } = await services.getServiceActivity(request);
+    const names = activities[0]?.windows.flatMap(({ running, maintenance }) => (running && maintenance) || []) ?? [];
+    return { activities, allowedIn: await readAllActions('maintenance', names, ['extend', 'end']) };
+  }
   const answer = query(
-    async () =>
-      (await services.getServiceActivity({ services: [service.name], listWindows: true, listRouted: true })).activities,
-    changes('maintenance', 'silence', 'service', 'route'),
+    read,
+    (event) => changes('maintenance', 'silence', 'service', 'route', 'team')(event) || changesRoles(event),
     MINUTE,
   );
-  const { hold, windows = [] } = $derived($answer.data?.at(0) ?? { hold: undefined, windows: undefined });
+  const { hold, windows = [] } = $derived($answer.data?.activities.at(0) ?? { hold: undefined, windows: undefined });
   const running = $derived(windows.filter((window) => window.running));
   const booked = $derived(windows.filter((window) => !window.running && !window.partial));
   reloadAt(answer, () => [...windows, hold]);
 
-  const routed = $derived(routedText($answer.data ?? []));
-  // A silence need not name the service to suppress it.
+  const routed = $derived(routedText($answer.data?.activities ?? []));
+  // A silence need not name the service to cover it.
   const unlisted = $derived(hold?.kind === HoldKind.SILENCE && !running.some(({ silence }) => silence === hold.name));
   const othersOf = (window: MaintenanceWindow): string[] => window.services.filter((name) => name !== service.name);
-  const mayAdjust = ({ maintenance, announced }: MaintenanceWindow): boolean =>
-    !!maintenance && maySilence(service) && (!announced || mayAnnounce());
-  const mayResume = (window: MaintenanceWindow): boolean =>
-    !!window.maintenance && maySilence(service) && (othersOf(window).length > 0 || !mayAdjust(window));
+  const allowedIn = ({ maintenance }: MaintenanceWindow): Actions => $answer.data!.allowedIn(maintenance);
+  // "End now" does the same, if this is the only service.
+  const offersResume = (window: MaintenanceWindow): boolean =>
+    allowed.can('resume') && (othersOf(window).length > 0 || !allowedIn(window).can('end'));
 
   let resuming = $state(false);
   const resume = () =>
@@ -92,17 +90,19 @@
         {#if othersOf(window).length}It also covers {serviceNames(othersOf(window))}.{/if}
         {@render title(window)}
       </p>
-      <div class="actions">
-        {#if mayAdjust(window)}<Buttons
-            {onask}
-            name={window.maintenance}
-            state={MaintenanceState.IN_PROGRESS}
-            brief
-          />{/if}
-        {#if mayResume(window)}<button class="compact" onclick={() => (resuming = true)}>
-            Resume this service
-          </button>{/if}
-      </div>
+      {#if window.maintenance}
+        <Buttons
+          {onask}
+          name={window.maintenance}
+          allowed={allowedIn(window)}
+          state={MaintenanceState.IN_PROGRESS}
+          brief
+        >
+          {#if offersResume(window)}
+            <button class="compact" onclick={() => (resuming = true)}>Resume this service</button>
+          {/if}
+        </Buttons>
+      {/if}
     </div>
   </section>
 {/each}
@@ -139,12 +139,3 @@
     {#if unlisted || running.some(({ silence }) => silence)}<p>Its silences stay too.</p>{/if}
   </Dialog>
 {/if}
-
-<style>
-  .actions:not(:has(button)) {
-    display: none;
-  }
-  .actions > button {
-    margin-left: 0;
-  }
-</style>

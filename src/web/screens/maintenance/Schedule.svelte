@@ -4,6 +4,7 @@
   import { tick, untrack } from 'svelte';
   import { paths } from '$proto/kind_paths';
   import { MaintenanceSchema, MaintenanceService, type Maintenance } from '$proto/maintenance_pb';
+  import { readActions, type Actions } from '../../api/actions';
   import { passing } from '../../api/client';
   import { clock, HOUR, wire } from '../../api/time';
   import Consequences from '../../forms/Consequences.svelte';
@@ -20,24 +21,36 @@
   import { services } from '../services/stages';
   import Dependents from './Dependents.svelte';
   import { announcementFields, repetitionFields, serviceFields, timeFields, titleField } from './fields';
-  import { maintenances, mayAnnounce, routedText } from './maintenance';
+  import { maintenances, routedText } from './maintenance';
   import Overlaps from './Overlaps.svelte';
 
-  const {
-    service,
-    announce = false,
-    onclose,
-  }: { service?: string; announce?: boolean; onclose: () => void } = $props();
-  let wantsAnnouncement = $state(untrack(() => announce));
-  const announces = $derived(wantsAnnouncement && mayAnnounce());
+  interface Props {
+    service?: string;
+    announce?: boolean;
+    again?: Maintenance; // finished work, whose services and texts are proposed
+    onclose: () => void;
+  }
+  const { service, announce = false, again, onclose }: Props = $props();
+  let allowed = $state.raw<Actions>();
+  void readActions('maintenance', '', true).then((answer) => (allowed = answer));
+  const mayAnnounce = $derived(!!allowed?.can('announce'));
+  let wantsAnnouncement = $state(untrack(() => announce || !!again?.body));
+  const announces = $derived(wantsAnnouncement && mayAnnounce);
   let body = $state<HTMLElement>();
 
-  const announcement = announcementFields(true);
+  const announcement = announcementFields(true),
+    silenced = serviceFields(() => allowed!, 'schedule'),
+    times = timeFields();
+  function proposal(): Partial<Maintenance> {
+    if (!again) return { services: service ? [service] : [] };
+    const { displayName, services, includeOpenAlerts, body, groups } = again;
+    return { displayName, services, includeOpenAlerts, body, groups };
+  }
   const form: Form<Maintenance> = new Form({
     schema: MaintenanceSchema,
-    draft: `maintenance of ${untrack(() => service ?? '')}`,
-    initial: { services: untrack(() => (service ? [service] : [])), endsAt: wire(clock() + HOUR) },
-    fields: [titleField, ...serviceFields, ...timeFields, ...repetitionFields, ...announcement],
+    draft: `maintenance of ${untrack(() => service ?? again?.name ?? '')}`,
+    initial: { ...untrack(proposal), endsAt: wire(clock() + HOUR) } as Maintenance,
+    fields: [titleField, ...silenced, ...times, ...repetitionFields, ...announcement],
     save,
   });
 
@@ -86,29 +99,31 @@
   }
 </script>
 
-<Dialog title="Schedule maintenance" verb="Schedule maintenance" noDraft {submit} {onclose}>
-  <div class="stack" bind:this={body}>
-    <Notices {form} />
-    <Fields {form} fields={[{ ...titleField, required: announces }, ...serviceFields] as AnyField[]} />
-    {#if routed}<p class="notice warn">{routed}</p>{/if}
-    <Dependents trial={overlapping.result} />
-    <Fields {form} fields={timeFields as AnyField[]} />
-    <Overlaps
-      windows={overlapping.result?.overlaps}
-      heading="This overlaps other planned work, which stays as it is:"
-    />
-    <Fields {form} fields={repetitionFields as AnyField[]} />
-    {#if mayAnnounce()}
-      <label class="check announce">
-        <input type="checkbox" bind:checked={wantsAnnouncement} />Announce on the status page
-      </label>
-      {#if announces}<Fields {form} fields={announcement as AnyField[]} />{/if}
-    {/if}
-    {#if trial?.services.length}
-      <Consequences calls={[[MaintenanceService.method.createMaintenance, { maintenance: trial }]]} warningsOnly />
-    {:else if announces}<small>No service is chosen, so all alerts keep paging.</small>{/if}
-  </div>
-</Dialog>
+{#if allowed}
+  <Dialog title="Schedule maintenance" verb="Schedule maintenance" noDraft {submit} {onclose}>
+    <div class="stack" bind:this={body}>
+      <Notices {form} />
+      <Fields {form} fields={[{ ...titleField, required: announces }, ...silenced] as AnyField[]} />
+      {#if routed}<p class="notice warn">{routed}</p>{/if}
+      <Dependents trial={overlapping.result} />
+      <Fields {form} fields={times as AnyField[]} />
+      <Overlaps
+        windows={overlapping.result?.overlaps}
+        heading="This overlaps other planned work, which stays as it is:"
+      />
+      <Fields {form} fields={repetitionFields as AnyField[]} />
+      {#if mayAnnounce}
+        <label class="check announce">
+          <input type="checkbox" bind:checked={wantsAnnouncement} />Announce on the status page
+        </label>
+        {#if announces}<Fields {form} fields={announcement as AnyField[]} />{/if}
+      {/if}
+      {#if trial?.services.length}
+        <Consequences calls={[[MaintenanceService.method.createMaintenance, { maintenance: trial }]]} warningsOnly />
+      {:else if announces}<small>No service is chosen, so all alerts keep paging.</small>{/if}
+    </div>
+  </Dialog>
+{/if}
 
 <style>
   .announce {

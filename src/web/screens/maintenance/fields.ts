@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // The fields that scheduling maintenance shares with editing it.
+import { timestampFromMs, type Timestamp } from '@bufbuild/protobuf/wkt';
 import type { Maintenance } from '$proto/maintenance_pb';
-import { zone } from '../../api/time';
+import type { Actions } from '../../api/actions';
+import { moment, zone } from '../../api/time';
 import { timeZoneField } from '../../forms/common';
 import type { Field } from '../../forms/fields';
 import { isMonthly, monthlyFields } from '../../forms/monthly';
-import { services } from '../../forms/sources';
+import { services, type Source } from '../../forms/sources';
 import { components } from '../../resources/components';
-import { repeats } from './maintenance';
+import { FollowingEnd, repeats } from './maintenance';
 import WeeklyWindow from './WeeklyWindow.svelte';
 
 const isSingle = (maintenance: Maintenance): boolean => !repeats(maintenance);
@@ -19,13 +21,22 @@ export const titleField = {
   placeholder: 'Database upgrade',
 } as const;
 
-export const serviceFields: Field<Maintenance>[] = [
+// The services that the action lists as its targets.
+const servicesFor = (allowed: () => Actions, action: string): Source => ({
+  ...services,
+  async page(...request) {
+    const page = await services.page(...request);
+    return { ...page, items: allowed().targets(action, page.items, ({ name }) => name) };
+  },
+});
+
+export const serviceFields = (allowed: () => Actions, action: 'schedule' | 'edit'): Field<Maintenance>[] => [
   {
     kind: 'reference',
     key: 'services',
     label: 'Services to silence',
     hint: 'Their new alerts page nobody. Alerts that are still open afterwards start paging.',
-    to: services,
+    to: servicesFor(allowed, action),
     many: true,
   },
   {
@@ -43,8 +54,24 @@ function setWeekly(maintenance: Maintenance, hours: Maintenance['hours']): void 
   maintenance.timeZone ||= zone.value;
 }
 
-export const timeFields: Field<Maintenance>[] = [
-  { kind: 'time', key: 'startsAt', label: 'Starts', hint: 'Leave empty to start now.', half: true, when: isSingle },
+const setStart =
+  (end: FollowingEnd) =>
+  (maintenance: Maintenance, startsAt?: Timestamp): void => {
+    const endsAt = end.after(moment(maintenance.startsAt), moment(startsAt), moment(maintenance.endsAt));
+    if (endsAt !== moment(maintenance.endsAt)) maintenance.endsAt = timestampFromMs(endsAt);
+    maintenance.startsAt = startsAt;
+  };
+
+export const timeFields = (): Field<Maintenance>[] => [
+  {
+    kind: 'time',
+    key: 'startsAt',
+    label: 'Starts',
+    hint: 'Leave empty to start now.',
+    half: true,
+    when: isSingle,
+    set: setStart(new FollowingEnd()),
+  },
   { kind: 'time', key: 'endsAt', label: 'Ends', required: true, half: true, when: isSingle },
   { kind: 'time', key: 'startsAt', label: 'Not before', half: true, when: repeats },
   { kind: 'time', key: 'endsAt', label: 'Repeat until', half: true, when: repeats },

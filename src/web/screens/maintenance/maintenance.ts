@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-// Who may plan work, and the words that its screens share.
+// What the screens of maintenance share.
 import type { Timestamp } from '@bufbuild/protobuf/wkt';
-import { Role, type MaintenanceWindow } from '$proto/common_pb';
+import type { MaintenanceWindow } from '$proto/common_pb';
 import { paths } from '$proto/kind_paths';
 import { MaintenanceService, MaintenanceState, type Maintenance, type MaintenanceAction } from '$proto/maintenance_pb';
-import type { Service, ServiceActivity } from '$proto/service_pb';
+import type { ServiceActivity } from '$proto/service_pb';
 import { client } from '../../api/client';
-import { isoDate, local, moment, timeOfDay, wallClock, zoneName } from '../../api/time';
+import { HOUR, isoDate, local, moment, timeOfDay, wallClock, zoneName } from '../../api/time';
 import { isolate } from '../../api/words';
 import { WEEKDAYS } from '../../forms/conflicts';
 import { itemPath, type Cell } from '../../forms/resource';
 import { monthlyText } from '../../resources/period';
 import { resourceName } from '../../shell/names.svelte';
-import { inTeam, mayChange } from '../../shell/teams.svelte';
-import { me, people } from '../../shell/who.svelte';
 
 export const maintenances = client(MaintenanceService);
 
@@ -28,9 +26,17 @@ export interface Adjustment {
   previous: boolean; // the window that has ended, and not the next
 }
 
-export const mayAnnounce = (): boolean =>
-  me.admin || people().some(({ name, role }) => name === me.name && role === Role.COMMANDER);
-export const maySilence = (service?: Service): boolean => mayChange(service) || (me.responds && inTeam(service?.team));
+// Moves a window's end with its start: once the start has passed it, and from then on until the user sets another end.
+export class FollowingEnd {
+  #end = 0;
+  #length = HOUR;
+
+  // Times are milliseconds, or 0 for an empty field.
+  after(oldStart: number, start: number, end: number): number {
+    if (end !== this.#end) this.#length = oldStart && end > oldStart ? end - oldStart : HOUR;
+    return start && end && (start >= end || end === this.#end) ? (this.#end = start + this.#length) : end;
+  }
+}
 
 export const repeats = ({ monthly, hours }: Pick<Maintenance, 'monthly' | 'hours'>): boolean =>
   !!monthly || hours.length > 0;
@@ -67,7 +73,7 @@ export function stateCell({ status }: Maintenance): Cell {
 export const windowPath = ({ maintenance, silence }: MaintenanceWindow): string =>
   maintenance ? itemPath(paths.maintenance, maintenance) : itemPath(paths.silence, silence);
 
-// A sentence about the alerts that routes take out of maintenance, or else empty. `except` are suppressed too.
+// A sentence about the alerts that routes take out of maintenance, or else empty. `except` are silenced too.
 export function routedText(activities: ServiceActivity[], except: string[] = []): string {
   const targets = [...new Set(activities.flatMap(({ routedTo }) => routedTo))].filter((name) => !except.includes(name));
   if (activities.some(({ routedByLabel }) => routedByLabel))

@@ -46,7 +46,7 @@
       </a>{/if}
   </header>
   {#if !policyName}
-    <Empty title="This service pages nobody" text="An escalation policy says who is paged, and in which order.">
+    <Empty of={[]} title="This service pages nobody" text="An escalation policy says who is paged, and in which order.">
       {#if manages}<a class="button go" href="/services/{service.name}/edit">Choose a policy</a>{/if}
     </Empty>
   {:else}

@@ -1,42 +1,45 @@
 <!-- A service's lifecycle stage, and the checklists of that stage and the next. -->
 <script lang="ts">
   import { Stage } from '$proto/service_pb';
+  import { readActions } from '../../api/actions';
   import { query } from '../../api/live';
   import { localDate, moment } from '../../api/time';
-  import { changes, count } from '../../api/words';
+  import { count } from '../../api/words';
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { offer } from '../../shell/actions.svelte';
   import { resourceName } from '../../shell/names.svelte';
-  import { mayChange } from '../../shell/teams.svelte';
   import Checklist from './Checklist.svelte';
+  import { changesActions } from './paging';
   import { services, stageName, stages } from './stages';
   import StillPaging from './StillPaging.svelte';
 
   const { name, onclose }: { name: string; onclose: () => void } = $props();
-  const saved = query(() => services.getService({ name }), changes('service'));
-  const manages = $derived(mayChange($saved.data?.service));
-  const answer = query(
-    async () => {
-      const ahead = await services.getReadiness({ name }),
-        entry = ahead.entry!;
-      const own =
-        entry.owed && ahead.stage !== entry.stage ? [await services.getReadiness({ name, stage: entry.stage })] : [];
-      return { entry, lists: [...own, ahead].filter(({ points }) => points.length) };
-    },
-    changes('service', 'checklist', 'policy', 'runbook'),
-  );
+  const answer = query(async () => {
+    const [ahead, allowed] = await Promise.all([services.getReadiness({ name }), readActions('service', name, true)]),
+      entry = ahead.entry!;
+    const own =
+      entry.owed && ahead.stage !== entry.stage ? [await services.getReadiness({ name, stage: entry.stage })] : [];
+    return { entry, allowed, lists: [...own, ahead].filter(({ points }) => points.length) };
+  }, changesActions);
   const stage = $derived($answer.data?.entry.stage ?? Stage.UNSPECIFIED);
   const due = $derived($answer.data?.lists.find((list) => stage && list.open && list.stage <= stage + 1));
+  const allowed = $derived($answer.data?.allowed);
+  const mayMove = $derived(!!allowed?.can('change_stage'));
   // Stages after production need the dialog.
-  const mayAdvance = $derived(manages && !due && stage > 0 && stage < Stage.PRODUCTION);
+  const mayAdvance = $derived(!!allowed?.can('advance') && stage > 0 && stage < Stage.PRODUCTION);
+  const open = $derived(allowed?.targets('change_stage', stages, (one) => Stage[one].toLowerCase()) ?? []);
 
   const sending = new Sending();
-  let target = $state(Stage.UNSPECIFIED);
+  let choosing = $state(false),
+    target = $state<Stage | ''>('');
   const advance = () => sending.run(() => services.advanceService({ name, stage: stage + 1 }));
-  const choose = () => (target = stage ? Math.min(stage + 1, Stage.SUNSET) : Stage.PRODUCTION);
+  function choose(): void {
+    target = open.find((one) => one === (stage ? stage + 1 : Stage.PRODUCTION)) ?? '';
+    choosing = true;
+  }
 
   offer(() => [
     mayAdvance && {
@@ -45,7 +48,7 @@
       cli: `service advance ${name}`,
       run: advance,
     },
-    manages && { label: 'Change stage', cli: `service advance ${name} STAGE`, run: choose },
+    mayMove && { label: 'Change stage', cli: `service advance ${name} STAGE`, run: choose },
   ]);
 </script>
 
@@ -64,7 +67,7 @@
           {#if due}<small>{count(due.open, 'item is', 'items are')} missing for {stageName(due.stage)}.</small>{/if}
         </div>
         <div class="actions">
-          {#if manages}<button onclick={choose}>Change stage</button>{/if}
+          {#if mayMove}<button onclick={choose}>Change stage</button>{/if}
           {#if mayAdvance}<button class="go" aria-disabled={sending.busy} onclick={advance}>
               Advance to {stageName(stage + 1)}
             </button>{/if}
@@ -79,25 +82,30 @@
           </li>{/each}
       </ol>
     </section>
-    {#each $answer.data.lists as list (list.stage)}<Checklist {list} {manages} />{/each}
+    {#each $answer.data.lists as list (list.stage)}<Checklist {list} allowed={$answer.data.allowed} />{/each}
   {/if}
 </section>
 
-{#if target}
+{#if choosing}
   <Dialog
     title="Change the stage of {resourceName('service', name)}"
-    verb="Move to {stageName(target)}"
-    submit={() => services.advanceService({ name, stage: target })}
-    onclose={() => (target = 0)}
+    verb={target ? `Move to ${stageName(target)}` : 'Change stage'}
+    submit={() => services.advanceService({ name, stage: target as Stage })}
+    onclose={() => (choosing = false)}
   >
     <label class="field">
       <span>Stage</span>
-      <select bind:value={target}>
-        {#each stages as one (one)}<option value={one}>{stageName(one)}</option>{/each}
+      <select required bind:value={target}>
+        <option value="" disabled>Choose a stage</option>
+        {#each stages as one (one)}
+          <option value={one} disabled={!open.includes(one)}>
+            {stageName(one)}{one === stage ? ' (current)' : open.includes(one) ? '' : ' (checklist not done)'}
+          </option>
+        {/each}
       </select>
       <small>The stage does not affect paging.{target === Stage.SUNSET ? ' A sunset is announced in chat.' : ''}</small>
     </label>
-    {#if target >= Stage.DEACTIVATED}<StillPaging service={name} />{/if}
+    {#if target && target >= Stage.DEACTIVATED}<StillPaging service={name} pages={allowed?.status !== 'shadow'} />{/if}
   </Dialog>
 {/if}
 

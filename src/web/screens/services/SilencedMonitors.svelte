@@ -1,4 +1,4 @@
-<!-- The heartbeats, probes, health metrics and provider tests whose alerts a silence would suppress. -->
+<!-- The heartbeats, probes, health metrics and provider tests whose alerts a silence would cover. -->
 <script lang="ts">
   import type { SilencedMonitors } from '$proto/common_pb';
   import { nouns } from '$proto/kind_nouns';

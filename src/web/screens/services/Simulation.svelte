@@ -36,8 +36,10 @@
 <section class="card first">
   <header>
     <div>
-      <h2>Who would be paged{time ? '' : ' now'}</h2>
-      <small>If nobody acknowledges.</small>
+      <h2>Who would be paged{time || $answer.data?.shadow ? '' : ' now'}</h2>
+      <small>
+        {$answer.data?.shadow ? 'After shadow mode ends. Until then, nobody is paged.' : 'If nobody acknowledges.'}
+      </small>
     </div>
   </header>
   <div class="body stack">

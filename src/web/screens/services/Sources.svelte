@@ -15,6 +15,7 @@
   } from '../../forms/family';
   import { PageCache } from '../../forms/pages';
   import Table from '../../forms/Table.svelte';
+  import None from '../../parts/None.svelte';
 
   const { family, service, mayAdd = true }: { family: Family; service: string; mayAdd?: boolean } = $props();
   let members: Loaded[] = [];
@@ -46,6 +47,6 @@
   </header>
   {#if $found.data?.items.length}<Table items={$found.data.items} {columns} />
   {:else}<p class="body dim">
-      {$found.data ? `This service has no ${family.title.toLowerCase()} yet.` : $found.error}
+      <None of={$found}>This service has no {family.title.toLowerCase()} yet.</None>
     </p>{/if}
 </section>

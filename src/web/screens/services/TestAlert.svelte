@@ -1,7 +1,8 @@
 <!-- Opens a real alert on a service, after naming who will be paged. -->
 <script lang="ts">
   import { AlertService, AlertSeverity } from '$proto/alert_pb';
-  import { client, explain } from '../../api/client';
+  import { client } from '../../api/client';
+  import { query } from '../../api/live';
   import { local, moment } from '../../api/time';
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
@@ -20,6 +21,15 @@
   let asking = $state(false),
     opened = $state('');
 
+  const forecast = $derived(
+    asking
+      ? query(
+          () => alerts.simulateAlert(request),
+          () => false,
+        )
+      : undefined,
+  );
+
   async function submit() {
     opened = (await alerts.triggerAlert(request)).alert!.id;
   }
@@ -30,14 +40,17 @@
 {#if asking}
   <Dialog title="Send a test alert?" verb="Send test alert" {submit} onclose={() => (asking = false)}>
     <p>This opens a critical alert on <bdi>{title}</bdi>, which escalates until someone acknowledges or resolves it.</p>
-    {#await alerts.simulateAlert(request) then { people, shadow, holds, service: target }}
-      {const paged = (!shadow && [...new Set(people.map(({ user }) => nameOf(user)))].join(', ')) || 'nobody'}
-      {const last = holds.at(-1)}
+    <Problem text={$forecast?.error} />
+    {#if $forecast?.data}
+      {const { people, shadow, holds, service: target } = $derived($forecast.data)}
+      {const paged = $derived([...new Set(people.map(({ user }) => nameOf(user)))].join(', ') || 'nobody')}
+      {const last = $derived(holds.at(-1))}
       {#if target !== service}<p>A route sends it to <bdi>{resourceName('service', target)}</bdi>.</p>{/if}
-      {#if last}
+      {#if shadow}<p><b>It pages nobody,</b> because the service is in shadow mode.</p>
+      {:else if last}
         <p><b>It pages nobody now,</b> because of {causeOf(holds[0])}.</p>
         {#if last.endsAt}<p>If it is still open at {local(moment(last.endsAt))}, it pages <bdi>{paged}</bdi>.</p>{/if}
       {:else}<p><b>It pages {paged}.</b></p>{/if}
-    {:catch error}<Problem text={explain(error)} />{/await}
+    {/if}
   </Dialog>
 {/if}

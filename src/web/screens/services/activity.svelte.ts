@@ -1,30 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 // The open alerts, on-call people and paging status in the list of services. They are read only for the rows that are shown.
-import { HoldKind } from '$proto/alert_pb';
 import type { Service, ServiceActivity } from '$proto/service_pb';
 import { fromStore } from 'svelte/store';
+import { readAllActions, type Actions } from '../../api/actions';
 import { query } from '../../api/live';
 import { local, MINUTE, moment } from '../../api/time';
 import { isolate } from '../../api/words';
 import type { Api, Cell } from '../../forms/resource';
 import { onCallName } from '../../shell/who.svelte';
 import { shownCounts, STANDINGS } from '../alerts/counts';
+import { STATUSES, statusOf } from './paging';
 import { services } from './stages';
 
 const BATCH = 1000, // the API's limit
   PEOPLE_SHOWN = 2;
 const wanted: Record<string, 'new' | 'read' | undefined> = Object.create(null);
 
+type Row = ServiceActivity & { allowed: Actions };
+
 const activities = query(
   async () => {
     await Promise.resolve(); // the other rows join the batch
     const names = Object.keys(wanted),
-      found: Record<string, ServiceActivity | undefined> = Object.create(null);
+      found: Record<string, Row | undefined> = Object.create(null);
     for (const name of names) wanted[name] = 'read';
-    while (names.length)
-      for (const one of (await services.getServiceActivity({ excludeTests: true, services: names.splice(0, BATCH) }))
-        .activities)
-        found[one.service] = one;
+    while (names.length) {
+      const batch = names.splice(0, BATCH);
+      const [{ activities }, allowed] = await Promise.all([
+        services.getServiceActivity({ excludeTests: true, services: batch }),
+        readAllActions('service', batch, ['edit']),
+      ]);
+      for (const one of activities) found[one.service] = { ...one, allowed: allowed(one.service) };
+    }
     return found;
   },
   ({ what }) => what.case === 'pager' || what.case === 'config',
@@ -70,14 +77,11 @@ export function onCallCell(service: Service): Cell | string {
 
 // Whether a new alert of the service would page.
 export function pagingCell(service: Service): Cell | string {
-  if (!service.policy) return { text: 'No policy', tone: 'warn' };
-  if (service.shadow) return { text: 'Shadow mode', tone: 'warn' };
-  const activity = activityOf(service);
-  if (!activity) return '';
-  const { hold } = activity;
-  if (!hold) return { text: 'Enabled', tone: 'ok' };
-  const note = hold.endsAt && `Until ${local(moment(hold.endsAt))}`;
-  return { text: hold.kind === HoldKind.MAINTENANCE ? 'In maintenance' : 'Silenced', tone: 'warn', note };
+  const activity = activityOf(service),
+    status = statusOf(service, activity?.allowed),
+    cell = STATUSES[status],
+    until = ['maintenance', 'silenced'].includes(status) ? activity?.hold?.endsAt : undefined;
+  return cell ? { ...cell, note: until && `Until ${local(moment(until))}` } : '';
 }
 
 // Lists the services with open alerts first, also if their names would put them on a later page.
