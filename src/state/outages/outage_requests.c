@@ -154,11 +154,6 @@ static void name_group(struct naming_job *job, struct group *g)
             wf_arena_grow(job->op->arena, out->services, out->n_services++, (void *)g->service);
 }
 
-static bool has_acknowledged(const Wf__Alert *m, const char *user)
-{
-    return m->state == WF__ALERT_STATE__ACKNOWLEDGED && strcmp(m->acknowledged_by, user) == 0;
-}
-
 static void consider(void *ctx, const Wf__Alert *m)
 {
     struct naming_job *job = ctx;
@@ -166,7 +161,8 @@ static void consider(void *ctx, const Wf__Alert *m)
 
     if (wf_alert_number(m->id) == job->cause.alert)
         return;
-    job->involved |= has_acknowledged(m, job->user);
+    job->involved |=
+        m->state == WF__ALERT_STATE__ACKNOWLEDGED && strcmp(m->acknowledged_by, job->user) == 0;
     struct group *g = group_of(job, m);
     if (!job->listed &&
         (g->checked++ >= WF_NAMING_CHECKED || strcmp(m->service, job->cause.service) == 0))
@@ -216,20 +212,6 @@ static bool need_cause(struct wf_op *op, const char *id, struct wf_alert *a)
                             : "it is a test, a hotline call, about Watchfire itself or in doubt");
 }
 
-static bool works_on(const Wf__Alert *cause, const Wf__Incident *inc, const char *user)
-{
-    return (inc && strcmp(inc->commander, user) == 0) || has_acknowledged(cause, user);
-}
-
-static bool need_involvement(const struct naming_job *job, const char *cause_id)
-{
-    return job->involved ||
-           wf_refuse(job->op, WF_PERMISSION_DENIED, WF_WHY_NOT_INVOLVED,
-                     "to name %s as the cause, acknowledge it or one of the other alerts first, or "
-                     "command its incident",
-                     cause_id);
-}
-
 static bool choose_services(struct naming_job *job, const Wf__HoldAlertsRequest *r)
 {
     struct wf_op *op = job->op;
@@ -242,29 +224,11 @@ static bool choose_services(struct naming_job *job, const Wf__HoldAlertsRequest 
             return false;
         consider(job, a.m);
     }
-    return need_involvement(job, r->behind);
-}
-
-static void note_involvement(void *ctx, const Wf__Alert *m)
-{
-    struct naming_job *job = ctx;
-
-    job->involved |= has_acknowledged(m, job->user);
-}
-
-bool wf_check_naming(struct wf_op *op, const char *id)
-{
-    struct naming_job job = {.op = op, .user = op->actor->name};
-    struct wf_alert a;
-
-    if (!need_cause(op, id, &a))
-        return false;
-    job.involved = works_on(a.m, wf_muster_incident(op, &a), job.user);
-    if (!job.involved) {
-        job.cause = wf_cause_proposed(&op->s->db, a.service, a.m);
-        visit_nearby(&job, note_involvement);
-    }
-    return need_involvement(&job, id);
+    return job->involved ||
+           wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_NOT_INVOLVED,
+                     "to name %s as the cause, acknowledge it or one of the other alerts first, or "
+                     "command its incident",
+                     r->behind);
 }
 
 // The cause has ended, and its commander gives its symptoms more time to recover.
@@ -330,7 +294,9 @@ Wf__HoldAlertsResponse *wf_outage_hold(struct wf_op *op, const Wf__Actor *by,
         !need_cause(op, r->behind, &a))
         return NULL;
     const Wf__Incident *inc = wf_muster_incident(op, &a);
-    bool works_on_it = job.involved = works_on(a.m, inc, by->name);
+    bool works_on_it = job.involved = (inc && strcmp(inc->commander, by->name) == 0) ||
+                                      (a.m->state == WF__ALERT_STATE__ACKNOWLEDGED &&
+                                       strcmp(a.m->acknowledged_by, by->name) == 0);
     wf_cause_read(&op->s->db, op->arena, a.number, &stored);
     job.cause = wf_cause_update(op, &a, &stored);
     if (!choose_services(&job, r))

@@ -11,9 +11,6 @@ Wf__HoldAlertsResponse *wf_outage_hold(struct wf_op *op, const Wf__Actor *by,
 Wf__ReleaseAlertsResponse *wf_outage_release(struct wf_op *op, const Wf__Actor *by,
                                              const Wf__ReleaseAlertsRequest *r);
 
-// Checks that the caller can name that open alert as the cause of the alerts around it. Writes nothing.
-bool wf_check_naming(struct wf_op *op, const char *id);
-
 // Each returns a response as a sentence or two for the person; NULL for NULL.
 const char *wf_outage_hold_words(struct wf_op *op, const Wf__HoldAlertsResponse *r);
 const char *wf_outage_release_words(struct wf_op *op, const Wf__ReleaseAlertsResponse *r);
