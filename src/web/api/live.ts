@@ -227,3 +227,12 @@ export function query<T>(
   });
   return Object.assign(store, { reload });
 }
+
+// A read that is retried until it succeeds, and then never repeated: what a form starts from.
+export function readOnce<T>(read: () => Promise<T>): Query<T> {
+  let first: { data: T } | undefined;
+  return query(
+    async () => (first ??= { data: await read() }).data,
+    () => false,
+  );
+}

@@ -2,6 +2,7 @@
 <script lang="ts" generics="M extends Named">
   import { untrack } from 'svelte';
   import { explain } from '../api/client';
+  import { readOnce } from '../api/live';
   import Icon from '../parts/Icon.svelte';
   import MyTeams from '../parts/MyTeams.svelte';
   import PageHead from '../parts/PageHead.svelte';
@@ -27,6 +28,8 @@
         : undefined;
     return { saved, team, fields: Array.isArray(fields) ? fields : await fields(saved) };
   }
+  const editorFor = (creating: boolean) => readOnce(() => Promise.all([load(creating), import('./Editor.svelte')]));
+  const editor = $derived(editorFor(creating));
 </script>
 
 {#snippet create(primary: boolean)}
@@ -41,12 +44,13 @@
 {:else}
   <main class="page">
     {#if name && !(creating && resource.creator)}
-      {#await Promise.all([load(creating), import('./Editor.svelte')]) then [loaded, { default: Editor }]}
+      {#if $editor.data}
+        {const [loaded, { default: Editor }] = $derived($editor.data)}
         <Editor {resource} {...loaded} />
-      {:catch error}
+      {:else if $editor.error}
         <PageHead title={creating ? `Create ${noun}` : name} parent={parentOf(resource)} />
-        <Problem text={explain(error)} />
-      {/await}
+        <Problem text={$editor.error} />
+      {/if}
     {:else if family}
       {#await import('./FamilyList.svelte') then { default: FamilyList }}<FamilyList {family} />
       {:catch error}<Problem text={explain(error)} />{/await}
