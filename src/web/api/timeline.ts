@@ -3,7 +3,7 @@
 import { PagerAction } from '$proto/alert_pb';
 import type { TimelineLine } from '$proto/incident_pb';
 import type { Event } from '$proto/log_pb';
-import { explain, passing } from './client';
+import { explain } from './client';
 import { isRefusal } from './errors';
 import { backOff } from './link';
 import { listen, log } from './live';
@@ -80,17 +80,20 @@ export class Timeline extends Store<{ events: Event[]; cut: boolean; loaded: boo
   // A refusal is left to the screen's other read, which gets it too.
   #inTurn(step: () => Promise<void>) {
     this.#work = this.#work.then(async () => {
-      for (let tries = 1; this.#active; await backOff(tries++)) {
+      for (let tries = 1; this.#active; tries++) {
         try {
           await step();
-          return track(this);
+          break;
         } catch (error) {
-          if (isRefusal(error) || !this.#active) return track(this);
+          if (isRefusal(error) || !this.#active) break;
           const state = this.value.loaded ? 'outdated' : 'failed';
-          track(this, { state, reason: explain(error), retry: passing(error) ? undefined : () => this.#inTurn(step) });
-          if (!passing(error)) return;
+          await new Promise<void>((retry) => {
+            track(this, { state, reason: explain(error), retry });
+            void backOff(tries).then(retry);
+          });
         }
       }
+      track(this);
     });
   }
 
