@@ -24,7 +24,7 @@ await withServer(async (server) => {
 
   step('several cut reads have one notice, which goes when the connection returns');
   await cut('GetOnCall');
-  await cut('Diagnose');
+  await cut('ListCoverRequests');
   await goTo(page, '/');
   await sees(notice, 'Some data could not be loaded. The cluster cannot be reached.');
   await sees(page, 'This could not be loaded.');

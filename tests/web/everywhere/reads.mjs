@@ -7,12 +7,13 @@ import { DAY } from '../setups.mjs';
 // docs/spec/console.md says what each of these falls back to.
 const MAY_BE_SILENT = /\/(GetAllowedActions|GetDisplayNames|RenderMarkdown)$/;
 const REASON = 'Failed by the test';
-const NONE = /\b(no|none|nobody|nothing|never|empty|not (set|yet))\b|(?<![\w.:,/-])0(?![\w.:,/-]| (s|ms|min)\b)/i;
+const NONE = /\b(no|none|nobody|nothing|never|empty|not (now|set|yet))\b|(?<![\w.:,/-])0(?![\w.:,/-]| (s|ms|min)\b)/i;
 const BLANK = '/no-such-screen';
 const SAMPLE = { routes: 8, shellReads: 1 };
 
 // Runs in the browser, where it costs far less than Playwright's routing. It holds or fails the calls of one method.
 function installNetwork({ reason, blank }) {
+  if (location.protocol === 'about:') return;
   history.replaceState(null, '', blank); // the console starts without a screen, so that only the shell reads
   const send = window.fetch,
     plan = JSON.parse(sessionStorage.getItem('test network') ?? '{}');
@@ -45,9 +46,10 @@ function installNetwork({ reason, blank }) {
 
   window.fetch = async (url, init) => {
     const method = /watchfire\.v1\.(.*)/.exec(url)?.[1];
-    // The stream and the check of the connection, which has its own time limit, belong to no screen.
-    const checksLink = method?.endsWith('/GetClusterStatus') && new Headers(init.headers).has('connect-timeout-ms');
-    if (!method || method.endsWith('/WatchEvents') || checksLink) return send(url, init);
+    // Only the client's single calls have the first header. The check of the connection belongs to no screen.
+    const headers = new Headers(init?.headers);
+    const checksLink = method?.endsWith('/GetClusterStatus') && headers.has('connect-timeout-ms');
+    if (!headers.has('watchfire-interactive') || checksLink) return send(url, init);
     network.seen.add(method);
     if (method === network.method) network.hit = true;
     if (method === network.method && network.mode === 'hold') await network.gate.promise;
@@ -89,20 +91,27 @@ const recover = (page) =>
     }, 10_000);
   }, REASON);
 
-// The lines that say "none", although the healthy screen does not. Ages and countdowns may differ between the two.
-function falseClaims(lines, healthy) {
-  const shape = (line) => line.replace(/[1-9]\d*/g, '1');
-  const parts = (all) => all.flatMap((line) => line.split(/ · |(?<=\.) /));
-  const known = new Set(parts(healthy).map(shape));
-  return [...new Set(parts(lines).filter((part) => NONE.test(part) && !known.has(shape(part))))];
+// The sentences that say "none" more often than on the healthy screens. Ages and countdowns may differ between them.
+function falseClaims(lines, ...healthy) {
+  const shape = (text) => text.replace(/[1-9]\d*/g, '1');
+  const claimsIn = (screen) =>
+    screen
+      .flatMap((line) => line.split(/ · |(?<=\.) /))
+      .filter((part) => NONE.test(part) && !part.includes('could not be loaded'));
+  const times = (claim, screen) => claimsIn(screen).filter((other) => shape(other) === shape(claim)).length;
+  return [...new Set(claimsIn(lines))].filter((claim) =>
+    healthy.every((screen) => times(claim, lines) > times(claim, screen)),
+  );
 }
 
 // Visits a screen with a good connection. Its tabs are the links that differ from it only in the query.
-async function survey({ page, visit }, path) {
+async function survey({ page, visit, report }, path) {
   await leave(page);
   await page.evaluate(() => network.seen.clear());
   await visit(path);
   const healthy = await linesOn(page);
+  if (healthy.some((line) => line.includes('could not be loaded')))
+    report(`${path} shows a failure although none was made`);
   const tabs = await page.$$eval('main a.tab:not([aria-current])', (links) =>
     links.filter((a) => a.pathname === location.pathname && a.search).map((a) => a.pathname + a.search),
   );
@@ -125,26 +134,34 @@ async function tryRead({ page, report }, { path, healthy }, method) {
   states.fails = await linesOn(page);
 
   if (!(await recover(page))) report(`${path} does not recover on Retry after ${method} has failed`);
-  const truths = [...healthy, ...(await linesOn(page))];
+  const recovered = await linesOn(page);
   for (const [state, lines] of Object.entries(states))
-    for (const claim of falseClaims(lines, truths)) report(`${path} says "${claim}" while ${method} ${state}`);
+    for (const claim of falseClaims(lines, healthy, recovered))
+      report(`${path} says "${claim}" while ${method} ${state}`);
   return true;
 }
 
 // The shell reads once for all screens, so the console is loaded with the failure, and then visits them.
-async function tryShellRead({ page, report }, screens, method) {
+async function tryShellRead({ page, visit, report }, screens, method) {
   const plan = (value) => page.evaluate((text) => sessionStorage.setItem('test network', text), JSON.stringify(value));
   await plan({ method, mode: 'fail' });
-  await page.goto('/alerts');
+  await visit('/alerts', { reload: true });
   await plan({});
   if (!(await showsFailure(page))) report(`the shell does not say that ${method} has failed`);
+  const suspects = [];
   for (const { path, healthy } of screens) {
     await goTo(page, path);
-    for (const claim of falseClaims(await linesOn(page), healthy))
-      report(`${path} says "${claim}" while the shell's ${method} fails`);
+    const lines = await linesOn(page);
+    if (falseClaims(lines, healthy).length) suspects.push({ path, healthy, lines });
   }
   await leave(page);
   if (!(await recover(page))) report(`the shell does not recover on Retry after ${method} has failed`);
+  // A claim may have become true since the survey.
+  for (const { path, healthy, lines } of suspects) {
+    await visit(path);
+    for (const claim of falseClaims(lines, healthy, await linesOn(page)))
+      report(`${path} says "${claim}" while the shell's ${method} fails`);
+  }
 }
 
 // With three schedules in its team, the On-call screen speaks of the viewer's own shifts.
@@ -156,10 +173,10 @@ const moreSchedules = ['edge', 'storage'].map((name) => ({
 }));
 
 export async function tryReads(context) {
-  const { server, page, paths, pick } = context;
+  const { server, page, visit, paths, pick } = context;
   await server.apply({ schedules: moreSchedules });
   await page.addInitScript(installNetwork, { reason: REASON, blank: BLANK });
-  await page.goto('/alerts');
+  await visit('/alerts', { reload: true });
   await page.evaluate(() =>
     network.until(() => network.seen.size && !document.querySelector('[data-loading]'), 60_000),
   );
