@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { explain } from '../../api/client';
+import { isRefusal } from '../../api/errors';
+import { NOT_LOADED, track } from '../../api/reads';
 
 const TYPING_MS = 300;
 
@@ -21,13 +23,21 @@ export class Preview<Request, Result> {
         if (!signal.aborted) [this.result, this.error] = [result, error];
       };
       if (!current) return show();
-      const timer = setTimeout(
-        () => call(current, { signal }).then(show, (error) => show(undefined, explain(error))),
-        TYPING_MS,
-      );
+      const ask = async (): Promise<void> => {
+        try {
+          show(await call(current, { signal }));
+          track(outdated);
+        } catch (error) {
+          const failed = !signal.aborted && !isRefusal(error);
+          track(outdated, failed ? { state: 'failed', reason: explain(error), retry: ask } : undefined);
+          show(undefined, failed ? NOT_LOADED : explain(error));
+        }
+      };
+      const timer = setTimeout(ask, TYPING_MS);
       return () => {
         clearTimeout(timer);
         outdated.abort();
+        track(outdated);
       };
     });
   }
