@@ -18,10 +18,11 @@
     turns: Turn[];
     before?: Turn[];
     note?: string;
+    unread?: boolean; // the shifts are still loading, or have failed to load
     onpick?: (turn: Turn, selected?: boolean) => void; // makes the shifts buttons
     children?: Snippet; // further controls
   }
-  let { month = $bindable(), turns, before = [], note = '', onpick, children }: Props = $props();
+  let { month = $bindable(), turns, before = [], note = '', unread = false, onpick, children }: Props = $props();
   const WEEKDAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'];
   const PER_DAY = 6;
   const format = (date: string, options: Intl.DateTimeFormatOptions) =>
@@ -168,7 +169,7 @@
   <footer>
     {#each colours as [user, colour] (user)}
       <span><i class={colour}></i><Person {user} /> <span class="num">· {hoursOf(user)} h</span></span>
-    {:else}No shifts in this month. Shifts are planned 400 days ahead.{/each}
+    {:else}{#if !unread}No shifts in this month. Shifts are planned 400 days ahead.{/if}{/each}
     {#if selectable}<SelectionHint />{/if}
   </footer>
 </section>

@@ -46,6 +46,7 @@
   );
   const before = $derived(saved.result?.shifts.map(turnOf) ?? []),
     after = $derived(edited.result?.shifts.map(turnOf) ?? before);
+  const unread = $derived(!saved.result && (showSaved || !edited.result));
   const risks = $derived((edited.result ?? saved.result)?.risks ?? []);
   const impacts = $derived(edited.result?.shiftReport?.schedules ?? []);
   const isFollower = ({ schedule }: { schedule: string }) => !form.creating && schedule !== form.base.name;
@@ -65,7 +66,7 @@
     </div>{/if}
   <Timing {impacts} />
   <Conflicts of={edited.result?.shiftReport} editor asksForCover {onfollowed} />
-  <Month bind:month turns={showSaved ? before : after} {before} note="Live preview · ">
+  <Month bind:month turns={showSaved ? before : after} {before} {unread} note="Live preview · ">
     {#if !form.creating}
       <div class="segments" role="radiogroup" aria-label="Version">
         <label><input type="radio" name="version" value={true} bind:group={showSaved} />Before</label>
