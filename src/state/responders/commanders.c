@@ -148,6 +148,29 @@ bool wf_commander_callable(struct wf_db *db, struct wf_arena *a, const Wf__Alert
     return false;
 }
 
+// Either finds the call that stands, or chooses whom a new call pages. It may refuse.
+static Wf__Alert *plan_call(struct wf_op *op, const Wf__Alert *of, const Wf__Incident *inc,
+                            const char *caller, struct wf_chosen *c)
+{
+    Wf__Alert *m = standing_call(&op->s->db, op->arena, of);
+
+    if (!m && inc && wf_has_schema(op, WF_SCHEMA_9) && strcmp(inc->commander, caller) == 0)
+        m = wf_incident_commander_pending(op, inc);
+    if (m)
+        return m;
+    choose(&op->s->db, op->arena, inc, caller, op->time, c);
+    if (wf_need_somebody(op, c, WF__URGENCY__HIGH))
+        wf_need_alert_room(op, wf_arena_printf(op->arena, "@%s", caller), 1);
+    return NULL;
+}
+
+bool wf_check_commander_call(struct wf_op *op, const Wf__Alert *m)
+{
+    plan_call(op, m, incident_of(&op->s->db, op->arena, m), op->actor->name,
+              &(struct wf_chosen){0});
+    return wf_fits(op);
+}
+
 Wf__Alert *wf_commander_call(struct wf_op *op, const char *alert, const Wf__Actor *by)
 {
     struct wf_muster_call call = {
@@ -162,17 +185,12 @@ Wf__Alert *wf_commander_call(struct wf_op *op, const char *alert, const Wf__Acto
         return NULL;
     call.incident = incident_of(db, op->arena, a.m);
     uint64_t incident = call.incident ? wf_incident_number(call.incident->id) : 0;
-    m = standing_call(db, op->arena, a.m);
-    if (!m && call.incident && wf_has_schema(op, WF_SCHEMA_9) &&
-        strcmp(call.incident->commander, by->name) == 0)
-        m = wf_incident_commander_pending(op, call.incident);
+    m = plan_call(op, a.m, call.incident, by->name, &c);
     if (m) {
         wf_commander_asked_by(op, m, incident, by->name);
         return m;
     }
-    choose(db, op->arena, call.incident, by->name, op->time, &c);
-    if (!wf_need_somebody(op, &c, WF__URGENCY__HIGH) ||
-        !wf_need_alert_room(op, wf_arena_printf(op->arena, "@%s", by->name), 1))
+    if (!wf_fits(op))
         return NULL;
     wf_muster_dismiss(op, wf_alert_number(a.m->commander_call_id), by, "a new call follows");
     call.summary = wf_arena_printf(op->arena, "%s needs a commander for %s of %s: %s", caller,

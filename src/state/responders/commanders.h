@@ -36,6 +36,8 @@ void wf_commanders_all(struct wf_op *op, struct wf_chosen *c);
 bool wf_commander_callable(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
                            const char *caller, wf_unix_ms at);
 
+// Checks that the caller can page a commander for this open alert of a service. Writes nothing.
+bool wf_check_commander_call(struct wf_op *op, const Wf__Alert *m);
 // Returns the call of the alert's commander, or NULL after refusing.
 Wf__Alert *wf_commander_call(struct wf_op *op, const char *alert, const Wf__Actor *by);
 void wf_commanders_call(struct wf_op *op, const Wf__CallCommanderRequest *r);
