@@ -76,6 +76,11 @@ static struct wf_search_term take_term(struct wf_arena *a, const char **rest)
     size_t name = strcspn(t.text, strchr(t.text, '=') ? "=" : ":");
     if (quoted || name == 0 || !t.text[name])
         return t;
+    if (t.text[name] == '=' && name > 1 && t.text[name - 1] == '!') { // as in a silence
+        t.excluded = !t.excluded;
+        t.text = wf_arena_printf(a, "%.*s%s", (int)name - 1, t.text, t.text + name);
+        name--;
+    }
     const char *next = *rest + strspn(*rest, BLANKS);
     if (t.text[name] == '=' || t.text[name + 1]) {
         set_label(a, &t, name, wf_arena_text(a, t.text + name + 1));

@@ -5,6 +5,7 @@
 //     pod=web-7            it has that label, so web-70 does not match. pod=web-7* matches both
 //     pod: web-7           the same, as the console displays a label; or else two ordinary words
 //     -TERM                it does not match the term
+//     pod!=web-7           the same as -pod=web-7
 #ifndef WF_STATE_PAGING_TRIAGE_ALERT_WORDS_H
 #define WF_STATE_PAGING_TRIAGE_ALERT_WORDS_H
 

@@ -335,6 +335,9 @@ static void a_search_excludes_words_and_matches_whole_labels(void **state)
     SEARCH("-crash", "4 3");
     SEARCH("-CRASH -database", "4");
     SEARCH("pod -pod=web-7", "2");
+    SEARCH("pod pod!=web-7", "2");
+    SEARCH("pod!=web-70 crash", "1");
+    SEARCH("-pod!=web-70", "2");
     SEARCH("pod=web-7", "4 1");
     SEARCH("pod=web-7*", "4 2 1");
     SEARCH("pod=web", "");
