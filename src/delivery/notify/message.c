@@ -9,6 +9,7 @@
 #include "domain/pager/delivery/outage_notice.h"
 #include "domain/pager/outage_text.h"
 #include "domain/wording/describe.h"
+#include "domain/pager/alert_status.h"
 
 enum { NOTICE_ROOM = 100 }; // characters for the problem and its subject, which the reader knows
 
@@ -139,7 +140,8 @@ static const char *state_word(const Wf__Delivery *d)
         return d->page->call_page ? "You were called" : "Still open";
     if (d->alert->state == WF__ALERT_STATE__RESOLVED)
         return wf_alert_end_word(d->alert);
-    return d->alert->state == WF__ALERT_STATE__ACKNOWLEDGED ? "Acknowledged" : "Update";
+    return d->alert->state == WF__ALERT_STATE__ACKNOWLEDGED ? wf_alert_status_word(d->alert, true)
+                                                            : "Update";
 }
 
 struct wf_push_title wf_message_push_title(struct wf_arena *a, const Wf__Delivery *d,

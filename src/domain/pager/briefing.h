@@ -48,6 +48,8 @@ struct wf_briefing {
     size_t all_own_notes; // including those that need a login, or have no room
     const char *noted_alert;
 
+    const char
+        *routed_from; // the display name of the service whose route has sent it here, or NULL
     struct wf_handover_actor mover;      // to its present service
     struct wf_handover_actor reassigner; // to the people who have it
 

@@ -11,6 +11,7 @@
 #include "domain/pager/outage_text.h"
 #include "domain/wording/problems.h"
 #include "domain/wording/senders.h"
+#include "domain/pager/alert_status.h"
 #include "proto/time.h"
 
 enum { FACTS_MAX = 48, SERVICE_SHOWN = 40, LISTED_ROOM = 140 };
@@ -438,10 +439,13 @@ static void add_status(struct page *p)
         add(p, WF_FACT_STATUS, "Merged into", m->merged_into);
     else if (m->hold)
         add(p, WF_FACT_STATUS,
-            m->hold->kind == WF__HOLD_KIND__DEPENDENCY ? "Waiting for" : "Suppressed by",
+            m->hold->kind == WF__HOLD_KIND__DEPENDENCY ? "Waiting for" : "Silenced by",
             m->hold->cause);
     else if (m->state == WF__ALERT_STATE__ACKNOWLEDGED)
-        add(p, WF_FACT_STATUS, wf_alert_is_request(m) ? "Accepted by" : "Acknowledged by",
+        add(p, WF_FACT_STATUS,
+            wf_alert_is_request(m)                   ? "Accepted by"
+            : wf_alert_status(m) == WF_ALERT_SNOOZED ? "Snoozed by"
+                                                     : "Acknowledged by",
             m->acknowledged_by);
     else
         add(p, WF_FACT_STATUS, "Status",

@@ -94,7 +94,10 @@ static const struct wf_phrase replies[] = {
 // One line of the reply to a chat command.
 static const struct wf_phrase chat_lines[] = {
     {"ALT-$ $, acknowledged by $: *", "ALT-{1} {2:service}, acknowledged by {3:user}: {4:summary}"},
-    {"ALT-$ $, held back: *", "ALT-{1} {2:service}, suppressed: {3:summary}"},
+    {"ALT-$ $, snoozed by $: *", "ALT-{1} {2:service}, snoozed by {3:user}: {4:summary}"},
+    {"ALT-$ $, waiting: *", "ALT-{1} {2:service}, waiting: {3:summary}"},
+    {"ALT-$ $, silenced: *", "ALT-{1} {2:service}, silenced: {3:summary}"},
+    {"ALT-$ $, held back: *", "ALT-{1} {2:service}, silenced or waiting: {3:summary}"},
     {"ALT-$ $, NOT acknowledged: *", "ALT-{1} {2:service}, NOT acknowledged: {3:summary}"},
     {"ALT-$ calls to INC-$: *", "Responders are paged for INC-{2}: {3}"},
     {"Sitrep $ of INC-$, $: *", "Sitrep {1} of INC-{2}, {3:time}: {4}"},

@@ -62,7 +62,7 @@ static const struct wf_phrase holds[] = {
 
 // Why an alert restarts its escalation, is resolved, or is in doubt.
 static const struct wf_phrase causes[] = {
-    {"* holds it back no longer", "{1:hold} no longer suppresses it"},
+    {"* holds it back no longer", "{1:hold} no longer keeps it from paging"},
     {"its acknowledgement has ended", "its acknowledgement or snooze has expired"},
     {"its policy has changed", "its escalation policy has changed"},
     {"it was over, and has fired anew", "it was resolved, and has fired again"},

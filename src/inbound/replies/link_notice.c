@@ -2,17 +2,14 @@
 // The page behind the link of a quiet notice about alerts that wait.
 #include "domain/pager/delivery/outage_notice.h"
 #include "domain/pager/match/signal.h"
+#include "domain/pager/alert_status.h"
 #include "inbound/replies/link_parts.h"
 
 static const char *state_of(const Wf__Alert *m)
 {
-    if (m->resolved_at)
-        return m->expired ? "expired" : "recovered";
-    if (m->symptom && m->symptom->pages_at)
-        return "waiting";
-    if (m->state == WF__ALERT_STATE__ACKNOWLEDGED)
-        return "acknowledged";
-    return m->state == WF__ALERT_STATE__TRIGGERED ? "paging" : "silenced";
+    // An acknowledged symptom waits before its acknowledgement has expired.
+    return !m->resolved_at && m->symptom && m->symptom->pages_at ? "waiting"
+                                                                 : wf_alert_status_word(m, false);
 }
 
 static void put_noticed_alerts(struct link_page *p, const struct wf_link_outage *o)

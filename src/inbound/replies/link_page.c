@@ -12,6 +12,7 @@
 #include "domain/pager/alert_kind.h"
 #include "domain/pager/match/labels.h"
 #include "domain/pager/match/signal.h"
+#include "domain/pager/alert_status.h"
 #include "proto/time.h"
 #include "inbound/replies/link_parts.h"
 #include "inbound/replies/link_tasks.h"
@@ -147,11 +148,11 @@ static void put_heading(struct link_page *p)
 {
     const Wf__Alert *a = p->alert;
     const char *title = p->heading;
+    enum wf_alert_status status = wf_alert_status(a);
 
     wf_buf_puts(p->out, "<div class=\"row\">");
-    if (p->task == ALERTS && a->state == WF__ALERT_STATE__SILENCED)
-        put_badge(p, "dim", WF_ICON_INFO,
-                  a->hold && a->hold->kind == WF__HOLD_KIND__DEPENDENCY ? "Waiting" : "Suppressed");
+    if (p->task == ALERTS && (status == WF_ALERT_WAITING || status == WF_ALERT_SILENCED))
+        put_badge(p, "dim", WF_ICON_INFO, wf_alert_status_word(a, true));
     else if (p->waiting && (p->task == ALERTS || p->task == WARNING))
         put_badge(p, "solid", WF_ICON_BELL, "Triggered");
     if (*severity_of(a))
@@ -256,6 +257,8 @@ static void put_facts(struct link_page *p)
     if (*a->service)
         put(p, "<dt>Service<dd>", wf_text_or(service ? service->display_name : "", a->service),
             NAME, "");
+    if (p->v->briefing.routed_from)
+        put(p, "<dt>Routed from<dd>", p->v->briefing.routed_from, NAME, "");
     if (*source && (p->task == REQUEST || !*a->kind_label))
         put(p, p->task == REQUEST ? "<dt>From<dd>" : "<dt>Source<dd>", source, NAME, "");
     wf_link_put_incident(p->out, p->v, room(p, LINE));

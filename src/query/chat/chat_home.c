@@ -10,6 +10,7 @@
 #include "domain/wording/alerts.h"
 #include "domain/wording/page_facts.h"
 #include "domain/wording/subject.h"
+#include "domain/pager/alert_status.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/chat/commands/chat_brief.h"
@@ -139,9 +140,9 @@ static const char *standing_of(const struct home *h, const Wf__Alert *m)
         return wf_arena_printf(h->a, "Triggered %s", time_of(h, m->triggered_at));
     if (wf_alert_is_waiting(m))
         return m->symptom && !m->symptom->ended_at ? m->symptom->description : "Waiting";
-    if (m->snoozed && m->ack_ends_at)
+    if (wf_alert_status(m) == WF_ALERT_SNOOZED)
         return wf_arena_printf(h->a, "Snoozed until %s", time_of(h, m->ack_ends_at));
-    return m->state == WF__ALERT_STATE__ACKNOWLEDGED ? "Acknowledged" : "Suppressed";
+    return wf_alert_status_word(m, true);
 }
 
 static void add_alerts(struct home *h)

@@ -58,7 +58,7 @@ static void warn_of_shifts(struct wf_audience *to, GString *out, const Wf__ChatW
 static void warn_of_silence(struct wf_audience *to, GString *out, const Wf__ChatWarnings *w)
 {
     if (w->silenced && w->silenced->n_monitors > 0)
-        g_string_append_printf(out, "\nWarning: the silence suppresses the alerts of %s.",
+        g_string_append_printf(out, "\nWarning: this also silences the alerts of %s.",
                                wf_silenced_list(to->arena, w->silenced->monitors,
                                                 w->silenced->n_monitors, w->silenced->total));
     for (size_t i = 0; w->skipped && i < w->skipped->n_services && i < SHOWN; i++)

@@ -11,6 +11,7 @@
 #include "domain/wording/alerts.h"
 #include "domain/wording/folded.h"
 #include "domain/wording/subject.h"
+#include "domain/pager/alert_status.h"
 #include "proto/arena.h"
 #include "query/outages/outage_summary.h"
 #include "state/chat/commands/chat_commands.h"
@@ -39,9 +40,9 @@ static const char *standing_of(const struct status *s, const Wf__Alert *m)
     if (wf_alert_is_waiting(m))
         return "waiting";
     if (*m->acknowledged_by)
-        return wf_arena_printf(s->a, "acknowledged by %s",
+        return wf_arena_printf(s->a, "%s by %s", wf_alert_status_word(m, false),
                                wf_display_name_of(s->reader->db, s->a, "user", m->acknowledged_by));
-    return m->hold ? "suppressed" : "NOT acknowledged";
+    return m->hold ? "silenced" : "NOT acknowledged";
 }
 
 static const char *origin_of(const struct status *s, const Wf__Alert *m)

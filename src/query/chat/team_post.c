@@ -111,7 +111,7 @@ static const char *after_waiting(struct wf_arena *a, const struct wf_cause_facts
     } parts[] = {{sum->recovered - doubtful, "recovered"},
                  {doubtful, "ended without a sign of recovery"},
                  {sum->released, "went back to the team"},
-                 {sum->elsewhere, "stayed suppressed for another reason"}};
+                 {sum->elsewhere, "did not page for another reason"}};
     const char *fates = "";
 
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)

@@ -120,9 +120,27 @@ static void add_notes(struct wf_state_reader *r, const Wf__Alert *m, bool may_re
     name_authors(r, out->notes, out->n_notes);
 }
 
+// A move also leaves the alert's key in that table.
+static const char *routed_from(struct wf_state_reader *r, const Wf__Alert *m)
+{
+    const char *service =
+        m->moved
+            ? NULL
+            : wf_rows_text(r->db, &r->arena,
+                           wf_db_query(r->db,
+                                       "SELECT substr(service, 1, instr(service || '/', '/') - 1)"
+                                       " FROM routed WHERE alert = ?",
+                                       "i", wf_alert_number(m->id)));
+
+    return service && strcmp(service, m->service) != 0
+               ? wf_display_name_of(r->db, &r->arena, "service", service)
+               : NULL;
+}
+
 // A move or reassignment relieves everybody, so the others have got the alert since the last one.
 static void add_handover(struct wf_state_reader *r, const Wf__Alert *m, struct wf_briefing *out)
 {
+    out->routed_from = routed_from(r, m);
     if (*m->moved_by)
         out->mover = (struct wf_handover_actor){m->moved_by, actor_name(r, m->moved_by)};
     for (size_t i = 0; i < m->n_people && !out->reassigner.user; i++) {

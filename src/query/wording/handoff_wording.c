@@ -99,7 +99,7 @@ static const char *alert_status(const struct wording *w, const Wf__HandoffAlert 
         return "waiting";
     if (m->state == WF__ALERT_STATE__ACKNOWLEDGED)
         return wf_arena_printf(w->a, "acknowledged by %s", name_of(w, "user", m->acknowledged_by));
-    return m->state == WF__ALERT_STATE__SILENCED ? "suppressed" : "not acknowledged";
+    return m->state == WF__ALERT_STATE__SILENCED ? "silenced" : "not acknowledged";
 }
 
 static const char *alert_lines(const struct wording *w, Wf__HandoffAlert *const *list, size_t n,

@@ -3,6 +3,7 @@
 
 #include "domain/pager/alert_kind.h"
 #include "domain/pager/outage_text.h"
+#include "domain/pager/alert_status.h"
 #include "query/outages/alert_samples.h"
 #include "state/contact_methods/contacts.h"
 #include "state/core/queries/reader.h"
@@ -25,7 +26,7 @@ static const struct {
     [WF_PAGE_ACKNOWLEDGED] = {"Acknowledged", WF__CHAT_TONE__AT_RISK, true},
     [WF_PAGE_SNOOZED] = {"Snoozed", WF__CHAT_TONE__AT_RISK, true},
     [WF_PAGE_REASSIGNED] = {"Reassigned to somebody else", WF__CHAT_TONE__UNSPECIFIED, true},
-    [WF_PAGE_SUPPRESSED] = {"Suppressed, so it no longer pages you", WF__CHAT_TONE__UNSPECIFIED,
+    [WF_PAGE_SUPPRESSED] = {"Silenced, so it no longer pages you", WF__CHAT_TONE__UNSPECIFIED,
                             false},
     [WF_PAGE_ESCALATED] = {"You escalated it", WF__CHAT_TONE__AT_RISK, false},
     [WF_PAGE_ACCEPTED] = {"You accepted", WF__CHAT_TONE__HEALTHY, true},
@@ -44,6 +45,8 @@ static void word_alert(struct wf_state_reader *r, const Wf__Alert *m, const char
     e->answered = forms[s.state].answered;
     if (wf_alert_is_request(m) && s.state == WF_PAGE_ACKNOWLEDGED)
         text = "Accepted";
+    if (s.state == WF_PAGE_SUPPRESSED && wf_alert_status(m) == WF_ALERT_WAITING)
+        text = "Waiting, so it no longer pages you";
     if ((wf_alert_is_request(m) || wf_alert_is_incident_duty(m) || wf_alert_question(m)) &&
         s.state == WF_PAGE_RESOLVED)
         e->status = "Closed: it needs no answer any more";

@@ -144,7 +144,7 @@ static void a_card_says_why_its_alert_pages_no_more(void **state)
     s.page.kind = WF__PAGE_KIND__CHAT;
     s.page.post = &post;
     s.alert.hold = &hold;
-    assert_true(!compose() && strstr(e.body, "Suppressed by: sil-3"));
+    assert_true(!compose() && strstr(e.body, "Silenced by: sil-3"));
     s.alert.merged_into = "ALT-2";
     assert_true(!compose() && strstr(e.body, "Merged into: ALT-2"));
 }

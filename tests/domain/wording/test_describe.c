@@ -128,7 +128,7 @@ static void resources_are_shown_by_their_display_names(void **state)
          "ALT-1 triggered on [service] (error): x"},
         {"'text':'ALT-2 is held back by ALT-1 of its dependency "
          "s-1','pager':{'action':20,'alertId':'ALT-2'}",
-         "ALT-2 is suppressed by ALT-1 of its dependency [service]"},
+         "ALT-2 is waiting for ALT-1 of its dependency [service]"},
         {"'text':'ALT-1 to ada by SMS: vm sends through "
          "p-1','pager':{'action':8,'node':'vm','provider':'p-1'}",
          "ALT-1 to Ada King by SMS: sending through [provider] (from server vm)"},
@@ -200,7 +200,7 @@ static void times_are_in_the_given_zone(void **state)
         "'spooledAt':'2026-12-30T09:05:07Z'}";
     (void)state;
     assert_string_equal(described(held)->description,
-                        "ALT-1 is suppressed by the silence x until 2026-12-31 01:30 IST [no "
+                        "ALT-1 is silenced by the silence x until 2026-12-31 01:30 IST [no "
                         "quorum, region fra, 2026-12-30 14:35:07 IST]");
     assert_true(to.has_time);
     to.zone.name = "Nowhere/Else";

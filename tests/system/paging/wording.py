@@ -108,10 +108,10 @@ def time_zones():
     streams["Nowhere/Else"] = watch("Nowhere/Else", last)
     for zone, stream in streams.items():
         lines = c.call("AlertService/ProveAlert", alertId=alert, read=dict(timeZone=zone))["lines"]
-        wanted = r"%s is suppressed by the maintenance of web until [\d :-]+ %s$" % (
+        wanted = r"%s is silenced by the maintenance of web until [\d :-]+ %s$" % (
             alert, "IST" if "Asia" in zone else "UTC")
         check(re.match(wanted, lines[1]["description"]), str(lines))
-        check(next(text for text in stream if "suppressed" in text) == lines[1]["description"], "the stream")
+        check(next(text for text in stream if "is silenced by" in text) == lines[1]["description"], "the stream")
         stream.close()
 
 

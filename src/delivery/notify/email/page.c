@@ -9,6 +9,7 @@
 #include "domain/pager/delivery/outage_notice.h"
 #include "domain/pager/match/signal.h"
 #include "domain/pager/outage_text.h"
+#include "domain/pager/alert_status.h"
 
 #define DRILL_MARK "[DRILL] "
 
@@ -33,20 +34,6 @@ static const char *severity(struct wf_arena *a, const Wf__Alert *m)
     char *word = wf_arena_text(a, wf_severity_word(m->signal->severity));
     *word = g_ascii_toupper(*word);
     return word;
-}
-
-static const char *state(const Wf__Alert *m)
-{
-    switch (m->state) {
-    case WF__ALERT_STATE__ACKNOWLEDGED:
-        return "Acknowledged";
-    case WF__ALERT_STATE__RESOLVED:
-        return wf_alert_end_word(m);
-    case WF__ALERT_STATE__SILENCED:
-        return "Suppressed";
-    default:
-        return "Triggered";
-    }
 }
 
 static enum wf_email_tone tone(const Wf__Alert *m)
@@ -80,7 +67,7 @@ static const char *alert_subject(const struct wf_letter *l, const char *title)
     if (p->reminder)
         return wf_arena_printf(a, "%s is still open. Page the commander?", m->id);
     if (p->kind == WF__PAGE_KIND__UPDATE)
-        label = m->state == WF__ALERT_STATE__TRIGGERED ? "Update" : state(m);
+        label = m->state == WF__ALERT_STATE__TRIGGERED ? "Update" : wf_alert_status_word(m, true);
     else if (p->alerts > 1)
         label = wf_arena_printf(a, "%u alerts", p->alerts);
     else if (wf_alert_is_deadline(m) || m->kind == WF__ALERT_KIND__REGION_LOST)
@@ -189,7 +176,7 @@ static void add_alert(const struct wf_letter *l, struct wf_email *e)
     e->heading = wf_text_or(wf_facts_heading(l->arena, &facts), wf_page_summary(m));
     e->subject = alert_subject(l, wf_page_summary(m));
     e->tone = tone(m);
-    e->badges[0] = state(m);
+    e->badges[0] = wf_alert_status_word(m, true);
     e->badges[1] = *m->kind_label ? m->kind_label : severity(l->arena, m);
     e->footer = (struct wf_email_link){"Notification rules", console_link(l, "/me")};
     if (p->kind == WF__PAGE_KIND__ALERT) {

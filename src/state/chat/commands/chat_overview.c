@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/chat/commands/chat_overview.h"
 
+#include "domain/pager/alert_status.h"
 #include "proto/names.h"
 #include "proto/post_label.h"
 #include "state/auth/access.h"
@@ -21,13 +22,27 @@ void wf_typed_say_incident(struct wf_typed *t, const Wf__Incident *inc)
                  wf_display_name(t->op, inc->commander), wf_acting_label(inc->roles[0]));
 }
 
+// Returns the words before the name of whoever has the alert.
+static const char *standing_of(const struct wf_op *op, const Wf__Alert *m)
+{
+    enum wf_alert_status status = wf_alert_status(m);
+
+    if (!wf_has_schema(op, WF_SCHEMA_10))
+        return *m->acknowledged_by ? "acknowledged by "
+               : m->hold           ? "held back"
+                                   : "NOT acknowledged";
+    if (*m->acknowledged_by)
+        return status == WF_ALERT_SNOOZED ? "snoozed by " : "acknowledged by ";
+    if (m->hold)
+        return status == WF_ALERT_WAITING ? "waiting" : "silenced";
+    return "NOT acknowledged";
+}
+
 void wf_typed_say_alert(struct wf_typed *t, const Wf__Alert *m)
 {
     wf_typed_say(t, "%s %s, %s%s: %s", m->id, *m->service ? m->service : "call",
-                 *m->acknowledged_by ? "acknowledged by "
-                 : m->hold           ? "held back"
-                                     : "NOT acknowledged",
-                 m->acknowledged_by, wf_arena_cut(t->op->arena, m->signal->summary, 120));
+                 standing_of(t->op, m), m->acknowledged_by,
+                 wf_arena_cut(t->op->arena, m->signal->summary, 120));
 }
 
 // For logs of schema 8 and earlier, whose replies list the alerts themselves.

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "domain/pager/match/signal.h"
+#include "domain/pager/alert_status.h"
 #include "state/core/db/rows.h"
 #include "state/core/due.h"
 #include "state/core/private_texts.h"
@@ -122,11 +123,13 @@ static void queue_edit(struct wf_op *op, const char *room, int64_t alert, const 
 static const char *state_shown(struct wf_op *op, const Wf__Alert *m)
 {
     const Wf__Hold *hold = m->hold;
+    bool snoozed = wf_has_schema(op, WF_SCHEMA_10) && wf_alert_status(m) == WF_ALERT_SNOOZED;
 
     if (!hold && m->ack_hold && m->ack_hold->kind == WF__HOLD_KIND__DEPENDENCY)
         hold = m->ack_hold;
-    return wf_arena_printf(op->arena, "%d %d %s %s %s", (int)m->state, (int)m->signal->severity,
-                           m->acknowledged_by, m->merged_into, hold ? hold->cause : "");
+    return wf_arena_printf(op->arena, "%d %d %s %s %s%s", (int)m->state, (int)m->signal->severity,
+                           m->acknowledged_by, m->merged_into, hold ? hold->cause : "",
+                           snoozed ? " snoozed" : "");
 }
 
 // Returns that text, and from schema 9 also "|" and a hash of the rest that a card shows.

@@ -125,6 +125,17 @@ CASE(an_edit_that_is_limited_for_hours_goes_back_in_the_queue)
     assert_true(recorded("HTTP 429") && recorded("no provider is left"));
 }
 
+CASE(a_card_follows_a_snooze_by_whoever_has_acknowledged)
+{
+    with_card();
+    act("sam", "acknowledge", 1);
+    until(100);
+    assert_int_equal(drain("edit ALT-1"), 1);
+    act("sam", "snooze", 1);
+    until(200);
+    assert_int_equal(drain("edit ALT-1"), 1);
+}
+
 CASE(a_deleted_card_fails_neither_provider_nor_channel)
 {
     with_card();
@@ -303,6 +314,7 @@ int main(void)
         PAGING_TEST(a_limited_edit_holds_up_no_card_and_follows_later),
         cmocka_unit_test(before_schema_9_a_limited_edit_held_up_cards),
         PAGING_TEST(an_edit_that_is_limited_for_hours_goes_back_in_the_queue),
+        PAGING_TEST(a_card_follows_a_snooze_by_whoever_has_acknowledged),
         PAGING_TEST(a_deleted_card_fails_neither_provider_nor_channel),
         PAGING_TEST(an_edit_does_not_end_the_refusal_of_a_channel),
         PAGING_TEST(a_storm_that_ends_gets_50_edits_a_minute_in_all_channels),
