@@ -6,6 +6,7 @@
 
 #include "net/http/url.h"
 #include "proto/names.h"
+#include "query/actions/actions.h"
 #include "query/notifications/link_choices.h"
 #include "state/chat/commands/chat_verbs.h"
 
@@ -75,10 +76,11 @@ int wf_link_add_command(struct wf_visit *v, struct wf_page_link link, const Wf__
 int wf_link_offer_commands(struct wf_visit *v, const char *opened, struct wf_link_view *view,
                            struct wf_err *err)
 {
+    const Wf__ObjectActions *actions = wf_state_link_actions(v->api->reader, view->delivery);
     const struct wf_verb *verb;
 
     for (size_t i = 0; (verb = wf_verb_at(i)) && view->n_commands < WF_LINK_COMMANDS; i++)
-        if (verb->on_link == WF_VERB_LINK_ALERT)
+        if (verb->on_link == WF_VERB_LINK_ALERT && wf_action_possible(actions, verb->name))
             view->commands[view->n_commands++] = (struct wf_chat_option){verb->name, verb->label};
     if (!wf_link_command_shows_itself(opened))
         return WF_OK;
@@ -86,5 +88,5 @@ int wf_link_offer_commands(struct wf_visit *v, const char *opened, struct wf_lin
     *form = *verb_of(opened)->form;
     view->form = form;
     view->form_word = opened;
-    return wf_state_link_choices(v->api->reader, view->delivery, form, err);
+    return wf_state_link_choices(v->api->reader, view->delivery, opened, form, err);
 }

@@ -114,6 +114,7 @@ const Wf__ObjectAction *wf_allowed_targets(struct wf_state_reader *r,
     t.with_targets = true;
     t.only = &action;
     t.n_only = 1;
+    t.candidates_max = CANDIDATES_MAX;
     const Wf__ObjectActions *actions = try_object(&t, object);
     wf_trial_close(&t);
     return wf_action_possible(actions, action);

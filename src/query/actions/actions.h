@@ -15,7 +15,7 @@ const Wf__ObjectActions *wf_allowed_actions(struct wf_state_reader *r,
                                             const struct wf_principal *who, const char *object,
                                             bool with_targets);
 
-// Returns one action of the object with all its targets, or NULL if that action is not possible.
+// Returns one action of the object with its targets, or NULL if that action is not possible.
 const Wf__ObjectAction *wf_allowed_targets(struct wf_state_reader *r,
                                            const struct wf_principal *who, const char *object,
                                            const char *action);

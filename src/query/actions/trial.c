@@ -84,7 +84,7 @@ static const Wf__Command *command_of(struct wf_arena *a, int command_case)
     return c;
 }
 
-static bool is_wanted(const struct wf_trial *t, const char *name)
+bool wf_trial_wants(const struct wf_trial *t, const char *name)
 {
     for (size_t i = 0; i < t->n_only; i++)
         if (strcmp(t->only[i], name) == 0)
@@ -99,7 +99,7 @@ bool wf_trial_begin(struct wf_trial *t, const char *name, int command_case)
     clear(op);
     t->candidates = 0;
     t->action = WF_NEW(op->arena, Wf__ObjectAction, wf__object_action__init);
-    if (!is_wanted(t, name)) {
+    if (!wf_trial_wants(t, name)) {
         t->action->refusal_reason = "NOT_TRIED"; // the answer leaves this action out
         return false;
     }

@@ -36,6 +36,8 @@ void wf_trial_close(struct wf_trial *t);
 // Adds a target to the last action, unless the check is false or refuses.
 #define WF_TRY_TARGET(t, id, check) wf_trial_target(t, id, wf_trial_wants_targets(t) && (check))
 
+// False if the answer leaves that action out, so that work for it can be skipped.
+bool wf_trial_wants(const struct wf_trial *t, const char *name);
 // True if targets were asked for, the last action is possible, and more candidates may be tried.
 bool wf_trial_wants_targets(const struct wf_trial *t);
 

@@ -4,54 +4,54 @@
 #include <glib.h>
 #include <string.h>
 
-#include "base/text/words.h"
-#include "proto/fields.h"
-#include "state/alerts/move.h"
-#include "state/core/actors.h"
-#include "state/core/db/marks.h"
+#include "query/actions/actions.h"
+#include "state/auth/principal.h"
+#include "state/core/methods.h"
 #include "state/core/queries/reader.h"
-#include "state/core/resources/things.h"
+#include "state/core/resources/display_names.h"
 
-static void add(GArray *list, const char *value, const char *label)
+// As in wf_act_for_contact(), a link has no admin's rights.
+static struct wf_principal reader_of(struct wf_state_reader *r, const Wf__Delivery *d)
 {
-    const struct wf_chat_option option = {value, label};
+    struct wf_principal who;
 
-    g_array_append_val(list, option);
+    wf_principal_certificate(r->db, d->page->user, WF__ACTOR_KIND__USER, &who);
+    who.role = who.role == WF__ROLE__ADMIN ? WF__ROLE__COMMANDER : who.role;
+    who.credential = WF_TRAIT_LINK;
+    return who;
 }
 
-static void add_people(struct wf_state_reader *r, GArray *list, const char *reader)
+static const char *object_of(struct wf_state_reader *r, const Wf__Delivery *d)
 {
-    sqlite3_stmt *q = wf_db_query(r->db,
-                                  "SELECT name, display_name FROM users WHERE kind = ? AND role IN"
-                                  " (?, ?, ?) AND name <> ? AND NOT EXISTS (SELECT 1 FROM marks m"
-                                  " WHERE m.kind = ? AND m.name = users.name)",
-                                  "iiiisi", (int64_t)WF__ACTOR_KIND__USER,
-                                  (int64_t)WF__ROLE__RESPONDER, (int64_t)WF__ROLE__COMMANDER,
-                                  (int64_t)WF__ROLE__ADMIN, reader, (int64_t)WF_MARK_DEACTIVATED);
-
-    while (wf_db_next(r->db, q))
-        add(list, wf_arena_printf(&r->arena, "user:%s", wf_db_text(q, 0)),
-            wf_arena_text(&r->arena, wf_text_or(wf_db_text(q, 1), wf_db_text(q, 0))));
+    return wf_arena_printf(&r->arena, "alert/%s", d->alert->id);
 }
 
-// For services, `own` is left out, and so are those that cannot take an alert.
-static void add_resources(struct wf_state_reader *r, GArray *list, const struct wf_kind *kind,
-                          const char *prefix, const char *noun, const char *own)
+const Wf__ObjectActions *wf_state_link_actions(struct wf_state_reader *r, const Wf__Delivery *d)
 {
-    struct wf_arena *a = &r->arena;
+    const struct wf_principal who = reader_of(r, d);
+    const Wf__ObjectActions *actions = wf_allowed_actions(r, &who, object_of(r, d), false);
+    struct wf_err why;
 
-    for (const char *name = ""; (name = wf_thing_after(r->db, a, kind, name));) {
-        struct wf_arena_mark mark = wf_arena_here(a);
-        const ProtobufCMessage *thing = wf_thing_find(r->db, a, kind, name);
-        bool is_offered = thing && (kind != &wf_kind_service ||
-                                    (strcmp(name, own) != 0 && strcmp(name, "watchfire") != 0 &&
-                                     wf_can_take_alerts(r->db, a, (const Wf__Service *)thing)));
-        g_autofree char *shown =
-            is_offered ? g_strdup(wf_text_or(wf_field_text(thing, "display_name"), name)) : nullptr;
-        wf_arena_back(a, mark);
-        if (shown)
-            add(list, wf_arena_printf(a, "%s%s", prefix, name),
-                wf_arena_printf(a, "%s%s", noun, shown));
+    return wf_reader_finish(r, WF_OK, &why) == WF_OK ? actions : nullptr;
+}
+
+// One kind of an action's targets.
+struct choices {
+    const char *prefix, *kind, *noun;
+    const char *except;
+};
+
+static void add(struct wf_state_reader *r, GArray *list, const Wf__ObjectAction *action,
+                struct choices c)
+{
+    for (size_t i = 0; action && i < action->n_targets; i++) {
+        const char *target = action->targets[i];
+        if (!g_str_has_prefix(target, c.prefix) || strcmp(target + strlen(c.prefix), c.except) == 0)
+            continue;
+        const char *shown = wf_display_name_of(r->db, &r->arena, c.kind, target + strlen(c.prefix));
+        const struct wf_chat_option option = {target,
+                                              wf_arena_printf(&r->arena, "%s%s", c.noun, shown)};
+        g_array_append_val(list, option);
     }
 }
 
@@ -63,28 +63,32 @@ static int by_label(const void *left, const void *right)
 }
 
 static const struct wf_chat_option *options_of(struct wf_state_reader *r, const Wf__Delivery *d,
+                                               const Wf__ObjectAction *action,
                                                const struct wf_chat_field *f)
 {
     g_autoptr(GArray) list = g_array_new(true, true, sizeof(struct wf_chat_option));
 
     if (f->widget == WF_CHAT_PERSON) {
-        add_people(r, list, d->page->user);
+        add(r, list, action, (struct choices){"user:", "user", "", d->page->user});
     } else if (strcmp(f->name, "service") == 0) {
-        add_resources(r, list, &wf_kind_service, "", "", d->alert->service);
+        add(r, list, action, (struct choices){"", "service", "", "watchfire"});
     } else {
-        add_resources(r, list, &wf_kind_team, "team:", "Team ", "");
-        add_resources(r, list, &wf_kind_schedule, "schedule:", "Schedule ", "");
+        add(r, list, action, (struct choices){"team:", "team", "Team ", ""});
+        add(r, list, action, (struct choices){"schedule:", "schedule", "Schedule ", ""});
     }
     g_array_sort(list, by_label);
     size_t size = (list->len + 1) * sizeof(struct wf_chat_option);
     return memcpy(wf_arena_alloc(&r->arena, size), list->data, size);
 }
 
-int wf_state_link_choices(struct wf_state_reader *r, const Wf__Delivery *d,
+int wf_state_link_choices(struct wf_state_reader *r, const Wf__Delivery *d, const char *action,
                           struct wf_chat_form *form, struct wf_err *err)
 {
+    const struct wf_principal who = reader_of(r, d);
+    const Wf__ObjectAction *allowed = wf_allowed_targets(r, &who, object_of(r, d), action);
+
     for (size_t i = 0; i < WF_CHAT_FIELDS && form->fields[i].name; i++)
         if (!form->fields[i].options)
-            form->fields[i].options = options_of(r, d, &form->fields[i]);
+            form->fields[i].options = options_of(r, d, allowed, &form->fields[i]);
     return wf_reader_finish(r, WF_OK, err);
 }

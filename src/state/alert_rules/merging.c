@@ -42,25 +42,33 @@ static const char *obstacle(struct wf_op *op, const Wf__Alert *m, const Wf__Aler
     return other->urgency > m->urgency ? "has low urgency" : muted(op, m, other);
 }
 
+static bool lists(const Wf__Alert *into, const Wf__Alert *m)
+{
+    for (size_t i = 0; i < into->n_merged; i++)
+        if (strcmp(into->merged[i], m->id) == 0)
+            return true;
+    return false;
+}
+
+bool wf_check_alert_merge(struct wf_op *op, const Wf__Alert *m, const Wf__Alert *into)
+{
+    const char *why = obstacle(op, m, into);
+
+    if (why)
+        return wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_CANNOT_MERGE, "into", 0,
+                            "%s cannot be merged into %s, which %s", m->id, into->id, why);
+    return into->n_merged < WF_LINKED_MAX || lists(into, m) ||
+           wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "into", WF_LINKED_MAX,
+                        "%s has %d merged alerts, as many as it can: snooze this one", into->id,
+                        WF_LINKED_MAX);
+}
+
 void wf_alert_merge(struct wf_op *op, const Wf__MergeAlertRequest *r)
 {
     struct wf_alert a, into;
-    size_t i = 0;
 
     if (!wf_need_live_alert(op, r->alert_id, &a) || !wf_need_live_alert(op, r->into, &into) ||
-        !wf_need_unrestricted(op, &a, op->actor, "merge"))
-        return;
-    const char *why = obstacle(op, a.m, into.m);
-    while (i < into.m->n_merged && strcmp(into.m->merged[i], a.m->id) != 0)
-        i++;
-    if (why)
-        wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_CANNOT_MERGE, "into", 0,
-                     "%s cannot be merged into %s, which %s", a.m->id, into.m->id, why);
-    else if (i == WF_LINKED_MAX)
-        wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "into", WF_LINKED_MAX,
-                     "%s has %d merged alerts, as many as it can: snooze this one", into.m->id,
-                     WF_LINKED_MAX);
-    if (!wf_fits(op))
+        !wf_check_control(op, r->alert_id, &a, "merge") || !wf_check_alert_merge(op, a.m, into.m))
         return;
     WF_ANSWER(op, Wf__MergeAlertResponse, wf__merge_alert_response__init)->alert = a.m;
     if (strcmp(a.m->merged_into, into.m->id) == 0)
@@ -80,7 +88,7 @@ void wf_alert_merge(struct wf_op *op, const Wf__MergeAlertRequest *r)
         a.m->acknowledged_at = wf_arena_time(op->arena, op->time);
     wf_alert_go_on(op, &a);
     wf_quiet_put(op, &a, op->actor, NULL);
-    if (i == into.m->n_merged)
+    if (!lists(into.m, a.m))
         into.m->merged = wf_arena_grow(op->arena, into.m->merged, into.m->n_merged++,
                                        wf_arena_text(op->arena, a.m->id));
     wf_alert_go_on(op, &into);

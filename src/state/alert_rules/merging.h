@@ -11,6 +11,8 @@
 
 #include "state/core/machine.h"
 
+// Checks that m can be merged into that open alert of a service. Writes nothing.
+bool wf_check_alert_merge(struct wf_op *op, const Wf__Alert *m, const Wf__Alert *into);
 void wf_alert_merge(struct wf_op *op, const Wf__MergeAlertRequest *r);
 
 // The alert is resolved or held back: the next ticks look at those that were merged into it.

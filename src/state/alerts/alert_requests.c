@@ -394,6 +394,24 @@ void wf_people_call(struct wf_op *op, const Wf__CallPeopleRequest *r)
     done->commander_request = responders ? commander : NULL;
 }
 
+// Adds the teams' people to the others, and checks that somebody would be paged.
+static bool need_assignees(struct wf_op *op, const Wf__Alert *m, struct wf_team_targets *teams,
+                           struct wf_chosen *c)
+{
+    wf_team_targets_choose(op, teams, NULL, m->urgency, c);
+    name_caller(op, true, c);
+    return wf_need_somebody(op, c, m->urgency);
+}
+
+bool wf_check_assignee(struct wf_op *op, const struct wf_alert *a, const char *target)
+{
+    struct wf_team_targets teams = {0};
+    struct wf_chosen c = {0};
+
+    choose_all(op, &target, 1, &teams, &c);
+    return wf_fits(op) && need_assignees(op, a->m, &teams, &c);
+}
+
 void wf_alert_reassign(struct wf_op *op, const Wf__ReassignAlertRequest *r)
 {
     struct wf_team_targets teams = {0};
@@ -401,12 +419,8 @@ void wf_alert_reassign(struct wf_op *op, const Wf__ReassignAlertRequest *r)
     struct wf_alert a;
 
     choose_all(op, r->targets, r->n_targets, &teams, &c);
-    if (!wf_fits(op) || !wf_need_live_alert(op, r->alert_id, &a) ||
-        !wf_need_unrestricted(op, &a, op->actor, "reassign"))
-        return;
-    wf_team_targets_choose(op, &teams, NULL, a.m->urgency, &c);
-    name_caller(op, true, &c);
-    if (!wf_need_somebody(op, &c, a.m->urgency))
+    if (!wf_fits(op) || !wf_need_alert(op, r->alert_id, &a) ||
+        !wf_check_control(op, r->alert_id, &a, "reassign") || !need_assignees(op, a.m, &teams, &c))
         return;
     wf_team_pages_begin(op, a.m, &teams);
     wf_alert_give(op, &a, &c);
@@ -416,19 +430,40 @@ void wf_alert_reassign(struct wf_op *op, const Wf__ReassignAlertRequest *r)
 
 // --- answers ------------------------------------------------------------------------------------
 
-static bool need_open(struct wf_op *op, const char *id, struct wf_alert *a)
+static bool check_open(struct wf_op *op, const char *id, const struct wf_alert *a)
 {
-    return wf_need_alert(op, id, a) &&
-           (a->m->state != WF__ALERT_STATE__RESOLVED ||
-            wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_ALERT_RESOLVED,
-                      "%s is already resolved by %s", id, wf_display_name(op, a->m->resolved_by)));
+    return a->m->state != WF__ALERT_STATE__RESOLVED ||
+           wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_ALERT_RESOLVED,
+                     "%s is already resolved by %s", id, wf_display_name(op, a->m->resolved_by));
+}
+
+bool wf_check_live(struct wf_op *op, const char *id, const struct wf_alert *a)
+{
+    return check_open(op, id, a) &&
+           (a->service || wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_IS_A_CALL,
+                                    "%s is a call, and this needs an alert of a service", id));
 }
 
 bool wf_need_live_alert(struct wf_op *op, const char *id, struct wf_alert *a)
 {
-    return need_open(op, id, a) &&
-           (a->service || wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_IS_A_CALL,
-                                    "%s is a call, and this needs an alert of a service", id));
+    return wf_need_alert(op, id, a) && wf_check_live(op, id, a);
+}
+
+bool wf_check_control(struct wf_op *op, const char *id, const struct wf_alert *a, const char *verb)
+{
+    return wf_check_live(op, id, a) && wf_need_unrestricted(op, a, op->actor, verb);
+}
+
+bool wf_check_answer(struct wf_op *op, const char *id, const struct wf_alert *a, Wf__Answer what)
+{
+    if (what == WF__ANSWER__RESOLVE)
+        return wf_need_unrestricted(op, a, op->actor, "resolve");
+    if (!check_open(op, id, a) ||
+        (what == WF__ANSWER__SNOOZE && !wf_need_unrestricted(op, a, op->actor, "snooze")))
+        return false;
+    return a->service || op->actor->kind == WF__ACTOR_KIND__USER ||
+           wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_IS_A_CALL,
+                     "%s is a call, and only a person answers one", id);
 }
 
 // An answer from a page or a card shows that a test alert has arrived.
@@ -444,14 +479,8 @@ static Wf__Alert *answer(struct wf_op *op, const char *id, Wf__Answer what, int6
 {
     struct wf_alert a;
 
-    if (!need_open(op, id, &a) ||
-        (what == WF__ANSWER__SNOOZE && !wf_need_unrestricted(op, &a, op->actor, "snooze")))
+    if (!wf_need_alert(op, id, &a) || !wf_check_answer(op, id, &a, what))
         return NULL;
-    if (!a.service && op->actor->kind != WF__ACTOR_KIND__USER) {
-        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_IS_A_CALL,
-                  "%s is a call, and only a person answers one", id);
-        return NULL;
-    }
     if (give_answer(op, &a, what, snooze_ms))
         wf_quiet_put(op, &a, op->actor, NULL);
     return a.m;
@@ -509,7 +538,8 @@ void wf_alert_resolve(struct wf_op *op, const Wf__ResolveAlertRequest *r)
 {
     struct wf_alert a;
 
-    if (!wf_need_alert(op, r->alert_id, &a) || !wf_need_unrestricted(op, &a, op->actor, "resolve"))
+    if (!wf_need_alert(op, r->alert_id, &a) ||
+        !wf_check_answer(op, r->alert_id, &a, WF__ANSWER__RESOLVE))
         return;
     if (a.m->state != WF__ALERT_STATE__RESOLVED)
         a.m->no_action = r->no_action;

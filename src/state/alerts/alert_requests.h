@@ -9,6 +9,18 @@
 
 // Loads an open alert of a service. Refuses: UNKNOWN_ALERT, ALERT_RESOLVED, IS_A_CALL.
 bool wf_need_live_alert(struct wf_op *op, const char *id, struct wf_alert *out);
+
+// The checks of the rules below, which write nothing. id is the loaded alert's ID as the caller has given it.
+bool wf_check_live(struct wf_op *op, const char *id, const struct wf_alert *a);
+// Also that no team's restriction keeps the caller from that verb, such as "move".
+bool wf_check_control(struct wf_op *op, const char *id, const struct wf_alert *a, const char *verb);
+bool wf_check_answer(struct wf_op *op, const char *id, const struct wf_alert *a, Wf__Answer what);
+// Checks that reassigning the alert to this target, such as "team:db", would page somebody.
+bool wf_check_assignee(struct wf_op *op, const struct wf_alert *a, const char *target);
+// True if that answer has been given, so that it would change nothing.
+bool wf_alert_has_answer(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by,
+                         Wf__Answer answer);
+
 // Checks that one of these people can be paged (NOBODY_TO_PAGE).
 bool wf_need_somebody(struct wf_op *op, const struct wf_chosen *c, Wf__Urgency urgency);
 // Restarts the escalation of an acknowledged alert. by is a name for the log.

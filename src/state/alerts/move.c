@@ -192,12 +192,21 @@ bool wf_alert_move_along(struct wf_op *op, struct wf_alert *a, const Wf__Alert *
     return true;
 }
 
-static bool need_movable(struct wf_op *op, const struct wf_alert *a, const Wf__Service *to)
+bool wf_alert_is_movable(struct wf_db *, struct wf_arena *, const Wf__Alert *m)
 {
-    if (a->m->kind) // Watchfire finds and resolves these by their service
-        return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_CHANGEABLE,
-                         "%s is about Watchfire itself, and cannot be moved: reassign it instead",
-                         a->m->id);
+    return !m->kind; // Watchfire finds and resolves its own alerts by their service
+}
+
+bool wf_check_movable(struct wf_op *op, const Wf__Alert *m)
+{
+    return wf_alert_is_movable(&op->s->db, op->arena, m) ||
+           wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_CHANGEABLE,
+                     "%s is about Watchfire itself, and cannot be moved: reassign it instead",
+                     m->id);
+}
+
+static bool need_destination(struct wf_op *op, const struct wf_alert *a, const Wf__Service *to)
+{
     if (!wf_can_take_alerts(&op->s->db, op->arena, to))
         return wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_NOBODY_TO_PAGE, "service", 0,
                             "%s was not moved, because %s %s and would page nobody: choose another "
@@ -211,17 +220,24 @@ static bool need_movable(struct wf_op *op, const struct wf_alert *a, const Wf__S
                a->m->id, wf_named(op, "service", to->name));
 }
 
+bool wf_can_move_to(struct wf_op *op, const struct wf_alert *a, const char *service)
+{
+    const Wf__Service *to = (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_service, service);
+
+    return to && strcmp(a->m->service, service) != 0 && need_destination(op, a, to);
+}
+
 void wf_alert_move(struct wf_op *op, const Wf__MoveAlertRequest *r)
 {
     const char *name = wf_service_current_name(&op->s->db, op->arena, r->service);
     const Wf__Service *to = (void *)wf_need_thing(op, &wf_kind_service, "service", name);
     struct wf_alert a;
 
-    if (!to || !wf_need_live_alert(op, r->alert_id, &a) ||
-        !wf_need_unrestricted(op, &a, op->actor, "move"))
+    if (!to || !wf_need_alert(op, r->alert_id, &a) ||
+        !wf_check_control(op, r->alert_id, &a, "move"))
         return;
     if (strcmp(a.m->service, to->name) != 0) {
-        if (!need_movable(op, &a, to))
+        if (!wf_check_movable(op, a.m) || !need_destination(op, &a, to))
             return;
         if (wf_has_schema(op, WF_SCHEMA_9)) {
             a.m->moved_by = op->actor->name;

@@ -13,6 +13,12 @@
 
 void wf_alert_move(struct wf_op *op, const Wf__MoveAlertRequest *r);
 
+// The checks of that rule, which write nothing. The first does not refuse, and fits a chat menu's row.
+bool wf_alert_is_movable(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m);
+bool wf_check_movable(struct wf_op *op, const Wf__Alert *m);
+// True if that is another service, and would take the alert. It may refuse.
+bool wf_can_move_to(struct wf_op *op, const struct wf_alert *a, const char *service);
+
 // Moves the alert if the first alert of its group was moved. Returns true then, and the caller stores it.
 bool wf_alert_move_along(struct wf_op *op, struct wf_alert *a, const Wf__Alert *leader);
 

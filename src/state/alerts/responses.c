@@ -5,6 +5,7 @@
 #include "proto/time.h"
 #include "state/core/hooks.h"
 #include "state/responders/commanders.h"
+#include "state/alerts/alert_requests.h"
 #include "state/alerts/decoys.h"
 #include "state/escalation/deserted.h"
 #include "state/escalation/escalation_parts.h"
@@ -145,6 +146,17 @@ static void pass_on(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, W
         a->m->escalates_at = wf_arena_time(op->arena, wf_when(op));
 }
 
+bool wf_alert_has_answer(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by,
+                         Wf__Answer answer)
+{
+    bool person = by->kind == WF__ACTOR_KIND__USER;
+    const Wf__PagedPerson *p = person ? wf_alert_person(a->m, by->name) : NULL;
+    bool counts = (p && p->needed) || (person && wf_acknowledged_in_primary(op, a->m));
+    bool stands = a->m->state == WF__ALERT_STATE__ACKNOWLEDGED && !counts;
+
+    return a->service ? answer == WF__ANSWER__ACKNOWLEDGE && stands : p && p->answer == answer;
+}
+
 bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, Wf__Answer answer,
                      int64_t snooze_ms)
 {
@@ -152,9 +164,7 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
     bool person = by->kind == WF__ACTOR_KIND__USER;
     Wf__PagedPerson *p = person ? wf_alert_person(m, by->name) : NULL;
     bool was_needed = p && p->needed;
-    bool counts = was_needed || (person && wf_acknowledged_in_primary(op, m));
-    bool stands = m->state == WF__ALERT_STATE__ACKNOWLEDGED && !counts;
-    bool said = a->service ? answer == WF__ANSWER__ACKNOWLEDGE && stands : p && p->answer == answer;
+    bool said = wf_alert_has_answer(op, a, by, answer);
 
     if (person)
         wf_answered_note(op, by->name);

@@ -27,7 +27,9 @@
 #include "state/core/refuse.h"
 #include "state/core/resources/things.h"
 #include "state/incident/incident.h"
+#include "state/alerts/alert_requests.h"
 #include "state/alerts/answers.h"
+#include "state/alerts/move.h"
 #include "state/alerts/request_replies.h"
 #include "state/escalation/escalation.h"
 #include "state/escalation/person_state.h"
@@ -36,6 +38,7 @@
 #include "state/outages/causes.h"
 
 enum { SUMMARY_SHOWN = 200, PEOPLE_SHOWN = 10, SAME_END_MS = 5 * 60000 };
+enum { CHOICES_TRIED = 3 * WF_CHAT_CHOICES_MAX }; // of one kind: this runs on the consensus thread
 
 // --- what the commands share --------------------------------------------------------------------
 
@@ -99,20 +102,41 @@ static void say_paged(struct wf_typed *t, const Wf__Alert *m, wf_unix_ms since)
                      m->id);
 }
 
-// Appends the resources of a kind. False if they do not all fit.
-static bool add_choices(struct wf_typed *t, const struct wf_kind *kind, const char *prefix,
-                        const char *label, const char *except)
+// From schema 10, no form opens if its command would be refused whatever the user chooses. Loads *a.
+static bool may_open(struct wf_typed *t, const Wf__Alert *m, const char *verb, struct wf_alert *a)
+{
+    *a = (struct wf_alert){.m = (Wf__Alert *)m};
+    return !wf_has_schema(t->op, WF_SCHEMA_10) ||
+           (wf_need_alert(t->op, m->id, a) && wf_check_control(t->op, m->id, a, verb));
+}
+
+// Services are offered for a move, and the other kinds for a reassignment.
+static bool is_offered(const struct wf_op *op, const struct wf_alert *a, const struct wf_kind *kind,
+                       const char *value)
+{
+    struct wf_op probe = *op; // takes the refusal
+
+    if (!wf_has_schema(op, WF_SCHEMA_10))
+        return kind != &wf_kind_service || strcmp(value, a->m->service) != 0;
+    return (kind == &wf_kind_service ? wf_can_move_to : wf_check_assignee)(&probe, a, value);
+}
+
+// Appends the resources of a kind that would take the alert. False if they do not all fit.
+static bool add_choices(struct wf_typed *t, const struct wf_alert *a, const struct wf_kind *kind,
+                        const char *prefix, const char *label)
 {
     struct wf_op *op = t->op;
     Wf__ChatForm *form = t->reply->form;
+    int tried = 0;
 
     for (const char *name = ""; (name = wf_thing_after(&op->s->db, op->arena, kind, name));) {
+        const char *value = wf_arena_printf(op->arena, "%s%s", prefix, name);
         const ProtobufCMessage *thing = wf_thing_find(&op->s->db, op->arena, kind, name);
         const char *shown = thing ? wf_text_or(wf_field_text(thing, "display_name"), name) : name;
-        if (strcmp(name, except) != 0 &&
-            !wf_typed_choice(t, &form->choices, &form->n_choices,
-                             wf_arena_printf(op->arena, "%s%s", prefix, name),
-                             wf_arena_printf(op->arena, "%s%s", label, shown)))
+        if (++tried > CHOICES_TRIED ||
+            (is_offered(op, a, kind, value) &&
+             !wf_typed_choice(t, &form->choices, &form->n_choices, value,
+                              wf_arena_printf(op->arena, "%s%s", label, shown))))
             return false;
     }
     return true;
@@ -136,7 +160,11 @@ void wf_verb_snooze(struct wf_typed *t)
     if (!m)
         return;
     if (!wf_typed_fill(t)) {
-        open_form(t, m);
+        struct wf_alert alert;
+        if (!wf_has_schema(t->op, WF_SCHEMA_10) ||
+            (wf_need_alert(t->op, m->id, &alert) &&
+             wf_check_answer(t->op, m->id, &alert, WF__ANSWER__SNOOZE)))
+            open_form(t, m);
         return;
     }
     r.alert_id = m->id;
@@ -255,8 +283,10 @@ void wf_verb_reassign(struct wf_typed *t)
         return;
     }
     if (!filled || r.n_targets == 0) {
-        if (open_form(t, m) && add_choices(t, &wf_kind_team, "team:", "Team ", ""))
-            add_choices(t, &wf_kind_schedule, "schedule:", "Schedule ", "");
+        struct wf_alert a;
+        if (may_open(t, m, "reassign", &a) && open_form(t, m) &&
+            add_choices(t, &a, &wf_kind_team, "team:", "Team "))
+            add_choices(t, &a, &wf_kind_schedule, "schedule:", "Schedule ");
         return;
     }
     r.alert_id = m->id;
@@ -295,7 +325,10 @@ void wf_verb_move(struct wf_typed *t)
     if (!m)
         return;
     if (!wf_typed_fill(t)) {
-        if (open_form(t, m) && !add_choices(t, &wf_kind_service, "", "", m->service))
+        struct wf_alert a;
+        if (may_open(t, m, "move", &a) &&
+            (!wf_has_schema(t->op, WF_SCHEMA_10) || wf_check_movable(t->op, m)) &&
+            open_form(t, m) && !add_choices(t, &a, &wf_kind_service, "", ""))
             t->reply->form->n_choices = 0; // the name is typed instead
         return;
     }
@@ -478,12 +511,18 @@ void wf_verb_alert_declare(struct wf_typed *t)
 static void open_attachment(struct wf_typed *t, const Wf__Alert *m)
 {
     Wf__ChatChoice **choices = NULL;
+    uint64_t own = wf_has_schema(t->op, WF_SCHEMA_10) ? wf_incident_number(m->incident_id) : 0;
+    struct wf_alert a;
     size_t n = 0;
 
-    wf_typed_incident_choices(t, 0, &choices, &n);
+    if (!may_open(t, m, "attach", &a))
+        return;
+    wf_typed_incident_choices(t, own, &choices, &n);
     if (n == 0) {
         wf_refuse(t->op, WF_FAILED_PRECONDITION, WF_WHY_UNKNOWN_INCIDENT,
-                  "no incident is open to attach %s to. Declare one instead", m->id);
+                  own == 0 ? "no incident is open to attach %s to. Declare one instead"
+                           : "no other incident is open to attach %s to",
+                  m->id);
         return;
     }
     Wf__ChatForm *form = open_form(t, m);

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "state/alerts/move.h"
 #include "state/chat/commands/chat_alert_actions.h"
 #include "state/chat/commands/chat_alerts.h"
 #include "state/chat/commands/chat_customers.h"
@@ -41,7 +42,7 @@ static const struct wf_verb verbs[] = {
      .needs_quorum = true, .on_link = WF_VERB_LINK_ALERT},
     {"move", wf_verb_move, ALERTS("ALT-42 SERVICE", "give the alert to another service, which is paged"),
      .since = WF_SCHEMA_8, .label = "Move to another service…", .form = &wf_form_move, .needs_quorum = true,
-     .on_link = WF_VERB_LINK_ALERT},
+     .on_link = WF_VERB_LINK_ALERT, .applies = wf_alert_is_movable},
     {"note", wf_verb_alert_note, ALERTS("ALT-42 TEXT", "add a note to the alert"), .since = WF_SCHEMA_9,
      .about = "ALT-", .label = "Add a note…", .form = &wf_form_alert_note},
     {"silence", wf_verb_silence, ALERTS("ALT-42 [2h] [because REASON]", "silence alerts like it, by default for an hour"),

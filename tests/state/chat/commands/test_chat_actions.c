@@ -157,6 +157,28 @@ static void every_entry_of_the_menu_opens_its_form_or_acts(void **state)
                        "already resolved by sam");
 }
 
+static void a_form_offers_only_what_its_command_accepts(void **)
+{
+    steps(STEP("sam", 600));
+    ok("ada", "create_team", "'team':{'name':'sec','members':['tia'],'restricted':true}");
+    ok("ada", "create_team", "'team':{'name':'unreached','members':['ricardo']}");
+    ok("ada", "create_service", "'service':{'name':'vault','policy':'p','team':'sec'}");
+    ok("ada", "create_service", "'service':{'name':'trial','policy':'p','shadow':true}");
+    fire("a");
+    press("sam", "reassign ALT-1");
+    assert_int_equal(answer->form->n_choices, 1);
+    assert_string_equal(answer->form->choices[0]->value, "team:sec");
+    press("sam", "move ALT-1");
+    assert_int_equal(answer->form->n_choices, 1);
+    assert_string_equal(answer->form->choices[0]->value, "vault");
+    assert_has(type("sam", "move ALT-1 vault"), "ALT-1 vault");
+    assert_has(press("chris", "snooze ALT-1"), "you cannot snooze");
+    assert_has(press("chris", "reassign ALT-1"), "you cannot reassign");
+    assert_has(press("chris", "move ALT-1"), "you cannot move");
+    type("tia", "snooze ALT-1 1h");
+    assert_has(type("tia", "move ALT-1 vault"), "snoozed by tia");
+}
+
 static void snooze_takes_an_alert_and_a_duration_or_neither(void **state)
 {
     (void)state;
@@ -351,6 +373,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(durations_are_read_as_people_type_them),
+        SLACK_TEST(a_form_offers_only_what_its_command_accepts),
         SLACK_TEST(every_entry_of_the_menu_opens_its_form_or_acts),
         SLACK_TEST(snooze_takes_an_alert_and_a_duration_or_neither),
         SLACK_TEST(a_second_or_late_press_escalates_no_further),
