@@ -150,7 +150,6 @@ async function resilience({ page }) {
 }
 
 async function pageCommander(page) {
-  await button(page, 'More actions').click();
   await button(page, 'Page the incident commander').click();
 }
 
@@ -166,7 +165,7 @@ async function firstIncident({ server, page, ntfy }, integration) {
   await sees(page, 'Acknowledged by you');
   await sees(page, 'No triggered alerts');
   await showProblems(page);
-  assert.doesNotMatch(await page.getByRole('region', { name: 'Problems' }).innerText(), /Critical/);
+  assert.doesNotMatch(await page.getByRole('region', { name: 'Setup warnings' }).innerText(), /Critical/);
 
   step('she pages the commander, who accepts on her phone');
   await page.getByRole('link', { name: summary }).first().click();

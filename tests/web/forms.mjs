@@ -18,7 +18,7 @@ export async function changeShift(page, kind, within = page) {
 }
 
 // Unfolds the dashboard's line of problems.
-export const showProblems = (page) => page.locator('summary', { hasText: /\d+ problem/ }).click();
+export const showProblems = (page) => page.locator('summary', { hasText: /\d+ setup warning/ }).click();
 
 // From now on, answers "Save anyway" whenever a dry run warns. For tests about something else: whether a change of shifts
 // warns depends on the day, and on whether its dialog has shown the warning yet.

@@ -62,13 +62,13 @@ async function findings(admin, dana, viewer) {
   assert.deepEqual(await actions(region(viewer, 'People who cannot be paged')), []);
 
   step('people with one provider share a row, and so do many services without a policy');
-  const rows = (page) => region(page, 'Problems').getByRole('listitem');
+  const rows = (page) => region(page, 'Setup warnings').getByRole('listitem');
   const single = (page) => rows(page).filter({ hasText: 'one provider' });
   assert.match(await single(dana).innerText(), /3 people depend on one provider[^]*Pager relay/);
   assert.deepEqual(await actions(single(dana)), ['Add contact method']);
   assert.deepEqual(await actions(single(admin)), ['Add provider']);
   await sees(rows(admin), /No escalation policy for .*and 2 more/);
-  assert.deepEqual(await actions(region(viewer, 'Problems')), []);
+  assert.deepEqual(await actions(region(viewer, 'Setup warnings')), []);
 
   step('only admins see findings about the servers, and only the owner about prototypes');
   await sees(rows(admin), 'Prepare for the loss of a region');

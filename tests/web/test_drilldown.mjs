@@ -92,7 +92,7 @@ async function alerts(page, server, call) {
   await call('SilenceService/CreateSilence', {
     silence: { name: 'db-upgrade', displayName: 'Database upgrade', matchers: ['summary="Queue is stuck"'], endsAt },
   });
-  await sees(page, /Suppressed by the silence .Database upgrade. until/);
+  await sees(page, /Silenced by the silence .Database upgrade. until/);
   assert.equal(await page.getByText('Pages again').count(), 0);
   await call('AlertService/MergeAlert', { alertId: 'ALT-3', into: 'ALT-2' });
   await goTo(page, '/alerts');

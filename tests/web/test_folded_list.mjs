@@ -119,7 +119,7 @@ await withServer(async (server) => {
   await page.getByRole('link', { name: 'Silenced', exact: true }).click();
   await sees(page, 'No alerts match');
   await goTo(page, '/');
-  await sees(page, 'Still open: 203 acknowledged, 3 waiting');
+  await sees(page, 'Still open: 203 acknowledged or snoozed, 3 waiting');
   await sees(
     page.getByRole('region', { name: 'Waiting alerts' }),
     /Waiting for postgres.*postgres is down.*3 alerts of/s,
@@ -153,6 +153,7 @@ await withServer(async (server) => {
   await sees(page.getByRole('row', { name: /staging/ }), /2 similar alerts\s+namespace differs/);
   await look(page, 'folded-places');
   await goTo(page, `/alerts/${staging}`);
+  await button('More actions').last().click();
   await button('Silence alerts like this').click();
   await sees(page, 'Matches 2 open alerts');
   await page.getByRole('checkbox', { name: /cluster:/ }).uncheck();

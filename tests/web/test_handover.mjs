@@ -55,11 +55,13 @@ async function handOver(server, hook, phone) {
   await sees(phone, 'It is now with Bo Chen.');
 
   const loggedIn = await server.open('bo', '/alerts/1', { viewport: PHONE });
-  const { pick, confirm, press } = formSteps(loggedIn);
+  const { confirm, press } = formSteps(loggedIn);
   await sees(loggedIn, 'Snoozed by you');
   await press('More actions');
   await loggedIn.getByText('Move to another service').click();
-  await pick('Move to service', 'Checkout');
+  await loggedIn.getByRole('combobox', { name: 'Move to service' }).fill('checkout');
+  await sees(loggedIn, 'No matching services');
+  await loggedIn.keyboard.press('Enter');
   await confirm('Move ALT-1');
   await sees(loggedIn, 'ALT-1 is already in that service');
   await server.call('bo', 'AlertService/MoveAlert', { alertId: 'ALT-1', service: 'db' });

@@ -29,7 +29,7 @@ await withServer(
     await click('Change');
     await page.getByLabel('Accept for').selectOption('No longer');
     await click('Stop accepting');
-    await page.getByRole('region', { name: 'Problems' }).getByRole('link', { name: 'ALT-2' }).click();
+    await page.getByRole('region', { name: 'Setup warnings' }).getByRole('link', { name: 'ALT-2' }).click();
     await sees(page, 'Next step: correct what the error names');
     await sees(page, 'Open the runbook');
     await look(page, 'problem-alert');

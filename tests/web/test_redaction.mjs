@@ -63,7 +63,8 @@ await withServer(async (server) => {
   });
   await call('AlertService/AddAlertNote', { alertId: alert.id, text: 'Refunded by voucher' });
   await goTo(page, `/alerts/${alert.id.slice(4)}`);
-  await button(`Redact ${alert.id}`).click();
+  await button('More actions').click();
+  await button('Redact').click();
   await page.getByLabel('All of this text').check();
   await confirm();
   await drops(page, 'Jo Doe');

@@ -54,14 +54,14 @@ async function operatorPolicy(server, page) {
 }
 
 async function noCommander(server, page) {
-  step('a request for a commander fails with the reason, and the tab says what to do');
+  step('no commander is offered, the menu has the reason, and the tab says what to do');
   const signal = { summary: 'Checkout is failing' };
   const { alert } = await server.call('ricardo', 'AlertService/TriggerAlert', { service: 'checkout', signal });
   await goTo(page, `/alerts/${alert.id}`);
   await button(page, 'More actions').click();
-  await button(page, 'Page the incident commander').click();
   await sees(page, 'there is no commander rotation');
-  assert.doesNotMatch(await page.getByRole('alert').innerText(), /watchfire /);
+  assert.equal(await button(page, 'Page the incident commander').count(), 0);
+  assert.doesNotMatch(await page.getByText('No commander can be paged').innerText(), /watchfire /);
   await look(page, 'commander-missing');
   await page.getByRole('link', { name: 'On-call > Commanders' }).click();
   await sees(page, 'No commander rotation yet');

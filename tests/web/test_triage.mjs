@@ -107,7 +107,6 @@ await withServer(async (server) => {
 
   step('an alert is snoozed until the morning, and moved to another service');
   await goTo(page, '/alerts/158');
-  await button('More actions').click();
   await button('Snooze').click();
   await dialog.getByRole('combobox').selectOption('until');
   await look(page, 'snooze-until');
@@ -160,6 +159,7 @@ await withServer(async (server) => {
   await look(page, 'alerts-panel');
 
   step('alerts like this are silenced');
+  await button('More actions', panel).click();
   await button('Silence alerts like this').click();
   await sees(page, 'Matches 1 open alert');
   await look(page, 'alert-silence');

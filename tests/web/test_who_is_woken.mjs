@@ -57,15 +57,15 @@ await withServer(async (server) => {
   await goTo(admin, '/');
   await showProblems(admin);
   await region(admin, 'People who cannot be paged').waitFor();
-  await sees(region(admin, 'Problems'), /Every day, \d+ times in all/);
+  await sees(region(admin, 'Setup warnings'), /Every day, \d+ times in all/);
   await look(admin, 'woken-dashboard');
   const blake = await server.stranger();
   const { url } = await call('SessionService/CreateLoginLink', { owner: 'blake', next: '/' });
   await blake.goto(url.slice(url.indexOf('/login/')));
   await blake.getByRole('button', { name: 'Log in as' }).click();
   await showProblems(blake);
-  await sees(region(blake, 'Problems'), 'You depend on one provider');
-  assert.equal(await region(blake, 'Problems').getByRole('listitem').count(), 1);
+  await sees(region(blake, 'Setup warnings'), 'You depend on one provider');
+  assert.equal(await region(blake, 'Setup warnings').getByRole('listitem').count(), 1);
   assert.equal(await region(blake, 'People who cannot be paged').count(), 0);
   await call('ServiceService/UpdateService', { service: { name: 'shop' }, updateMask: 'shadow' });
   await region(blake, 'People who cannot be paged').waitFor();

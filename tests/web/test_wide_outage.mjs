@@ -101,7 +101,7 @@ await withServer(async (server) => {
   assert.equal(await button(/Name the cause|Page them/, other).count(), 0);
   await look(other, 'outage-symptom');
   await goTo(page, `/alerts/${ids.postgres}`);
-  await sees(page, 'This alert holds back 4 alerts in 3 services');
+  await sees(page, 'Waiting for this alert: 4 alerts in 3 services');
   await button('Hold more alerts').waitFor();
   await button(/Page them: .Payments/).waitFor();
   await sees(page, /Catalog.*1 no longer waiting/);

@@ -1,4 +1,4 @@
-<!-- What needs the viewer now: alerts, requests and incidents. Problems and who is on call follow. -->
+<!-- What needs the viewer now: alerts, requests and incidents. Setup warnings and who is on call follow. -->
 <script lang="ts">
   import type { DoctorFinding } from '$proto/doctor_pb';
   import { overview } from '../api/cluster';
@@ -69,6 +69,7 @@
       {#if unfinished}
         <section class="card">
           <Empty
+            of={$findings}
             title="Watchfire cannot page anyone yet"
             text="A short checklist takes you to a test page on your phone."
           >

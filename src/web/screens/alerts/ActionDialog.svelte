@@ -2,7 +2,7 @@
 <script lang="ts">
   import { Code, ConnectError } from '@connectrpc/connect';
   import { untrack } from 'svelte';
-  import { AlertState, BulkAction, HoldKind, type Alert } from '$proto/alert_pb';
+  import { BulkAction, type Alert } from '$proto/alert_pb';
   import { clock, DAY, fromField, isoDate, toField, wire, zoneName } from '../../api/time';
   import { count, word } from '../../api/words';
   import Picker from '../../forms/Picker.svelte';
@@ -10,6 +10,7 @@
   import Dialog from '../../parts/Dialog.svelte';
   import { alerts, DURATIONS, headlineOf } from './alerts';
   import type { Change } from './bulk';
+  import { limited, readFilter, type Filter } from './targets';
   import TeamPages from './TeamPages.svelte';
 
   interface Props {
@@ -22,15 +23,29 @@
   }
   const { action, ids, candidates = [], from, apply, onclose }: Props = $props();
   const title = $derived(`${word(BulkAction[action])} ${ids.length === 1 ? ids[0] : count(ids.length, 'alert')}`);
-  const sources = { user: users, team: teams, schedule: schedules, service: services };
-  const canLead = (alert: Alert) =>
-    !!alert.service &&
-    !alert.mergedInto &&
-    (alert.state !== AlertState.SILENCED || alert.hold?.kind === HoldKind.PRIMARY_PAGER);
-  const openAlerts = source(
-    'open alerts',
-    (page) => alerts.listAlerts({ ...page, open: true }),
-    (page) => page.alerts.filter(canLead).map((alert) => ({ name: alert.id, displayName: headlineOf(alert) })),
+  // Two alerts are asked for all, and one of another service if there is one.
+  const filter = untrack((): Promise<Filter> => {
+    const other = ids[from.findIndex((name) => name !== from[0])];
+    const picks = [BulkAction.REASSIGN, BulkAction.MOVE, BulkAction.MERGE].includes(action);
+    return readFilter(
+      BulkAction[action].toLowerCase(),
+      picks ? [...new Set([...ids.slice(0, 2), other ?? ids[0]])] : [],
+    );
+  });
+  const sources = {
+    user: limited(users, filter, 'user:'),
+    team: limited(teams, filter, 'team:'),
+    schedule: limited(schedules, filter, 'schedule:'),
+    service: limited(services, filter, 'service:'),
+  };
+  const destinations = limited(services, filter);
+  const openAlerts = limited(
+    source(
+      'open alerts',
+      (page) => alerts.listAlerts({ ...page, open: true }),
+      (page) => page.alerts.map((alert) => ({ name: alert.id, displayName: headlineOf(alert) })),
+    ),
+    filter,
   );
 
   // 09:00 in the reader's time zone, so many days from today.
@@ -44,16 +59,15 @@
   let kind = $state<keyof typeof sources>('user'),
     names = $state<string[]>([]),
     everybody = $state(false);
-  let into = $state(
-    untrack(() =>
-      ids.length > 1
-        ? candidates
-            .filter(canLead)
-            .slice(0, 1)
-            .map(({ id }) => id)
-        : [],
-    ),
-  );
+  // Several alerts are merged into the most urgent one that can take the others.
+  const leaders = untrack(() => (ids.length > 1 ? candidates.map(({ id }) => ({ name: id })) : []));
+  let into = $state(leaders.slice(0, 1).map(({ name }) => name));
+  void filter.then((keep) => {
+    if (into[0] === leaders.at(0)?.name)
+      into = keep(leaders)
+        .slice(0, 1)
+        .map(({ name }) => name);
+  });
   async function submit() {
     if (action === BulkAction.MOVE && from.every((name) => name === service[0]))
       throw new ConnectError(
@@ -129,7 +143,7 @@
     <div class="field roomy">
       <span>Move to service</span>
       <Picker
-        source={services}
+        source={destinations}
         values={service}
         onchange={(chosen) => (service = chosen)}
         required

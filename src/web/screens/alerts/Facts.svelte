@@ -5,12 +5,18 @@
   import { isRequest, notNotifiedText, plainReason } from '../../api/alert';
   import { numberOf } from '../../api/incident';
   import { summaryOf } from '../../api/triggered';
+  import { capitalise } from '../../api/words';
   import Name from '../../parts/Name.svelte';
   import Person from '../../parts/Person.svelte';
   import When from '../../parts/When.svelte';
 
-  // subject: the alert for which this one requests a commander.
-  const { alert, subject, serviceName }: { alert: Alert; subject?: Alert; serviceName: string } = $props();
+  interface Props {
+    alert: Alert;
+    subject?: Alert; // the alert for which this one requests a commander
+    serviceName: string;
+    routing: string; // "routed from Checkout by the route Databases", or empty
+  }
+  const { alert, subject, serviceName, routing }: Props = $props();
   const PREVIEW = 400; // characters of the details
   let expanded = $state(false);
   const signal = $derived(alert.signal!);
@@ -44,9 +50,9 @@
 
   function responseOf(person: PagedPerson) {
     const { answer, unreachable, relieved, notNotified } = person;
-    if (relieved && !alert.service) return 'Stood down';
+    if (relieved) return alert.service ? 'Had it before' : 'Stood down';
     if (!answer && unreachable) return notNotified ? `Cannot be paged: ${notNotified.description}` : 'Cannot be paged';
-    return !answer && relieved ? 'Reassigned' : notNotifiedText(person) || responses[answer];
+    return notNotifiedText(person) || responses[answer];
   }
 </script>
 
@@ -62,6 +68,7 @@
       <a href="/services/{alert.service}"><bdi>{serviceName}</bdi></a>{alert.urgency === Urgency.LOW
         ? ' · Low urgency'
         : ''}
+      {#if routing}<small><bdi>{capitalise(routing)}</bdi></small>{/if}
     </dd>{/if}
   {#if alert.people.length}
     <dt>{alert.shadow ? 'Would page' : 'Responders'}</dt>

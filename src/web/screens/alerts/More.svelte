@@ -1,9 +1,11 @@
 <!-- A button that opens further actions. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import Icon from '../../parts/Icon.svelte';
   import type { Action } from '../../shell/actions.svelte';
 
-  const { actions }: { actions: Action[] } = $props();
+  // children: notes below the actions, such as why one is missing.
+  const { actions, children }: { actions: Action[]; children?: Snippet } = $props();
   const id = $props.id();
   let place = $state({ top: 'auto', bottom: 'auto', right: '0' });
 
@@ -30,6 +32,7 @@
     >
       {label}
     </button>{/each}
+  {@render children?.()}
 </div>
 
 <style>
@@ -41,6 +44,11 @@
     border-radius: 0.5rem;
     background: var(--paper);
     box-shadow: var(--float);
+  }
+  [popover] > :global(small) {
+    display: block;
+    max-width: 16rem;
+    padding: 0.5rem 0.625rem;
   }
   .nav-item {
     justify-content: start;

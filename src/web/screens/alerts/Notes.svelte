@@ -14,10 +14,10 @@
   import RedactButton from '../../parts/RedactButton.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import When from '../../parts/When.svelte';
-  import { me, nameOf } from '../../shell/who.svelte';
+  import { nameOf } from '../../shell/who.svelte';
   import { alerts } from './alerts';
 
-  const { alertId }: { alertId: string } = $props();
+  const { alertId, writable }: { alertId: string; writable: boolean } = $props();
   let pageSize = $state(5);
   const noted = ({ what }: Event) =>
     what.case === 'pager' && what.value.action === PagerAction.NOTED && what.value.alertId === alertId;
@@ -67,7 +67,7 @@
     Notes {#if $notes.data?.length}<span class="count">{$notes.data.length}</span>{/if}
   </h2>
   {@render list($notes.data ?? [])}
-  {#if me.responds}
+  {#if writable}
     <form class="row" onsubmit={add}>
       <textarea
         class="grow"

@@ -7,7 +7,8 @@
   import Problem from '../../parts/Problem.svelte';
   import { alerts, concernsAlerts } from './alerts';
 
-  const { alert }: { alert: Alert } = $props();
+  // routing: set to the log's sentence about the route that has brought the alert here.
+  let { alert, routing = $bindable() }: { alert: Alert; routing?: string } = $props();
   let pages = 1;
   const log = query(async () => {
     const read = (pageToken: string) => alerts.proveAlert({ alertId: alert.id, pageSize: 200, pageToken });
@@ -19,6 +20,10 @@
     return proof;
   }, concernsAlerts);
   const lines = $derived(($log.data?.lines ?? []).filter(({ record }) => record?.action !== PagerAction.NOTED));
+  $effect(() => {
+    const line = lines.findLast(({ record }) => record?.action === PagerAction.ROUTED);
+    routing = line?.description.replace(/^ALT-\d+ (was )?/, '') ?? '';
+  });
 
   const outcomes: Partial<Record<PagerAction, [text: string, tone: string]>> = {
     [PagerAction.ATTEMPT]: ['Sending', 'dim'],
@@ -28,7 +33,7 @@
     [PagerAction.GIVEN_UP]: ['Undeliverable', 'fire'],
     [PagerAction.NOBODY]: ['Not paged', 'fire'],
     [PagerAction.CANCELLED]: ['Cancelled', 'dim'],
-    [PagerAction.SUPPRESSED]: ['Suppressed', 'dim'],
+    [PagerAction.SUPPRESSED]: ['Not paging', 'dim'],
     [PagerAction.HELD]: ['Rate limited', 'warn'],
     [PagerAction.LIMIT_EXCEEDED]: ['Limit exceeded', 'warn'],
     [PagerAction.NOT_NOTIFIED]: ['Not notified', 'fire'],

@@ -33,10 +33,11 @@
 
   const matching = $derived(alerts.matchAlerts({ service, matchers }));
 
+  const suffix = clock().toString(36); // a retry must not create a second silence
   const submit = () =>
     client(SilenceService).createSilence({
       silence: {
-        name: `like-${id.toLowerCase()}-${clock().toString(36)}`,
+        name: `like-${id.toLowerCase()}-${suffix}`,
         displayName: `Alerts like ${id}`,
         service,
         matchers,

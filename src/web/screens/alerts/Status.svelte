@@ -1,37 +1,32 @@
-<!-- An alert's state as a badge. -->
+<!-- An alert's status as a badge. -->
 <script lang="ts">
   import { AlertState, type Alert } from '$proto/alert_pb';
-  import { isDuty, isRequest } from '../../api/alert';
   import { word } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
-  import { burns, waitingText } from './alerts';
+  import type { IconName } from '../../parts/icons';
+  import { burns } from './alerts';
+  import { readStatuses, statusOf } from './statuses.svelte';
 
-  const { alert }: { alert: Alert } = $props();
-  const icons = ['bell', 'bell', 'check', 'mute', 'check'] as const;
-  const waits = $derived(
-    alert.state !== AlertState.RESOLVED && alert.state !== AlertState.TRIGGERED && !!waitingText(alert),
-  );
-  // It has ended, but nothing says that its problem is over.
-  const inDoubt = $derived(alert.state === AlertState.RESOLVED && (alert.expired || !!alert.unknownBecause));
-  const label = $derived.by(() => {
-    if (alert.state === AlertState.TRIGGERED && (isRequest(alert) || isDuty(alert))) return 'Waiting';
-    if (waits) return 'Waiting';
-    if (alert.state === AlertState.RESOLVED && isRequest(alert)) return 'Closed';
-    if (inDoubt) return alert.expired ? 'Expired' : 'Unknown';
-    if (alert.state === AlertState.ACKNOWLEDGED && alert.snoozed) return 'Snoozed';
-    return alert.state === AlertState.ACKNOWLEDGED && isRequest(alert) ? 'Accepted' : word(AlertState[alert.state]);
-  });
+  // status: the server's word, if the screen has read it with the alert.
+  const { alert, status }: { alert: Alert; status?: string } = $props();
+  const looks: Record<string, [icon: IconName, tone?: string] | undefined> = {
+    triggered: ['bell'],
+    pending: ['bell'],
+    snoozed: ['clock'],
+    waiting: ['clock', 'dim'],
+    silenced: ['mute', 'dim'],
+    expired: ['help', 'dim'],
+    unknown: ['help', 'dim'],
+    resolved: ['check', 'ok'],
+    closed: ['check', 'ok'],
+  };
+  $effect(() => void (status === undefined && readStatuses([alert])));
+  const said = $derived(status ?? statusOf(alert));
+  // If the server has not answered, the alert's state is the nearest word.
+  const shown = $derived(said || AlertState[alert.state].toLowerCase());
+  const [icon, tone] = $derived<[IconName, string?]>(looks[shown] ?? ['check']);
 </script>
 
-<span
-  class={[
-    'badge',
-    {
-      fire: burns(alert),
-      dim: waits || inDoubt || alert.state === AlertState.SILENCED,
-      ok: alert.state === AlertState.RESOLVED && !inDoubt,
-    },
-  ]}
->
-  <Icon name={waits ? 'clock' : inDoubt ? 'help' : icons[alert.state]} />{label}
+<span class={['badge', tone, { fire: burns(alert) }]} style:visibility={said === undefined ? 'hidden' : undefined}>
+  <Icon name={icon} />{word(shown.toUpperCase())}
 </span>

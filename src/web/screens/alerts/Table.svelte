@@ -1,5 +1,6 @@
 <!-- Alerts as a table, optionally with checkboxes. -->
 <script lang="ts">
+  import { SvelteMap } from 'svelte/reactivity';
   import { AlertState } from '$proto/alert_pb';
   import { firstUnnotified, notNotifiedText, shownId } from '../../api/alert';
   import { numberOf } from '../../api/incident';
@@ -8,11 +9,13 @@
   import Icon from '../../parts/Icon.svelte';
   import { resourceName } from '../../shell/names.svelte';
   import { me } from '../../shell/who.svelte';
-  import { assigneeOf, burns, nextEvent, summaryOf } from './alerts';
+  import Acknowledge, { type Rows } from './Acknowledge.svelte';
+  import { assigneeOf, burns, nextEvent, summaryOf, waitsForMe } from './alerts';
   import Folded from './Folded.svelte';
   import { openingParams, subjectOf, type Row } from './folding';
   import Severity from './Severity.svelte';
   import Status from './Status.svelte';
+  import { canAcknowledge } from './statuses.svelte';
 
   interface Props {
     rows: Row[];
@@ -22,6 +25,7 @@
       selectAll: () => unknown;
       change: (how: 'add' | 'delete', rows: Row[]) => Promise<unknown>;
     };
+    acknowledging?: Rows; // for a button in each triggered row, on a phone
     folded?: Record<string, number>; // by id, how many merged alerts the list leaves out
     current?: string;
     href?: (number: string) => string;
@@ -30,6 +34,7 @@
   const {
     rows,
     selection,
+    acknowledging,
     folded = {},
     current,
     href = (number) => `/alerts/${number}`,
@@ -42,6 +47,15 @@
   );
   let lastClicked = '';
 
+  // How many similar alerts each row had when it was ticked. Those that have come since are not selected.
+  const ticked = new SvelteMap<string, number>();
+  $effect(() => {
+    for (const { alert, identical } of rows)
+      if (!selection?.selected.has(alert.id)) ticked.delete(alert.id);
+      else if (everything || !ticked.has(alert.id)) ticked.set(alert.id, identical);
+  });
+  const hasGrown = ({ alert, identical }: Row): boolean => identical > (ticked.get(alert.id) ?? identical);
+
   // Shift extends the change back to the previous click.
   async function toggle(box: HTMLInputElement, index: number, extend: boolean) {
     const { selected, change } = selection!;
@@ -49,7 +63,9 @@
     const previous = extend ? rows.findIndex(({ alert }) => alert.id === lastClicked) : -1;
     const from = previous < 0 ? index : previous;
     lastClicked = id;
-    await change(box.checked ? 'add' : 'delete', rows.slice(Math.min(from, index), Math.max(from, index) + 1));
+    const changed = rows.slice(Math.min(from, index), Math.max(from, index) + 1);
+    await change(box.checked ? 'add' : 'delete', changed);
+    for (const { alert } of changed) ticked.delete(alert.id);
     box.checked = selected.has(id); // reading a row's alerts can fail
   }
 </script>
@@ -88,7 +104,8 @@
               <input
                 type="checkbox"
                 aria-label="Select {identical ? `${identical + 1} alerts like ` : ''}{alert.id}"
-                checked={selection.selected.has(alert.id)}
+                checked={selection.selected.has(alert.id) && !hasGrown(row)}
+                indeterminate={hasGrown(row)}
                 onclick={({ currentTarget, shiftKey }) => toggle(currentTarget, i, shiftKey)}
               />
             </label>
@@ -116,7 +133,7 @@
               {count(folded[alert.id], 'merged alert')}<Icon name="right" />
             </a>
           {/if}
-          {#if alert.silence}<span class="badge dim"><Icon name="mute" />Silenced</span>{/if}
+          {#if alert.silence}<span class="badge dim"><Icon name="mute" />Matches a silence</span>{/if}
           {#if unsent}<small class="warn unsent">{unsent}</small>{/if}
         </td>
         <td><Severity {alert} /></td>
@@ -129,6 +146,9 @@
           <span class="narrow clip">{assignee || 'Nobody'} ·</span>
           {duration(Math.max($now - moment(alert.triggeredAt), 0))}
         </td>
+        {#if acknowledging && (alert.state === AlertState.TRIGGERED || waitsForMe(alert)) && canAcknowledge(alert)}
+          <Acknowledge {row} only="narrow" rows={acknowledging} />
+        {/if}
       </tr>
     {/each}
   </tbody>

@@ -23,3 +23,6 @@ export const openingParams = ({ id, state }: Alert) => ({ same: id, 'same-state'
 // Where the problem is: "shop web-1 api and 199 more".
 export const subjectOf = ({ alert, identical }: Row) =>
   alert.subject && identical ? `${alert.subject} and ${identical} more` : alert.subject;
+
+export const acknowledgeLabel = ({ alert, identical }: Row): string =>
+  `Acknowledge ${identical ? `${identical + 1} alerts like ` : ''}${alert.id}`;

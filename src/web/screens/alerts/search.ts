@@ -6,6 +6,7 @@ import { myTeams } from '../../shell/teams.svelte';
 import { alerts } from './alerts';
 import { shownCounts } from './counts';
 import { alertsIn, rowsOf, type Row } from './folding';
+import { readStatuses } from './statuses.svelte';
 
 const PAGE_SIZE = 25;
 const PARAMS = [
@@ -129,6 +130,7 @@ export async function search(filter: Filter, pages: number) {
         })
       : undefined;
   const rows = [...found.values()];
+  await readStatuses([...rows.map(({ alert }) => alert), ...(requests?.alerts ?? [])]);
   const total = open ? totalOf(filter, counts) : 0;
   let selectable = page.nextPageToken ? total : alertsIn(rows);
   // The total includes symptoms, and causes come first.

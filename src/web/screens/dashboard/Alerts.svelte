@@ -25,11 +25,15 @@
   import { resourceName } from '../../shell/names.svelte';
   import { myTeams } from '../../shell/teams.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
+  import Acknowledge from '../alerts/Acknowledge.svelte';
+  import { nextEvent } from '../alerts/alerts';
   import { updateAlerts } from '../alerts/bulk';
   import { shownCounts, STANDINGS } from '../alerts/counts';
   import Folded from '../alerts/Folded.svelte';
-  import { alertsIn, openingParams, rowsOf, subjectOf, type Row } from '../alerts/folding';
+  import { acknowledgeLabel, alertsIn, openingParams, rowsOf, subjectOf, type Row } from '../alerts/folding';
   import Severity from '../alerts/Severity.svelte';
+  import Status from '../alerts/Status.svelte';
+  import { statusOf } from '../alerts/statuses.svelte';
   import Requests from './Requests.svelte';
 
   const ROWS = 6;
@@ -75,10 +79,14 @@
   const shown = $derived(rows.slice(0, ROWS));
   const total = $derived(Math.max(counts?.triggered ?? 0, alertsIn(paging), rows.length));
   const acknowledged = $derived(myRows.filter(({ alert }) => acknowledgedByMe(alert)));
+  const snoozed = $derived(acknowledged.filter(({ alert }) => statusOf(alert) === 'snoozed').length);
   const others = $derived(
     [
       total > alertsIn(shown) && `${total - alertsIn(shown)} more triggered`,
-      ...STANDINGS.slice(1).map((standing) => open[standing] && `${open[standing]} ${standing}`),
+      ...STANDINGS.slice(1).map(
+        (standing) =>
+          open[standing] && `${open[standing]} ${standing}${standing === 'acknowledged' ? ' or snoozed' : ''}`,
+      ),
     ]
       .filter(Boolean)
       .join(', '),
@@ -112,12 +120,15 @@
 
   const sending = new Sending();
   let failure = $state<string>();
+  function reload() {
+    reloadAlerts();
+    triggered.reload();
+    myProblems?.reload();
+  }
   const acknowledgeIds = (ids: () => string[] | Promise<string[]>) =>
     sending.run(async () => {
       failure = (await updateAlerts(await ids(), { action: BulkAction.ACKNOWLEDGE })).failures.at(0)?.message;
-      reloadAlerts();
-      triggered.reload();
-      myProblems?.reload();
+      reload();
     });
   const acknowledge = (list: Alert[]) => acknowledgeIds(() => list.map(({ id }) => id));
   // A row of the viewer's own problems stands only for alerts that are assigned to the viewer.
@@ -131,8 +142,8 @@
   // In a storm, `mine` has only the first 200 alerts.
   const myCount = $derived(Math.max(mine.length, alertsIn(paging)));
   const acknowledgeMine = () => (myCount > mine.length ? acknowledgeRows(paging) : acknowledge(mine));
-  const labelOf = ({ alert, identical }: Row) =>
-    `Acknowledge ${identical ? `${identical + 1} alerts like ` : ''}${alert.id}`;
+  // On a phone, the only row's button would stand directly above the footer's, and do the same.
+  const footerSuffices = $derived(shown.length === 1 && paging.length === 1);
   const hrefOf = (row: Row) =>
     row.identical
       ? `/alerts?${new URLSearchParams({ ...openingParams(row.alert), ...filterOf(row), service: row.alert.service })}`
@@ -140,7 +151,7 @@
 
   offer(() =>
     shown.slice(0, paging.length ? 1 : 0).map((row) => ({
-      label: labelOf(row),
+      label: acknowledgeLabel(row),
       key: 'a',
       cli: `ack ${row.identical ? '--same-as ' : ''}${numberOf(row.alert.id)}`,
       run: () => acknowledgeRows([row]),
@@ -184,7 +195,7 @@
       <table class="alerts">
         <tbody>
           {#each shown as row (row.alert.id)}
-            {const { alert, identical } = $derived(row)}
+            {const { alert } = $derived(row)}
             <tr class="triggered">
               {@render describe(row)}
               <td class="who">
@@ -192,13 +203,11 @@
                     Escalates in {countdown(moment(alert.escalatesAt) - $now)}
                   </small>{/if}
               </td>
-              {#if me.responds}
-                <td class="act wide">
-                  <button class="compact" aria-label={labelOf(row)} onclick={() => acknowledgeRows([row])}>
-                    Acknowledge{identical ? ` ${identical + 1}` : ''}
-                  </button>
-                </td>
-              {/if}
+              {#if me.responds}<Acknowledge
+                  {row}
+                  rows={{ idsOf: idsOfRow, reload }}
+                  only={footerSuffices ? 'wide' : undefined}
+                />{/if}
             </tr>
           {/each}
         </tbody>
@@ -228,12 +237,19 @@
 {#if acknowledged.length}
   <section class="card">
     <header>
-      <h2>Acknowledged by you</h2>
+      <h2>
+        {!snoozed ? 'Acknowledged' : snoozed < acknowledged.length ? 'Acknowledged or snoozed' : 'Snoozed'} by you
+      </h2>
       <a class="see" href="/alerts?assignee={me.name}">My alerts<Icon name="right" /></a>
     </header>
     <table class="alerts">
       <tbody>
-        {#each acknowledged.slice(0, ROWS) as row (row.alert.id)}<tr>{@render describe(row)}</tr>{/each}
+        {#each acknowledged.slice(0, ROWS) as row (row.alert.id)}
+          <tr>
+            {@render describe(row)}
+            <td class="who"><span><Status alert={row.alert} /></span><small>{nextEvent(row.alert, $now)}</small></td>
+          </tr>
+        {/each}
       </tbody>
     </table>
   </section>
@@ -257,6 +273,7 @@
   }
   footer {
     position: sticky;
+    z-index: 2;
     bottom: var(--tabbar);
     background: var(--paper);
   }

@@ -77,7 +77,7 @@
             {/if}
           </li>
         {:else}
-          <li class="dim">No problems found.</li>
+          <li class="dim">{show === 'cluster' ? 'No problems found.' : 'No setup warnings.'}</li>
         {/each}
       </ul>
       {#if rows.length > limit}<footer>

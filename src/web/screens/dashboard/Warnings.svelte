@@ -22,7 +22,7 @@
     <summary class="card">
       <Icon name="warning" class={urgent ? 'fire' : 'warn'} />
       <span class="grow two">
-        <b>{count(people.length + others.length, 'problem')}</b>
+        <b>{count(people.length + others.length, 'setup warning')}</b>
         <span class={urgent ? 'fire' : 'dim'}>
           {people.length > 1 ? `${people.length} people cannot be paged` : (urgent ?? others[0]).title()}
         </span>
@@ -33,7 +33,7 @@
       {#await import('./Findings.svelte') then { default: Findings }}
         <div class="stack tight">
           <Findings title="People who cannot be paged" show="people" {hide} />
-          {#if others.length}<Findings title="Problems" show="others" {hide} />{/if}
+          {#if others.length}<Findings title="Setup warnings" show="others" {hide} />{/if}
         </div>
       {:catch}
         <Problem text="The list could not be loaded. Check your connection and reload." />
@@ -41,7 +41,7 @@
     {/if}
   </details>
 {:else if !$findings.error}
-  <p class="row dim"><Icon name="check" class="ok" />No problems found.</p>
+  <p class="row dim"><Icon name="check" class="ok" />No setup warnings.</p>
 {/if}
 
 <style>

@@ -26,7 +26,7 @@ export interface Row {
 const UNREACHABLE: Record<string, string | undefined> = {
   NO_CONTACT_METHOD: 'No verified contact method for urgent pages',
   NO_PROVIDER_FOR_USER: 'No provider for any contact method',
-  NOT_A_RESPONDER: 'Has left, or lacks the responder role',
+  NOT_A_RESPONDER: 'Has left, or is only a viewer',
   PROVIDERS_FAIL_FOR_USER: 'Every provider for their contact methods fails',
   ONLY_EMAIL_LEFT: 'Only email or chat is left, which wakes nobody',
 };
