@@ -13,7 +13,8 @@ interface Press {
 }
 let first: Press | undefined,
   previous: MouseEvent | undefined,
-  touching = false;
+  touching = false,
+  ignoringPress = false; // between its mousedown and its click
 
 // Tells the guard that the latest click has sent something.
 export function noteSending(): void {
@@ -44,7 +45,9 @@ function onMouse(event: MouseEvent): void {
   const press = pressOf(event),
     again = repeats(event);
   const sentAgain = first?.sent && press.control.matches('button, a');
-  if (again && first && (sentAgain || press.control !== first.control || press.label !== first.label)) ignore(event);
+  const ignored = again && !!first && (sentAgain || press.control !== first.control || press.label !== first.label);
+  if (ignored) ignore(event);
+  ignoringPress = ignored && event.type === 'mousedown';
   if (event.type !== 'click') return;
   previous = event;
   if (!again) first = press;
@@ -52,6 +55,7 @@ function onMouse(event: MouseEvent): void {
 
 // An Enter key that is held would open a dialog and then answer it.
 function onKey(event: KeyboardEvent): void {
+  ignoringPress = false;
   if (event.repeat && event.key === 'Enter' && !(event.target instanceof HTMLTextAreaElement)) ignore(event);
 }
 
@@ -60,5 +64,6 @@ export function guardClicks(): void {
   addEventListener('mousedown', onMouse, true);
   addEventListener('click', onMouse, true);
   addEventListener('keydown', onKey, true);
+  addEventListener('cancel', (event) => ignoringPress && ignore(event), true); // a click beside the search closes it
   addEventListener('submit', noteSending, true);
 }

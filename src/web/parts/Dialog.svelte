@@ -29,6 +29,7 @@
   const sending = new Sending(),
     warnings = collectWarnings();
   let dialog: HTMLDialogElement;
+  let pressed = $state(''); // the main button keeps the room of this label, also if its verb changes
 
   let draft: ReturnType<typeof dialogDraft>,
     keepsDraft = $state(false),
@@ -54,6 +55,7 @@
   // The draft is stored first, because the tab may be reloaded before the answer.
   function onsubmit(event: Event) {
     event.preventDefault();
+    if (!sending.busy) pressed = sending.confirmation(verb ?? '');
     if (submit)
       void sending.run(async () => {
         draft?.storeDraft(true);
@@ -95,7 +97,7 @@
       </button>
       {#if verb}
         <button class={['go', { danger }]} aria-disabled={sending.busy}>
-          <Steady text={sending.label(verb)} fits={[sending.confirmation(verb), 'Sending']} />
+          <Steady text={sending.label(verb)} fits={[pressed || sending.confirmation(verb), 'Sending']} />
         </button>
       {/if}
     </footer>
