@@ -1,24 +1,17 @@
-<!-- Lets an admin redact an event or an alert. -->
+<!-- Lets an admin redact an event. -->
 <script lang="ts">
   import { me } from '../shell/who.svelte';
 
-  const { seq, alertId }: { seq?: bigint; alertId?: string } = $props();
+  const { seq }: { seq: bigint } = $props();
   let open = $state(false);
 </script>
 
 {#if me.admin}
-  <button
-    class={alertId ? 'compact' : 'link redact'}
-    aria-label="Redact {alertId ?? `event ${seq}`}"
-    onclick={() => (open = true)}
-  >
-    Redact
-  </button>
+  <button class="link redact" aria-label="Redact event {seq}" onclick={() => (open = true)}>Redact</button>
 {/if}
 {#if open}
   {#await import('../screens/redaction/Redact.svelte') then { default: Redact }}<Redact
       {seq}
-      {alertId}
       onclose={() => (open = false)}
     />{/await}
 {/if}
