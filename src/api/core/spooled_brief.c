@@ -54,6 +54,28 @@ static void merge_responders(struct wf_arena *a, Wf__GetBriefResponse *b,
     b->n_notified = copy->n_notified;
 }
 
+// The copy lacks the older events, so it does not know everybody who has worked on the incident.
+static void merge_participants(struct wf_arena *a, Wf__GetBriefResponse *b,
+                               const Wf__GetBriefResponse *copy)
+{
+    Wf__Participant **all = (Wf__Participant **)wf_arena_calloc(
+        a, b->n_participants + copy->n_participants + 1, sizeof(void *));
+    size_t n = 0;
+    for (; n < b->n_participants; n++)
+        all[n] = b->participants[n];
+    for (size_t i = 0; i < copy->n_participants; i++) {
+        size_t k = 0;
+        while (k < n && strcmp(all[k]->user, copy->participants[i]->user) != 0)
+            k++;
+        if (k == n)
+            all[n++] = copy->participants[i];
+        else if (all[k]->state != WF__PARTICIPANT_STATE__WORKING)
+            all[k] = copy->participants[i];
+    }
+    b->participants = all;
+    b->n_participants = n;
+}
+
 static void merge_alerts(struct wf_arena *a, Wf__GetBriefResponse *b,
                          const Wf__GetBriefResponse *copy)
 {
@@ -103,6 +125,7 @@ void wf_spool_complete_brief(struct wf_api *api, struct wf_arena *a, const char 
     if (!copy)
         return;
     merge_responders(a, brief, copy);
+    merge_participants(a, brief, copy);
     merge_alerts(a, brief, copy);
     merge_lines(a, brief, copy);
 }
