@@ -143,8 +143,9 @@ static bool has_spooled_object(const struct wf_api *api, const Wf__GetAllowedAct
     static const char alert[] = "alert/", incident[] = "incident/";
     const char *first = q->n_objects > 0 ? q->objects[0] : "";
 
+    // The copy has the changes of command, and checks what is posted without a quorum.
     if (strncmp(first, incident, strlen(incident)) == 0)
-        return wf_spool_has_incident(api, first + strlen(incident));
+        return wf_quorum_is_lost(api) || wf_spool_has_posts(api);
     // The copy is read on the loop. Every action with targets needs a quorum anyway.
     return strncmp(first, alert, strlen(alert)) == 0 && !q->with_targets && wf_spool_stranded(api);
 }

@@ -57,6 +57,19 @@ static bool is_restricted(struct wf_op *op, const Wf__Alert *m)
                             op->actor->name);
 }
 
+bool wf_resolution_takes(struct wf_op *op, const Wf__Incident *inc, const Wf__Alert *m)
+{
+    return belongs_to(op, m, inc) && !only_waits(m) && !is_restricted(op, m);
+}
+
+int64_t wf_resolution_next_alert(struct wf_db *db, int64_t after)
+{
+    return wf_db_int(db, 0,
+                     "SELECT id FROM open_alerts CROSS JOIN alerts USING (id)"
+                     " WHERE id > ? AND instr(doc, CAST('INC-' AS BLOB)) ORDER BY id",
+                     "i", after);
+}
+
 static void add_failure(struct wf_op *op, int64_t number, Wf__ResolveIncidentResponse *out)
 {
     struct wf_op trial = *op; // takes the refusal
@@ -82,11 +95,13 @@ static void choose(struct wf_op *op, const Wf__Incident *inc, int64_t number,
     bool restricted = false;
 
     if (m && belongs_to(op, m, inc) && !wf_mark(db, WF_MARK_RESOLVING, inc->id, part)) {
-        if (only_waits(m)) {
-            out->alerts_waiting++;
-        } else if (!(restricted = is_restricted(op, m))) {
+        if (wf_resolution_takes(op, inc, m)) {
             wf_mark_set(db, WF_MARK_RESOLVING, inc->id, part, number);
             out->alerts_resolved++;
+        } else if (only_waits(m)) {
+            out->alerts_waiting++;
+        } else {
+            restricted = true;
         }
     }
     wf_arena_back(op->arena, mark);
@@ -102,11 +117,7 @@ static void choose_alerts(struct wf_op *op, const Wf__Incident *inc,
         choose(op, inc, wf_alert_number(r->alert_ids[i]), out);
     // An incident lists only its newest alerts.
     for (int64_t number = 0;
-         r->n_alert_ids == 0 &&
-         (number = wf_db_int(&op->s->db, 0,
-                             "SELECT id FROM open_alerts CROSS JOIN alerts USING (id)"
-                             " WHERE id > ? AND instr(doc, CAST('INC-' AS BLOB)) ORDER BY id",
-                             "i", number));)
+         r->n_alert_ids == 0 && (number = wf_resolution_next_alert(&op->s->db, number));)
         choose(op, inc, number, out);
 }
 
@@ -236,16 +247,21 @@ static bool need_scopes(struct wf_op *op, const Wf__ResolveIncidentRequest *r)
            need_scope(op, r->set_due_dates, WF_METHOD_PATH(Postmortem, ConvertTasks));
 }
 
-static bool need_fitting_state(struct wf_op *op, const Wf__Incident *inc,
+bool wf_check_incident_resolution(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch)
+{
+    return wf_need_command(op, inc, epoch) &&
+           (!inc->resolved_at ||
+            wf_refuse(
+                op, WF_FAILED_PRECONDITION, WF_WHY_ILLEGAL_EDGE,
+                "%s is already resolved: resolve its alerts and post to the status page separately",
+                inc->id));
+}
+
+static bool need_outage_to_end(struct wf_op *op, const Wf__Incident *inc,
                                const Wf__ResolveIncidentRequest *r)
 {
     const Wf__Bulletin *last = wf_story_newest(&op->s->db, op->arena, inc->id);
 
-    if (inc->resolved_at)
-        return wf_refuse(
-            op, WF_FAILED_PRECONDITION, WF_WHY_ILLEGAL_EDGE,
-            "%s is already resolved: resolve its alerts and post to the status page separately",
-            inc->id);
     if (*r->status_body && !inc->drill && (!last || last->level == 0))
         return wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_UNKNOWN_POST, "status_body", 0,
                             "the status page shows no open outage of %s: resolve it without a post",
@@ -265,7 +281,7 @@ void wf_incident_resolve_all(struct wf_op *op, const Wf__ResolveIncidentCommand 
         !(inc = wf_incident_load(op, r->incident_id)) ||
         !wf_need_range(op, "alert_ids", r->n_alert_ids, 0, IDS_MAX) ||
         !wf_need_range(op, "task_numbers", r->n_task_numbers, 0, WF_TASKS_MAX) ||
-        !wf_need_command(op, inc, r->command_epoch) || !need_fitting_state(op, inc, r))
+        !wf_check_incident_resolution(op, inc, r->command_epoch) || !need_outage_to_end(op, inc, r))
         return;
     wf_marks_drop(&op->s->db, WF_MARK_RESOLVING, inc->id);
     if (r->resolve_alerts)

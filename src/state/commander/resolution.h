@@ -9,4 +9,11 @@ void wf_incident_resolve_all(struct wf_op *op, const Wf__ResolveIncidentCommand 
 // Resolves more of the alerts for which one entry had no time.
 void wf_resolution_fall_due(struct wf_op *op, const char *id);
 
+// These write nothing. The first has the command's preconditions.
+bool wf_check_incident_resolution(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch);
+// Returns the next open alert that may belong to an incident, or 0.
+int64_t wf_resolution_next_alert(struct wf_db *db, int64_t after);
+// True if the caller can resolve the alert together with the incident.
+bool wf_resolution_takes(struct wf_op *op, const Wf__Incident *inc, const Wf__Alert *m);
+
 #endif

@@ -380,15 +380,22 @@ void wf_drill_start(struct wf_op *op, const Wf__StartDrillRequest *r)
     WF_ANSWER(op, Wf__StartDrillResponse, wf__start_drill_response__init)->drill = d;
 }
 
+bool wf_check_drill_stop(struct wf_op *op, const Wf__Incident *inc)
+{
+    const Wf__Drill *d = drill_of(op, inc->id);
+
+    if (!d)
+        return wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_NOT_A_DRILL, "incident_id", 0, NOT_A_DRILL,
+                            inc->id);
+    return (wf_is(op, d->director) || wf_need_command(op, inc, 0)) &&
+           wf_need_open(op, inc, "stop it again");
+}
+
 void wf_drill_stop(struct wf_op *op, const Wf__StopDrillRequest *r)
 {
     Wf__Incident *inc = wf_incident_load(op, r->incident_id);
-    const Wf__Drill *d = inc ? drill_of(op, inc->id) : NULL;
 
-    if (inc && !d)
-        wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_NOT_A_DRILL, "incident_id", 0, NOT_A_DRILL, inc->id);
-    if (!d || (!wf_is(op, d->director) && !wf_need_command(op, inc, 0)) ||
-        !wf_need_open(op, inc, "stop it again"))
+    if (!inc || !wf_check_drill_stop(op, inc))
         return;
     wf_incident_end(op, inc, wf_arena_printf(op->arena, "stopped the drill %s", inc->id));
     WF_ANSWER(op, Wf__StopDrillResponse, wf__stop_drill_response__init)->drill =

@@ -16,6 +16,7 @@
 
 void wf_drill_start(struct wf_op *op, const Wf__StartDrillRequest *r);
 void wf_drill_stop(struct wf_op *op, const Wf__StopDrillRequest *r);
+bool wf_check_drill_stop(struct wf_op *op, const Wf__Incident *inc); // writes nothing
 void wf_drill_fall_due(struct wf_op *op, const char *incident);
 
 // Looks s->may_have.drills up.

@@ -60,11 +60,25 @@ static bool is_about_role(const Wf__CommandChange *change)
     return kinds[change->kind].action != WF__ROLE_ACTION__UNSPECIFIED;
 }
 
+static bool is_raised_state(Wf__IncidentState state)
+{
+    return state == WF__INCIDENT_STATE__CONFIRMED || state == WF__INCIDENT_STATE__MAJOR;
+}
+
+bool wf_acting_takes_state(const Wf__Incident *inc, Wf__IncidentState to)
+{
+    return is_raised_state(to) && to >= inc->state;
+}
+
+bool wf_acting_takes_severity(const Wf__Incident *inc, Wf__Severity to)
+{
+    return to < inc->severity && !inc->resolved_at;
+}
+
 bool wf_acting_is_valid(const Wf__CommandChange *change)
 {
     if (change->kind == KIND(STATE))
-        return change->state == WF__INCIDENT_STATE__CONFIRMED ||
-               change->state == WF__INCIDENT_STATE__MAJOR;
+        return is_raised_state(change->state);
     if (change->kind == KIND(SEVERITY))
         return change->severity >= WF__SEVERITY__SEV1 && change->severity <= WF__SEVERITY__SEV4;
     return change->kind >= KIND(OFFER) && change->kind <= KIND(TAKE) && *change->to &&
@@ -358,7 +372,7 @@ static bool read_severity(struct wf_op *op, const Wf__Incident *inc, const Wf__I
                           Wf__CommandChange *change)
 {
     static const char *const others[] = {"title", "services", "component_groups", "call_url"};
-    bool raises = after->severity < inc->severity && !inc->resolved_at;
+    bool raises = wf_acting_takes_severity(inc, after->severity);
 
     for (size_t i = 0; i < sizeof others / sizeof *others; i++)
         raises &= wf_field_equal(
@@ -393,7 +407,7 @@ static bool check_draft(struct wf_op *op, const Wf__Incident *inc, void (*rule)(
 {
     if (change->kind == KIND(STATE)) {
         change->state = op->cmd->change_incident_state->to;
-        if (!wf_acting_is_valid(change) || change->state < inc->state)
+        if (!wf_acting_takes_state(inc, change->state))
             return refuse_without_quorum(op, "an incident can only be confirmed or made major");
     }
     const ProtobufCMessage *response = try_rule(op, rule);

@@ -18,6 +18,10 @@
 // True for the commands that can be such a change.
 bool wf_is_command_change(int request_case);
 
+// True if a server without a quorum accepts that change of the incident.
+bool wf_acting_takes_state(const Wf__Incident *inc, Wf__IncidentState to);
+bool wf_acting_takes_severity(const Wf__Incident *inc, Wf__Severity to);
+
 // Carries out a spooled command of that kind. rule is its usual rule.
 void wf_acting_apply(struct wf_op *op, void (*rule)(struct wf_op *op));
 // Merges the change of an accepted post, whatever its command is.

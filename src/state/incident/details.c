@@ -45,6 +45,12 @@ static const char *changes(struct wf_arena *a, const Wf__Incident *inc, uint64_t
     return all;
 }
 
+bool wf_check_incident_update(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch,
+                              bool changes)
+{
+    return wf_need_command(op, inc, epoch) && wf_need_change(op, changes, inc->id);
+}
+
 void wf_incident_update(struct wf_op *op, const Wf__UpdateIncidentRequest *r)
 {
     const char *const fields[DETAILS + 1] = {
@@ -67,8 +73,7 @@ void wf_incident_update(struct wf_op *op, const Wf__UpdateIncidentRequest *r)
         inc->title = wf_drill_marked(op->arena, inc->title);
     op->within = "incident.";
     wf_incident_check_facts(op, inc);
-    if (!wf_fits(op) || !wf_need_command(op, inc, r->command_epoch) ||
-        !wf_need_change(op, changed != 0, inc->id) ||
+    if (!wf_fits(op) || !wf_check_incident_update(op, inc, r->command_epoch, changed != 0) ||
         ((start || end) && !wf_incident_correct_times(op, inc, start, end)))
         return;
     if (start || end)

@@ -7,4 +7,8 @@
 
 void wf_incident_update(struct wf_op *op, const Wf__UpdateIncidentRequest *r);
 
+// Its preconditions. changes: the request differs from the incident.
+bool wf_check_incident_update(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch,
+                              bool changes);
+
 #endif

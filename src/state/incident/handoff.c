@@ -26,6 +26,16 @@ static void check_role_name(struct wf_op *op, int role, const char *group)
     wf_need_line(op, "group", group, 0, WF_NAME_MAX);
 }
 
+bool wf_check_roles_can_change(struct wf_op *op, const Wf__Incident *inc)
+{
+    return wf_need_open(op, inc, "change its roles");
+}
+
+static const char *label_of(struct wf_op *op, const struct wf_role_request *r)
+{
+    return wf_role_label(op->arena, r->role, r->group);
+}
+
 // Returns the open incident named by a request about a role. NULL after refusing, also if other
 // fields were refused before.
 static Wf__Incident *load(struct wf_op *op, const char *id, int role, const char *group)
@@ -34,7 +44,7 @@ static Wf__Incident *load(struct wf_op *op, const char *id, int role, const char
     if (!wf_fits(op))
         return NULL;
     Wf__Incident *inc = wf_incident_load(op, id);
-    return inc && wf_need_open(op, inc, "change its roles") ? inc : NULL;
+    return inc && wf_check_roles_can_change(op, inc) ? inc : NULL;
 }
 
 static bool need_role_epoch(struct wf_op *op, const Wf__Incident *inc,
@@ -71,10 +81,12 @@ static bool refuse_open_offer(struct wf_op *op, const char *label, const Wf__Rol
 
 // --- offer --------------------------------------------------------------------------------------
 
-static bool may_offer(struct wf_op *op, const Wf__Incident *inc, const Wf__RoleAssignment *role,
-                      const char *label, uint64_t epoch)
+static bool may_offer(struct wf_op *op, const Wf__Incident *inc, const struct wf_role_request *r)
 {
-    if (!wf_need_epoch(op, inc, epoch))
+    const Wf__RoleAssignment *role = wf_role_find(inc, r->role, r->group);
+    const char *label = label_of(op, r);
+
+    if (!wf_need_epoch(op, inc, r->epoch))
         return false;
     if (wf_commands(op, inc) || wf_holds(op, role) || wf_as_admin(op))
         return true;
@@ -113,21 +125,13 @@ static size_t groups_in_use(const Wf__Incident *inc)
     return groups;
 }
 
-static bool may_be_offered(struct wf_op *op, const Wf__Incident *inc,
-                           const Wf__RoleAssignment *role, const Wf__OfferRoleRequest *r,
-                           const char *label)
+static bool has_room_for_offer(struct wf_op *op, const Wf__Incident *inc,
+                               const struct wf_role_request *r)
 {
+    const Wf__RoleAssignment *role = wf_role_find(inc, r->role, r->group);
+    const char *label = label_of(op, r);
     size_t groups = groups_in_use(inc);
 
-    if (role && strcmp(role->holder, r->to) == 0)
-        return wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_ALREADY_HOLDER, role->holder,
-                                role->epoch, "%s holds %s already", wf_display_name(op, r->to),
-                                label);
-    if (wf_has_schema(op, WF_SCHEMA_9) && !op->s->hooks->drill_may_call(op, inc, r->to))
-        return wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_IS_A_DRILL, "to", 0,
-                            "%s takes no part in the drill %s, and would not be paged: they can "
-                            "take the role themselves",
-                            wf_display_name(op, r->to), inc->id);
     // An offer that Watchfire has made to a paged commander gives way to a person's own offer.
     if (role && role->offer && !lapsed(op, role->offer) &&
         wf_offer_request(&op->s->db, inc, role->offer) == 0)
@@ -137,6 +141,28 @@ static bool may_be_offered(struct wf_op *op, const Wf__Incident *inc,
                                "%s has %zu groups of operations, at most %d", inc->id, groups,
                                WF_OPS_GROUPS_MAX);
     return true;
+}
+
+bool wf_check_role_offer(struct wf_op *op, const Wf__Incident *inc, const struct wf_role_request *r)
+{
+    return may_offer(op, inc, r) && has_room_for_offer(op, inc, r);
+}
+
+bool wf_check_role_offer_to(struct wf_op *op, const Wf__Incident *inc,
+                            const struct wf_role_request *r, const char *to)
+{
+    const Wf__RoleAssignment *role = wf_role_find(inc, r->role, r->group);
+    const char *label = label_of(op, r);
+
+    if (role && strcmp(role->holder, to) == 0)
+        return wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_ALREADY_HOLDER, role->holder,
+                                role->epoch, "%s holds %s already", wf_display_name(op, to), label);
+    if (wf_has_schema(op, WF_SCHEMA_9) && !op->s->hooks->drill_may_call(op, inc, to))
+        return wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_IS_A_DRILL, "to", 0,
+                            "%s takes no part in the drill %s, and would not be paged: they can "
+                            "take the role themselves",
+                            wf_display_name(op, to), inc->id);
+    return has_room_for_offer(op, inc, r) && wf_need_recipient(op, "to", to, r->role);
 }
 
 // Adds a role that the incident has not had. If there are too many groups, the one that has been
@@ -161,7 +187,7 @@ static Wf__RoleAssignment *new_role(struct wf_op *op, Wf__Incident *inc, int rol
     }
     if (group[0] == '\0' || groups < WF_OPS_GROUPS_MAX)
         return wf_role_add(op, inc, role, group);
-    WF_ASSERT(leaves < inc->n_roles); // may_be_offered() has checked that a group is vacant
+    WF_ASSERT(leaves < inc->n_roles); // has_room_for_offer() has checked that a group is vacant
     inc->n_roles--;
     memmove(&inc->roles[leaves], &inc->roles[leaves + 1],
             (inc->n_roles - leaves) * sizeof *inc->roles);
@@ -187,15 +213,13 @@ void wf_role_offer(struct wf_op *op, const Wf__OfferRoleRequest *r)
     wf_need_line(op, "to", r->to, 1, WF_USER_NAME_MAX);
     wf_need_duration(op, "expires_in", r->expires_in, WF_OFFER_S_DEFAULT, WF_OFFER_S_MIN,
                      WF_OFFER_S_MAX, &stands);
+    const struct wf_role_request q = {
+        .role = (int)r->role, .group = r->group, .epoch = r->command_epoch};
     Wf__Incident *inc = load(op, r->incident_id, (int)r->role, r->group);
-    if (!inc)
+
+    if (!inc || !may_offer(op, inc, &q) || !wf_check_role_offer_to(op, inc, &q, r->to))
         return;
-    const char *label = wf_role_label(op->arena, (int)r->role, r->group);
     Wf__RoleAssignment *role = wf_role_find(inc, (int)r->role, r->group);
-    if (!may_offer(op, inc, role, label, r->command_epoch) ||
-        !may_be_offered(op, inc, role, r, label) ||
-        !wf_need_recipient(op, "to", r->to, (int)r->role))
-        return;
     if (!role)
         role = new_role(op, inc, (int)r->role, r->group);
     if (role->offer && lapsed(op, role->offer))
@@ -273,17 +297,25 @@ static bool need_offer(struct wf_op *op, const Wf__Incident *inc, const Wf__Role
                             wf_display_name(op, gives));
 }
 
+bool wf_check_role_accept(struct wf_op *op, const Wf__Incident *inc,
+                          const struct wf_role_request *r)
+{
+    const Wf__RoleAssignment *role = wf_role_find(inc, r->role, r->group);
+    const char *label = label_of(op, r);
+
+    return need_role_epoch(op, inc, role, label, r->epoch) &&
+           need_offer(op, inc, role, r->role, r->group) && wf_need_taker(op, r->role);
+}
+
 void wf_role_accept(struct wf_op *op, const Wf__AcceptRoleRequest *r)
 {
+    const struct wf_role_request q = {
+        .role = (int)r->role, .group = r->group, .epoch = r->role_epoch};
     Wf__Incident *inc = load(op, r->incident_id, (int)r->role, r->group);
 
-    if (!inc)
+    if (!inc || !wf_check_role_accept(op, inc, &q))
         return;
     Wf__RoleAssignment *role = wf_role_find(inc, (int)r->role, r->group);
-    const char *label = wf_role_label(op->arena, (int)r->role, r->group);
-    if (!need_role_epoch(op, inc, role, label, r->role_epoch) ||
-        !need_offer(op, inc, role, (int)r->role, r->group) || !wf_need_taker(op, (int)r->role))
-        return;
     const char *from = role->holder;
     wf_role_give(op, inc, role, op->actor->name);
     wf_role_event(op, inc, role, WF__ROLE_ACTION__ACCEPTED, from, op->actor->name, "");
@@ -291,15 +323,21 @@ void wf_role_accept(struct wf_op *op, const Wf__AcceptRoleRequest *r)
     WF_ANSWER(op, Wf__AcceptRoleResponse, wf__accept_role_response__init)->role = role;
 }
 
+bool wf_check_role_decline(struct wf_op *op, const Wf__Incident *inc,
+                           const struct wf_role_request *r)
+{
+    return need_offer(op, inc, wf_role_find(inc, r->role, r->group), r->role, r->group);
+}
+
 void wf_role_decline(struct wf_op *op, const Wf__DeclineRoleRequest *r)
 {
     wf_need_text(op, "reason", r->reason, 0, WF_BODY_MAX);
+    const struct wf_role_request q = {.role = (int)r->role, .group = r->group};
     Wf__Incident *inc = load(op, r->incident_id, (int)r->role, r->group);
-    if (!inc)
+
+    if (!inc || !wf_check_role_decline(op, inc, &q))
         return;
     Wf__RoleAssignment *role = wf_role_find(inc, (int)r->role, r->group);
-    if (!need_offer(op, inc, role, (int)r->role, r->group))
-        return;
     role->offer = NULL;
     wf_role_event(op, inc, role, WF__ROLE_ACTION__DECLINED, "", op->actor->name, r->reason);
     wf_role_tidy(inc);
@@ -307,29 +345,35 @@ void wf_role_decline(struct wf_op *op, const Wf__DeclineRoleRequest *r)
     WF_ANSWER(op, Wf__DeclineRoleResponse, wf__decline_role_response__init)->role = role;
 }
 
+bool wf_check_withdraw_offer(struct wf_op *op, const Wf__Incident *inc,
+                             const struct wf_role_request *r)
+{
+    const Wf__RoleAssignment *role = wf_role_find(inc, r->role, r->group);
+    const char *label = label_of(op, r);
+    const Wf__RoleOffer *offer = role ? role->offer : NULL;
+
+    if (!offer || lapsed(op, offer))
+        return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NO_OFFER,
+                         "%s of %s is offered to nobody: there is no offer to withdraw", label,
+                         inc->id);
+    if (wf_is(op, offer->by) || wf_commands(op, inc) || wf_as_admin(op))
+        return true;
+    return wf_need_command_access(op, inc) &&
+           wf_refuse_holder(
+               op, WF_PERMISSION_DENIED, WF_WHY_NOT_COMMANDER, inc->commander, inc->command_epoch,
+               "%s offered %s and %s commands %s: only they can withdraw the offer",
+               wf_display_name(op, offer->by), label, wf_display_name(op, inc->commander), inc->id);
+}
+
 void wf_role_withdraw(struct wf_op *op, const Wf__WithdrawOfferRequest *r)
 {
+    const struct wf_role_request q = {.role = (int)r->role, .group = r->group};
     Wf__Incident *inc = load(op, r->incident_id, (int)r->role, r->group);
 
-    if (!inc)
+    if (!inc || !wf_check_withdraw_offer(op, inc, &q))
         return;
     Wf__RoleAssignment *role = wf_role_find(inc, (int)r->role, r->group);
-    const Wf__RoleOffer *offer = role ? role->offer : NULL;
-    const char *label = wf_role_label(op->arena, (int)r->role, r->group);
-    if (!offer || lapsed(op, offer)) {
-        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NO_OFFER,
-                  "%s of %s is offered to nobody: there is no offer to withdraw", label, inc->id);
-        return;
-    }
-    if (!wf_is(op, offer->by) && !wf_commands(op, inc) && !wf_as_admin(op)) {
-        if (wf_need_command_access(op, inc))
-            wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_COMMANDER, inc->commander,
-                             inc->command_epoch,
-                             "%s offered %s and %s commands %s: only they can withdraw the offer",
-                             wf_display_name(op, offer->by), label,
-                             wf_display_name(op, inc->commander), inc->id);
-        return;
-    }
+    const Wf__RoleOffer *offer = role->offer;
     role->offer = NULL;
     wf_role_event(op, inc, role, WF__ROLE_ACTION__WITHDRAWN, "", offer->to, "");
     wf_role_tidy(inc);
@@ -346,7 +390,7 @@ static bool is_free(struct wf_op *op, const Wf__RoleAssignment *role)
 }
 
 static bool may_claim(struct wf_op *op, const Wf__Incident *inc, const Wf__RoleAssignment *role,
-                      const Wf__ClaimRoleRequest *r, const char *label)
+                      const struct wf_role_request *r, const char *label)
 {
     bool vacant = !role || role->holder[0] == '\0';
 
@@ -359,13 +403,23 @@ static bool may_claim(struct wf_op *op, const Wf__Incident *inc, const Wf__RoleA
     if (wf_is(op, role->holder))
         return wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_ALREADY_HOLDER, role->holder,
                                 role->epoch, "you hold %s of %s already", label, inc->id);
-    if (role->claim && !op->spooled) // without a quorum, a waiting claim never takes effect
+    // Without a quorum, a waiting claim never takes effect.
+    if (role->claim && !op->spooled && !op->s->alone)
         return wf_refuse(
             op, WF_ALREADY_EXISTS, WF_WHY_CLAIM_OPEN, "%s claims %s of %s already, valid at %s",
             wf_display_name(op, role->claim->by), label, inc->id, when(op, role->claim->valid_at));
     if (vacant && role->offer && !lapsed(op, role->offer) && !wf_is(op, role->offer->to))
         return refuse_open_offer(op, label, role->offer);
     return vacant || wf_need_text(op, "reason", r->reason, 1, WF_REASON_MAX);
+}
+
+bool wf_check_role_claim(struct wf_op *op, const Wf__Incident *inc, const struct wf_role_request *r)
+{
+    const Wf__RoleAssignment *role = wf_role_find(inc, r->role, r->group);
+    const char *label = label_of(op, r);
+
+    return need_role_epoch(op, inc, role, label, r->epoch) && may_claim(op, inc, role, r, label) &&
+           wf_need_taker(op, r->role);
 }
 
 static void wait_for(struct wf_op *op, Wf__Incident *inc, Wf__RoleAssignment *role,
@@ -390,12 +444,12 @@ void wf_role_claim(struct wf_op *op, const Wf__ClaimRoleRequest *r)
     if (!inc)
         return;
     Wf__RoleAssignment *role = wf_role_find(inc, (int)r->role, r->group);
-    const char *label = wf_role_label(op->arena, (int)r->role, r->group);
+    const struct wf_role_request q = {
+        .role = (int)r->role, .group = r->group, .epoch = r->role_epoch, .reason = r->reason};
     bool at_once = is_free(op, role);
     if (!(at_once || wf_need_duration(op, "wait", r->wait, WF_CLAIM_S_DEFAULT, WF_CLAIM_S_MIN,
                                       WF_CLAIM_S_MAX, &wait)) ||
-        !need_role_epoch(op, inc, role, label, r->role_epoch) ||
-        !may_claim(op, inc, role, r, label) || !wf_need_taker(op, (int)r->role))
+        !wf_check_role_claim(op, inc, &q))
         return;
     if (!role)
         role = new_role(op, inc, (int)r->role, r->group);
@@ -410,27 +464,33 @@ void wf_role_claim(struct wf_op *op, const Wf__ClaimRoleRequest *r)
     WF_ANSWER(op, Wf__ClaimRoleResponse, wf__claim_role_response__init)->role = role;
 }
 
+bool wf_check_refuse_claim(struct wf_op *op, const Wf__Incident *inc,
+                           const struct wf_role_request *r)
+{
+    const Wf__RoleAssignment *role = wf_role_find(inc, r->role, r->group);
+    const char *label = label_of(op, r);
+
+    if (!role || !role->claim)
+        return wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_NO_CLAIM,
+                                role ? role->holder : "", role ? role->epoch : 0,
+                                "nobody claims %s of %s", label, inc->id);
+    if (wf_is(op, role->claim->by) || wf_holds(op, role) || wf_commands(op, inc) || wf_as_admin(op))
+        return true;
+    return wf_need_command_access(op, inc) &&
+           wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_HOLDER, role->holder, role->epoch,
+                            "%s holds %s of %s: only they can refuse the claim",
+                            wf_display_name(op, role->holder), label, inc->id);
+}
+
 void wf_role_refuse(struct wf_op *op, const Wf__RefuseClaimRequest *r)
 {
+    const struct wf_role_request q = {.role = (int)r->role, .group = r->group};
     Wf__Incident *inc = load(op, r->incident_id, (int)r->role, r->group);
 
-    if (!inc)
+    if (!inc || !wf_check_refuse_claim(op, inc, &q))
         return;
     Wf__RoleAssignment *role = wf_role_find(inc, (int)r->role, r->group);
-    const Wf__RoleClaim *claim = role ? role->claim : NULL;
-    const char *label = wf_role_label(op->arena, (int)r->role, r->group);
-    if (!claim) {
-        wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_NO_CLAIM, role ? role->holder : "",
-                         role ? role->epoch : 0, "nobody claims %s of %s", label, inc->id);
-        return;
-    }
-    if (!wf_is(op, claim->by) && !wf_holds(op, role) && !wf_commands(op, inc) && !wf_as_admin(op)) {
-        if (wf_need_command_access(op, inc))
-            wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_HOLDER, role->holder, role->epoch,
-                             "%s holds %s of %s: only they can refuse the claim",
-                             wf_display_name(op, role->holder), label, inc->id);
-        return;
-    }
+    const Wf__RoleClaim *claim = role->claim;
     role->claim = NULL;
     wf_role_event(op, inc, role, WF__ROLE_ACTION__REFUSED, role->holder, claim->by, "");
     wf_incident_store(op, inc);
@@ -439,9 +499,12 @@ void wf_role_refuse(struct wf_op *op, const Wf__RefuseClaimRequest *r)
 
 // --- release ------------------------------------------------------------------------------------
 
-static bool may_release(struct wf_op *op, const Wf__Incident *inc, const Wf__RoleAssignment *role,
-                        const Wf__ReleaseRoleRequest *r, const char *label)
+bool wf_check_role_release(struct wf_op *op, const Wf__Incident *inc,
+                           const struct wf_role_request *r)
 {
+    const Wf__RoleAssignment *role = wf_role_find(inc, r->role, r->group);
+    const char *label = label_of(op, r);
+
     if (r->role == WF__INCIDENT_ROLE__COMMANDER)
         return wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_COMMAND_NEVER_VACANT,
                                 inc->commander, inc->command_epoch,
@@ -450,7 +513,7 @@ static bool may_release(struct wf_op *op, const Wf__Incident *inc, const Wf__Rol
     if (!role || role->holder[0] == '\0')
         return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_HELD, "nobody holds %s of %s",
                          label, inc->id);
-    if (!wf_need_epoch(op, inc, r->command_epoch))
+    if (!wf_need_epoch(op, inc, r->epoch))
         return false;
     if (wf_is(op, role->holder) || wf_commands(op, inc) || wf_as_admin(op))
         return true;
@@ -463,14 +526,13 @@ static bool may_release(struct wf_op *op, const Wf__Incident *inc, const Wf__Rol
 
 void wf_role_release(struct wf_op *op, const Wf__ReleaseRoleRequest *r)
 {
+    const struct wf_role_request q = {
+        .role = (int)r->role, .group = r->group, .epoch = r->command_epoch};
     Wf__Incident *inc = load(op, r->incident_id, (int)r->role, r->group);
 
-    if (!inc)
+    if (!inc || !wf_check_role_release(op, inc, &q))
         return;
     Wf__RoleAssignment *role = wf_role_find(inc, (int)r->role, r->group);
-    const char *label = wf_role_label(op->arena, (int)r->role, r->group);
-    if (!may_release(op, inc, role, r, label))
-        return;
     const Wf__RoleClaim *claim = role->claim;
     const char *from = role->holder;
     wf_role_give(op, inc, role, "");

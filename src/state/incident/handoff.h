@@ -45,4 +45,32 @@ int64_t wf_offer_request(struct wf_db *db, const Wf__Incident *inc, const Wf__Ro
 Wf__RoleAssignment *wf_role_find_or_add(struct wf_op *op, Wf__Incident *inc, int role,
                                         const char *group);
 
+// What the requests above have in common.
+struct wf_role_request {
+    int role;
+    const char *group;
+    uint64_t epoch;     // of the command for an offer or a release, otherwise of the role; 0: any
+    const char *reason; // only for a claim
+};
+
+// The preconditions of those rules. They write nothing, and the first comes before each of the others.
+bool wf_check_roles_can_change(struct wf_op *op, const Wf__Incident *inc);
+// What an offer needs whoever gets it, and then what it needs of its recipient.
+bool wf_check_role_offer(struct wf_op *op, const Wf__Incident *inc,
+                         const struct wf_role_request *r);
+bool wf_check_role_offer_to(struct wf_op *op, const Wf__Incident *inc,
+                            const struct wf_role_request *r, const char *to);
+bool wf_check_role_accept(struct wf_op *op, const Wf__Incident *inc,
+                          const struct wf_role_request *r);
+bool wf_check_role_decline(struct wf_op *op, const Wf__Incident *inc,
+                           const struct wf_role_request *r);
+bool wf_check_withdraw_offer(struct wf_op *op, const Wf__Incident *inc,
+                             const struct wf_role_request *r);
+bool wf_check_role_claim(struct wf_op *op, const Wf__Incident *inc,
+                         const struct wf_role_request *r);
+bool wf_check_refuse_claim(struct wf_op *op, const Wf__Incident *inc,
+                           const struct wf_role_request *r);
+bool wf_check_role_release(struct wf_op *op, const Wf__Incident *inc,
+                           const struct wf_role_request *r);
+
 #endif

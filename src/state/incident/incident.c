@@ -485,33 +485,37 @@ void wf_incident_end(struct wf_op *op, Wf__Incident *inc, const char *done)
     wf_incident_store(op, inc);
 }
 
-// Checks that the caller may change the state. Everybody who may command may reopen. *takes is true
-// if the caller takes command by reopening.
-static bool may_change(struct wf_op *op, const Wf__Incident *inc,
-                       const Wf__ChangeIncidentStateRequest *r, bool *takes)
+// True if the caller takes command by reopening.
+static bool takes_command(const struct wf_op *op, const Wf__Incident *inc,
+                          const Wf__ChangeIncidentStateRequest *r)
 {
     bool reopens =
         inc->state == WF__INCIDENT_STATE__RESOLVED && r->to == WF__INCIDENT_STATE__INVESTIGATING;
     bool program = op->actor->kind != WF__ACTOR_KIND__USER && op->actor->role == WF__ROLE__ADMIN;
 
-    *takes = reopens && !program && !wf_commands(op, inc);
-    if (!*takes)
-        return wf_need_command(op, inc, r->command_epoch);
-    return wf_need_epoch(op, inc, r->command_epoch) &&
-           wf_need_taker(op, WF__INCIDENT_ROLE__COMMANDER);
+    return reopens && !program && !wf_commands(op, inc);
+}
+
+bool wf_check_state_change(struct wf_op *op, const Wf__Incident *inc,
+                           const Wf__ChangeIncidentStateRequest *r)
+{
+    bool allowed = takes_command(op, inc, r) ? wf_need_epoch(op, inc, r->command_epoch) &&
+                                                   wf_need_taker(op, WF__INCIDENT_ROLE__COMMANDER)
+                                             : wf_need_command(op, inc, r->command_epoch);
+
+    return allowed && find_edge(op, inc, (int)r->from, (int)r->to) >= 0;
 }
 
 void wf_incident_change_state(struct wf_op *op, const Wf__ChangeIncidentStateRequest *r)
 {
-    bool takes;
     Wf__Incident *inc = wf_incident_load(op, r->incident_id);
 
     if (!inc || !wf_need_text(op, "reason", r->reason, 0, WF_BODY_MAX) ||
-        !may_change(op, inc, r, &takes))
+        !wf_check_state_change(op, inc, r))
         return;
     int edge = find_edge(op, inc, (int)r->from, (int)r->to);
-    if (edge < 0)
-        return;
+    bool takes = takes_command(op, inc, r);
+    WF_ASSERT(edge >= 0);
     go(op, inc, (int)r->to, edges[edge].announcement,
        wf_arena_printf(op->arena, "%s %s", edges[edge].done, inc->id), r->reason);
     if (takes) {
@@ -547,14 +551,14 @@ const Wf__Incident *wf_incident_twin(struct wf_db *db, struct wf_arena *a, const
     return number != 0 ? wf_incident_read(db, a, (uint64_t)number, false) : NULL;
 }
 
-static bool may_merge(struct wf_op *op, const Wf__Incident *inc, const Wf__MergeIncidentRequest *r)
+static bool may_merge(struct wf_op *op, const Wf__Incident *inc, const char *into, uint64_t epoch)
 {
     const Wf__Incident *twin = wf_incident_twin(&op->s->db, op->arena, inc);
-    uint64_t into = twin ? wf_incident_resolve(&op->s->db, wf_incident_number(r->into)) : 0;
+    uint64_t kept = twin ? wf_incident_resolve(&op->s->db, wf_incident_number(into)) : 0;
+    bool commands_twin = twin && kept == wf_incident_number(twin->id) && wf_commands(op, twin);
 
-    if (twin && into == wf_incident_number(twin->id) && wf_commands(op, twin))
-        return wf_need_epoch(op, inc, r->command_epoch);
-    return wf_need_command(op, inc, r->command_epoch);
+    return (commands_twin ? wf_need_epoch(op, inc, epoch) : wf_need_command(op, inc, epoch)) &&
+           wf_need_open(op, inc, "merge it");
 }
 
 // Returns the incident into which the duplicate is merged, or NULL after refusing.
@@ -586,6 +590,19 @@ static Wf__Incident *merge_into(struct wf_op *op, const Wf__Incident *inc, const
         return NULL;
     }
     return other;
+}
+
+bool wf_check_incident_merge_source(struct wf_op *op, const Wf__Incident *inc)
+{
+    const Wf__Incident *twin = wf_incident_twin(&op->s->db, op->arena, inc);
+
+    return may_merge(op, inc, twin ? twin->id : "", 0) && wf_need_real(op, inc, "be merged");
+}
+
+Wf__Incident *wf_check_incident_merge(struct wf_op *op, const Wf__Incident *inc, const char *into,
+                                      uint64_t epoch)
+{
+    return may_merge(op, inc, into, epoch) ? merge_into(op, inc, into) : NULL;
 }
 
 // True if that adds any.
@@ -627,10 +644,9 @@ Wf__Incident *wf_need_merge(struct wf_op *op, const Wf__MergeIncidentRequest *r,
 {
     Wf__Incident *inc = wf_incident_load(op, r->incident_id);
 
-    if (!inc || !wf_need_text(op, "reason", r->reason, 0, WF_BODY_MAX) || !may_merge(op, inc, r) ||
-        !wf_need_open(op, inc, "merge it"))
+    if (!inc || !wf_need_text(op, "reason", r->reason, 0, WF_BODY_MAX))
         return NULL;
-    *kept = merge_into(op, inc, r->into);
+    *kept = wf_check_incident_merge(op, inc, r->into, r->command_epoch);
     return *kept ? inc : NULL;
 }
 

@@ -110,4 +110,13 @@ const char *wf_drill_marked(struct wf_arena *a, const char *text);
 // Checks that the incident is no drill (IS_A_DRILL). cannot: "be merged".
 bool wf_need_real(struct wf_op *op, const Wf__Incident *inc, const char *cannot);
 
+// The preconditions of the rules above. They write nothing.
+bool wf_check_state_change(struct wf_op *op, const Wf__Incident *inc,
+                           const Wf__ChangeIncidentStateRequest *r);
+// Checks what a merge needs of the duplicate alone.
+bool wf_check_incident_merge_source(struct wf_op *op, const Wf__Incident *inc);
+// Returns the incident that would be kept, or NULL after refusing.
+Wf__Incident *wf_check_incident_merge(struct wf_op *op, const Wf__Incident *inc, const char *into,
+                                      uint64_t epoch);
+
 #endif

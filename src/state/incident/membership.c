@@ -11,6 +11,7 @@
 #include "state/core/resources/ownership.h"
 #include "state/core/resources/things.h"
 #include "state/incident/incident.h"
+#include "state/incident/private_writes.h"
 #include "state/incident/roles.h"
 #include "state/incident/tasks.h"
 
@@ -149,10 +150,8 @@ static bool may_add(struct wf_op *op, uint64_t incident, const Wf__AddIncidentMe
 {
     bool admin_joins = op->actor->role == WF__ROLE__ADMIN && r->n_teams == 0 && r->n_users == 1 &&
                        strcmp(r->users[0], wf_member_name(op->who)) == 0;
-    struct wf_err why;
 
-    return admin_joins || wf_check_incident_member(&op->s->db, incident, op->who, &why) == WF_OK ||
-           wf_refuse_err(op, &why);
+    return admin_joins || wf_need_incident_member(op, incident);
 }
 
 static bool need_people(struct wf_op *op, const Wf__AddIncidentMembersRequest *r)
@@ -169,16 +168,23 @@ static bool need_people(struct wf_op *op, const Wf__AddIncidentMembersRequest *r
     return wf_fits(op);
 }
 
-void wf_incident_add_members(struct wf_op *op, const Wf__AddIncidentMembersRequest *r)
+const Wf__Incident *wf_check_add_members(struct wf_op *op, const Wf__AddIncidentMembersRequest *r)
 {
-    struct wf_db *db = &op->s->db;
     uint64_t incident = wf_incident_number(r->incident_id);
 
     if (!may_add(op, incident, r))
-        return;
+        return NULL;
     op->private_incident = incident; // the request has no text
     const Wf__Incident *inc = wf_incident_load(op, r->incident_id);
-    if (!inc || !wf_need_private(op, inc) || !need_people(op, r))
+    return inc && wf_need_private(op, inc) && need_people(op, r) ? inc : NULL;
+}
+
+void wf_incident_add_members(struct wf_op *op, const Wf__AddIncidentMembersRequest *r)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Incident *inc = wf_check_add_members(op, r);
+
+    if (!inc)
         return;
     admit_and_notify(op, inc, r->users, r->n_users);
     for (size_t i = 0; i < r->n_teams; i++) {
@@ -229,7 +235,7 @@ static void leave_rotation(Wf__Incident *inc, const char *user)
         inc->rotation = NULL;
 }
 
-static bool may_leave(struct wf_op *op, const Wf__Incident *inc, const char *user)
+bool wf_check_member_removal(struct wf_op *op, const Wf__Incident *inc, const char *user)
 {
     if (!wf_incident_has_member(&op->s->db, op->private_incident, user))
         return wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_USER, "user", 0,
@@ -247,7 +253,7 @@ void wf_incident_remove_member(struct wf_op *op, const Wf__RemoveIncidentMemberR
     const char *user = r->user;
 
     if (!inc || !wf_need_private(op, inc) || !wf_need_user_name(op, "user", user) ||
-        !may_leave(op, inc, user))
+        !wf_check_member_removal(op, inc, user))
         return;
     for (size_t i = 0; i < inc->n_roles; i++)
         leave_role(op, inc, inc->roles[i], user);

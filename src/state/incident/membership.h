@@ -23,4 +23,9 @@ bool wf_need_private(struct wf_op *op, const Wf__Incident *inc);
 void wf_incident_add_members(struct wf_op *op, const Wf__AddIncidentMembersRequest *r);
 void wf_incident_remove_member(struct wf_op *op, const Wf__RemoveIncidentMemberRequest *r);
 
+// Their preconditions, which write nothing. The first returns the incident, or NULL after refusing. The second is for a
+// private incident.
+const Wf__Incident *wf_check_add_members(struct wf_op *op, const Wf__AddIncidentMembersRequest *r);
+bool wf_check_member_removal(struct wf_op *op, const Wf__Incident *inc, const char *user);
+
 #endif

@@ -49,11 +49,14 @@ static uint64_t incident_of(const Wf__Command *c)
     return wf_incident_number(id);
 }
 
+static bool supports_privacy(const Wf__Command *c)
+{
+    return has_trait(c, WF_TRAIT_PRIVATE_HIDDEN | WF_TRAIT_PRIVATE_PAGE | WF_TRAIT_PRIVATE_PUBLIC);
+}
+
 static uint64_t supported_incident_of(const Wf__Command *c)
 {
-    return has_trait(c, WF_TRAIT_PRIVATE_HIDDEN | WF_TRAIT_PRIVATE_PAGE | WF_TRAIT_PRIVATE_PUBLIC)
-               ? incident_of(c)
-               : 0;
+    return supports_privacy(c) ? incident_of(c) : 0;
 }
 
 uint64_t wf_private_incident_of(struct wf_db *db, const Wf__Command *c)
@@ -71,6 +74,14 @@ bool wf_need_no_assistant_in_private(struct wf_op *op)
     return *wf_member_name(op->who) ||
            wf_check_incident_member(db, wf_private_incident_of(db, op->cmd), op->who, &why) ==
                WF_OK ||
+           wf_refuse_err(op, &why);
+}
+
+bool wf_need_incident_member(struct wf_op *op, uint64_t incident)
+{
+    struct wf_err why;
+
+    return wf_check_incident_member(&op->s->db, incident, op->who, &why) == WF_OK ||
            wf_refuse_err(op, &why);
 }
 
@@ -272,10 +283,17 @@ const char *wf_private_page_message(struct wf_db *db, struct wf_arena *a, const 
 
 // --- all commands -------------------------------------------------------------------------------
 
+bool wf_check_privacy(struct wf_op *op, uint64_t incident)
+{
+    op->private_incident =
+        supports_privacy(op->cmd) && wf_state_incident_is_private(op->s, incident) ? incident : 0;
+    return op->private_incident != 0 ? wf_need_incident_member(op, incident)
+                                     : wf_need_not_private(op, "incident_id", incident);
+}
+
 void wf_run_with_privacy(struct wf_op *op, void (*rule)(struct wf_op *op))
 {
     uint64_t incident = supported_incident_of(op->cmd);
-    struct wf_err why;
 
     op->private_incident = wf_state_incident_is_private(op->s, incident) ? incident : 0;
     if (op->private_incident == 0) {
@@ -286,9 +304,9 @@ void wf_run_with_privacy(struct wf_op *op, void (*rule)(struct wf_op *op))
         return;
     }
     wf_private_salt_digest(op);
-    if (wf_check_incident_member(&op->s->db, op->private_incident, op->who, &why) != WF_OK)
-        wf_refuse_err(op, &why);
-    else if (has_trait(op->cmd, WF_TRAIT_PRIVATE_PUBLIC))
+    if (!wf_need_incident_member(op, op->private_incident))
+        return;
+    if (has_trait(op->cmd, WF_TRAIT_PRIVATE_PUBLIC))
         rule(op);
     else if (has_trait(op->cmd, WF_TRAIT_PRIVATE_PAGE))
         run_page(op, rule);

@@ -19,6 +19,12 @@ bool wf_hide_request(struct wf_op *op, ProtobufCMessage *request);
 // True if wf_run_with_privacy() does that for the command.
 bool wf_hides_request(const struct wf_op *op);
 
+// Refuses a caller who is not a member of that incident, if it is private (NOT_INCIDENT_MEMBER).
+bool wf_need_incident_member(struct wf_op *op, uint64_t incident);
+// Refuses as wf_run_with_privacy() and wf_need_incident() would refuse op->cmd about that incident, and sets
+// op->private_incident. It writes nothing.
+bool wf_check_privacy(struct wf_op *op, uint64_t incident);
+
 // Refuses a private incident other than op->private_incident (PRIVATE_INCIDENT).
 bool wf_need_not_private(struct wf_op *op, const char *field, uint64_t incident);
 

@@ -76,14 +76,18 @@ static int64_t default_interval_s(struct wf_op *op, const Wf__Incident *inc)
     return previous != 0 ? previous : op->s->hooks->drill_sitrep_s(op, inc);
 }
 
-// Checks that the caller is the commander, the scribe or an admin, and that the epoch is right.
-static bool may_report(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch)
+bool wf_check_reporter(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch)
 {
     const Wf__RoleAssignment *scribe = wf_role_find(inc, WF__INCIDENT_ROLE__SCRIBE, "");
 
     if (wf_holds(op, scribe))
         return wf_need_epoch(op, inc, epoch);
     return wf_need_command(op, inc, epoch);
+}
+
+bool wf_check_sitrep(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch)
+{
+    return wf_check_reporter(op, inc, epoch) && wf_need_open(op, inc, "post a sitrep");
 }
 
 static void put(struct wf_op *op, Wf__Incident *inc, Wf__Sitrep *s)
@@ -122,7 +126,7 @@ static bool check_superseded(struct wf_op *op, const Wf__Incident *inc)
     struct wf_op trial = *op; // takes the refusal
 
     return wf_post_check_superseded(
-        op, inc, may_report(&trial, inc, 0) && !inc->resolved_at,
+        op, inc, wf_check_reporter(&trial, inc, 0) && !inc->resolved_at,
         wf_sitrep_current(&op->s->db, op->arena, wf_incident_number(inc->id)),
         WF_RESEND_SEEN_UPDATE);
 }
@@ -143,8 +147,7 @@ void wf_sitrep_post(struct wf_op *op, const Wf__PostSitrepRequest *r)
     wf_need_duration(op, "next_due_in", r->next_due_in, default_interval_s(op, inc),
                      WF_SITREP_MIN_MIN * 60, WF_SITREP_MIN_MAX * 60, &due);
     bool accepted = wf_accepted_post(op) != NULL;
-    if (!wf_fits(op) || (!accepted && (!may_report(op, inc, r->command_epoch) ||
-                                       !wf_need_open(op, inc, "post a sitrep"))))
+    if (!wf_fits(op) || (!accepted && !wf_check_sitrep(op, inc, r->command_epoch)))
         return;
     wf_post_begin(op, inc);
     s->no_quorum = op->no_quorum;
@@ -184,7 +187,7 @@ void wf_sitrep_amend(struct wf_op *op, const Wf__AmendSitrepRequest *r)
     uint32_t changed = wf_update(op, &s->base, &r->sitrep->base, r->update_mask, sections);
     op->within = "sitrep.";
     check_sections(op, s);
-    if (!wf_fits(op) || !may_report(op, inc, r->command_epoch) ||
+    if (!wf_fits(op) || !wf_check_reporter(op, inc, r->command_epoch) ||
         !wf_need_change(op, changed != 0,
                         wf_arena_printf(op->arena, "sitrep %u of %s", s->number, inc->id)))
         return;

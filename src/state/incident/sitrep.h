@@ -27,4 +27,9 @@ int64_t wf_sitrep_interval_s(struct wf_db *db, struct wf_arena *a, uint64_t inci
 void wf_sitrep_post(struct wf_op *op, const Wf__PostSitrepRequest *r);
 void wf_sitrep_amend(struct wf_op *op, const Wf__AmendSitrepRequest *r);
 
+// Checks that the caller is the commander, the scribe or an admin, and that the epoch is right.
+bool wf_check_reporter(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch);
+// The preconditions of a new sitrep.
+bool wf_check_sitrep(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch);
+
 #endif

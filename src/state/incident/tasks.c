@@ -16,7 +16,7 @@
 #include "state/core/resources/update.h"
 #include "state/incident/incident.h"
 
-static void check_owner(struct wf_op *op, const char *owner)
+bool wf_check_task_assignee(struct wf_op *op, const char *owner)
 {
     if (owner[0] != '\0' && wf_need_line(op, "owner", owner, 0, WF_USER_NAME_MAX))
         wf_need_recipient(op, "owner", owner, WF__INCIDENT_ROLE__LIAISON);
@@ -25,6 +25,7 @@ static void check_owner(struct wf_op *op, const char *owner)
         wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_PRIVATE_INCIDENT, "owner", 0,
                      "%s cannot read this private incident: add them as a member first",
                      wf_display_name(op, owner));
+    return wf_fits(op);
 }
 
 static void tell(struct wf_op *op, uint64_t incident, Wf__Task *t, Wf__Event *e)
@@ -109,7 +110,7 @@ void wf_task_add(struct wf_op *op, const Wf__AddTaskRequest *r)
     if (incident == 0)
         return;
     wf_need_line(op, "title", r->title, 1, WF_TITLE_MAX);
-    check_owner(op, r->owner);
+    wf_check_task_assignee(op, r->owner);
     if (!wf_fits(op))
         return;
     int64_t open = count_open(&op->s->db, incident);
@@ -197,7 +198,7 @@ static void check_reopening(struct wf_op *op, uint64_t incident, const char *id,
                   "task %u of %s is closed: reopen it to change it", t->number, id);
         return;
     }
-    check_owner(&trial, t->owner);
+    wf_check_task_assignee(&trial, t->owner);
     if (!wf_fits(&trial))
         t->owner = "";
     wf_need_room(op, "closed", count_open(&op->s->db, incident), 0, WF_TASKS_MAX);
@@ -261,7 +262,7 @@ static void update(struct wf_op *op, const Wf__UpdateTaskRequest *r, bool notifi
     uint32_t changed = wf_update(op, &t->base, &r->task->base, r->update_mask, fields);
     op->within = "task.";
     if ((changed & 1) != 0)
-        check_owner(op, t->owner);
+        wf_check_task_assignee(op, t->owner);
     if (wf_fits(op) && before.closed)
         check_reopening(op, incident, r->incident_id, t);
     if (!wf_fits(op) ||

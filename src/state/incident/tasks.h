@@ -35,4 +35,7 @@ void wf_task_follow_action(struct wf_op *op, const Wf__Action *x);
 // In older logs: closes an open task that continues as the action item with that number.
 void wf_task_close_as_action(struct wf_op *op, uint64_t incident, Wf__Task *task, uint32_t action);
 
+// Checks that a task of the command's incident can be assigned to that user, or to nobody ("").
+bool wf_check_task_assignee(struct wf_op *op, const char *owner);
+
 #endif

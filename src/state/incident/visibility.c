@@ -73,17 +73,20 @@ static void drop_restriction(struct wf_db *db, uint64_t incident)
     wf_db_run(db, "DELETE FROM restricted_incidents WHERE incident = ?", "i", (int64_t)incident);
 }
 
+bool wf_check_incident_announce(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch)
+{
+    return wf_need_command(op, inc, epoch) &&
+           (inc->visibility == WF__INCIDENT_VISIBILITY__QUIET ||
+            wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_NOTHING_TO_CHANGE, "%s is already announced",
+                      inc->id));
+}
+
 void wf_incident_announce(struct wf_op *op, const Wf__AnnounceIncidentRequest *r)
 {
     Wf__Incident *inc = wf_incident_load(op, r->incident_id);
 
-    if (!inc || !wf_need_command(op, inc, r->command_epoch))
+    if (!inc || !wf_check_incident_announce(op, inc, r->command_epoch))
         return;
-    if (inc->visibility != WF__INCIDENT_VISIBILITY__QUIET) {
-        wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_NOTHING_TO_CHANGE, "%s is already announced",
-                  inc->id);
-        return;
-    }
     inc->visibility = WF__INCIDENT_VISIBILITY__UNSPECIFIED;
     drop_restriction(&op->s->db, wf_incident_number(inc->id));
     wf_incident_store(op, inc);
@@ -175,14 +178,19 @@ static bool need_finished_redactions(struct wf_op *op)
                      "a redaction is running: open the incident when it has finished");
 }
 
+bool wf_check_disclose(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch)
+{
+    return wf_need_private(op, inc) && wf_need_command(op, inc, epoch) &&
+           need_finished_redactions(op);
+}
+
 void wf_incident_disclose(struct wf_op *op, const Wf__DiscloseIncidentRequest *r)
 {
     Wf__Incident *inc = wf_incident_load(op, r->incident_id);
     uint64_t incident = op->private_incident;
     struct wf_event_rewrite rewrite = {0};
 
-    if (!inc || !wf_need_private(op, inc) || !wf_need_command(op, inc, r->command_epoch) ||
-        !need_finished_redactions(op))
+    if (!inc || !wf_check_disclose(op, inc, r->command_epoch))
         return;
     disclose_rows(&op->s->db, incident);
     wf_private_reveal(&op->s->db, op->arena, "", incident, &inc->base);

@@ -13,4 +13,8 @@ void wf_incident_disclose(struct wf_op *op, const Wf__DiscloseIncidentRequest *r
 // The handler of WF_DUE_DISCLOSURE.
 void wf_disclosure_fall_due(struct wf_op *op, const char *id);
 
+// The preconditions of announcing, and of opening to everyone. They write nothing.
+bool wf_check_incident_announce(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch);
+bool wf_check_disclose(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch);
+
 #endif

@@ -158,6 +158,12 @@ static bool need_room(struct wf_op *op, const Wf__Incident *inc, struct wf_place
                         WF_PLACE_HOLDS_MAX);
 }
 
+bool wf_check_hold_place(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch)
+{
+    return wf_need_real(op, inc, "hold alerts") && wf_need_open(op, inc, "hold a place") &&
+           wf_need_epoch(op, inc, epoch) && wf_outage_need_commander(op, inc, "hold a place");
+}
+
 void wf_incident_hold_place(struct wf_op *op, const Wf__HoldPlaceRequest *r)
 {
     const Wf__Actor *by = op->actor;
@@ -168,9 +174,7 @@ void wf_incident_hold_place(struct wf_op *op, const Wf__HoldPlaceRequest *r)
                                             .seq = op->s->meta.last_seq,
                                             .at = op->time}};
 
-    if (!inc || !wf_need_real(op, inc, "hold alerts") || !wf_need_open(op, inc, "hold a place") ||
-        !wf_need_epoch(op, inc, r->command_epoch) ||
-        !wf_outage_need_commander(op, inc, "hold a place"))
+    if (!inc || !wf_check_hold_place(op, inc, r->command_epoch))
         return;
     m->matchers = r->matchers;
     m->n_matchers = r->n_matchers;

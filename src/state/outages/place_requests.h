@@ -8,4 +8,7 @@
 void wf_incident_hold_place(struct wf_op *op, const Wf__HoldPlaceRequest *r);
 void wf_incident_release_place(struct wf_op *op, const Wf__ReleasePlaceRequest *r);
 
+// The preconditions of holding any place. It writes nothing.
+bool wf_check_hold_place(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch);
+
 #endif

@@ -165,14 +165,16 @@ bool wf_muster_dismiss_all(struct wf_op *op, const Wf__Incident *inc)
 
 // --- alerts -------------------------------------------------------------------------------------
 
+bool wf_check_takes_alerts(struct wf_op *op, const Wf__Incident *inc)
+{
+    return wf_need_real(op, inc, "have a real alert") && wf_need_open(op, inc, "give it an alert");
+}
+
 const Wf__Incident *wf_need_open_incident(struct wf_op *op, const char *id)
 {
     const Wf__Incident *inc = wf_incident_load(op, id);
 
-    return inc && wf_need_real(op, inc, "have a real alert") &&
-                   wf_need_open(op, inc, "give it an alert")
-               ? inc
-               : NULL;
+    return inc && wf_check_takes_alerts(op, inc) ? inc : NULL;
 }
 
 void wf_muster_tie(struct wf_op *op, struct wf_alert *a, const Wf__Incident *inc)

@@ -47,6 +47,8 @@ void wf_muster_dismiss(struct wf_op *op, int64_t call, const Wf__Actor *by, cons
 // Ends calls to a resolved incident. False if some are left for the next tick.
 bool wf_muster_dismiss_all(struct wf_op *op, const Wf__Incident *inc);
 
+// Checks that the incident is open and no drill.
+bool wf_check_takes_alerts(struct wf_op *op, const Wf__Incident *inc);
 // Returns the incident with that id if it is open and no drill, or NULL after refusing.
 const Wf__Incident *wf_need_open_incident(struct wf_op *op, const char *id);
 // Ties an open alert to the incident, and stores the alert.

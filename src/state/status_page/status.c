@@ -38,7 +38,7 @@ Wf__StatusPost *wf_status_newest(struct wf_db *db, struct wf_arena *a, uint64_t 
     return wf_status_of(wf_status_current(db, a, incident));
 }
 
-static bool may_post(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch)
+bool wf_check_poster(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch)
 {
     const Wf__RoleAssignment *comms = wf_role_find(inc, WF__INCIDENT_ROLE__COMMUNICATIONS, "");
 
@@ -177,9 +177,9 @@ static void answer(struct wf_op *op, Wf__StatusPost *post)
             r->left_out[r->n_left_out++] = post->component_groups[i];
 }
 
-static bool is_allowed(struct wf_op *op, const Wf__Incident *inc, const Wf__PostStatusRequest *r)
+bool wf_check_status_post(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch, int kind)
 {
-    return may_post(op, inc, r->command_epoch) && kind_fits(op, inc, (int)r->kind);
+    return wf_check_poster(op, inc, epoch) && kind_fits(op, inc, kind);
 }
 
 // True if the cluster has not told customers of the incident's end. They would get its older update as the current one
@@ -213,8 +213,9 @@ static void check_superseded(struct wf_op *op, Wf__Incident inc, const Wf__PostS
         inc.state = WF__INCIDENT_STATE__INVESTIGATING;
         inc.resolved_at = inc.reopened_at = NULL;
     }
-    bool allowed =
-        ignores_roles ? kind_fits(&trial, &inc, (int)r->kind) : is_allowed(&trial, &inc, r);
+    bool allowed = ignores_roles
+                       ? kind_fits(&trial, &inc, (int)r->kind)
+                       : wf_check_status_post(&trial, &inc, r->command_epoch, (int)r->kind);
 
     if (ignores_roles) {
         inc.commander = op->spooled->post->commander;
@@ -260,7 +261,8 @@ void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c)
     if (!wf_need_message(op, "request", r) || !(inc = wf_incident_load(op, r->incident_id)))
         return;
     check_fields(op, r);
-    if (!wf_fits(op) || (!wf_accepted_post(op) && !is_allowed(op, inc, r)) ||
+    if (!wf_fits(op) ||
+        (!wf_accepted_post(op) && !wf_check_status_post(op, inc, r->command_epoch, (int)r->kind)) ||
         !draft_fits(op, c->findings, c->n_findings, r->override_findings))
         return;
     uint64_t incident = wf_incident_number(inc->id);
@@ -300,7 +302,7 @@ static Wf__StatusPost *need_post(struct wf_op *op, const Wf__Incident *inc, uint
 {
     struct wf_db *db = &op->s->db;
 
-    if (!wf_fits(op) || !may_post(op, inc, epoch))
+    if (!wf_fits(op) || !wf_check_poster(op, inc, epoch))
         return NULL;
     int64_t seq = wf_db_int(db, 0, "SELECT seq FROM status_posts WHERE incident = ? AND number = ?",
                             "ii", (int64_t)wf_incident_number(inc->id), (int64_t)number);

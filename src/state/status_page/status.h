@@ -24,4 +24,9 @@ void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c);
 void wf_status_edit(struct wf_op *op, const Wf__EditStatusPostCommand *c);
 void wf_status_withdraw(struct wf_op *op, const Wf__WithdrawStatusPostRequest *r);
 
+// Checks that the caller may post, edit and withdraw, and that the epoch is right.
+bool wf_check_poster(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch);
+// The preconditions of a new post of that kind.
+bool wf_check_status_post(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch, int kind);
+
 #endif
