@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "query/chat/chat_home.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/text/words.h"
@@ -21,6 +22,8 @@
 #include "state/core/private_texts.h"
 #include "state/core/queries/audience.h"
 #include "state/core/queries/reader.h"
+#include "state/core/methods.h"
+#include "query/actions/actions.h"
 #include "query/incident/assigned_tasks.h"
 #include "state/incident/incident.h"
 #include "state/alerts/alerts.h"
@@ -42,7 +45,7 @@ struct home {
     struct wf_arena *a;
     const char *user;
     wf_unix_ms now;
-    bool responds; // a viewer gets no buttons
+    struct wf_principal who; // the user, with the rights of a chat command
     Wf__ChatHome *tab;
     Wf__ChatSection *section; // the last
 };
@@ -351,12 +354,14 @@ static void add_incident(struct home *h, const Wf__Incident *inc)
         return;
     if (wf_incident_channel_read(h->db, h->a, wf_incident_number(inc->id), &channel))
         h->section->items[h->section->n_items - 1]->channel = channel.id;
-    if (h->responds)
+    const Wf__ObjectActions *actions = wf_allowed_actions(
+        h->reader, &h->who, wf_arena_printf(h->a, "incident/%s", inc->id), false);
+    if (wf_action_possible(actions, "add_note"))
         wf_chat_button(h->a, card, "Add note", "note %s", inc->id);
-    if (strcmp(inc->commander, h->user) != 0)
-        return;
-    wf_chat_button(h->a, card, "Post sitrep", "sitrep %s new", inc->id);
-    wf_chat_button(h->a, card, "Update status page", "update %s", inc->id);
+    if (wf_action_possible(actions, "post_sitrep"))
+        wf_chat_button(h->a, card, "Post sitrep", "sitrep %s new", inc->id);
+    if (wf_action_possible(actions, "post_status"))
+        wf_chat_button(h->a, card, "Update status page", "update %s", inc->id);
 }
 
 static void add_incidents(struct home *h)
@@ -375,21 +380,31 @@ static void add_incidents(struct home *h)
     end_section(h, "No incident is open.");
 }
 
+// Nobody has admin rights in chat.
+static struct wf_principal chat_user(struct wf_db *db, const char *name)
+{
+    struct wf_principal who = {.kind = WF__ACTOR_KIND__USER, .credential = WF_TRAIT_CHAT};
+    struct wf_user_row row;
+
+    (void)snprintf(who.name, sizeof who.name, "%s", name);
+    if (wf_user_find(db, name, &row))
+        who.role = row.role == WF__ROLE__ADMIN ? WF__ROLE__COMMANDER : row.role;
+    return who;
+}
+
 const Wf__ChatHome *wf_state_chat_home(struct wf_state_reader *r, struct wf_arena *a,
                                        const char *user, wf_unix_ms now)
 {
-    struct wf_user_row row;
     struct home h = {.reader = r,
                      .db = r->db,
                      .a = a,
                      .user = user,
                      .now = now,
-                     .responds = wf_user_find(r->db, user, &row) &&
-                                 wf_role_suffices(row.role, WF__ROLE__RESPONDER),
+                     .who = chat_user(r->db, user),
                      .tab = WF_NEW(a, Wf__ChatHome, wf__chat_home__init)};
 
     h.tab->card = WF_NEW(a, Wf__ChatCard, wf__chat_card__init);
-    if (h.responds) {
+    if (wf_role_suffices(h.who.role, WF__ROLE__RESPONDER)) { // a viewer gets no buttons
         wf_chat_button(a, h.tab->card, "Declare an incident", "declare");
         wf_chat_button(a, h.tab->card, "Take over on-call", "takeover");
         add_alerts(&h);

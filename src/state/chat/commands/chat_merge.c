@@ -42,15 +42,32 @@ void wf_typed_incident_choices(struct wf_typed *t, uint64_t except, Wf__ChatChoi
     }
 }
 
+static void keep_merge_targets(const struct wf_op *op, const Wf__Incident *inc, Wf__ChatCard *card)
+{
+    size_t kept = 0;
+
+    for (size_t i = 0; i < card->n_choices; i++) {
+        struct wf_op trial = *op; // takes the refusal
+        if (wf_check_incident_merge(&trial, inc, card->choices[i]->value, 0))
+            card->choices[kept++] = card->choices[i];
+    }
+    card->n_choices = kept;
+}
+
 static void ask_for_target(struct wf_typed *t, const Wf__Incident *inc)
 {
     Wf__ChatCard *card = wf_typed_card(t);
 
     wf_typed_incident_choices(t, wf_incident_number(inc->id), &card->choices, &card->n_choices);
+    size_t open = card->n_choices;
+    if (wf_has_schema(t->op, WF_SCHEMA_10))
+        keep_merge_targets(t->op, inc, card);
     if (card->n_choices == 0) {
         wf_typed_say(t,
-                     "No other incident is open. To merge %s into a resolved one, type: merge %s "
+                     "%s. To merge %s into a resolved one, type: merge %s "
                      "into INC-42",
+                     open == 0 ? "No other incident is open"
+                               : "No open incident can take this one over",
                      inc->id, inc->id);
         return;
     }
@@ -89,7 +106,8 @@ void wf_verb_merge(struct wf_typed *t)
     }
     wf_typed_skip_fillers(t);
     if (!*t->rest) {
-        if (wf_need_open(op, inc, "merge it"))
+        if (wf_has_schema(op, WF_SCHEMA_10) ? wf_check_incident_merge_source(op, inc)
+                                            : wf_need_open(op, inc, "merge it"))
             ask_for_target(t, inc);
         return;
     }

@@ -367,6 +367,28 @@ static void the_home_tab_is_the_users_own(void **state)
     assert_int_equal(home->n_sections, 1);
 }
 
+static size_t incident_buttons(const char *user)
+{
+    const Wf__ChatHome *home = wf_state_chat_home(rig.w.r, &arena, user, rig.w.now);
+
+    return home->sections[home->n_sections - 1]->items[0]->card->n_buttons;
+}
+
+static void an_incident_offers_what_its_rules_accept(void **state)
+{
+    (void)state;
+    assert_int_equal(declare(&rig.w, "sam", "Down"), WF_OK);
+    assert_int_equal(claim(&rig.w, "tia", WF__INCIDENT_ROLE__SCRIBE, "", ""), WF_OK);
+    assert_int_equal(incident_buttons("sam"), 3);
+    assert_int_equal(incident_buttons("tia"), 2); // a note and a sitrep
+    assert_int_equal(incident_buttons("ada"), 1); // chat gives no admin rights
+    assert_int_equal(incident_buttons("vic"), 0);
+    ok("sam", "declare_restricted", "'request':{'title':'Quiet'},'visibility':1,'salt':" KEY);
+    assert_has(type("sam", "merge INC-1"), "No open incident can take this one over");
+    assert_has(type("sam", "merge INC-2"), "merge INC-2 into INC-1");
+    assert_has(type("tia", "merge INC-2"), "commands INC-2");
+}
+
 #define SLACK_TEST(name) cmocka_unit_test_setup_teardown(name, open_slack, close_slack)
 
 int main(void)
@@ -385,6 +407,7 @@ int main(void)
         SLACK_TEST(a_takeover_lasts_an_hour_and_warns_of_its_conflicts),
         SLACK_TEST(only_a_real_handoff_is_announced_and_only_in_chat),
         SLACK_TEST(the_home_tab_is_the_users_own),
+        SLACK_TEST(an_incident_offers_what_its_rules_accept),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
