@@ -9,6 +9,7 @@ import {
   type RoleAssignment,
 } from '$proto/incident_pb';
 import type { StatusPost } from '$proto/status_pb';
+import { readActions, type Actions } from './actions';
 import { incidents } from './cluster';
 import { query, type Query } from './live';
 import { moment } from './time';
@@ -59,16 +60,29 @@ export function roleLine(verb: string, id: string, { role, group }: Post) {
   return `role ${verb} ${numberOf(id)} ${roleNames[role].toLowerCase()}${group && ` --group '${group.replaceAll("'", "'\\''")}'`}`;
 }
 
+// The name of an action on a role, such as "offer/operations/database".
+const roleKeys = ['', 'commander', 'operations', 'communications', 'scribe', 'liaison'];
+export const roleAction = (verb: string, { role, group }: Post): string =>
+  `${verb}/${roleKeys[role]}${group && `/${group}`}`;
+
 export const holds = (incident: Incident, user: string, role: IncidentRole) =>
   incident.roles.some((post) => post.role === role && post.holder === user);
+
+// The brief, and what this user can do with the incident.
+export type Brief = GetBriefResponse & { actions: Actions };
+
+async function readBrief(incidentId: string): Promise<Brief> {
+  const [brief, actions] = await Promise.all([incidents.getBrief({ incidentId }), readActions('incident', incidentId)]);
+  return Object.assign(brief, { actions });
+}
 
 // The events of alerts name no incident. A pager event without a service may be about a new responder request,
 // and an event without an alert about a deploy.
 export function briefOf(incidentId: string) {
-  const brief: Query<GetBriefResponse> = query(
-    () => incidents.getBrief({ incidentId }),
+  const brief: Query<Brief> = query(
+    () => readBrief(incidentId),
     ({ incidentId: id, what, noQuorum }) =>
-      noQuorum
+      noQuorum || what.case === 'access' || what.case === 'declared' // another incident can take this one over
         ? true
         : what.case === 'pager'
           ? !what.value.service ||

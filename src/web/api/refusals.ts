@@ -72,7 +72,10 @@ export async function reword(error: ConnectError, method: string) {
       (typeof entry === 'function' ? entry(names, violation) : entry) ||
       resources
         .reduce((text, resource, i) => withName(text, resource, found[i]), message.replace(COMMANDS, ''))
-        .replace(/\b\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) => (Date.parse(time) ? local(Date.parse(time)) : time))
+        .replace(/\b(\d{4}-\d\d-\d\d)[T ]([\d:.]+)(?:Z| UTC)/g, (text, day, time) => {
+          const ms = Date.parse(`${day}T${time}Z`);
+          return ms ? local(ms) : text;
+        })
     );
   }
 

@@ -37,7 +37,7 @@
     <Problem text={$answer.error ?? $brief.error} />
     {#if $answer.data === null}
       <div class="card">
-        <Empty title="No post-mortem yet" text="Resolving the incident creates it.">
+        <Empty of={$answer} title="No post-mortem yet" text="Resolving the incident creates it.">
           <a class="button" href={roomOf(id)}>View incident</a>
         </Empty>
       </div>

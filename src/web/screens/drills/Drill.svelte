@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Duration } from '@bufbuild/protobuf/wkt';
   import { DrillService } from '$proto/drill_pb';
+  import { readActions } from '../../api/actions';
   import { client } from '../../api/client';
   import { query } from '../../api/live';
   import { duration, local, moment, span } from '../../api/time';
@@ -9,12 +10,18 @@
   import PageHead from '../../parts/PageHead.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { resourceName } from '../../shell/names.svelte';
-  import { me, nameOf } from '../../shell/who.svelte';
+  import { nameOf } from '../../shell/who.svelte';
 
   const { name: incidentId }: { name: string } = $props();
   const drills = client(DrillService);
   const answer = query(
-    () => drills.getDrill({ incidentId }),
+    async () => {
+      const [{ drill }, actions] = await Promise.all([
+        drills.getDrill({ incidentId }),
+        readActions('incident', incidentId),
+      ]);
+      return { drill, actions };
+    },
     (event) => event.incidentId === incidentId || event.what.case === 'pager',
   );
   const drill = $derived($answer.data?.drill);
@@ -28,7 +35,7 @@
     parent={['Drills', '/drills']}
     text={drill && `Started ${local(moment(drill.startedAt))} by ${nameOf(drill.director)}`}
   >
-    {#if drill && !drill.endedAt && me.responds}<button onclick={() => (stopping = true)}>Stop drill</button>{/if}
+    {#if $answer.data?.actions.can('stop_drill')}<button onclick={() => (stopping = true)}>Stop drill</button>{/if}
     {#if drill}<a class="button go" href="/i/{drill.incidentId.replace('INC-', '')}">Open incident</a>{/if}
   </PageHead>
   <Problem text={$answer.error} />

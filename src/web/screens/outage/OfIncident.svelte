@@ -9,8 +9,7 @@
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import type { Action } from '../../shell/actions.svelte';
-  import { me } from '../../shell/who.svelte';
-  import { asCommander } from '../room/command';
+  import { asCommander, HOLD_A_PLACE } from '../room/command';
   import NameCause from './NameCause.svelte';
   import { Naming } from './naming.svelte';
   import Panel from './Panel.svelte';
@@ -28,7 +27,7 @@
   const sending = new Sending(),
     naming = new Naming(() => ({ around, incident, shown, onchange }));
   const alone = $derived($link.state === 'no quorum');
-  const offered = $derived(me.responds && incident.commander === me.name ? around.sharedPlace : undefined);
+  const offered = $derived(actions.some(({ label }) => label === HOLD_A_PLACE) ? around.sharedPlace : undefined);
   const hold = (matcher: string): Promise<boolean> =>
     sending.run(() => incidents.holdPlace({ ...asCommander(incident), matchers: [matcher] }).then(onchange));
   // Only one proposal asks for attention.

@@ -4,9 +4,9 @@
   import { AlertService } from '$proto/alert_pb';
   import { AvailabilityService, type TimeOff } from '$proto/availability_pb';
   import { RiskKind } from '$proto/common_pb';
-  import { DrillService } from '$proto/drill_pb';
   import type { Incident } from '$proto/incident_pb';
   import { ScheduleService } from '$proto/schedule_pb';
+  import { readTargets } from '../../api/actions';
   import { all, client } from '../../api/client';
   import { isPrivate } from '../../api/incident';
   import { link } from '../../api/link';
@@ -58,15 +58,7 @@
     () => {}, // paging must work without this
   );
 
-  // A drill pages only its participants. Undefined for a real incident, and if they cannot be read.
-  const participants = untrack(() => incident.drill)
-    ? client(DrillService)
-        .getDrill({ incidentId: untrack(() => incident.id) })
-        .then(
-          ({ drill }) => drill?.participants,
-          () => undefined,
-        )
-    : undefined;
+  const actions = untrack(() => readTargets('incident', incident.id, 'add_responders'));
 
   // "until Fri 8 January", which is the last day away. Undefined if the person has no time off now.
   function awayUntil(user: string) {
@@ -110,7 +102,7 @@
   async function page(token: string, search = '') {
     if (token) return { items: [], next: '' }; // the rest is found by typing more
     const [allowed, duty, ...pages] = await Promise.all([
-      participants,
+      actions,
       timeOff.then(() => onCall),
       teams.page('', search),
       schedules.page('', search),
@@ -128,8 +120,8 @@
         note: note(name),
       }));
     const items = [
-      ...responders()
-        .filter(([user]) => allowed?.includes(user) ?? true)
+      ...allowed
+        .targets('add_responders', responders(), ([user]) => user)
         .filter(([user, name]) => user !== me.name && matches(`${user} ${name}`, search.replaceAll('"', '')))
         .map(([user, displayName]) => ({ name: `@${user}`, displayName, note: aboutPerson(user, onDuty.has(user)) })),
       ...of(0, '+', () => 'Team'),

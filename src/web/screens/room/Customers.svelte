@@ -3,6 +3,7 @@
 <script lang="ts">
   import { CustomerService, Outreach, type AffectedCustomer } from '$proto/customer_pb';
   import { IncidentState, Severity, type Incident } from '$proto/incident_pb';
+  import type { Actions } from '../../api/actions';
   import { client, revisionOf } from '../../api/client';
   import { isOpen } from '../../api/incident';
   import { query } from '../../api/live';
@@ -11,11 +12,18 @@
   import Icon from '../../parts/Icon.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { versions } from '../../parts/questionEdit';
-  import { me, nameOf } from '../../shell/who.svelte';
+  import { nameOf } from '../../shell/who.svelte';
   import type { Ask } from './command';
   import { contacted, type Summary } from './waiting.svelte';
 
-  const { incident, summary, ask }: { incident: Incident; summary: Summary; ask: Ask } = $props();
+  interface Props {
+    incident: Incident;
+    actions: Actions;
+    summary: Summary;
+    ask: Ask;
+  }
+  const { incident, actions, summary, ask }: Props = $props();
+  const records = $derived(actions.can('record_outreach'));
   const api = client(CustomerService);
   const read = () => api.listAffectedCustomers({ incidentId: incident.id, pageSize: 1000 });
   const list = query(
@@ -127,7 +135,7 @@
     <small class="end">
       {#if summary.keyCustomers}{contacted(summary)}{/if}
     </small>
-    {#if me.responds && others.length}
+    {#if records && others.length}
       <button class="compact" aria-label="Add customer" onclick={add}><Icon name="plus" />Add</button>
     {/if}
   </header>
@@ -139,7 +147,7 @@
           <th>Customer</th>
           <th>Account owner</th>
           <th>Contact</th>
-          {#if me.responds}<th><span class="off">Actions</span></th>{/if}
+          {#if records}<th><span class="off">Actions</span></th>{/if}
         </tr>
       </thead>
       <tbody>
@@ -171,7 +179,7 @@
               {/if}
               {#if row.note}<small><bdi>{row.note}</bdi></small>{/if}
             </td>
-            {#if me.responds}
+            {#if records}
               {const verb = $derived(waits(row) ? 'Mark contacted' : 'Edit')}
               <td class="act">
                 <button

@@ -1,13 +1,13 @@
 <!-- The form for a sitrep or a status update, in place of the next step. -->
 <script lang="ts">
-  import type { GetBriefResponse, Incident } from '$proto/incident_pb';
-  import { isPrivate } from '../../api/incident';
+  import type { Incident } from '$proto/incident_pb';
+  import { isPrivate, type Brief } from '../../api/incident';
   import Post from './Post.svelte';
   import { entryOf } from './postEdit';
   import Sitrep from './Sitrep.svelte';
 
   interface Props {
-    brief: GetBriefResponse;
+    brief: Brief;
     incident: Incident;
     writing: 'sitrep' | 'post';
     close: () => void;

@@ -3,14 +3,17 @@
   import { untrack } from 'svelte';
   import { IncidentRole, IncidentState, PromptKind, type Incident, type Prompt } from '$proto/incident_pb';
   import { StatusKind, type StatusPost } from '$proto/status_pb';
+  import type { Actions } from '../../api/actions';
   import { incidents } from '../../api/cluster';
   import { holds, isOpen, isPrivate, roomOf, toldAt } from '../../api/incident';
   import { query } from '../../api/live';
   import { MINUTE, countdown, duration, moment, now, wallClock } from '../../api/time';
   import { count } from '../../api/words';
   import Icon from '../../parts/Icon.svelte';
+  import None from '../../parts/None.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
+  import Steady from '../../parts/Steady.svelte';
   import { go } from '../../shell/router.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
   import { asCommander, type Ask } from './command';
@@ -26,13 +29,14 @@
     status?: StatusPost;
     isPublic: boolean; // it has an open entry on the status page
     summary: Summary;
-    posts: boolean; // I may tell customers
+    actions: Actions;
     reported: boolean; // the incident has a sitrep
     write: (what: 'sitrep' | 'post') => void;
     ask: Ask;
   }
   interface Step {
     name: string;
+    action?: string; // the step is left out unless the server allows it
     text: string;
     verb: string;
     key?: string;
@@ -41,7 +45,7 @@
     run: () => unknown;
     prompt?: Prompt;
   }
-  let { incident, status, isPublic, summary, posts, reported, write, ask }: Props = $props();
+  let { incident, status, isPublic, summary, actions, reported, write, ask }: Props = $props();
   const putOff = $state<Record<string, number>>({});
   const incidentId = untrack(() => incident.id),
     sending = new Sending();
@@ -83,6 +87,7 @@
     const told = toldAt(incident, status);
     const post = (text: string) => ({
       name: 'post',
+      action: 'post_status',
       text,
       verb: 'Post status update',
       key: 'P',
@@ -90,6 +95,7 @@
     });
     const sitrep = (text: string) => ({
       name: 'sitrep',
+      action: 'post_sitrep',
       text,
       verb: 'Write sitrep',
       key: 'S',
@@ -101,16 +107,10 @@
       verb,
       run: () => go(`${roomOf(incidentId)}?tab=customers`),
     });
-    const decide = (text: string, verb: string, to: IncidentState) => ({
-      name: verb,
-      text,
-      verb,
-      run: () => ask((q) => q.changeState(incident, to, isPublic)),
-    });
+
     if (!isOpen(incident)) {
       const unfinished = !incident.drill && status && status.kind !== StatusKind.RESOLVED; // a drill publishes nothing
-      if (posts && (isPublic || unfinished) && !incident.duplicateOf)
-        yield post('The status page still shows this incident as open');
+      if (isPublic || unfinished) yield post('The status page still shows this incident as open');
       if (comms === me.name && summary.unansweredTickets)
         yield customers(
           'Answer tickets',
@@ -134,8 +134,14 @@
     }
     const command = () =>
       sending.run(() => incidents.claimRole({ incidentId, role: IncidentRole.COMMANDER, reason: 'first responder' }));
-    if (incident.drill && incident.roles[0].awaited && !leads && me.commands)
-      yield { name: 'claim', text: 'Nobody has taken command yet', verb: 'Take command', run: command };
+    if (incident.drill && incident.roles[0].awaited)
+      yield {
+        name: 'claim',
+        action: 'claim/commander',
+        text: 'Nobody has taken command yet',
+        verb: 'Take command',
+        run: command,
+      };
     const left = moment(incident.nextSitrepDueAt) - $now,
       sure = incident.state !== IncidentState.INVESTIGATING;
     const next = `Sitrep ${incident.lastSitrep + 1}`,
@@ -151,12 +157,20 @@
     if (prompt?.kind === PromptKind.HAND_OVER)
       yield {
         name: 'offer',
+        action: 'offer/commander',
         text: prompt.text,
         verb: 'Hand off command',
         run: () => ask((q) => q.offerRole(incident, incident.roles[0])),
         prompt,
       };
-    if (leads && !sure) yield decide('Is this a real incident?', 'Confirm', IncidentState.CONFIRMED);
+    if (leads && !sure)
+      yield {
+        name: 'confirm',
+        action: 'confirm',
+        text: 'Is this a real incident?',
+        verb: 'Confirm',
+        run: () => ask((q) => q.changeState(incident, 'confirm', isPublic)),
+      };
     if ((leads || scribes) && sure && !reported && left >= SOON) yield sitrep('There is no sitrep yet');
     const promised = moment(summary.updateDueAt) || (told && moment(status?.nextUpdateAt)),
       owner = summary.updateOwner || comms;
@@ -183,11 +197,13 @@
   }
 
   const due = $derived(
-    [...steps()].filter(({ name }) => !(putOff[name] > $now)).sort((a, b) => +!a.overdue - +!b.overdue),
+    [...steps()]
+      .filter(({ name, action }) => !(putOff[name] > $now) && (!action || actions.can(action)))
+      .sort((a, b) => +!a.overdue - +!b.overdue),
   );
   const step = $derived(due.at(0));
   const then = $derived(due.at(1));
-  const mayEnd = $derived(isOpen(incident) && incident.commander === me.name);
+  const mayEnd = $derived(actions.can('resolve') && incident.commander === me.name);
 </script>
 
 {#if step}
@@ -203,7 +219,7 @@
       <Problem text={sending.error} />
     </div>
     <button class="plain" aria-disabled={sending.busy} onclick={() => later(step)}>
-      {sending.busy ? 'Sending' : 'Later'}
+      <Steady text={sending.busy ? 'Sending' : 'Later'} fits={['Later', 'Sending']} />
     </button>
     <button class="go" onclick={step.run}>
       {step.verb}
@@ -212,12 +228,9 @@
   </section>
 {:else if mayEnd}
   <div class="row calm dim">
-    <Icon name="check" class="ok" />
-    <span class="grow">Nothing is due.</span>
-    <button
-      class="compact narrow"
-      onclick={() => ask((q) => q.changeState(incident, IncidentState.RESOLVED, isPublic))}
-    >
+    {#if $prompts.data}<Icon name="check" class="ok" />{/if}
+    <span class="grow"><None of={$prompts}>Nothing is due.</None></span>
+    <button class="compact narrow" onclick={() => ask((q) => q.changeState(incident, 'resolve', isPublic))}>
       Resolve
     </button>
   </div>

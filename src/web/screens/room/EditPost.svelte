@@ -24,9 +24,10 @@
     incident: Incident;
     post: StatusPost;
     hasStates: boolean; // its states count on the status page
+    hasComponents: boolean; // the page would show a change of them, and not only the feeds
     onclose: () => void;
   }
-  let { incident, post, hasStates, onclose }: Props = $props();
+  let { incident, post, hasStates, hasComponents, onclose }: Props = $props();
   const api = client(StatusService),
     number = untrack(() => post.number);
 
@@ -96,7 +97,9 @@
       bind:value={fields.title}
     />
   </label>
-  {#key edit.merges}<Groups chosen={fields.components} onchange={(names) => (fields.components = names)} />{/key}
+  {#if hasComponents}
+    {#key edit.merges}<Groups chosen={fields.components} onchange={(names) => (fields.components = names)} />{/key}
+  {:else}<p class="dim">To change which components were affected, edit a post from before the outage ended.</p>{/if}
   {#if hasStates}
     <ComponentStates
       components={fields.components}

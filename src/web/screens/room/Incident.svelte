@@ -1,9 +1,9 @@
 <!-- The incident screen once its brief has arrived, and everything that can be done there. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import { IncidentRole, IncidentState, type GetBriefResponse, type Incident } from '$proto/incident_pb';
+  import { IncidentRole, type Incident } from '$proto/incident_pb';
   import { overview } from '../../api/cluster';
-  import { holds, isOpen, isPrivate, numberOf, roomOf, severities } from '../../api/incident';
+  import { holds, isOpen, isPrivate, numberOf, roleAction, roomOf, severities, type Brief } from '../../api/incident';
   import { link } from '../../api/link';
   import { Timeline } from '../../api/timeline';
   import Health from '../../parts/Health.svelte';
@@ -14,7 +14,7 @@
   import { offer, type Action } from '../../shell/actions.svelte';
   import { go, param } from '../../shell/router.svelte';
   import { me } from '../../shell/who.svelte';
-  import { edges, others, type Question } from './command';
+  import { basicRoles, HOLD_A_PLACE, stateChanges, type Question, type StateChange } from './command';
   import Composer from './Composer.svelte';
   import Details from './Details.svelte';
   import Due from './Due.svelte';
@@ -27,7 +27,7 @@
   import { Unread } from './unread.svelte';
   import { customersOf } from './waiting.svelte';
 
-  const { brief, incident, reload }: { brief: GetBriefResponse; incident: Incident; reload: () => void } = $props();
+  const { brief, incident, reload }: { brief: Brief; incident: Incident; reload: () => void } = $props();
   const id = untrack(() => incident.id),
     n = numberOf(id),
     timeline = new Timeline(id),
@@ -42,7 +42,7 @@
     holding = $state(false),
     writing = $state<'sitrep' | 'post'>(),
     work = $state<HTMLElement>();
-  const wide = $derived(width >= 1024); // the responders are beside the tabs, instead of in one
+  const wide = $derived(width >= 1024); // the outage and the responders are beside the tabs
   const tab = $derived(
     [incident.drill || 'deploys', 'tasks', 'customers', wide || 'people'].includes(tabParam.value)
       ? tabParam.value
@@ -54,17 +54,16 @@
   const events = $derived($timeline.events);
   const news = $derived(unread.among(events));
 
-  const works = $derived(me.responds && isOpen(incident));
-  const leads = $derived(me.responds && (incident.commander === me.name || me.admin));
-  const reports = $derived(works && (leads || holds(incident, me.name, IncidentRole.SCRIBE)));
-  const posts = $derived(leads || (me.responds && holds(incident, me.name, IncidentRole.COMMUNICATIONS)));
+  const actions = $derived(brief.actions);
+  const can = (name: string): boolean => actions.can(name);
+  // The server would page people for a resolved incident too, only to dismiss them.
+  const invites = $derived(can('add_responders') && isOpen(incident));
+  const communicates = $derived(can('post_status') && holds(incident, me.name, IncidentRole.COMMUNICATIONS));
   const isPublic = $derived(!!brief.statusEntry);
   const alone = $derived($link.state === 'no quorum');
-  // The reasons of disabled actions. One server accepts only posts, and for a private incident only status updates.
-  const needsQuorum = $derived(alone ? 'Needs a quorum' : undefined);
-  const postNeedsQuorum = $derived(isPrivate(incident) ? needsQuorum : undefined);
-  const unless = (raises: boolean) => (raises && isOpen(incident) ? postNeedsQuorum : needsQuorum);
-  const own = $derived(incident.roles.find(({ holder }) => holder === me.name));
+  const whyNot = (name: string): string | undefined =>
+    alone && actions.get(name)?.needsQuorum ? 'Needs a quorum' : undefined;
+  const own = $derived(incident.roles.find((post) => post.holder === me.name && can(roleAction('offer', post))));
   const anyProvisional = $derived($overview.data?.open.some((open) => open.incident!.provisionalIds.length));
   // The events of an incident that only this server has come through no stream.
   $effect(() => void (incident.provisionalIds.includes(id) && timeline.refresh()));
@@ -96,99 +95,95 @@
     document.getElementById('note')?.focus();
   }
 
-  const asks = (label: string, cli: string, question: Question, key?: string): Action => ({
-    label,
-    cli,
-    key,
-    run: () => ask(question),
-    disabled: needsQuorum,
-  });
-  const asksToPost: typeof asks = (...args) => ({ ...asks(...args), disabled: postNeedsQuorum });
-  const some = (...actions: (Action | false | undefined)[]) => actions.filter((action) => !!action);
+  // The entry of a menu, if the server says that this user can take the action.
+  const allowed = (name: string, action: Action): Action | false => can(name) && { ...action, disabled: whyNot(name) };
+  const asks = (name: string, label: string, cli: string, question: Question, key?: string): Action | false =>
+    allowed(name, { label, cli, key, run: () => ask(question) });
+  const some = (...entries: (Action | false | undefined)[]): Action[] => entries.filter((entry) => !!entry);
   const forState = $derived(
-    ((isOpen(incident) ? leads : me.commands) ? edges[incident.state] : []).map(([to, label, verb]) => ({
-      ...asks(label, `incident ${verb} ${n}`, (q) => q.changeState(incident, to, isPublic)),
-      disabled: unless(to > incident.state && to !== IncidentState.RESOLVED),
-    })),
+    some(
+      ...Object.entries(stateChanges).map(([name, [, label, verb]]) =>
+        asks(name, label, `incident ${verb} ${n}`, (q) => q.changeState(incident, name as StateChange, isPublic)),
+      ),
+    ),
   );
   const forSeverity = $derived(
-    (leads ? severities : [])
-      .filter(([severity]) => +severity !== incident.severity)
-      .map(([severity, label]) => ({
-        label,
-        run: () => ask((q) => q.changeSeverity(incident, +severity)),
-        disabled: unless(+severity < incident.severity),
-      })),
+    some(
+      ...severities.map(([severity, label]) =>
+        allowed(`set_severity/${severity}`, { label, run: () => ask((q) => q.changeSeverity(incident, +severity)) }),
+      ),
+    ),
   );
+  const offering = $derived(can('offer_new_group') || !own ? 'offer_new_group' : roleAction('offer', own));
+  const claim = $derived(basicRoles.map((post) => roleAction('claim', post)).find(can));
   const forRoles = $derived(
     some(
-      works &&
-        incident.commander === me.name &&
-        asksToPost('Hand off command', `ic offer ${n} NAME`, (q) => q.offerRole(incident, incident.roles[0])),
-      works &&
-        (leads || own) &&
-        asksToPost(
-          'Offer a role',
-          `role offer ${n} ROLE NAME`,
-          (q) => q.offerRole(incident, leads ? undefined : own),
-          'o',
+      incident.commander === me.name &&
+        asks('offer/commander', 'Hand off command', `ic offer ${n} NAME`, (q) =>
+          q.offerRole(incident, incident.roles[0]),
         ),
-      works &&
-        alone &&
-        me.commands &&
-        incident.commander !== me.name &&
-        asksToPost('Take command', `ic claim ${n} REASON --without-quorum`, (q) => q.takeCommand(incident)),
-      works && asksToPost('Take a role', `role claim ${n} ROLE`, (q) => q.claimRole(incident)),
+      asks(
+        offering,
+        'Offer a role',
+        `role offer ${n} ROLE NAME`,
+        (q) => q.offerRole(incident, can('offer_new_group') ? undefined : own),
+        'o',
+      ),
+      alone &&
+        asks('claim/commander', 'Take command', `ic claim ${n} REASON --without-quorum`, (q) =>
+          q.takeCommand(incident),
+        ),
+      !!claim && asks(claim, 'Take a role', `role claim ${n} ROLE`, (q) => q.claimRole(incident, actions)),
     ),
   );
   const forWriting = $derived(
     some(
-      reports && {
+      allowed('post_sitrep', {
         label: 'Write a sitrep',
         key: 's',
         cli: `sitrep post ${n}`,
         run: () => write('sitrep'),
-        disabled: postNeedsQuorum,
-      },
-      posts && { label: 'Post a status update', key: 'p', cli: `status post ${n} KIND TEXT`, run: () => write('post') },
+      }),
+      allowed('post_status', {
+        label: 'Post a status update',
+        key: 'p',
+        cli: `status post ${n} KIND TEXT`,
+        run: () => write('post'),
+      }),
     ),
   );
   const forOutage = $derived(
     some(
-      works &&
-        !incident.drill &&
-        incident.commander === me.name && {
-          label: 'Hold a place',
-          cli: `incident hold ${n} --match region=NAME`,
-          run: () => (holding = true),
-          disabled: needsQuorum,
-        },
-      works && !incident.drill && asks('Attach an alert', `alert attach ALERT ${n}`, (q) => q.attachAlert(incident)),
+      allowed('hold_place', {
+        label: HOLD_A_PLACE,
+        cli: `incident hold ${n} --match region=NAME`,
+        run: () => (holding = true),
+      }),
+      asks('attach_alert', 'Attach an alert', `alert attach ALERT ${n}`, (q) => q.attachAlert(incident)),
     ),
   );
   const forIncident = $derived(
     some(
       ...forOutage,
-      me.responds && asks('Add a link', `link add ${n} URL`, (q) => q.addLink(incident)),
-      me.responds && asks('Record impact', `impact set ${n}`, (q) => q.setImpact(incident)),
-      leads && asks('Edit incident', `incident update ${n}`, (q) => q.edit(incident)),
-      leads && asks('Correct start and end', `incident update ${n} --start TIME`, (q) => q.correctTimes(incident)),
-      leads &&
-        works &&
-        others(incident).length > 0 &&
-        asks('Merge', `incident merge ${n} INTO`, (q) => q.merge(incident)),
+      asks('add_link', 'Add a link', `link add ${n} URL`, (q) => q.addLink(incident)),
+      asks('set_impact', 'Record impact', `impact set ${n}`, (q) => q.setImpact(incident)),
+      asks('edit', 'Edit incident', `incident update ${n}`, (q) => q.edit(incident)),
+      asks('edit', 'Correct start and end', `incident update ${n} --start TIME`, (q) => q.correctTimes(incident)),
+      asks('merge', 'Merge', `incident merge ${n} INTO`, (q) => q.merge(incident)),
       incident.drill && { label: 'Drill report', cli: `drill report ${n}`, run: () => go(`/drills/${id}`) },
       { label: 'Read the brief', key: 'b', cli: `brief ${n}`, run: () => go(`${roomOf(n)}/brief`) },
     ),
   );
   offer(() => [
-    me.responds && { label: 'Add a note', key: 'n', cli: `note add ${n} TEXT`, run: writeNote },
+    can('add_note') && { label: 'Add a note', key: 'n', cli: `note add ${n} TEXT`, run: writeNote },
     ...forWriting,
     ...forState,
     ...forRoles,
-    works && { label: 'Add responders', cli: `page WHO WHY --incident ${n}`, run: add },
-    me.responds && asks('Add a task', `task add ${n} TITLE`, (q) => q.addTask(incident), 't'),
-    me.responds && asks('Add a vendor ticket', `vendor set ${n} VENDOR TICKET STATE`, (q) => q.addTicket(incident)),
+    invites && { label: 'Add responders', cli: `page WHO WHY --incident ${n}`, run: add },
+    asks('add_task', 'Add a task', `task add ${n} TITLE`, (q) => q.addTask(incident), 't'),
+    asks('add_vendor_ticket', 'Add a vendor ticket', `vendor set ${n} VENDOR TICKET STATE`, (q) =>
+      q.addTicket(incident),
+    ),
     ...forIncident,
   ]);
 
@@ -207,7 +202,7 @@
 {/snippet}
 
 {#snippet invite()}
-  {#if works}<button class="invite" onclick={add}><Icon name="adduser" class="wide" />Add responders</button>{/if}
+  {#if invites}<button class="invite" onclick={add}><Icon name="adduser" class="wide" />Add responders</button>{/if}
 {/snippet}
 
 {#snippet responders()}
@@ -219,11 +214,27 @@
           <Menu class="compact plain" actions={forRoles}>Assign roles<Icon name="down" /></Menu>
         </span>{/if}
     </div>
-    {#if wide}{@render invite()}{/if}
-    <Responders {incident} {roster} onadd={works ? add : undefined} />
+    {#if wide || communicates}{@render invite()}{/if}
+    <Responders {incident} {roster} {actions} onadd={invites ? add : undefined} />
   </section>
 {/snippet}
 
+{#snippet panels()}
+  {#if !incident.provisionalIds.includes(id)}
+    {#await import('../outage/Causes.svelte') then { default: Causes }}
+      <Causes {incident} shown={brief.alerts} actions={forOutage} bind:holding />
+    {:catch}
+      <Problem text={NOT_LOADED} />
+    {/await}
+  {/if}
+  {#if brief.unreached.length}
+    {#await import('./Unreached.svelte') then { default: Unreached }}
+      <Unreached {brief} />
+    {:catch}
+      <Problem text="Some recipients have not been reached. Reload to see them." />
+    {/await}
+  {/if}
+{/snippet}
 {#snippet health()}
   {#if brief.health.length}
     <section>
@@ -248,7 +259,8 @@
 
 <main>
   <Head {incident} status={brief.status} promised={summary.updateDueAt} severities={forSeverity} states={forState}>
-    {#if !wide}{@render invite()}{/if}
+    {#if !wide && communicates}<button class="invite" onclick={() => write('post')}>Status update</button>
+    {:else if !wide}{@render invite()}{/if}
     {#if incident.callUrl && isOpen(incident)}
       <a class="button" href={incident.callUrl} target="_blank" rel="noreferrer"><Icon name="video" />Join call</a>
     {/if}
@@ -256,13 +268,13 @@
     {:else if !isOpen(incident) && !isPrivate(incident)}<a class="button" href="{roomOf(n)}/review">
         <Icon name="doc" />Post-mortem
       </a>
-    {:else if leads && works}
+    {:else if isOpen(incident) && can('resolve')}
       <button
         class="wide"
-        disabled={alone}
-        onclick={() => ask((q) => q.changeState(incident, IncidentState.RESOLVED, isPublic))}
+        disabled={!!whyNot('resolve')}
+        onclick={() => ask((q) => q.changeState(incident, 'resolve', isPublic))}
       >
-        <Icon name="check" />Resolve{alone ? ' (needs a quorum)' : ''}
+        <Icon name="check" />Resolve{whyNot('resolve') ? ' (needs a quorum)' : ''}
       </button>
     {/if}
     <Menu label="More actions" actions={[...forWriting, ...forRoles, ...(wide ? [] : forState), ...forIncident]}>
@@ -274,7 +286,7 @@
       {#if loadFailed}<Problem text={NOT_LOADED} />{/if}
       {#if incident.visibility}
         {#await import('./Restriction.svelte') then { default: Restriction }}
-          <Restriction {incident} members={brief.members} {leads} {ask} />
+          <Restriction {incident} members={brief.members} {actions} {ask} />
         {:catch}
           <Problem text={NOT_LOADED} />
         {/await}
@@ -285,9 +297,9 @@
         {:catch}
           <Problem text="The form could not be loaded. Check your connection and reload." />
         {/await}
-      {:else if alone && works}
+      {:else if alone && isOpen(incident)}
         {#await import('./OutageSteps.svelte') then { default: OutageSteps }}
-          <OutageSteps {brief} {incident} {reports} {posts} {write} {ask} />
+          <OutageSteps {brief} {incident} {write} {ask} />
         {:catch}
           <Problem text={NOT_LOADED} />
         {/await}
@@ -296,38 +308,25 @@
           status={brief.status}
           {isPublic}
           {summary}
-          {posts}
+          {actions}
           reported={!!brief.sitrep}
           {write}
           {ask}
         />{/if}
-      {#if works && brief.possibleDuplicateOf}
+      {#if me.responds && isOpen(incident) && brief.possibleDuplicateOf}
         {#await import('./ReturnedOutage.svelte') then { default: ReturnedOutage }}
-          <ReturnedOutage {brief} {incident} {leads} {ask} />
+          <ReturnedOutage {brief} {incident} {ask} />
         {:catch}
           <Problem text={NOT_LOADED} />
         {/await}
-      {:else if leads && works && anyProvisional && $link.state === 'live'}
+      {:else if can('merge') && anyProvisional && $link.state === 'live'}
         {#await import('./PossibleDuplicate.svelte') then { default: PossibleDuplicate }}
           <PossibleDuplicate {incident} {ask} />
         {:catch}
           <Problem text={NOT_LOADED} />
         {/await}
       {/if}
-      {#if !incident.provisionalIds.includes(id)}
-        {#await import('../outage/Causes.svelte') then { default: Causes }}
-          <Causes {incident} shown={brief.alerts} actions={forOutage} bind:holding />
-        {:catch}
-          <Problem text={NOT_LOADED} />
-        {/await}
-      {/if}
-      {#if brief.unreached.length}
-        {#await import('./Unreached.svelte') then { default: Unreached }}
-          <Unreached {brief} />
-        {:catch}
-          <Problem text="Some recipients have not been reached. Reload to see them." />
-        {/await}
-      {/if}
+      {#if !wide}{@render panels()}{/if}
       {#if brief.sitrep}<LatestSitrep sitrep={brief.sitrep} short />{/if}
       {#if !wide}{@render health()}{/if}
       <nav class="tabs" aria-label="Incident">
@@ -343,12 +342,12 @@
       {#if tab === 'timeline'}
         <div class="stack tight">
           <h2 class="off">Timeline</h2>
-          {#if me.responds}
+          {#if can('add_note')}
             <Composer {id}>
-              {#if reports}<button type="button" class="compact plain wide" onclick={() => write('sitrep')}>
+              {#if can('post_sitrep')}<button type="button" class="compact plain wide" onclick={() => write('sitrep')}>
                   Sitrep <kbd>S</kbd>
                 </button>{/if}
-              {#if posts}<button type="button" class="compact plain wide" onclick={() => write('post')}>
+              {#if can('post_status')}<button type="button" class="compact plain wide" onclick={() => write('post')}>
                   Status update <kbd>P</kbd>
                 </button>{/if}
             </Composer>
@@ -360,12 +359,14 @@
         {#await import('./tabs') then { Customers, Deploys, Posts, Support, Tasks }}
           {#if tab === 'deploys'}<Deploys {brief} />
           {:else if tab === 'tasks'}
-            {#if alone && me.responds}<p class="dim">Changing tasks and vendor tickets needs a quorum.</p>{/if}
-            <Tasks {brief} {incident} {events} ask={me.responds && !alone ? ask : undefined} />
+            {#if can('update_task') && whyNot('update_task')}<p class="dim">
+                Changing tasks and vendor tickets needs a quorum.
+              </p>{/if}
+            <Tasks {brief} {incident} {events} ask={can('update_task') && !whyNot('update_task') ? ask : undefined} />
           {:else}
-            {#if !incident.visibility}<Customers {incident} {summary} {ask} />{/if}
-            {#if !isPrivate(incident)}<Support {incident} {summary} {ask} />{/if}
-            <Posts {brief} {incident} onpost={posts ? () => write('post') : undefined} />
+            <Posts {brief} {incident} onpost={() => write('post')} />
+            {#if !incident.visibility}<Customers {incident} {actions} {summary} {ask} />{/if}
+            {#if !isPrivate(incident)}<Support {incident} {actions} {summary} {ask} />{/if}
           {/if}
         {:catch}
           <Problem text={NOT_LOADED} />
@@ -373,7 +374,10 @@
       {/if}
       {#if !wide}{@render details()}{/if}
     </div>
-    {#if wide}<div class="rail">{@render responders()}{@render health()}{@render details()}</div>{/if}
+    {#if wide}<div class="rail">
+        <div class="panels">{@render panels()}</div>
+        {@render responders()}{@render health()}{@render details()}
+      </div>{/if}
   </div>
   <p class="off" aria-live="polite">{events.length ? sentence(lineOf(events.at(-1)!)) : ''}</p>
   {#if asked}
@@ -393,7 +397,7 @@
   .beside {
     display: grid;
     flex: 1;
-    grid-template-columns: minmax(0, 1fr) clamp(19rem, 25vw, 22.5rem);
+    grid-template-columns: minmax(0, 1fr) clamp(19rem, 28vw, 26rem);
   }
   .page {
     gap: var(--s3);
@@ -407,6 +411,13 @@
   .rail {
     border-left: 1px solid var(--line);
     background: var(--paper);
+  }
+  /* They are beside the timeline, which they would otherwise push off the first screen. */
+  .panels:has(:global(*)) {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s3);
+    padding: var(--pad) var(--s3) 0;
   }
   section {
     display: grid;

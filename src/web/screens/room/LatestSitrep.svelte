@@ -22,7 +22,7 @@
   </summary>
   <div>
     <SitrepParts {sitrep} {short} />
-    {#if short}<p class="narrow you">
+    {#if short}<p class="you">
         <button class="link" onclick={() => (short = false)}>Show the full sitrep</button>
       </p>{/if}
   </div>

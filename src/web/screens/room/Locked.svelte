@@ -1,20 +1,21 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- A private incident, for somebody who is not a member. -->
 <script lang="ts">
-  import type { GetBriefResponse, Incident } from '$proto/incident_pb';
+  import type { Incident } from '$proto/incident_pb';
   import { incidents } from '../../api/cluster';
+  import type { Brief } from '../../api/incident';
   import Dialog from '../../parts/Dialog.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
   import Head from './Head.svelte';
 
-  const { brief, incident }: { brief: GetBriefResponse; incident: Incident } = $props();
+  const { brief, incident }: { brief: Brief; incident: Incident } = $props();
   let joining = $state(false);
   const join = () => incidents.addIncidentMembers({ incidentId: incident.id, users: [me.name] });
 </script>
 
 <main>
   <Head {incident} status={brief.status}>
-    {#if me.admin}<button onclick={() => (joining = true)}>Join as admin</button>{/if}
+    {#if brief.actions.can('join')}<button onclick={() => (joining = true)}>Join as admin</button>{/if}
   </Head>
   <div class="page">
     <div class="notice">

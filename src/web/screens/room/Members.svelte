@@ -2,16 +2,29 @@
 <!-- Lists, adds and removes the members of a private incident. -->
 <script lang="ts">
   import type { Incident } from '$proto/incident_pb';
+  import { readTargets, type Actions } from '../../api/actions';
   import { incidents } from '../../api/cluster';
+  import { query } from '../../api/live';
   import Picker from '../../forms/Picker.svelte';
   import * as sources from '../../forms/sources';
   import Dialog from '../../parts/Dialog.svelte';
   import Person from '../../parts/Person.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
-  import { me, nameOf } from '../../shell/who.svelte';
+  import { nameOf } from '../../shell/who.svelte';
 
-  const { incident, members, onclose }: { incident: Incident; members: string[]; onclose: () => void } = $props();
+  interface Props {
+    incident: Incident;
+    members: string[];
+    actions: Actions;
+    onclose: () => void;
+  }
+  const { incident, members, actions, onclose }: Props = $props();
+  const withTargets = query(
+    () => readTargets('incident', incident.id, 'remove_member'),
+    ({ incidentId }) => incidentId === incident.id,
+  );
+  const removable = $derived($withTargets.data?.targets('remove_member', members, String) ?? []);
   const id = $props.id();
   const removing = new Sending();
   let users = $state.raw<string[]>([]),
@@ -29,7 +42,7 @@
   {submit}
   {onclose}
 >
-  {#if me.responds}
+  {#if actions.can('add_members')}
     <div class="field">
       <span><label for="{id}-users">Add people</label></span>
       <Picker id="{id}-users" source={sources.users} values={users} onchange={(chosen) => (users = chosen)} many />
@@ -45,7 +58,7 @@
       <li class="row">
         <span class="grow"><Person {user} /></span>
         {#if user === incident.commander}<span class="badge">Commander</span>
-        {:else if me.responds}
+        {:else if removable.includes(user)}
           <button type="button" class="compact plain" aria-label="Remove {nameOf(user)}" onclick={() => remove(user)}>
             Remove
           </button>

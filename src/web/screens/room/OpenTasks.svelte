@@ -7,23 +7,29 @@
   import { client } from '../../api/client';
   import { incidents } from '../../api/cluster';
   import { isPrivate } from '../../api/incident';
+  import { query } from '../../api/live';
   import { count } from '../../api/words';
+  import Problem from '../../parts/Problem.svelte';
   import { nameOf } from '../../shell/who.svelte';
 
   const { incident, onchange }: { incident: Incident; onchange: (numbers: number[]) => void } = $props();
-  let tasks = $state.raw<Task[]>([]),
-    checked = $state(untrack(() => !incident.drill)),
-    opensTickets = $state(false);
-  const undated = $derived(isPrivate(incident) ? [] : tasks.filter(({ actionNumber }) => !actionNumber));
+  let checked = $state(untrack(() => !incident.drill));
 
-  // Read once, so that a task that is added while the dialog is open gets no due date unseen.
-  async function load(): Promise<void> {
-    tasks = (await incidents.getBrief({ incidentId: incident.id })).tasks;
-    if (!tasks.length || incident.drill || incident.visibility) return;
-    opensTickets = (await client(TrackerService).listTrackers({})).trackers.some(({ disabled }) => !disabled);
-  }
-  // Without the list, the tasks stay open all the same.
-  untrack(() => load().catch(() => {}));
+  // The first answer is kept, so that a task that is added while the dialog is open gets no due date unseen.
+  let first: Task[] | undefined;
+  const list = query(
+    async () => (first ??= (await incidents.getBrief({ incidentId: incident.id })).tasks),
+    () => false,
+  );
+  const opensTickets = query(
+    async () =>
+      !incident.drill &&
+      !incident.visibility &&
+      (await client(TrackerService).listTrackers({})).trackers.some(({ disabled }) => !disabled),
+    () => false,
+  );
+  const tasks = $derived($list.data ?? []);
+  const undated = $derived(isPrivate(incident) ? [] : tasks.filter(({ actionNumber }) => !actionNumber));
   $effect(() => onchange(checked ? undated.map(({ number }) => number) : []));
 </script>
 
@@ -32,6 +38,7 @@
     {count(incident.openTasks, 'task')}
     {incident.openTasks === 1 ? 'stays open as a follow-up' : 'stay open as follow-ups'}
   </b>
+  <Problem text={$list.error} />
   <ul>
     {#each tasks as { number, title, owner } (number)}
       <li>
@@ -42,7 +49,7 @@
   </ul>
   {#if undated.length}
     <label class="tick"><input type="checkbox" bind:checked /> Set a due date in 14 days</label>
-    {#if checked && opensTickets}
+    {#if checked && $opensTickets.data}
       <small>Each gets a ticket in its team’s or the shared issue tracker, if there is one.</small>
     {/if}
   {/if}

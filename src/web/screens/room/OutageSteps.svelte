@@ -1,17 +1,15 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- In place of the next step while there is no quorum: what this person can still do for an open incident. -->
 <script lang="ts">
-  import type { GetBriefResponse, Incident } from '$proto/incident_pb';
-  import { isPrivate } from '../../api/incident';
+  import type { Incident } from '$proto/incident_pb';
+  import type { Brief } from '../../api/incident';
   import { moment, now } from '../../api/time';
-  import { me, nameOf } from '../../shell/who.svelte';
+  import { nameOf } from '../../shell/who.svelte';
   import type { Ask } from './command';
 
   interface Props {
-    brief: GetBriefResponse;
+    brief: Brief;
     incident: Incident;
-    reports: boolean; // I may post sitreps
-    posts: boolean; // I may tell customers
     write: (what: 'sitrep' | 'post') => void;
     ask: Ask;
   }
@@ -20,15 +18,16 @@
     verb: string;
     run: () => unknown;
   }
-  const { brief, incident, reports, posts, write, ask }: Props = $props();
+  const { brief, incident, write, ask }: Props = $props();
+  const works = (name: string): boolean => brief.actions.can(name) && !brief.actions.get(name)?.needsQuorum;
 
   // The first is the main one. A sitrep from before the outage does not mention it.
   function stepsNow(): Step[] {
     const reported = !!brief.sitrep?.noQuorum?.pending && moment(incident.nextSitrepDueAt) > $now;
     const sitrep = { text: 'Tell the company what is happening', verb: 'Write sitrep', run: () => write('sitrep') };
     const post = { text: 'Tell customers what is happening', verb: 'Post status update', run: () => write('post') };
-    const steps = [...(reports && !isPrivate(incident) ? [sitrep] : []), ...(posts ? [post] : [])];
-    if (steps.length || !me.commands || isPrivate(incident)) return reported ? steps.reverse() : steps;
+    const steps = [...(works('post_sitrep') ? [sitrep] : []), ...(works('post_status') ? [post] : [])];
+    if (steps.length || !works('claim/commander')) return reported ? steps.reverse() : steps;
     const text = `If ${nameOf(incident.commander)} cannot act, take command to send updates`;
     return [{ text, verb: 'Take command', run: () => ask((q) => q.takeCommand(incident)) }];
   }

@@ -2,17 +2,23 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Incident } from '$proto/incident_pb';
+  import { readTargets } from '../../api/actions';
   import { overview } from '../../api/cluster';
   import { roomOf } from '../../api/incident';
+  import { query } from '../../api/live';
   import { MINUTE, moment } from '../../api/time';
   import { draft } from '../../parts/draft.svelte';
   import type { Ask } from './command';
 
   const { incident, ask }: { incident: Incident; ask: Ask } = $props();
   const distinct = draft(`distinct ${untrack(() => incident.id)}`, { ids: '' });
+  const actions = query(
+    () => readTargets('incident', incident.id, 'merge'),
+    ({ what }) => what.case === 'declared' || what.case === 'stateChanged',
+  );
   const mayBeSame = (other: Incident): boolean =>
-    other.id !== incident.id &&
-    [incident, other].every(({ drill, visibility }) => !drill && !visibility) &&
+    !!$actions.data?.get('merge')?.targets.includes(other.id) &&
+    !incident.visibility &&
     incident.provisionalIds.length + other.provisionalIds.length > 0 &&
     Math.abs(moment(incident.declaredAt) - moment(other.declaredAt)) < 120 * MINUTE &&
     !distinct.fields.ids.split(' ').includes(other.id);

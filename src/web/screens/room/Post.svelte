@@ -2,12 +2,18 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import { DraftFindingKind, type DraftFinding } from '$proto/common_pb';
-  import type { GetBriefResponse, Incident } from '$proto/incident_pb';
+  import type { Incident } from '$proto/incident_pb';
   import { PostKind } from '$proto/stakeholder_pb';
-  import { StatusKind, StatusService, type PreviewStatusPostResponse, type StatusEntry, type StatusPost } from '$proto/status_pb';
+  import {
+    StatusKind,
+    StatusService,
+    type PreviewStatusPostResponse,
+    type StatusEntry,
+    type StatusPost,
+  } from '$proto/status_pb';
   import { client } from '../../api/client';
   import { pieces, rewrite } from '../../api/draft';
-  import { isOpen, isPrivate } from '../../api/incident';
+  import { isOpen, isPrivate, type Brief } from '../../api/incident';
   import { link } from '../../api/link';
   import { query } from '../../api/live';
   import { sendNote } from '../../api/outbox';
@@ -17,6 +23,7 @@
   import Problem from '../../parts/Problem.svelte';
   import Questions from '../../parts/Questions.svelte';
   import { Sending } from '../../parts/sending.svelte';
+  import Steady from '../../parts/Steady.svelte';
   import WithoutQuorum from '../../parts/WithoutQuorum.svelte';
   import ComponentStates from '../status/ComponentStates.svelte';
   import { hasComponent, proposedState, statesOf, type Choice } from '../status/states';
@@ -27,7 +34,7 @@
   import { nextPost } from './postEdit';
 
   interface Props {
-    brief: GetBriefResponse;
+    brief: Brief;
     incident: Incident;
     last?: StatusPost;
     entry?: StatusEntry;
@@ -40,9 +47,15 @@
     looking = new Sending();
   const planned = $derived({ incidentId: incident.id, postKind: PostKind.STATUS });
   const { INVESTIGATING, ISSUE, UPDATE, RESOLVED } = StatusKind;
-  const kinds = $derived(isOpen(incident) ? [INVESTIGATING, ISSUE, UPDATE] : [RESOLVED, UPDATE]);
+  const kinds = $derived([
+    ...[INVESTIGATING, ISSUE, RESOLVED].filter((kind) =>
+      brief.actions.can(`post_status/${StatusKind[kind].toLowerCase()}`),
+    ),
+    UPDATE,
+  ]);
 
-  const edit = untrack(() => nextPost(() => brief)), fields = edit.value;
+  const edit = untrack(() => nextPost(() => brief)),
+    fields = edit.value;
   // The promised time is a multiple of five minutes. 0: nothing is promised.
   const nextUpdate = $derived(
     isOpen(incident) && fields.minutes ? Math.ceil(($now / MINUTE + fields.minutes) / 5) * 5 * MINUTE : 0,
@@ -50,14 +63,21 @@
   // A post that comes this long after the resolution would make the outage look longer than it was.
   const LATE = 5 * MINUTE;
   const offersTimes = $derived(!isOpen(incident) && !incident.drill && $link.state !== 'no quorum');
-  let timesChosen = $state(untrack(() => (entry ? $now - moment(incident.resolvedAt) > LATE : !last && !isPrivate(incident)))),
+  let timesChosen = $state(
+      untrack(() => (entry ? $now - moment(incident.resolvedAt) > LATE : !last && !isPrivate(incident))),
+    ),
     outage = $state.raw<ReturnType<typeof outageTimes>>();
   const setsTimes = $derived(offersTimes && timesChosen);
   // Subscribers whose only posts were withdrawn may still be due the resolution.
   const quiet = $derived(setsTimes && !!outage && !entry && (!!last || !hadPosts));
   // What customers see as affected stays so, until its state is set to Operational.
   const shown = $derived((entry ?? (last?.kind === RESOLVED ? undefined : last))?.componentGroups ?? []);
-  const chosen = $derived([...shown, ...fields.componentGroups.filter((name) => !hasComponent(shown, name))]);
+  // A component that is named once the outage has ended would appear in the feeds, but not on the page.
+  const addsComponents = $derived(isOpen(incident) || !brief.statusOutage || (!!entry && fields.kind !== RESOLVED));
+  const chosen = $derived([
+    ...shown,
+    ...fields.componentGroups.filter((name) => addsComponents && !hasComponent(shown, name)),
+  ]);
   const content = ({ title, kind, body } = fields) => ({
     title,
     kind,
@@ -89,7 +109,9 @@
   const named = $derived(affected.map((name) => name.toLowerCase()));
   const addsOutage = $derived(setsTimes && !brief.statusOutage);
   const unnamed = $derived(
-    (isOpen(incident) || addsOutage) && components.length > 0 && !components.some((name) => named.includes(name.toLowerCase())),
+    (isOpen(incident) || addsOutage) &&
+      components.length > 0 &&
+      !components.some((name) => named.includes(name.toLowerCase())),
   );
   // A post without components would keep those of the previous post.
   const noneChosen = $derived(isOpen(incident) && noComponent);
@@ -107,7 +129,9 @@
       ? state
       : proposedState(incident, posts, name, entry);
   }
-  const stated = $derived(isOpen(incident) || addsOutage ? affected.filter((name) => hasComponent(components, name)) : []);
+  const stated = $derived(
+    isOpen(incident) || addsOutage ? affected.filter((name) => hasComponent(components, name)) : [],
+  );
   const states = $derived(stated.length ? statesOf(stated, stateOf) : undefined);
   let overriding = $state(false);
   let field: HTMLTextAreaElement;
@@ -124,7 +148,9 @@
   });
 
   async function post(overrideFindings: boolean) {
-    await edit.post((readSeq) => status.postStatus({ ...asCommander(incident), ...content(), readSeq, overrideFindings }));
+    await edit.post((readSeq) =>
+      status.postStatus({ ...asCommander(incident), ...content(), readSeq, overrideFindings }),
+    );
     choice.drop();
     edit.discard();
   }
@@ -165,16 +191,18 @@
     <small class="end">Markdown is supported</small>
   </div>
   <IncidentConflicts {edit} postHeading="There is newer information than when you began this update." />
-  {#await import('../../parts/Groups.svelte') then { default: Groups }}
-    {#key edit.merges}<Groups {chosen} fixed={shown} onchange={(groups) => (fields.componentGroups = groups)} />{/key}
-  {:catch}
-    <p><bdi>{chosen.join(', ')}</bdi></p>
-  {/await}
+  {#if addsComponents}
+    {#await import('../../parts/Groups.svelte') then { default: Groups }}
+      {#key edit.merges}<Groups {chosen} fixed={shown} onchange={(groups) => (fields.componentGroups = groups)} />{/key}
+    {:catch}
+      <p><bdi>{chosen.join(', ')}</bdi></p>
+    {/await}
+  {/if}
   {#if unnamed && isOpen(incident)}
     <label class="tick">
       <input type="checkbox" bind:checked={noComponent} /> None: show all components as operational
     </label>
-  {:else if !chosen.length && edit.base.componentGroups.length}
+  {:else if addsComponents && !chosen.length && edit.base.componentGroups.length}
     <p>
       <small>
         If you select none, the post keeps these components: <bdi>{edit.base.componentGroups.join(', ')}</bdi>
@@ -247,12 +275,15 @@
   <WithoutQuorum {sending} {planned} />
   <footer class="actions">
     <button type="button" class="plain" onclick={preview}>Preview</button>
-    <button type="button" class="plain" onclick={close}>{sending.busy ? 'Close' : 'Keep as draft'}</button>
+    <button type="button" class="plain" onclick={close}>
+      <Steady text={sending.busy ? 'Close' : 'Keep as draft'} fits={['Keep as draft']} />
+    </button>
     {#if finding}
       <button type="button" onclick={() => (overriding = !lacksComponent())}>Post as it is, with a reason</button>
     {:else}
       <button class="go" aria-disabled={sending.busy}>
-        {sending.label('Post to customers')} <kbd>Ctrl ↵</kbd>
+        <Steady text={sending.label('Post to customers')} fits={[sending.confirmation('Post to customers')]} />
+        <kbd>Ctrl ↵</kbd>
       </button>
     {/if}
   </footer>

@@ -1,9 +1,10 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- An incident's status updates, to edit or withdraw. -->
 <script lang="ts">
-  import type { GetBriefResponse, Incident } from '$proto/incident_pb';
+  import type { Incident } from '$proto/incident_pb';
   import { StatusService, type StatusPost } from '$proto/status_pb';
   import { client, revisionOf } from '../../api/client';
+  import type { Brief } from '../../api/incident';
   import { query } from '../../api/live';
   import { moment, wallClock } from '../../api/time';
   import Dialog from '../../parts/Dialog.svelte';
@@ -19,9 +20,9 @@
   import { asCommander } from './command';
 
   interface Props {
-    brief: GetBriefResponse;
+    brief: Brief;
     incident: Incident;
-    onpost?: () => void; // given if the reader may post, and so edit and withdraw
+    onpost: () => void;
   }
   const { brief, incident, onpost }: Props = $props();
   const api = client(StatusService);
@@ -31,6 +32,7 @@
     15_000,
   );
   const newest = $derived($list.data?.posts.find(({ number, noQuorum }) => number && !noQuorum?.superseded));
+  const edits = $derived(brief.actions.can('edit_post'));
   let editing = $state.raw<StatusPost>(),
     withdrawing = $state.raw<StatusPost>();
   const withdraw = () =>
@@ -44,7 +46,9 @@
 <section class="card">
   <header>
     <h2>Status updates</h2>
-    {#if onpost}<button class="compact end" onclick={onpost}><Icon name="plus" />New update</button>{/if}
+    {#if brief.actions.can('post_status')}<button class="compact end" onclick={onpost}>
+        <Icon name="plus" />New update
+      </button>{/if}
   </header>
   <Problem text={$list.error} />
   <ul class="list">
@@ -53,9 +57,9 @@
         {brief}
         {incident}
         shown={brief.statusOutage}
-        interrupted={wasInterrupted($list.data?.posts ?? [])}
+        interrupted={wasInterrupted($list.data?.posts ?? [], moment(brief.statusOutage.endedAt))}
         unnamed={!!$list.data?.posts.every(({ componentGroups }) => !componentGroups.length)}
-        post={onpost && newest}
+        post={edits ? newest : undefined}
       />
     {/if}
     {#each $list.data?.posts ?? [] as post (post.number || post.noQuorum?.id)}
@@ -68,7 +72,7 @@
               {wallClock(moment(post.postedAt))} by <bdi>{nameOf(post.postedBy?.name ?? '')}</bdi>
               {#if post.nextUpdateAt}· Next update by {wallClock(moment(post.nextUpdateAt))}{/if}
             </small>
-            {#if onpost && post.number}
+            {#if edits && post.number}
               <span>
                 <button class="compact plain" aria-label="Edit post {post.number}" onclick={() => (editing = post)}>
                   Edit
@@ -93,7 +97,13 @@
 </section>
 {#if editing}
   {const hasStates = $derived(statesCount(brief, $list.data?.posts ?? [], editing))}
-  <EditPost {incident} post={editing} {hasStates} onclose={() => (editing = undefined)} />
+  <EditPost
+    {incident}
+    post={editing}
+    {hasStates}
+    hasComponents={hasStates || !brief.statusOutage}
+    onclose={() => (editing = undefined)}
+  />
 {/if}
 {#if withdrawing}
   <Dialog

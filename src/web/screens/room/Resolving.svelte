@@ -1,10 +1,11 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- The end of the dialog that resolves an incident: its open alerts and tasks, its customers, and the recipients. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { AlertService } from '$proto/alert_pb';
   import type { Incident } from '$proto/incident_pb';
+  import { readTargets } from '../../api/actions';
   import { client } from '../../api/client';
+  import { query } from '../../api/live';
   import { count } from '../../api/words';
   import StillBroken from '../outage/StillBroken.svelte';
   import OpenTasks from './OpenTasks.svelte';
@@ -18,29 +19,37 @@
     onchange: (change: Partial<Parts>) => void;
   }
   const { incident, isPublic, onchange }: Props = $props();
-  let ids = $state.raw<string[]>([]),
-    checked = $state(true),
-    failed = $state(false);
+  let checked = $state(true);
 
-  // Read once, so that an alert that is attached while the dialog is open is not resolved unseen.
-  untrack(() =>
-    client(AlertService)
-      .listAlerts({ open: true, incidentId: incident.id, allIds: true, pageSize: 1 })
-      .then(
-        ({ alertIds }) => (ids = alertIds),
-        () => (failed = true),
-      ),
+  async function readAlerts(): Promise<{ ids: string[]; waiting: number }> {
+    const [{ alertIds }, actions] = await Promise.all([
+      client(AlertService).listAlerts({ open: true, incidentId: incident.id, allIds: true, pageSize: 1 }),
+      readTargets('incident', incident.id, 'resolve_with_alerts'),
+    ]);
+    // If somebody else has taken command, the dialog's button says so.
+    const ids = actions.can('resolve_with_alerts')
+      ? actions.targets('resolve_with_alerts', alertIds, String)
+      : alertIds;
+    return { ids, waiting: alertIds.length - ids.length };
+  }
+  // The first answer is kept, so that an alert that is attached while the dialog is open is not resolved unseen.
+  let first: Awaited<ReturnType<typeof readAlerts>> | undefined;
+  const alerts = query(
+    async () => (first ??= await readAlerts()),
+    () => false,
   );
+  const { ids, waiting } = $derived($alerts.data ?? { ids: [], waiting: 0 });
   $effect(() => onchange({ alertIds: checked ? ids : [] }));
 </script>
 
 {#if !incident.drill}<StillBroken incidentId={incident.id} resolving={checked ? ids : []} />{/if}
 {#if ids.length}
   <label class="tick"><input type="checkbox" bind:checked /> Also resolve its {count(ids.length, 'open alert')}</label>
-  <small>{checked ? 'Alerts that only wait for a cause stay open.' : 'Alerts that stay open page again.'}</small>
-{:else if failed}
+  {#if !checked}<small>Alerts that stay open page again.</small>{/if}
+{:else if $alerts.error}
   <small>The incident's alerts could not be loaded, and stay open.</small>
 {/if}
+{#if waiting}<small>{count(waiting, 'waiting alert stays', 'waiting alerts stay')} open.</small>{/if}
 {#if incident.openTasks}<OpenTasks {incident} onchange={(taskNumbers) => onchange({ taskNumbers })} />{/if}
 {#if isPublic}<TellCustomers onchange={(statusBody) => onchange({ statusBody })} />{/if}
 <Recipients

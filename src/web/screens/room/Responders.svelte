@@ -1,7 +1,9 @@
 <!-- The incident's people, with their roles, offers and claims. -->
 <script lang="ts">
-  import { IncidentRole, type Incident, type RoleAssignment } from '$proto/incident_pb';
+  import type { Incident, RoleAssignment } from '$proto/incident_pb';
+  import type { Actions } from '../../api/actions';
   import { incidents } from '../../api/cluster';
+  import { roleAction } from '../../api/incident';
   import { link } from '../../api/link';
   import { countdown, moment, now, wallClock } from '../../api/time';
   import Avatar from '../../parts/Avatar.svelte';
@@ -12,18 +14,23 @@
   import { me } from '../../shell/who.svelte';
   import { roleTitle, type Responder } from './roster';
 
-  // onadd opens "Add responders". Without it, the list has no buttons.
-  const { incident, roster, onadd }: { incident: Incident; roster: Responder[]; onadd?: () => void } = $props();
-  const leads = $derived(incident.commander === me.name || me.admin);
+  interface Props {
+    incident: Incident;
+    roster: Responder[];
+    actions?: Actions; // without them, the list has no buttons
+    onadd?: () => void; // opens "Add responders"
+  }
+  const { incident, roster, actions, onadd }: Props = $props();
   const sending = new Sending();
   const alone = $derived($link.state === 'no quorum');
   const which = ({ role, group }: RoleAssignment) => ({ incidentId: incident.id, role, group });
 </script>
 
-{#snippet change(shown: boolean, label: string, call: () => Promise<unknown>, isPost = false)}
-  {#if shown && onadd}·
-    <button class="link" disabled={alone && !isPost} onclick={() => sending.run(call, alone)}>
-      {label}{alone ? (isPost ? ' without quorum' : ' (needs a quorum)') : ''}
+{#snippet change(name: string, label: string, call: () => Promise<unknown>)}
+  {#if actions?.can(name)}·
+    {const needsQuorum = $derived(!!actions.get(name)?.needsQuorum)}
+    <button class="link" disabled={alone && needsQuorum} onclick={() => sending.run(call, alone)}>
+      {label}{alone ? (needsQuorum ? ' (needs a quorum)' : ' without quorum') : ''}
     </button>
   {/if}
 {/snippet}
@@ -47,20 +54,17 @@
               <bdi>{roleTitle(post)}</bdi>{post.acting ? ' (acting)' : ''}
               {incident.resolvedAt ? 'from' : 'since'}
               {wallClock(moment(post.takenAt))}
-              {@render change(user === me.name && post.role !== IncidentRole.COMMANDER, 'Release', () =>
-                incidents.releaseRole(which(post)),
-              )}
+              {#if user === me.name}{@render change(roleAction('release', post), 'Release', () =>
+                  incidents.releaseRole(which(post)),
+                )}{/if}
             </small>
           {/if}
           {#if post.offer?.to === user}
             <small>
               Offered: <bdi>{roleTitle(post)}</bdi>, {countdown(moment(post.offer.expiresAt) - $now)} left
               {#if (post.holder || incident.commander) === me.name}· Yours until accepted{/if}
-              {@render change(
-                leads || post.offer.by === me.name,
-                'Withdraw',
-                () => incidents.withdrawOffer(which(post)),
-                true,
+              {@render change(roleAction('withdraw_offer', post), 'Withdraw', () =>
+                incidents.withdrawOffer(which(post)),
               )}
             </small>
           {/if}
@@ -68,7 +72,7 @@
             <small>
               Takes over as <bdi>{roleTitle(post)}</bdi> in {countdown(moment(post.claim.validAt) - $now)}:
               <bdi>{post.claim.reason}</bdi>
-              {@render change(leads || user === me.name, user === me.name ? 'Cancel' : 'Decline', () =>
+              {@render change(roleAction('refuse_claim', post), user === me.name ? 'Cancel' : 'Decline', () =>
                 incidents.refuseClaim(which(post)),
               )}
             </small>

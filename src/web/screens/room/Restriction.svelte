@@ -2,6 +2,7 @@
 <!-- Says what a quiet or private incident withholds, and lets people change that. -->
 <script lang="ts">
   import type { Incident } from '$proto/incident_pb';
+  import type { Actions } from '../../api/actions';
   import { incidents } from '../../api/cluster';
   import { isOpen, isPrivate, numberOf } from '../../api/incident';
   import { typeNumber, type Questionnaire } from '../../parts/Questions.svelte';
@@ -9,7 +10,7 @@
   import { asCommander, type Ask } from './command';
   import Members from './Members.svelte';
 
-  const { incident, members, leads, ask }: { incident: Incident; members: string[]; leads: boolean; ask: Ask } =
+  const { incident, members, actions, ask }: { incident: Incident; members: string[]; actions: Actions; ask: Ask } =
     $props();
   let managing = $state(false);
 
@@ -46,7 +47,8 @@
       ? { label: 'Open to everyone', cli: `incident disclose ${numberOf(incident.id)}`, run: () => ask(disclose) }
       : { label: 'Announce', cli: `incident announce ${numberOf(incident.id)}`, run: () => ask(announce) },
   );
-  offer(() => [leads && lift]);
+  const lifts = $derived(actions.can(isPrivate(incident) ? 'disclose' : 'announce'));
+  offer(() => [lifts && lift]);
 </script>
 
 <div class="notice">
@@ -58,6 +60,6 @@
       <b>This incident is not announced.</b> Every user can read it, but stakeholders, chat and webhooks get nothing.
     </p>
   {/if}
-  {#if leads}<button class="compact" onclick={lift.run}>{lift.label}</button>{/if}
+  {#if lifts}<button class="compact" onclick={lift.run}>{lift.label}</button>{/if}
 </div>
-{#if managing}<Members {incident} {members} onclose={() => (managing = false)} />{/if}
+{#if managing}<Members {incident} {members} {actions} onclose={() => (managing = false)} />{/if}

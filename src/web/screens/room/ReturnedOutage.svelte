@@ -1,18 +1,16 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- A server that was cut off has brought back an outage that another incident had ended. Either commander can end it. -->
 <script lang="ts">
-  import type { GetBriefResponse, Incident } from '$proto/incident_pb';
-  import { roomOf } from '../../api/incident';
-  import { me } from '../../shell/who.svelte';
+  import type { Incident } from '$proto/incident_pb';
+  import { roomOf, type Brief } from '../../api/incident';
   import type { Ask } from './command';
 
   interface Props {
-    brief: GetBriefResponse;
+    brief: Brief;
     incident: Incident;
-    leads: boolean;
     ask: Ask;
   }
-  const { brief, incident, leads, ask }: Props = $props();
+  const { brief, incident, ask }: Props = $props();
   const twin = $derived(brief.possibleDuplicateOf);
 </script>
 
@@ -21,7 +19,7 @@
     <b>The status page shows this outage again, although <a href={roomOf(twin)}>{twin}</a> is resolved.</b>
     It was posted on a server that was cut off. If it is over, merge the two incidents. Otherwise post a status update.
   </p>
-  {#if leads || brief.possibleDuplicateCommander === me.name}
+  {#if brief.actions.can('merge')}
     <button class="compact" onclick={() => ask((q) => q.merge(incident, twin))}>Merge into {twin}</button>
   {/if}
 </div>

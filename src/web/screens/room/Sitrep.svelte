@@ -12,6 +12,7 @@
   import { IncidentEdit, keepCurrent, type Version } from '../../forms/incidentEdit.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
+  import Steady from '../../parts/Steady.svelte';
   import WithoutQuorum from '../../parts/WithoutQuorum.svelte';
   import { asCommander } from './command';
   import { parts } from './SitrepParts.svelte';
@@ -49,6 +50,7 @@
     draft: `sitrep ${incidentId}`,
   });
   const fields = edit.value;
+  const verb = $derived(amended ? 'Correct sitrep' : 'Post sitrep');
   const intervals = $derived([...new Set([15, 30, 60, 240, minutesOf(brief), fields.minutes])].sort((a, b) => a - b));
   keepCurrent(edit, () => (!amended ? successorOf(brief) : last?.number === amended ? correctionOf(last) : undefined));
 
@@ -117,9 +119,12 @@
         {/each}
       </select>
     </label>
-    <button type="button" class="plain" onclick={close}>{sending.busy ? 'Close' : 'Keep as draft'}</button>
+    <button type="button" class="plain" onclick={close}>
+      <Steady text={sending.busy ? 'Close' : 'Keep as draft'} fits={['Keep as draft']} />
+    </button>
     <button class="go" aria-disabled={sending.busy}>
-      {sending.label(amended ? 'Correct sitrep' : 'Post sitrep')} <kbd>Ctrl ↵</kbd>
+      <Steady text={sending.label(verb)} fits={[sending.confirmation(verb)]} />
+      <kbd>Ctrl ↵</kbd>
     </button>
   </footer>
 </form>

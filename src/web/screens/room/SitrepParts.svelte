@@ -12,11 +12,11 @@
   import type { Sitrep } from '$proto/incident_pb';
   import Markdown from '../../parts/Markdown.svelte';
 
-  // short: a phone shows only the impact.
+  // short: a phone shows only the impact, and a desktop the beginning of each part.
   const { sitrep, short = false }: { sitrep: Sitrep; short?: boolean } = $props();
 </script>
 
-<dl>
+<dl class={{ short }}>
   {#each parts as [part, label] (part)}
     <div class={{ wide: short && part !== 'impact' }}>
       <dt>{label}</dt>
@@ -36,6 +36,15 @@
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(max(min(100%, 16rem), 40%), 1fr));
     gap: var(--s3) var(--s6);
+  }
+  @media (min-width: 48rem) {
+    .short dd > :global(*) {
+      display: -webkit-box;
+      overflow: hidden;
+      -webkit-box-orient: vertical;
+      -webkit-line-clamp: 2;
+      line-clamp: 2;
+    }
   }
   dt {
     color: var(--ink-2);

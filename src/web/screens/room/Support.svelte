@@ -3,6 +3,7 @@
 <script lang="ts">
   import type { Incident } from '$proto/incident_pb';
   import { SupportService, TicketMark, type SupportTicket } from '$proto/support_pb';
+  import type { Actions } from '../../api/actions';
   import { client } from '../../api/client';
   import { isOpen } from '../../api/incident';
   import { query } from '../../api/live';
@@ -15,7 +16,13 @@
   import type { Ask } from './command';
   import type { Summary } from './waiting.svelte';
 
-  const { incident, summary, ask }: { incident: Incident; summary: Summary; ask: Ask } = $props();
+  interface Props {
+    incident: Incident;
+    actions: Actions;
+    summary: Summary;
+    ask: Ask;
+  }
+  const { incident, actions, summary, ask }: Props = $props();
   const FEW = 5,
     MANY = 1000;
   const api = client(SupportService),
@@ -97,7 +104,7 @@
   <header>
     <h2>{summary.tickets ? count(summary.tickets, 'support ticket') : 'Support tickets'}</h2>
     {#if summary.ticketTrend}<small>{summary.ticketTrend}</small>{/if}
-    {#if me.responds}
+    {#if actions.can('set_impact')}
       <button class="compact end" onclick={() => ask((q) => q.setImpact(incident))}>Update count</button>
     {/if}
   </header>
@@ -131,7 +138,7 @@
   {#if tickets.length}
     <div class="row part">
       <h3>{$list.data?.toAnswer ? 'Tickets to answer' : 'Latest tickets'}</h3>
-      {#if me.responds && $list.data?.toAnswer}
+      {#if actions.can('mark_support_tickets') && $list.data?.toAnswer}
         <button class="compact end" onclick={markAll}>Mark all answered</button>
       {/if}
     </div>
@@ -147,7 +154,7 @@
               <bdi>#{ticket.id}</bdi> · {wallClock(moment(ticket.reportedAt))}{ticket.answered ? ' · Answered' : ''}
             </small>
           </div>
-          {#if me.responds}
+          {#if actions.can('mark_support_tickets')}
             {const verb = $derived(ticket.answered ? 'Reopen' : 'Mark answered')}
             <button class="compact plain" aria-label="{verb}: {ticket.id}" onclick={() => toggle(ticket)}>
               {verb}
@@ -170,7 +177,9 @@
       {/if}
     {:else if all}<span>These are the newest {tickets.length}.</span>
     {:else}<button class="compact plain" onclick={showAll}>Show all</button>{/if}
-    {#if me.responds}<button class="compact plain end" onclick={add}><Icon name="plus" />Add ticket</button>{/if}
+    {#if actions.can('add_support_ticket')}<button class="compact plain end" onclick={add}>
+        <Icon name="plus" />Add ticket
+      </button>{/if}
   </footer>
 </section>
 

@@ -7,6 +7,7 @@
   import { duration, moment, now, utcDate } from '../../api/time';
   import Avatar from '../../parts/Avatar.svelte';
   import Icon from '../../parts/Icon.svelte';
+  import None from '../../parts/None.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { nameOf } from '../../shell/who.svelte';
@@ -127,7 +128,7 @@
     {/each}
     {@render rows?.()}
     {#if !tasks.length && !brief.vendorTickets.length && !rows}<li class="dim">
-        No tasks, vendor tickets or action items yet.
+        <None>No tasks, vendor tickets or action items yet.</None>
       </li>{/if}
   </ul>
 </section>

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the incident screen has to know about commanding before any dialog is loaded.
-import { IncidentState, type Incident } from '$proto/incident_pb';
-import { overview } from '../../api/cluster';
-import { isPrivate } from '../../api/incident';
+import { IncidentState, type Incident, type IncidentRole } from '$proto/incident_pb';
 import type { Questionnaire } from '../../parts/Questions.svelte';
 import { me } from '../../shell/who.svelte';
 
@@ -16,32 +14,20 @@ export const asCommander = ({ id, commander, commandEpoch }: Incident) => ({
   commandEpoch: commander === me.name ? commandEpoch : 0n,
 });
 
-// The ways out of each state: where to, the button, the verb of the command line.
+// The changes of state: the server's action, where it leads, the button, and the verb of the command line.
 const { INVESTIGATING, CONFIRMED, MAJOR, RESOLVED } = IncidentState;
-export const edges: [IncidentState, string, string][][] = [
-  [],
-  [
-    [CONFIRMED, 'Confirm', 'confirm'],
-    [MAJOR, 'Escalate to major', 'major'],
-    [RESOLVED, 'Resolve', 'resolve'],
-  ],
-  [
-    [MAJOR, 'Escalate to major', 'major'],
-    [RESOLVED, 'Resolve', 'resolve'],
-    [INVESTIGATING, 'Unconfirm', 'unconfirm'],
-  ],
-  [
-    [RESOLVED, 'Resolve', 'resolve'],
-    [CONFIRMED, 'Downgrade', 'downgrade'],
-  ],
-  [[INVESTIGATING, 'Reopen', 'reopen']],
-];
+export const stateChanges = {
+  confirm: [CONFIRMED, 'Confirm', 'confirm'],
+  make_major: [MAJOR, 'Escalate to major', 'major'],
+  resolve: [RESOLVED, 'Resolve', 'resolve'],
+  unconfirm: [INVESTIGATING, 'Unconfirm', 'unconfirm'],
+  downgrade: [CONFIRMED, 'Downgrade', 'downgrade'],
+  reopen: [INVESTIGATING, 'Reopen', 'reopen'],
+} as const;
+export type StateChange = keyof typeof stateChanges;
 
-const mayMerge = (incident: Incident) => !incident.drill && !isPrivate(incident);
+// The roles, without the groups of operations.
+export const basicRoles = [1, 2, 3, 4, 5].map((role: IncidentRole) => ({ role, group: '' }));
 
-// The incidents into which this one can be merged: the open ones, and those that were resolved last.
-export const others = (one: Incident) =>
-  [
-    ...(overview.value.data?.open ?? []).map(({ incident }) => incident!),
-    ...(overview.value.data?.resolved ?? []),
-  ].filter((other) => other.id !== one.id && !other.duplicateOf && mayMerge(one) && mayMerge(other));
+// The outage panel proposes a place to whoever has this action.
+export const HOLD_A_PLACE = 'Hold a place';

@@ -31,14 +31,17 @@ export const outageEnd = ({ incident, statusOutage }: GetBriefResponse): OutageT
 });
 
 // True if the entry was reopened, or all its components recovered while it was open.
-// Takes the posts newest first.
-export function wasInterrupted(posts: StatusPost[]): boolean {
+// Takes the posts newest first, and the outage's end or 0. A recovery that was posted after that end does not count.
+export function wasInterrupted(posts: StatusPost[], end: number): boolean {
   const ends = ({ kind }: StatusPost) => kind === StatusKind.RESOLVED,
     beforeEnd = posts.slice(posts.findIndex(ends) + 1);
   const reopens = ({ kind }: StatusPost) => kind === StatusKind.INVESTIGATING || kind === StatusKind.ISSUE;
   const reopened = posts.some((post, i) => reopens(post) && posts.slice(i).some(ends)),
     recovered = beforeEnd.some(
-      (post, i) => !post.componentGroups.length && beforeEnd.slice(i).some((older) => older.componentGroups.length),
+      (post, i) =>
+        !post.componentGroups.length &&
+        (!end || moment(post.postedAt) < end) &&
+        beforeEnd.slice(i).some((older) => older.componentGroups.length),
     );
   return reopened || recovered;
 }

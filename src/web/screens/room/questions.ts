@@ -11,9 +11,10 @@ import {
   type VendorTicket,
 } from '$proto/incident_pb';
 import { PostKind } from '$proto/stakeholder_pb';
+import { readActions, readTargets, type Actions } from '../../api/actions';
 import { client, revisionOf } from '../../api/client';
-import { incidents } from '../../api/cluster';
-import { isPrivate, numberOf, roleInWords, roomOf, severities } from '../../api/incident';
+import { incidents, overview } from '../../api/cluster';
+import { isPrivate, numberOf, roleAction, roleInWords, roomOf, severities } from '../../api/incident';
 import { link } from '../../api/link';
 import { headlineOf } from '../../api/triggered';
 import { lines } from '../../api/words';
@@ -21,7 +22,7 @@ import { versions } from '../../parts/questionEdit';
 import { typeNumber, type Field, type Questionnaire } from '../../parts/Questions.svelte';
 import { go } from '../../shell/router.svelte';
 import { isSkipped, me, nameOf, people } from '../../shell/who.svelte';
-import { asCommander, edges, others } from './command';
+import { asCommander, stateChanges, type StateChange } from './command';
 import { commandersFirst } from './commanders';
 import { resolve } from './resolve';
 import { noteAssignment } from './unnotified.svelte';
@@ -51,14 +52,22 @@ export const responders = (): Choices =>
     .map(({ name }): [string, string] => [name, nameOf(name)])
     .sort((a, b) => a[1].localeCompare(b[1]));
 
+// The people whom any of these actions accepts. If the server has not listed them all, every responder.
+function peopleFor(actions: Actions, ...names: string[]): Choices {
+  if (!actions.known || names.some((name) => actions.get(name)?.moreTargets)) return responders();
+  return [...new Set(names.flatMap((name) => actions.get(name)?.targets ?? []))]
+    .map((name): [string, string] => [name, nameOf(name)])
+    .sort((a, b) => a[1].localeCompare(b[1]));
+}
+
 const readBrief = (incidentId: string) => incidents.getBrief({ incidentId });
 const versionsOf = (incident: Incident, answersOf: (incident: Incident) => string[]) =>
   versions(incident, async () => (await incidents.getIncident({ incidentId: incident.id })).incident, answersOf);
 
 // isPublic: the incident has an open entry on the status page.
-export function changeState(incident: Incident, to: IncidentState, isPublic: boolean): Questionnaire {
+export function changeState(incident: Incident, change: StateChange, isPublic: boolean): Questionnaire {
+  const [to, verb] = stateChanges[change];
   if (to === IncidentState.RESOLVED) return resolve(incident, isPublic);
-  const [, verb] = edges[incident.state].find(([state]) => state === to)!;
   return {
     title: `${incident.id}: ${verb}`,
     verb,
@@ -75,9 +84,13 @@ export function changeState(incident: Incident, to: IncidentState, isPublic: boo
 
 export async function attachAlert({ id }: Incident): Promise<Questionnaire> {
   const api = client(AlertService),
-    { alerts } = await api.listAlerts({ open: true, pageSize: 500 });
-  const choices: Choices = alerts
-    .filter(({ service, incidentId }) => service && incidentId !== id)
+    [{ alerts }, actions] = await Promise.all([
+      api.listAlerts({ open: true, pageSize: 500 }),
+      readTargets('incident', id, 'attach_alert'),
+    ]);
+  const choices: Choices = actions
+    .targets('attach_alert', alerts, (alert) => alert.id)
+    .filter(({ incidentId }) => incidentId !== id)
     .map((alert) => [alert.id, `${alert.id} ${headlineOf(alert)}${alert.incidentId && ` (in ${alert.incidentId})`}`]);
   return {
     title: 'Attach an alert',
@@ -95,55 +108,73 @@ const heldPlaces = (incidentId: string, taking: boolean): Questionnaire['extra']
   props: () => ({ incidentId, taking }),
 });
 
-// The commander offers any role, a holder the own one.
+const preferring = (choices: Choices, role: IncidentRole): string | undefined =>
+  choices.find(([value]) => +value === role)?.[0];
+
+// Without `own`, the dialog asks for the role.
 export async function offerRole(incident: Incident, own?: RoleAssignment): Promise<Questionnaire> {
-  const everybody = own?.role === IncidentRole.COMMANDER ? await commandersFirst(responders()) : responders();
-  const to: Field = {
-    label: 'To',
-    choices: [['', 'Choose somebody'], ...everybody.filter(([name]) => name !== (own?.holder ?? ''))],
-  };
+  const actions = await (own
+    ? readTargets('incident', incident.id, roleAction('offer', own))
+    : readActions('incident', incident.id, true));
+  const to = (choices: Choices): Field => ({ label: 'To', choices: [['', 'Choose somebody'], ...choices] });
   const send = (to: string, role: number, group: string) =>
     incidents.offerRole({ ...asCommander(incident), to, role, group });
   const planned = () => ({ incidentId: incident.id, postKind: PostKind.ROLE_OFFER });
   const text = `${isPrivate(incident) ? 'They become a member of this private incident now.' : 'Nothing changes until they accept.'} The offer expires in ten minutes.`;
-  if (own)
+  if (own) {
+    const successors = peopleFor(actions, roleAction('offer', own));
     return {
       title: `Hand off ${roleInWords(own)}`,
       text,
       planned,
       verb: 'Offer',
-      fields: [to],
+      fields: [to(own.role === IncidentRole.COMMANDER ? await commandersFirst(successors) : successors)],
       extra: own.role === IncidentRole.COMMANDER ? heldPlaces(incident.id, false) : undefined,
       submit: (to) => send(to, own.role, own.group),
     };
+  }
+  function actionOf(role: string, group = ''): string {
+    const name = roleAction('offer', { role: +role, group: +role === IncidentRole.OPS_LEAD ? group : '' });
+    return actions.get(name) ? name : 'offer_new_group';
+  }
+  // Operations can be offered as a new group while its own offer is open.
+  const possible = roles.filter(
+    ([role]) => actions.can(actionOf(role)) || (+role === IncidentRole.OPS_LEAD && actions.can('offer_new_group')),
+  );
   return {
     title: 'Offer a role',
     planned,
     text,
     verb: 'Offer',
     fields: [
-      to,
-      { label: 'Role', choices: roles, value: String(IncidentRole.OPS_LEAD) },
+      { label: 'Role', choices: possible, value: preferring(possible, IncidentRole.OPS_LEAD) },
       { label: 'Operations group', optional: true },
+      {
+        ...to(peopleFor(actions, 'offer_new_group', ...possible.map(([role]) => actionOf(role)))),
+        offers: (user, role, group) => !user || actions.targets(actionOf(role, group), [user], String).length > 0,
+      },
     ],
-    submit: (to, role, group) => send(to, +role, group),
+    submit: (role, group, to) => send(to, +role, group),
   };
 }
 
-export const claimRole = ({ id }: Incident): Questionnaire => ({
-  title: 'Take a role',
-  text:
-    link.value.state === 'no quorum'
-      ? 'Without a quorum, you act in the role immediately, and its holder is paged.'
-      : 'You get a vacant role immediately, and any other role after five minutes unless its holder responds.',
-  verb: 'Take role',
-  planned: () => ({ incidentId: id, postKind: PostKind.ROLE }),
-  fields: [
-    { label: 'Role', choices: roles, value: String(IncidentRole.SCRIBE) },
-    { label: 'Reason (required if the role is taken)', optional: true },
-  ],
-  submit: (role, reason) => incidents.claimRole({ incidentId: id, role: +role, reason }),
-});
+export function claimRole({ id }: Incident, actions: Actions): Questionnaire {
+  const possible = roles.filter(([role]) => actions.can(roleAction('claim', { role: +role, group: '' })));
+  return {
+    title: 'Take a role',
+    text:
+      link.value.state === 'no quorum'
+        ? 'Without a quorum, you act in the role immediately, and its holder is paged.'
+        : 'You get a vacant role immediately, and any other role after five minutes unless its holder responds.',
+    verb: 'Take role',
+    planned: () => ({ incidentId: id, postKind: PostKind.ROLE }),
+    fields: [
+      { label: 'Role', choices: possible, value: preferring(possible, IncidentRole.SCRIBE) },
+      { label: 'Reason (required if the role is taken)', optional: true },
+    ],
+    submit: (role, reason) => incidents.claimRole({ incidentId: id, role: +role, reason }),
+  };
+}
 
 // Without a quorum.
 export const takeCommand = ({ id, commander, roles: [{ epoch }] }: Incident): Questionnaire => ({
@@ -156,27 +187,30 @@ export const takeCommand = ({ id, commander, roles: [{ epoch }] }: Incident): Qu
   submit: (reason) => incidents.claimRole({ incidentId: id, role: IncidentRole.COMMANDER, roleEpoch: epoch, reason }),
 });
 
-const owner = (value = ''): Field => ({
+const assignees = async (id: string): Promise<Choices> =>
+  peopleFor(await readTargets('incident', id, 'add_task'), 'add_task');
+
+const owner = (people: Choices, value = ''): Field => ({
   label: 'Assignee',
-  choices: [['', 'Unassigned'], ...responders()],
+  choices: [['', 'Unassigned'], ...people],
   value,
   path: 'owner',
   optional: true,
 });
 
-export const addTask = ({ id }: Incident): Questionnaire => ({
+export const addTask = async ({ id }: Incident): Promise<Questionnaire> => ({
   title: 'Add a task',
   text: 'The assignee gets a quiet message, not a page.',
   verb: 'Add task',
-  fields: [{ label: 'Task' }, owner()],
+  fields: [{ label: 'Task' }, owner(await assignees(id))],
   submit: (title, owner) => incidents.addTask({ incidentId: id, title, owner }).then(noteAssignment(id)),
 });
 
-export const assignTask = ({ id }: Incident, task: Task): Questionnaire => ({
+export const assignTask = async ({ id }: Incident, task: Task): Promise<Questionnaire> => ({
   title: `Task ${task.number}`,
   text: task.title,
   verb: 'Assign',
-  fields: [owner(task.owner || me.name)],
+  fields: [owner(await assignees(id), task.owner || me.name)],
   edits: {
     ...versions(
       task,
@@ -292,20 +326,23 @@ export const edit = (incident: Incident): Questionnaire => ({
   },
 });
 
-function mergeChoices(incident: Incident, suggested?: string): Choices {
-  const choices: Choices = others(incident).map(({ id, title, resolvedAt }) => [
+async function mergeChoices(incident: Incident, suggested?: string): Promise<Choices> {
+  const actions = await readTargets('incident', incident.id, 'merge'),
+    { open = [], resolved = [] } = overview.value.data ?? {};
+  const choices: Choices = [...open.map((one) => one.incident!), ...resolved].map(({ id, title, resolvedAt }) => [
     id,
     `${id} ${title}${resolvedAt ? ' (resolved)' : ''}`,
   ]);
-  return suggested && !choices.some(([id]) => id === suggested) ? [[suggested, suggested], ...choices] : choices;
+  if (suggested && !choices.some(([id]) => id === suggested)) choices.unshift([suggested, suggested]);
+  return actions.targets('merge', choices, ([id]) => id);
 }
 
-export const merge = (incident: Incident, suggested?: string): Questionnaire => ({
+export const merge = async (incident: Incident, suggested?: string): Promise<Questionnaire> => ({
   title: `Merge ${incident.id}`,
   text: 'This incident is closed as a duplicate. The other incident takes over its work, components and recipients.',
   verb: 'Merge',
   fields: [
-    { label: 'Into', value: suggested, choices: mergeChoices(incident, suggested) },
+    { label: 'Into', value: suggested, choices: await mergeChoices(incident, suggested) },
     typeNumber(numberOf(incident.id)),
   ],
   extra: { load: () => import('./MergePreview.svelte'), props: (into) => ({ incident, into }) },

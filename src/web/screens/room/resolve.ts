@@ -7,7 +7,7 @@ import { client, reasonOf } from '../../api/client';
 import { incidents } from '../../api/cluster';
 import { fromField, wire, zoneName } from '../../api/time';
 import type { Questionnaire } from '../../parts/Questions.svelte';
-import { asCommander, edges } from './command';
+import { asCommander } from './command';
 
 // What is done together with the resolution.
 export interface Parts {
@@ -38,13 +38,12 @@ function explainUpgrade(error: unknown): never {
 
 // isPublic: the incident has an open entry on the status page.
 export function resolve(incident: Incident, isPublic: boolean): Questionnaire {
-  const [, verb] = edges[incident.state].find(([state]) => state === IncidentState.RESOLVED)!;
   const parts: Parts = { alertIds: [], taskNumbers: [], statusBody: '' };
   const onchange = (change: Partial<Parts>): void => void Object.assign(parts, change);
   let resolved = false;
   return {
-    title: `${incident.id}: ${verb}`,
-    verb,
+    title: `${incident.id}: Resolve`,
+    verb: 'Resolve',
     fields: [
       { label: 'Reason', optional: true },
       {
