@@ -226,10 +226,11 @@ add_test(NAME lint.marks COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/marks.py)
 add_test(NAME lint.person_state COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/person_state.py)
 add_test(NAME lint.spec COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/spec.py)
 add_test(NAME lint.rights COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/rights.py)
+add_test(NAME lint.words COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/words.py)
 add_test(NAME lint.versions COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/versions.py)
 add_test(NAME lint.workflows COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/workflows.sh)
 set_tests_properties(lint.new_files lint.linters lint.links lint.marks lint.runbooks lint.spec lint.versions
-  lint.rights lint.workflows PROPERTIES LABELS lint
+  lint.rights lint.words lint.workflows PROPERTIES LABELS lint
   ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
 set_tests_properties(lint.format lint.new_files lint.workflows PROPERTIES SKIP_RETURN_CODE 77)
 

@@ -223,7 +223,7 @@ static void put_shadow(struct wf_buf *out, const Wf__GetShadowReportResponse *r,
                   r->total->alerts, plural(r->total->alerts), r->total->pages,
                   plural(r->total->pages), r->faults, plural(r->faults));
     if (r->suppressed > 0)
-        wf_buf_printf(out, "Suppressed on purpose: %u alert%s\n", r->suppressed,
+        wf_buf_printf(out, "Silenced on purpose: %u alert%s\n", r->suppressed,
                       plural(r->suppressed));
     wf_buf_printf(out,
                   "\nNobody was paged. Later steps are what follows if nobody acknowledges.\n"

@@ -40,10 +40,11 @@ static int show_link(struct wf_cli *cli, const ProtobufCMessage *response)
         wf_cli_line(
             cli,
             "If that person could log in as {previous_user}, then {previous_user} is logged out, "
-            "and has lost the role and teams from that login. "
+            "and has lost the access level and teams from that login. "
             "Tokens, contact methods and other resources from logins by email or single sign-on "
             "are suspended, and new contact methods among them may be disabled. "
-            "Check the role and contact methods of {previous_user}, who may no longer be paged, "
+            "Check the access level and contact methods of {previous_user}, who may no longer be "
+            "paged, "
             "and delete what is not theirs: see watchfire user status and watchfire grant list.",
             response);
     if (*r->previous_user)
@@ -127,7 +128,7 @@ static const struct wf_cli_command commands[] = {
      SCIM_CALL("DisableScim"),
      .params = PARAMS({0}),
      CONFIRM("The identity provider will no longer create or deactivate users"),
-     .done = "SCIM is off. Users keep their accounts and roles"},
+     .done = "SCIM is off. Users keep their accounts and access levels"},
     {0},
 };
 
@@ -136,5 +137,5 @@ const struct wf_cli_part wf_cli_scim = {
     .commands = commands,
     .tables = TABLES({&wf__scim_group__descriptor,
                       COLUMNS(TEXT("GROUP", "display_name"), TEXT("MEMBERS", "member_count"),
-                              TEXT("ROLE", "role"), TEXT("TEAMS", "teams"),
+                              TEXT("ACCESS", "role"), TEXT("TEAMS", "teams"),
                               TEXT("EXTERNAL ID", "external_id"))})};

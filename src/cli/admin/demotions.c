@@ -25,7 +25,8 @@ static void print_names(FILE *out, const char *label, const char *const *names, 
 static void print_demotion(FILE *out, const Wf__Demotion *d)
 {
     (void)fprintf(out, "%s %s\n", d->user,
-                  d->becomes_viewer ? "becomes a viewer, who is not paged" : "keeps their role");
+                  d->becomes_viewer ? "becomes a viewer, who is not paged"
+                                    : "keeps their access level");
     print_names(out, "Leaves teams: ", d->teams, d->n_teams);
     if (d->reason == WF__DEMOTION_REASON__LAST_MEMBER)
         (void)fputs("  An escalation policy names a team that is losing its last responders\n",

@@ -71,7 +71,7 @@ void wf_cli_print_restoration(FILE *out, const Wf__RestoreUserResponse *r)
     g_autofree char *role =
         g_ascii_strdown(wf_enum_name(&wf__role__descriptor, (int)r->user->role), -1);
 
-    (void)fprintf(out, "%s will have the role %s%s\n", r->user->name, role,
+    (void)fprintf(out, "%s will have the access level %s%s\n", r->user->name, role,
                   r->n_restored > 0 ? ", and gets back:" : ".");
     print_transfers(out, r->restored, r->n_restored);
     if (r->more)

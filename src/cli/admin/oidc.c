@@ -10,7 +10,7 @@
 static void warn_of_pending_roles(struct wf_cli *cli)
 {
     wf_cli_say(cli, "Warning: ",
-               "no login changes a role until one shows a mapped group. Log in "
+               "no login changes an access level until one shows a mapped group. Log in "
                "with single sign-on, then see what the provider sent with `watchfire oidc show`");
 }
 

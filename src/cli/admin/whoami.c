@@ -11,15 +11,17 @@ int wf_cli_show_whoami(struct wf_cli *cli, const ProtobufCMessage *response)
         return wf_cli_show(cli, response);
     if (r->actor && r->actor->role) {
         wf_cli_line(cli,
-                    r->auditor ? "{actor.name} ({display_name}), role {actor.role}, auditor, by "
-                                 "{credential} {token_id}"
-                               : "{actor.name} ({display_name}), role {actor.role}, by "
-                                 "{credential} {token_id}",
+                    r->auditor
+                        ? "{actor.name} ({display_name}), access level {actor.role}, auditor, by "
+                          "{credential} {token_id}"
+                        : "{actor.name} ({display_name}), access level {actor.role}, by "
+                          "{credential} {token_id}",
                     response);
     } else {
-        wf_cli_line(cli,
-                    "{actor.name}, by {credential} {token_id}: no role, so all requests are denied",
-                    response);
+        wf_cli_line(
+            cli,
+            "{actor.name}, by {credential} {token_id}: no access level, so all requests are denied",
+            response);
         bool person = r->actor && r->actor->kind == WF__ACTOR_KIND__USER;
         wf_cli_hint(cli,
                     person

@@ -70,7 +70,7 @@ static void put_settings(const struct init *in, const char *node, const char *mo
     else
         fprintf(in->cli->err,
                 "Next: copy the sections `pager`, `public`, `probes` and `backup` of another\n"
-                "      node to nodes/%s/watchfired.yaml\n",
+                "      server to nodes/%s/watchfired.yaml\n",
                 node);
     wf_cluster_dir_lacks(&in->d, node, &files);
     if (files.len > 0 && wf_buf_cstr(&files))
@@ -286,7 +286,7 @@ static int change_ca(struct init *in)
     int rc = wf_cluster_dir_change_ca(&in->d);
     if (rc == WF_OK)
         fprintf(in->cli->err,
-                "Next: copy %s/ca/ca.pem over the ca.pem of every node\n"
+                "Next: copy %s/ca/ca.pem over the ca.pem of every server\n"
                 "      and every user, before you create certificates: it has both CAs.\n"
                 "      Then, on each node:\n"
                 "      systemctl reload watchfired\n"
@@ -308,9 +308,9 @@ static int drop_old_ca(struct init *in)
                 "Warning: these have a certificate of the old CA, and will be refused:\n%s",
                 wf_buf_text(&behind));
     fprintf(in->cli->err,
-            "Next: copy %s/ca/ca.pem over the ca.pem of every node\n"
+            "Next: copy %s/ca/ca.pem over the ca.pem of every server\n"
             "      and every user: they trust the old CA until then.\n"
-            "      Then, on one node after the other:\n"
+            "      Then, on one server after the other:\n"
             "      systemctl restart watchfired\n"
             "      Replace every copy of this folder: those trust the old CA, too.\n",
             in->d.path);
@@ -332,7 +332,7 @@ static void put_roles(const struct init *in, const char *flag, const char *more)
     const char *name;
     for (size_t i = 0; (name = wf_cli_args_at(&in->cli->args, flag, i)); i++)
         fprintf(in->cli->err, "Next: %swatchfire user set %s ROLE%s\n",
-                in->d.force ? "unless they have a role: " : "", name, more);
+                in->d.force ? "unless they have an access level: " : "", name, more);
 }
 
 // Warn if no node has this address any more. Files that were handed out earlier still contain it.
@@ -342,8 +342,8 @@ static void put_outdated(const struct init *in, const char *address)
         if (strcmp(in->d.cluster.members[i].address, address) == 0)
             return; // another node has it now
     fprintf(in->cli->err,
-            "Next: no node is at %s any more: correct `endpoints` in the users'\n"
-            "      config.yaml and `join` in the nodes' watchfired.yaml\n",
+            "Next: no server is at %s any more: correct `endpoints` in the users'\n"
+            "      config.yaml and `join` in the servers' watchfired.yaml\n",
             address);
 }
 
@@ -429,7 +429,7 @@ static int renew_nodes(struct init *in)
     for (size_t i = 0; rc == WF_OK && (name = wf_cli_args_at(&in->cli->args, "renew", i)); i++) {
         const struct wf_cluster_member *m = wf_cluster_file_find(&in->d.cluster, name);
         if (!m)
-            return wf_fail(in->d.err, WF_NOT_FOUND, "cluster.yaml has no node %s", name);
+            return wf_fail(in->d.err, WF_NOT_FOUND, "cluster.yaml has no server %s", name);
         rc = wf_cluster_dir_renew(&in->d, m);
         if (rc == WF_OK)
             put_copying(in, name, false);

@@ -48,6 +48,8 @@ static const char *state_word(const ProtobufCMessage *alert)
 
     if (wf_alert_is_waiting(m))
         return *m->unknown_because ? "waiting, stale" : "waiting";
+    if (m->snoozed)
+        return *m->unknown_because ? "snoozed, stale" : "snoozed";
     if (m->expired || !*m->unknown_because)
         return m->expired ? "expired" : NULL;
     return m->state == WF__ALERT_STATE__RESOLVED       ? "unknown"

@@ -279,7 +279,7 @@ static const struct wf_cli_command commands[] = {
      .run = wf_cli_run_risks},
     {.noun = "oncall",
      .verb = "take",
-     .summary = "Take over on-call duty now",
+     .summary = "Put yourself on call now, with an override",
      SCHEDULE_CALL("TakePager"),
      .params =
          PARAMS(OPT_ARG("SCHEDULE", "schedule", STRING, "schedule name (the only schedule)"),

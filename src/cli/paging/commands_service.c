@@ -134,7 +134,7 @@ static const struct wf_cli_command commands[] = {
     {.noun = "service",
      .verb = "maintenance",
      .alias = "silence",
-     .summary = "Start or book a maintenance window, which suppresses new alerts",
+     .summary = "Start or book a maintenance window, which silences new alerts",
      SERVICE_CALL("UpdateService"),
      .params = PARAMS(KEY_ARG("SERVICE", "service.name", STRING, "its name"),
                       NEED_FLAG("until", 0, "service.maintenance_ends_at", WHEN,

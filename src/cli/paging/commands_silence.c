@@ -21,7 +21,7 @@
         FLAG("zone", 'z', "silence.time_zone", STRING,                                             \
              "time zone of its times and hours: \"Europe/Prague\""),                               \
         FLAG("comment", 0, "silence.comment", STRING, "why"), PERSON_OWNER_FLAGS("silence"),       \
-        FLAG("dry-run", 0, "dry_run", BOOL, "only show what it would suppress"),                   \
+        FLAG("dry-run", 0, "dry_run", BOOL, "only show what it would silence"),                    \
         FLAG("display", 'd', "silence.display_name", STRING, "display name")
 
 static const struct wf_cli_command commands[] = {
@@ -56,13 +56,13 @@ static const struct wf_cli_command commands[] = {
      .summary = "Delete a silence",
      SILENCE_CALL("DeleteSilence"),
      .params = PARAMS(ARG("SILENCE", "name", STRING, "its name")),
-     CONFIRM("{SILENCE} will be deleted, and the alerts that it suppresses will page"),
+     CONFIRM("{SILENCE} will be deleted, and the alerts that it covers will page"),
      .done = "{SILENCE} is deleted"},
     {0},
 };
 
 const struct wf_cli_part wf_cli_silence = {
-    .nouns = NOUNS({"silence", NULL, "Silences: suppress matching alerts for a time"}),
+    .nouns = NOUNS({"silence", NULL, "Silences: keep matching alerts from paging for a time"}),
     .commands = commands,
     .tables = TABLES(
         {&wf__silence__descriptor,

@@ -120,7 +120,7 @@ static const char *hold_text(struct output *o, const Wf__Hold *h)
     const char *until = period(o, NULL, h->ends_at);
 
     if (h->kind == WF__HOLD_KIND__SILENCE)
-        return TEXT(o, "suppressed by the silence %s %s", h->name, until);
+        return TEXT(o, "covered by the silence %s %s", h->name, until);
     return *h->maintenance ? TEXT(o, "in maintenance (%s) %s", h->maintenance, until)
                            : TEXT(o, "in maintenance %s", until);
 }

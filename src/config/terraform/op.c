@@ -147,8 +147,9 @@ static void report_warnings(struct wf_tf_op *op, const json_t *response)
     if (*wf_tf_text(response, "near_limit"))
         wf_tf_warn(op, "Close to a limit", wf_tf_text(response, "near_limit"));
     if (json_object_size(json_object_get(response, "silenced")) > 0)
-        wf_tf_warn(op, "A silence suppresses monitors",
-                   "Alerts of probes, heartbeats or vitals match a silence. See `watchfire silence "
+        wf_tf_warn(op, "A silence covers monitors",
+                   "Alerts of probes, heartbeats or health metrics match a silence. See `watchfire "
+                   "silence "
                    "list`.");
 }
 

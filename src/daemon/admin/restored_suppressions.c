@@ -24,7 +24,7 @@ char *wf_restored_suppressions_warning(struct wf_state *state)
         g_string_printf(text, "Warning: cannot list the restored silences and maintenance: %s\n\n",
                         err.msg);
     } else if (first) {
-        g_string_append(text, "Warning: these suppress alerts again, even if somebody ended them "
+        g_string_append(text, "Warning: these silence alerts again, even if somebody ended them "
                               "after the backup:\n");
         for (const struct wf_suppression *s = first; s; s = s->next)
             g_string_append_printf(text, "  %s\n", s->text);

@@ -97,8 +97,7 @@ static const struct own_request {
     {WF__ALERT_KIND__SELF_MONITORING,
      {"$: The shifts of $ are known until $ only: is tzdata installed on the nodes?",
       "The shifts of {2:schedule} are planned only until {3:time}: check that tzdata is installed "
-      "on "
-      "the nodes"}},
+      "on the servers"}},
 };
 
 static const char *label_of(Wf__AlertKind kind)

@@ -31,9 +31,9 @@ static const struct wf_phrase phrases[] = {
     {"*", "{?kind=URGENCY_LOST}{?resource_kind=heartbeat}Alerts of {1}" LOW_URGENCY},
     {"*", "{?kind=URGENCY_LOST}{?resource_kind=mailbox}Alerts of {1}" LOW_URGENCY},
     {"*", "{?kind=URGENCY_LOST}Critical alerts of {1}" LOW_URGENCY},
-    {"*", "{?kind=LONG_SUPPRESSION}{?resource_kind=silence}Critical alerts of whole services< ({services:service})> will wake nobody" PERIOD ": the {1} suppresses them" LONG},
-    {"*", "{?kind=LONG_SUPPRESSION}{?resource_kind=maintenance}Critical alerts of {services:service} will wake nobody" PERIOD ": the {1} suppresses them" LONG},
-    {"*", "{?kind=LONG_SUPPRESSION}Critical alerts of {1} will wake nobody" PERIOD ": maintenance or a silence suppresses them" LONG},
+    {"*", "{?kind=LONG_SUPPRESSION}{?resource_kind=silence}Critical alerts of whole services< ({services:service})> will wake nobody" PERIOD ": the {1} covers them" LONG},
+    {"*", "{?kind=LONG_SUPPRESSION}{?resource_kind=maintenance}Critical alerts of {services:service} will wake nobody" PERIOD ": the {1} covers them" LONG},
+    {"*", "{?kind=LONG_SUPPRESSION}Critical alerts of {1} will wake nobody" PERIOD ": maintenance or a silence covers them" LONG},
     {NULL, "{?cause=ONLY_EMAIL}{?resource_kind=settings}Alerts about Watchfire itself will wake nobody: the admins get them only by email."},
     {"*", "{?cause=ONLY_EMAIL}{?kind=SERVICE_UNPAGEABLE}Alerts of {1} will wake nobody" PERIOD ": they arrive only by email or chat."},
     {"*", "{?cause=ONLY_EMAIL}{1:user} <{?added}will be a responder, but cannot><{!added}can no longer> be woken: urgent pages reach them only by email or chat."},
@@ -44,7 +44,7 @@ static const struct wf_phrase phrases[] = {
     {"*", "{?kind=SERVICE_UNPAGEABLE}Alerts of {1} will reach nobody" PERIOD ": their escalation policy has nobody who can be paged."},
     {"*", "{?kind=USER_UNPAGEABLE}{1:user} <{?added}will be a responder, but cannot be paged><{!added}can no longer be paged>: "
           "<{?cause=DELETED}their account is removed>"
-          "<{?cause=NO_ROLE}they lack the responder role>"
+          "<{?cause=NO_ROLE}they lack the responder access level>"
           "<{?cause=NO_CONTACT_METHOD}they have no contact method for urgent pages>"
           "<{?cause=PROVIDER_FAILING}every provider for their contact methods is failing>"
           "<{?cause=NO_PROVIDER}no provider can send to their contact methods>."},

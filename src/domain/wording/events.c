@@ -18,7 +18,7 @@ static const struct wf_phrase access[] = {
      "{?action=REVOKED}{?object=USER}{actor} removed {name:user} and revoked their "
      "tokens<{2:effects}>"},
     {"@ made $ *",
-     "{?action=ROLE_CHANGED}{?object=USER}{actor} set the role of {name:user} to {2:role}"},
+     "{?action=ROLE_CHANGED}{?object=USER}{actor} set the access level of {name:user} to {2:role}"},
     {"@ made token $ (*) for $ with $", "{?object=TOKEN}{?action=CREATED}{actor} created the token "
                                         "{2} ({name}) for {3:user} with {4}"},
     {"@ made token $ (*) for $",
@@ -50,7 +50,7 @@ static const struct wf_phrase access[] = {
      "{?object=OIDC}{?action=REVOKED}{actor} removed single sign-on at {name}, and revoked its "
      "sessions"},
     {"@ let $ and above command incidents",
-     "{actor} allowed the role {role:lower} and above to command incidents"},
+     "{actor} allowed the access level {role:lower} and above to command incidents"},
     {"@ $ the login email address of $",
      "{?object=ACCOUNT}{actor} {1} the login email address of {name:user}"},
     {"@ $ contact methods for $", "{?object=ACCOUNT}{actor} {1} contact methods for {name:user}"},
@@ -172,27 +172,28 @@ static const struct wf_phrase time_off[] = {
 static const struct wf_phrase cluster[] = {
     {NULL, "{?action=MIGRATED}The data was migrated to schema version {detail}"},
     {"@ took a backup of everything from node $",
-     "{actor} downloaded a full backup from node {node}"},
+     "{actor} downloaded a full backup from server {node}"},
     {NULL, "{?action=KEY_ROTATION_STARTED}{actor} started a rotation of the encryption key"},
     {NULL, "{?action=KEY_ROTATED}The encryption key was rotated; its fingerprint is {detail}"},
     {NULL, "{?action=CA_STORAGE_SET}{actor} set the storage of the CA key to {detail}"},
-    {NULL, "{?action=CA_SHARED}Node {node} replicated the CA key"},
+    {NULL, "{?action=CA_SHARED}Server {node} replicated the CA key"},
     {NULL, "{?action=CA_ADDED}{actor} added the CA {detail}"},
     {NULL, "{?action=CA_DROPPED}{actor} dropped the CA {detail}"},
-    {NULL, "{?action=RENEWAL_REQUESTED}{actor} requested new certificates for all nodes"},
-    {"@ skipped *, which crashed the nodes at log entry $",
-     "{actor} skipped {1}, which crashed the nodes at log entry {detail}"},
+    {NULL, "{?action=RENEWAL_REQUESTED}{actor} requested new certificates for all servers"},
+    {"@ skipped *, which crashed the servers at log entry $",
+     "{actor} skipped {1}, which crashed the servers at log entry {detail}"},
     {NULL, "{?action=WORK_UNSKIPPED}{actor} unblocked all skipped work"},
-    {NULL, "{?action=SECOND_ADDRESS_SET}{actor} <set the second address of node {node} to {detail}>"
-           "<{!detail}removed the second address of node {node}>"},
+    {NULL,
+     "{?action=SECOND_ADDRESS_SET}{actor} <set the second address of server {node} to {detail}>"
+     "<{!detail}removed the second address of server {node}>"},
     {"@ switched the autopilot $", "{actor} turned the autopilot {detail}"},
     {"Time zones of $ moved hand-overs of $, the first one on $",
      "The time zone database {1} moved handoffs of {detail:schedule}, the first one on {3:time}"},
     {"The shifts of $ are known until $ only: *",
      "The shifts of {1:schedule} are known only until {2:time}: {3}"},
-    {NULL,
-     "{?action=DIGEST_DIFFERS}The data of node {node} differs from the other nodes': see its log"},
-    {NULL, "{?action=DIGEST_AGREES}The data of node {node} matches the other nodes' again"},
+    {NULL, "{?action=DIGEST_DIFFERS}The data of server {node} differs from the other servers': see "
+           "its log"},
+    {NULL, "{?action=DIGEST_AGREES}The data of server {node} matches the other servers' again"},
     {0}};
 
 static const struct wf_phrase *const by_kind[] = {

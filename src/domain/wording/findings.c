@@ -55,7 +55,7 @@ void wf_describe_expected_page(struct wf_audience *to, Wf__ExpectedPage *page)
                "provider {failing_provider:provider} fails>"},
         {NULL, "provider {failing_provider:provider} fails"},
         {NULL, "{?problem=NO_PROVIDER_FOR_USER}no provider for their contact methods"},
-        {NULL, "{?problem=NOT_A_RESPONDER}has left, or lacks the responder role"},
+        {NULL, "{?problem=NOT_A_RESPONDER}has left, or lacks the responder access level"},
         {NULL, "no contact method for this urgency"},
         {0}};
     const char *text = describe(to, phrases, &page->base, "");
@@ -67,7 +67,7 @@ static const struct {
     enum wf_problem_code code;
     const char *shown;
 } findings[] = {
-    {WF_PROBLEM_OWNERS_UNREACHABLE, "the silence {id:silence} suppresses alerts about Watchfire "
+    {WF_PROBLEM_OWNERS_UNREACHABLE, "the silence {id:silence} covers alerts about Watchfire "
                                     "itself, so a lost server or region would page nobody"},
     {WF_PROBLEM_OWNERS_UNREACHABLE,
      "{?number}no {text} can be woken, so a lost server or region would be reported only by email"},
@@ -102,10 +102,10 @@ static const struct {
     {WF_PROBLEM_BUTTONS_FAILING, "{its} {detail} (on {text})"},
     {WF_PROBLEM_IN_MAINTENANCE, "{it} is in maintenance and pages nobody"},
     {WF_PROBLEM_MONITORS_SILENCED,
-     "{it} would suppress the alerts of {text:resources}<{?number}, and possibly of others>"},
+     "{it} would cover the alerts of {text:resources}<{?number}, and possibly of others>"},
     {WF_PROBLEM_MONITORS_SILENCED,
-     "{it} may suppress heartbeats or probes: there are too many to check"},
-    {WF_PROBLEM_SERVICE_SILENCED, "{it} suppresses every <{?number}critical >alert of "
+     "{it} may cover heartbeats or probes: there are too many to check"},
+    {WF_PROBLEM_SERVICE_SILENCED, "{it} covers every <{?number}critical >alert of "
                                   "<{id:service}><{text}><{?other_number} during its hours>"},
     {WF_PROBLEM_HOLIDAYS_END,
      "{its} dates end with {number}, so later holidays count as working days"},
@@ -243,7 +243,7 @@ void wf_describe_grant(struct wf_audience *to, Wf__Grant *grant)
 {
     static const struct wf_phrase by_id[] = {{"con-*", "contact method: {what:resource}"},
                                              {"key-*", "{what:resource}< ({id:integration!})>"},
-                                             {"role/*", "{what:lower} role of {1:user}"},
+                                             {"role/*", "{what:lower} access level of {1:user}"},
                                              {"oidc/*", "single sign-on at {what}"},
                                              {"scim/*", "SCIM token"},
                                              {"*/*", "{id:owned}"},

@@ -82,7 +82,7 @@ static const struct wf_phrase replies[] = {
     {"only the communications lead or the commander can post status updates: ask $",
      "only the communications lead or the commander can post status updates: ask {1:user}"},
     {"* has the role $; this needs $: ask an admin for it",
-     "{1} has the {2:lower} role, but this needs the {3:lower} role. Ask an admin for it"},
+     "{1} has the access level {2:lower}, but this needs {3:lower}. Ask an admin for it"},
     {"*: name one behind the verb, like INC-42", "{1}: put an ID like INC-42 after the first word"},
     {"*: an admin * with watchfire user set", "{1}: ask an admin"},
     {"*: see watchfire *", "{1}"},

@@ -200,7 +200,7 @@ static const struct wf_phrase troubles[] = {
     {"Spooled * (*), and *: see watchfire log show*",
      "Spooled {1} ({2}), and {3}: see the event log<{4}>"},
     {"The certificate of node $ ends soon, and senders then cannot reach it: watchfire *",
-     "The certificate of node {1} expires soon: renew it, or clients will be unable to connect"},
+     "The certificate of server {1} expires soon: renew it, or clients will be unable to connect"},
     {"*: see watchfire *", "{1}"},
     {0}};
 

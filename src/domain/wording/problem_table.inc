@@ -42,10 +42,10 @@ PROBLEM(NO_CONTACT_METHOD, PEOPLE, CRITICAL, LOW, "runbooks/undeliverable",
     .needs_to_have_worked = true,
     RISK(UNREACHABLE, "{user:user} has no contact method for urgent pages", "$ has no contact for urgent pages"))
 PROBLEM(NOT_A_RESPONDER, PEOPLE, CRITICAL, LOW, "runbooks/offboarding",
-    "A person has left, or lacks the responder role",
-    "replace the person, or give them the responder role",
+    "A person has left, or lacks the responder access level",
+    "replace the person, or give them the responder access level",
     .needs_to_have_worked = true,
-    RISK(UNREACHABLE, "{user:user} has left, or lacks the responder role", "$ has left, or is no responder"))
+    RISK(UNREACHABLE, "{user:user} has left, or lacks the responder access level", "$ has left, or is no responder"))
 PROBLEM(NO_PROVIDER_FOR_USER, PEOPLE, CRITICAL, LOW, "runbooks/undeliverable",
     "No provider sends to a person's contact methods",
     "enable a provider for one of their contact methods",
@@ -84,7 +84,7 @@ PROBLEM(MATCHER, SERVICES, WARNING, ADVICE, "reference/routing",
     "correct the matcher",
     RISK(MATCHER, NULL, "*"))
 PROBLEM(OWNERS_UNREACHABLE, OWNERS, CRITICAL, LOW, "operate/monitoring",
-    "An urgent alert about the cluster would reach nobody, or a silence or maintenance would suppress it",
+    "An urgent alert about the cluster would reach nobody, or a silence or maintenance would cover it",
     "as an admin, run `watchfire contact add CHANNEL ADDRESS` for a channel that has a provider, and verify it")
 PROBLEM(OPERATORS_MISS_LOW_URGENCY, PEOPLE, WARNING, ADVICE, "operate/monitoring",
     "No operator would get a low-urgency alert about the cluster",
@@ -245,16 +245,16 @@ PROBLEM(IN_MAINTENANCE, SERVICES, WARNING, ADVICE, "guides/alert-rules",
     "A service is in maintenance within the next 24 hours",
     "if that is not intended, end the maintenance")
 PROBLEM(SERVICE_SILENCED, SERVICES, WARNING, ADVICE, "guides/alert-rules",
-    "A silence suppresses every critical alert of a service within the next 24 hours. Critical if it fits any "
+    "A silence covers every critical alert of a service within the next 24 hours. Critical if it fits any "
     "service",
     "if that is not intended, delete the silence")
 PROBLEM(MONITORS_SILENCED, SERVICES, WARNING, ADVICE, "guides/alert-rules",
-    "A silence that has not ended would suppress the alerts of heartbeats, probes, health metrics or provider "
+    "A silence that has not ended would cover the alerts of heartbeats, probes, health metrics or provider "
     "tests",
     "if that is not intended, narrow the silence")
 PROBLEM(SUPPRESSIONS_RESTORED, SERVICES, WARNING, LOW, "runbooks/restore",
     "A restore or quorum recovery in the last 7 days has brought back silences or maintenance, which somebody may "
-    "have ended in the lost time. Urgent if one of them has suppressed alerts ever since",
+    "have ended in the lost time. Urgent if one of them has silenced alerts ever since",
     "end those that no longer apply, with `watchfire maintenance end NAME` or `watchfire silence delete NAME`. To "
     "keep the others, accept this problem for 7 days",
     ADDED_IN(10, UNCHANGED))

@@ -59,7 +59,7 @@ static const struct wf_phrase sessions[] = {
 static const struct wf_phrase which[] = {{"*tok-$", "a session (tok-{2})"}, {0}};
 
 // Grant.id, where it has the form KIND/NAME.
-static const struct wf_phrase owned[] = {{"role/*", "role of {1:user}"},
+static const struct wf_phrase owned[] = {{"role/*", "access level of {1:user}"},
                                          {"email/*", "login email address of {1:user}"},
                                          {"secret/*", "secret of the provider {1:provider}"},
                                          {"oidc/*", "single sign-on"},

@@ -347,7 +347,7 @@ static void replies_have_no_command_and_no_id(void **state)
     assert_string_equal(
         wf_describe_reply(&to,
                           "Cy Lee has the role VIEWER; this needs RESPONDER: ask an admin for it"),
-        "Cy Lee has the viewer role, but this needs the responder role. Ask an admin for it");
+        "Cy Lee has the access level viewer, but this needs responder. Ask an admin for it");
     assert_string_equal(wf_describe_chat_reply(&to, "ALT-2 calls to INC-2: db: it is gone"),
                         "Responders are paged for INC-2: db: it is gone");
     assert_string_equal(

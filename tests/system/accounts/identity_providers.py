@@ -63,7 +63,7 @@ def addresses(google):
 
 def without_groups(google):
     step("Google sends no groups, so a mapping changes nothing")
-    check("no login changes a role" in configure(google, *MAPPING), "no warning")
+    check("no login changes an access level" in configure(google, *MAPPING), "no warning")
     expect(google, BO, "bo ROLE_RESPONDER")
     check("sent no groups claim" in cli.ok("oidc", "show"), cli.ok("oidc", "show"))
 
@@ -77,7 +77,7 @@ def object_ids(entra):
     print(cli.ok("oidc", "show"))
     check(Entra.object_id("sre") in cli.ok("oidc", "show"), "the ID is not shown")
     warnings = configure(entra, "--group", Entra.object_id("sre") + "=commander")
-    check("no login changes a role" not in warnings, warnings)
+    check("no login changes an access level" not in warnings, warnings)
     expect(entra, BO, "bo ROLE_COMMANDER")
 
     step("200 groups fit, and more demote nobody")

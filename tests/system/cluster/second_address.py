@@ -48,8 +48,8 @@ with socket.create_server(("127.0.0.1", 0)) as other_network:
     fra.cli("cluster", "set-second-address", "syd-1", "none")
     check(second_addresses(fra)["syd-1"] is None, str(second_addresses(fra)))
     log = fra.cli("log", "show")
-    check("set the second address of node syd-1 to syd.example.test:7411" in log, log)
-    check("removed the second address of node syd-1" in log, log)
+    check("set the second address of server syd-1 to syd.example.test:7411" in log, log)
+    check("removed the second address of server syd-1" in log, log)
 
     step("a mistake gets its reason")
     cli_fails(fra, "host:port", "cluster", "set-second-address", "syd-1", "https://syd.example.test")

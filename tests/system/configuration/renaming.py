@@ -74,8 +74,8 @@ keys: [{name: imported, service: api, sha256: %s}]
     step("the answer to a silence, apply and doctor name what it hides")
     cli.ok("heartbeat", "update", "backup", "--label", "none")
     silence = "silence", "create", "staging", "--service", "shop", "--match", "env!=prod", "--until", "1h"
-    says(*silence, "--dry-run", shows="would suppress the alerts of heartbeat backup")
-    says(*silence, shows="would suppress the alerts of heartbeat backup")
+    says(*silence, "--dry-run", shows="would cover the alerts of heartbeat backup")
+    says(*silence, shows="would cover the alerts of heartbeat backup")
     found = [f for f in json.loads(cli("doctor", "--json")[1])["findings"] if f["code"] == "MONITORS_SILENCED"]
     check(len(found) == 1 and "heartbeat backup" in found[0]["description"], str(found))
     apply("heartbeats: [{name: cron, service: shop, every: 1d}]", "--dry-run", shows="alerts of heartbeat cron")

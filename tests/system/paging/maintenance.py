@@ -59,7 +59,7 @@ def short_ways():
     wf("maintenance create notice --title Notice --text Soon. --until 1h", "Alerts still page", "overlaps.* of web")
     wf("maintenance cancel notice", "notice is cancelled", "overlaps.* of web")
     wf("silence create hush --service web --until 1h")
-    wf("service resume web", "still pages nobody: it is suppressed by the silence hush",
+    wf("service resume web", "still pages nobody: it is covered by the silence hush",
        "web still has the maintenance")
     wf("silence delete hush -y")
     wf("service resume web", "web pages again")

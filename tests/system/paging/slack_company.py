@@ -132,7 +132,7 @@ with SlackCluster() as c:
     says(cto, "status", "INC-3.*INC-2")
     says(cto, "customers INC-2", "Some card payments fail")
     says(cto, "sitrep INC-2", "62% of payments")
-    says(cto, "note INC-2 hello", "Nothing was done.*has the viewer role, but this needs the responder role")
+    says(cto, "note INC-2 hello", "Nothing was done.*has the access level viewer, but this needs responder")
     for command, label in ("brief INC-2", "Add note"), ("handoff primary", "Leave a note"):
         for member in cto, bo:
             answer = slack.command(member, command, "#pages", via=c.leader().name)

@@ -54,7 +54,7 @@ with InitCluster() as c:
 
     step("both CAs are believed everywhere before the new one certifies anybody")
     said = c.init("--ca", c.made, "--new-ca")
-    check("copy %s/ca/ca.pem over the ca.pem of every node" % c.made in said, said)
+    check("copy %s/ca/ca.pem over the ca.pem of every server" % c.made in said, said)
     check(open(c.ca).read().count("BEGIN CERTIFICATE") == 2, "ca.pem")
     copy_ca(c, home, old_home, *(os.path.dirname(node.config) for node in c.nodes))
     reload(c)

@@ -119,9 +119,9 @@ static Wf__PreviewChangesResponse *preview_for_caller(struct wf_cli *cli,
 
     if (r && wf_cli_is_dry_run(cli) && wf_cli_refusal_code(r) != WF_CLI_EXIT_OK &&
         wf_reason_is(r->consequences[0]->refusal->reason, WF_WHY_ROLE_TOO_LOW)) {
-        wf_cli_say(
-            cli, "Warning: ",
-            "your role does not allow this change, so it is checked as if an admin made it.");
+        wf_cli_say(cli, "Warning: ",
+                   "your access level does not allow this change, so it is checked as if an admin "
+                   "made it.");
         wf__preview_changes_response__free_unpacked(r, NULL);
         r = preview(cli, &request, 1, true, timeout_ms, err);
     }

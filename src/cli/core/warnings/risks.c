@@ -143,15 +143,14 @@ void wf_cli_warn_of_silenced(struct wf_cli *cli, const ProtobufCMessage *respons
         while (end < found->n_monitors && strcmp(found->monitors[end]->silence, silence) == 0)
             end++;
         wf_cli_put_clean(cli->err, "Warning: ",
-                         wf_arena_printf(&a, "the silence %s would suppress the alerts of %s",
-                                         silence,
+                         wf_arena_printf(&a, "the silence %s would cover the alerts of %s", silence,
                                          wf_silenced_list(&a, found->monitors + first, end - first,
                                                           end - first)),
                          cli->width_err);
     }
     if (found->incomplete || found->total > found->n_monitors)
         wf_cli_say(cli, "Warning: ",
-                   "silences may suppress heartbeats or probes that are not listed here: run "
+                   "silences may cover heartbeats or probes that are not listed here: run "
                    "watchfire doctor");
     wf_arena_free(&a);
 }

@@ -125,7 +125,7 @@ static int write_shadow_day(struct email *e, const Wf__GetShadowReportResponse *
     e->n->lead = "Nobody was paged in these 24 hours. Later steps count until an alert was "
                  "acknowledged or resolved.";
     if (r->suppressed > 0)
-        e->n->lead = wf_arena_printf(a, "%s Rules suppressed %s on purpose.", e->n->lead,
+        e->n->lead = wf_arena_printf(a, "%s Rules silenced %s on purpose.", e->n->lead,
                                      wf_counted(a, r->suppressed, "alert"));
     add_faults(e, r);
     e->heading = "Who would have been paged";

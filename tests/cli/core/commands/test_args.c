@@ -108,7 +108,7 @@ static void mistakes_are_named(void **state)
         {"incident list -z", "unknown flag -z"},
         {"incident list extra", "unexpected argument \"extra\""},
         {"incident resolve", "INCIDENT is missing"},
-        {"user set dana", "ROLE is missing: the role to grant: viewer, responder, "},
+        {"user set dana", "ROLE is missing: the access level to grant: viewer, responder, "},
         {"incident list --limit", "--limit needs a value"},
         {"incident list --open=yes", "--open takes no value"},
         {"cluster revoke --user blake -u dana", "--user is given twice"},
