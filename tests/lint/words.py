@@ -32,7 +32,12 @@ EXEMPT = {"docs/CHANGELOG.md", "docs/CONTRIBUTING.md"}
 # Where a retired word is read, not shown: in a search, a label's name, or a stored title.
 ALLOWED = {
     "src/web/shell/otherNames.ts": {"nodes", "vitals"},
-    "src/state/chat/commands/chat_verbs.c": {"suppress"},
+    # Replies to chat commands are replicated, so they must not change within a schema.
+    "src/state/chat/commands/chat_overview.c": {"held back"},
+    "src/state/chat/commands/chat_shifts.c": {"end the takeover"},
+    "src/state/chat/commands/chat_verbs.c": {"suppress", "end your takeover"},
+    "src/state/chat/forms/chat_forms.c": {"take over on-call"},
+    "src/query/chat/chat_home.c": {"take over on-call"},  # opens that form
     "src/domain/wording/sensitive_names.c": {"node"},
     "src/domain/wording/subject.c": {"node"},
     "src/domain/wording/problem_table.inc": {"node", "nodes"},

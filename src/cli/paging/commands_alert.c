@@ -8,6 +8,7 @@
 #include "cli/paging/outage.h"
 #include "cli/paging/runs.h"
 #include "cli/paging/triage.h"
+#include "domain/pager/alert_status.h"
 #include "domain/pager/waiting.h"
 #include "watchfire/v1/alert.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
@@ -48,7 +49,7 @@ static const char *state_word(const ProtobufCMessage *alert)
 
     if (wf_alert_is_waiting(m))
         return *m->unknown_because ? "waiting, stale" : "waiting";
-    if (m->snoozed)
+    if (wf_alert_status(m) == WF_ALERT_SNOOZED)
         return *m->unknown_because ? "snoozed, stale" : "snoozed";
     if (m->expired || !*m->unknown_because)
         return m->expired ? "expired" : NULL;
