@@ -15,6 +15,7 @@
 #include "state/auth/groups.h"
 #include "state/auth/oidc_checks.h"
 #include "state/auth/oidc_links.h"
+#include "state/auth/provided_name.h"
 #include "state/auth/scim_links.h"
 #include "state/auth/sent_groups.h"
 #include "state/auth/sessions.h"
@@ -210,15 +211,6 @@ static bool may_create(struct wf_op *op, const char *name)
     return wf_need_new_user(op, name);
 }
 
-// A misleading or duplicate name at the provider must not prevent the login.
-static const char *usable_display_name(const struct wf_op *op, const Wf__OidcSessionCommand *c)
-{
-    struct wf_op trial = *op;
-
-    return wf_need_display_name(&trial, "display_name", c->user, c->display_name) ? c->display_name
-                                                                                  : "";
-}
-
 bool wf_oidc_refuse_groups(struct wf_op *op, const Wf__OidcSessionCommand *c)
 {
     const char *why = "none of your groups has access to Watchfire: ask an admin";
@@ -275,7 +267,7 @@ bool wf_oidc_provision(struct wf_op *op, const Wf__Oidc *o, const Wf__OidcSessio
         u = WF_NEW(op->arena, Wf__User, wf__user__init);
         u->name = c->user;
         u->kind = WF__ACTOR_KIND__USER;
-        u->display_name = usable_display_name(op, c);
+        u->display_name = wf_provided_display_name(op, c->user, c->display_name);
     }
     u->role = role != WF__ROLE__UNSPECIFIED ? role : WF__ROLE__VIEWER;
     op->display = "Single sign-on";

@@ -17,6 +17,7 @@
 #include "state/auth/oidc.h"
 #include "state/auth/oidc_checks.h"
 #include "state/auth/oidc_links.h"
+#include "state/auth/provided_name.h"
 #include "state/auth/scim_links.h"
 #include "state/auth/sent_groups.h"
 #include "state/auth/session_terms.h"
@@ -236,10 +237,9 @@ static const char *new_name(struct wf_op *op, const struct wf_scim_row *row)
 const char *wf_scim_usable_display_name(const struct wf_op *op, const char *user, const char *name)
 {
     const char *remark = strstr(name, " (");
-    struct wf_op trial = *op;
 
     name = remark ? wf_arena_copy(op->arena, name, (size_t)(remark - name)) : name;
-    return wf_need_display_name(&trial, "displayName", user, name) ? name : "";
+    return wf_provided_display_name(op, user, name);
 }
 
 void wf_scim_set_login_email(struct wf_op *op, const char *user, const char *address)

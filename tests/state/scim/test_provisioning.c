@@ -5,6 +5,25 @@
 #include "query/accounts/welcome.h"
 #include "state/auth/oidc_checks.h"
 
+static void a_namesake_gets_a_numbered_display_name(void **state)
+{
+    static const char *const shown[] = {"Kai Berg", "Kai Berg 2", "Kai Berg 3"};
+
+    (void)state;
+    for (int i = 0; i < 3; i++) {
+        char address[32];
+        (void)snprintf(address, sizeof address, "kai.berg@site%d.example", i);
+        assert_int_equal(send_user(i + 1, address, true, ",'display_name':'Kai Berg'"), WF_OK);
+    }
+    assert_int_equal(
+        send_user(2, "kai.berg@site1.example", true, ",'display_name':'Kai Berg (SRE)'"), WF_OK);
+    for (int i = 0; i < 3; i++)
+        IS(text_of("SELECT display_name FROM users JOIN scim_links ON user = name"
+                   " WHERE id = CAST(? AS INTEGER)",
+                   (char[]){(char)('1' + i), '\0'}),
+           shown[i]);
+}
+
 static void an_address_finds_its_user_but_no_namesake(void **state)
 {
     (void)state;
@@ -336,6 +355,7 @@ static void the_time_zone_follows_the_provider_until_the_user_chooses_another(vo
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        TEST(a_namesake_gets_a_numbered_display_name),
         TEST(an_address_finds_its_user_but_no_namesake),
         TEST(the_provider_cannot_choose_an_admins_login_email),
         TEST(nor_that_of_an_auditor_or_a_private_incidents_member),
