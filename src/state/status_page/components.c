@@ -70,11 +70,36 @@ static void check_reuse(struct wf_op *op, const Wf__Site *s, const Wf__Component
             rename->from, holder);
 }
 
+static bool has_spelling(const Wf__Site *s, const char *name)
+{
+    for (size_t i = 0; s && i < s->n_groups; i++)
+        if (strcmp(s->groups[i], name) == 0)
+            return true;
+    return false;
+}
+
+// Posts match components without regard to case. A page that already has both spellings can still be edited.
+static bool need_distinct(struct wf_op *op, const Wf__Site *s, const Wf__Site *stored)
+{
+    for (size_t i = 0; i < s->n_groups; i++) {
+        const char *name = s->groups[i], *first = s->groups[wf_group_place(s->groups, i + 1, name)];
+        if (strcmp(first, name) != 0 &&
+            !(has_spelling(stored, first) && has_spelling(stored, name)))
+            return wf_refuse_field(
+                op, WF_WHY_TWICE, wf_arena_printf(op->arena, "groups[%zu]", i), 0,
+                "the components \"%s\" and \"%s\" differ only in case: remove one, "
+                "or choose another name",
+                first, name);
+    }
+    return true;
+}
+
 void wf_components_check(struct wf_op *op, Wf__Site *s, const Wf__Site *stored)
 {
     size_t kept = 0;
 
     if (!wf_need_names(op, "groups", s->groups, s->n_groups) ||
+        (wf_has_schema(op, WF_SCHEMA_10) && !need_distinct(op, s, stored)) ||
         !wf_need_range(op, "renamed_groups", s->n_renamed_groups, 0, WF_LIST_MAX))
         return;
     for (size_t i = 0; i < s->n_renamed_groups; i++)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "site_rig.h"
 
+#include "state/core/db/schema.h"
+
 static void rename_component(const char *from, const char *to)
 {
     ok("ada", "rename_component", "'name':'%s','new_name':'%s'", from, to);
@@ -190,6 +192,29 @@ static void a_component_keeps_its_age(void **state)
     assert_int_equal(facts.added[1], rig.began + 10000);
 }
 
+static void names_must_differ_by_more_than_case(void **state)
+{
+    (void)state;
+    SITE("");
+    assert_int_equal(ask("ada", "update_site", "'site':{'name':'s','groups':['Prod','API','api']}"),
+                     WF_INVALID_ARGUMENT);
+    ok("ada", "update_site", "'site':{'name':'s','groups':['PROD','API']}");
+}
+
+static void an_earlier_release_accepted_two_spellings(void **state)
+{
+    world_schema = WF_SCHEMA_9;
+    rig_open(state);
+    world_schema = WF_SCHEMA_VERSION;
+    SITE("");
+    ok("ada", "update_site", "'site':{'name':'s','groups':['API','api']}");
+    ok(NULL, "migrate", "'schema':%d", WF_SCHEMA_VERSION);
+    ok("ada", "update_site", "'site':{'name':'s','groups':['API','api','Web']}");
+    assert_int_equal(ask("ada", "update_site", "'site':{'name':'s','groups':['API','api','Api']}"),
+                     WF_INVALID_ARGUMENT);
+    rig_close(state);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -199,6 +224,8 @@ int main(void)
         PAGING_TEST(a_post_without_components_keeps_their_states),
         PAGING_TEST(an_edit_can_make_the_last_component_operational),
         PAGING_TEST(a_component_keeps_its_age),
+        PAGING_TEST(names_must_differ_by_more_than_case),
+        cmocka_unit_test(an_earlier_release_accepted_two_spellings),
         PAGING_TEST(bad_renames_are_refused),
         PAGING_TEST(a_state_lasts_until_a_post_changes_it),
         PAGING_TEST(editing_a_state_corrects_later_posts),
