@@ -61,6 +61,46 @@ await withServer(async (server) => {
   await phone.locator('.bars .down').tap();
   await sees(phone, /Major outage, \d+ min/);
 
+  step('a phone has the calendar link, and large text breaks no word of the title');
+  const hours = (n) => new Date(Date.now() + n * 3_600_000).toISOString();
+  await server.call('ricardo', 'MaintenanceService/CreateMaintenance', {
+    maintenance: {
+      name: 'db',
+      displayName: 'Database upgrade',
+      body: 'Slow.',
+      groups: ['Website'],
+      startsAt: hours(24),
+      endsAt: hours(26),
+    },
+  });
+  const logo = await page.evaluate(() => {
+    const canvas = Object.assign(document.createElement('canvas'), { width: 240, height: 60 });
+    canvas.getContext('2d').fillRect(0, 0, 240, 60);
+    return canvas.toDataURL();
+  });
+  await server.call('ricardo', 'SiteService/UpdateSite', { site: { name: 'status', logo }, updateMask: 'logo' });
+  const size = customer.viewportSize();
+  await customer.setViewportSize(PHONE);
+  await until('the logo', async () => (await customer.goto('/')) && customer.locator('.brand img').count());
+  await sees(customer, 'Add to calendar');
+  await look(customer, 'site-planned');
+  for (const width of [390, 320])
+    for (let px = 16; px <= 48; px += 2) {
+      await customer.setViewportSize({ ...PHONE, width });
+      const lines = await customer.evaluate((px) => {
+        document.documentElement.style.fontSize = `${px}px`;
+        const title = document.querySelector('.brand bdi');
+        return [title.firstChild, title.lastChild.firstChild].map((word) => {
+          const range = new Range();
+          range.selectNodeContents(word);
+          range.setStart(word, word.data.search(/\S/));
+          return range.getClientRects().length;
+        });
+      }, px);
+      assert.deepEqual(lines, [1, 1], `${width} px wide, with text of ${px} px`);
+    }
+  await customer.setViewportSize(size);
+
   step('with an https URL, the local preview still takes a subscription');
   await cli('site', 'update', 'status', '--url', 'https://status.example.com');
   await customer.getByRole('link', { name: 'Subscribe' }).click();

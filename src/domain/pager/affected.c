@@ -163,9 +163,10 @@ void wf_affected_of(const struct wf_site_facts *f, const char *group, struct wf_
         out->impact = MAX(out->impact, wf_bulletin_impact(s->posts[0], group));
         for (size_t i = 0; i < s->n; i++) {
             const Wf__Bulletin *b = s->posts[i];
-            if (b->at_ms > out->changed &&
-                wf_group_place(b->groups, b->n_groups, group) < b->n_groups)
-                out->changed = b->at_ms;
+            bool was_affected = i + 1 < count_phases(s) &&
+                                wf_bulletin_impact(phase(s, i + 1), group) != WF_IMPACT_NONE;
+            if (was_affected || wf_group_place(b->groups, b->n_groups, group) < b->n_groups)
+                out->changed = MAX(out->changed, b->at_ms);
         }
     }
     for (size_t i = 0; i < n; i++) {

@@ -4,6 +4,7 @@
 #include "base/limits.h"
 #include "domain/pager/postmortem.h"
 #include "domain/pager/affected.h"
+#include "domain/pager/outage_times.h"
 #include "html/site/updates.h"
 
 // --- an incident or maintenance ---
@@ -156,6 +157,26 @@ static const char *month_name(const struct wf_pen *p, int month)
     return wf_bulletin_time(p->arena, "%B %Y", wf_site_month_start(month));
 }
 
+// A month lists what began in it, and what lasted into it and so counts for its uptime.
+static bool is_in_month(const struct wf_pen *p, const struct wf_story *s, int month)
+{
+    wf_unix_ms from = wf_site_month_start(month), until = wf_site_month_start(month + 1);
+    wf_unix_ms began = wf_story_began(s), ended = wf_story_ended(s);
+
+    if (began >= from)
+        return began < until;
+    if (ended != 0 && ended <= from)
+        return false;
+    if (wf_story_is_maintenance(s))
+        return wf_maintenance_has_begun(s) && s->posts[0]->ends_ms > from;
+    struct wf_outage_period *periods;
+    size_t n = wf_story_periods(p->arena, s, &periods);
+    for (size_t i = 0; i < n; i++)
+        if (periods[i].from < until && (!periods[i].closing || periods[i].to > from))
+            return true;
+    return false;
+}
+
 void wf_site_history(const struct wf_pen *p, const struct wf_uptime *uptime, int month)
 {
     int first = uptime->first, last = uptime->last;
@@ -166,7 +187,7 @@ void wf_site_history(const struct wf_pen *p, const struct wf_uptime *uptime, int
            month_name(p, month));
     for (size_t i = 0; i < f->n_stories; i++) {
         bool carried = month == last && f->stories[i].posts[0]->level != 0;
-        if (!carried && wf_site_month(wf_story_began(&f->stories[i])) != month)
+        if (!carried && !is_in_month(p, &f->stories[i], month))
             continue;
         n++;
         wf_site_row(p, &f->stories[i]);

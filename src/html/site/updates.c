@@ -112,12 +112,12 @@ static void put_calendar_link(const struct wf_pen *p, const Wf__Bulletin *b)
     wf_buf_puts(&event, "END:VEVENT\r\nEND:VCALENDAR\r\n");
     if (event.failed)
         return;
-    wf_put(p, "<a class=\"button compact wide\" download=maintenance.ics"
+    wf_put(p, "<p class=next><a class=\"button compact\" download=maintenance.ics"
               " href=\"data:text/calendar;base64,");
     wf_base64_put(p->out, event.data, event.len, true);
     wf_put(p, "\">");
     wf_frame_icon(p, "M2 3h12v11H2zM2 7h12M5 1.5V4m6-2.5V4");
-    wf_put(p, "Add to calendar</a>");
+    wf_put(p, "Add to calendar</a></p>");
 }
 
 // Writes "Major outage for 6 min, degraded performance for 41 min", which is how the monthly totals count it.
@@ -180,10 +180,10 @@ void wf_site_row(const struct wf_pen *p, const struct wf_story *s)
         wf_site_body(p, b, 3);
         wf_put(p, "</div>");
     }
-    wf_put(p, "</div>");
     if (planned)
         put_calendar_link(p, b);
-    else
+    wf_put(p, "</div>");
+    if (!planned)
         wf_frame_state(p, wf_story_state(s), "wide", wf_story_state_words(s));
     wf_put(p, "</li>\n");
 }

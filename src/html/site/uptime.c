@@ -92,7 +92,8 @@ void wf_uptime_list(const struct wf_pen *p, const struct wf_uptime *u, int month
         return;
     wf_put(p,
            "<section id=uptime><div class=row><h2>Uptime in %s%s</h2>"
-           "<a class=\"dim end\" href=\"" WF_UPTIME_CSV "\" download>Download CSV</a></div>"
+           "<a class=\"dim end\" href=\"" WF_UPTIME_CSV
+           "\" download>Download CSV of all months</a></div>"
            "<ul class=\"card list\">\n",
            wf_bulletin_time(p->arena, "%B", wf_site_month_start(month)),
            month == u->last ? " so far" : "");

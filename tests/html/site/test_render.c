@@ -559,6 +559,44 @@ static void maintenance_counts_from_its_announced_start(void **state)
     HAS("/uptime.csv", "Production,100.00,0,0,7200,");
 }
 
+static void a_month_lists_what_lasted_into_it(void **state)
+{
+    (void)state;
+    begin_story();
+    POST(22 * HOUR, ISSUE, MAJOR, "Down.");
+    POST(DAY, RESOLVED, UNSPECIFIED, "Back at midnight.");
+    begin_story();
+    POST(23 * HOUR, ISSUE, MAJOR, "Down.");
+    POST(25 * HOUR, RESOLVED, UNSPECIFIED, "Back.");
+    POST(64 * DAY, ISSUE, MAJOR, "Down again in September.");
+    POST(64 * DAY + HOUR, RESOLVED, UNSPECIFIED, "Back.");
+    begin_story();
+    Wf__Bulletin *work[] = {POST(23 * HOUR, BEGUN, MAINTENANCE, "Work."),
+                            POST(26 * HOUR, COMPLETED, UNSPECIFIED, "Done.")};
+    for (size_t i = 0; i < 2; i++) {
+        work[i]->starts_ms = JUNE_30 + 23 * HOUR;
+        work[i]->ends_ms = JUNE_30 + 26 * HOUR;
+    }
+    render(100 * DAY);
+    HAS("/history/2012-06", "/incidents/3", "/incidents/2", "/incidents/1");
+    HAS("/history/2012-07", "/incidents/3", "/incidents/2", "Outage: 1 h");
+    assert_null(strstr(file("/history/2012-07"), "/incidents/1"));
+    HAS("/history/2012-08", "No incidents were reported");
+    HAS("/history/2012-09", "/incidents/2");
+    HAS("/history", "No incidents were reported");
+}
+
+static void a_recovery_updates_its_component(void **state)
+{
+    (void)state;
+    outage();
+    recovery();
+    ((Wf__Bulletin *)stories[0].posts[0])->n_groups = 0;
+    render(12 * HOUR);
+    HAS("/api/v2/components.json", "Production", "\"updated_at\":\"2012-06-30T08:18", "Development",
+        "\"updated_at\":\"2012-06-30T11:18");
+}
+
 static void the_next_maintenance_comes_first(void **state)
 {
     (void)state;
@@ -612,6 +650,8 @@ int main(void)
         TEST(without_components_the_incident_sets_the_banner),
         TEST(uptime_is_given_by_month),
         TEST(maintenance_counts_from_its_announced_start),
+        TEST(a_month_lists_what_lasted_into_it),
+        TEST(a_recovery_updates_its_component),
         TEST(the_next_maintenance_comes_first),
         TEST(json_has_the_newest_updates_only),
     };
