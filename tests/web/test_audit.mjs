@@ -2,7 +2,7 @@
 // An admin makes a viewer an auditor, who then reads the audit log and downloads the evidence.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { goTo, look, navigate, sees, step, withServer } from './harness.mjs';
+import { goTo, look, navigate, sees, step, until, withServer } from './harness.mjs';
 
 async function download(page, name) {
   const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name }).click()]);
@@ -39,13 +39,38 @@ await withServer(async (server) => {
   await page.keyboard.press('Escape');
   assert.match(await download(page, 'Export CSV'), /^\ufefftime,description,[^]*removed two escalation steps/);
 
+  step('the search limits the export');
+  for (const method of ['TeamService/CreateTeam', 'AccessService/GrantRole'])
+    await page.request.post(`/watchfire.v1.${method}`, { data: {}, headers: { origin: server.url } });
+  await until(
+    'the denied requests',
+    async () => (await call('AccessService/ListAuditEntries', { refusalsOnly: true })).entries.length >= 2,
+  );
+  await page.reload();
+  const rows = page.locator('tbody tr');
+  for (const [search, count, text] of [
+    ['policy', 2, /updated the escalation policy[^]*created the escalation policy/],
+    ['denied audrey', 2, /GrantRole,denied[^]*CreateTeam,denied/],
+    ['nothing like this', 0, /^\ufefftime,.*\n$/],
+  ]) {
+    await page.getByRole('searchbox', { name: 'Search entries' }).fill(search);
+    await until(`the rows for ${search}`, async () => (await rows.count()) === count);
+    const csv = await download(page, 'Export CSV');
+    assert.match(csv, text);
+    assert.equal(csv.match(/^\d{4}-\d\d-\d\d /gm)?.length ?? 0, count, csv);
+  }
+  await page.getByRole('button', { name: 'Clear search' }).click();
+
   step('a period limits the list and the export');
   await page.getByLabel('Period').selectOption('Last year');
   await sees(page, 'No entries');
   assert.equal((await download(page, 'Export CSV')).trim().split('\n').length, 1);
 
   step('the auditor downloads the evidence');
-  await goTo(page, '/settings/evidence?range=quarter');
+  await goTo(page, '/settings/evidence?range=last-quarter');
+  await sees(page, /the evidence has nothing\s+for this period/);
+  await goTo(page, '/settings/evidence');
+  await until('this quarter', async () => (await page.getByLabel('Period').inputValue()) === 'quarter');
   await sees(page, /^[0-9a-f]{64}$/);
   await look(page, 'audit-evidence');
   assert.match(await download(page, 'Download evidence'), /Exported by: aud[^]*auditor permission[^]*## Follow-ups/);

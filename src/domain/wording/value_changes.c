@@ -347,6 +347,29 @@ static void compare_items(const struct comparison *c, const char *label, struct 
 
 // --- messages ---
 
+// The durations that have a default, which the comments of their fields state too.
+static const struct {
+    const char *message, *field, *value;
+} defaults[] = {
+    {"Hotline", "ring_time", "20s"},    {"Mailbox", "every", "30s"},
+    {"Mailbox", "grace", "5m"},         {"PolicyStep", "wait", "5m"},
+    {"PrimaryPager", "wait", "5m"},     {"Probe", "every", "10s"},
+    {"Probe", "timeout", "5s"},         {"Service", "ack_timeout", "30m"},
+    {"Service", "group_window", "10m"}, {"Service", "inhibit_for", "30m"},
+    {"Site", "publish_within", "5m"},   {"Tracker", "every", "2m"},
+    {"Vital", "alert_after", "30s"},    {"Vital", "fresh_for", "5m"},
+};
+
+// Returns the field's values, or "5m (default)" if it is not set and a default applies.
+static const char *text_in_effect(struct wf_arena *a, struct wf_values values)
+{
+    for (size_t i = 0; values.n == 0 && i < sizeof defaults / sizeof *defaults; i++)
+        if (strcmp(defaults[i].message, values.message->descriptor->short_name) == 0 &&
+            strcmp(defaults[i].field, values.field->name) == 0)
+            return wf_arena_printf(a, "%s (default)", defaults[i].value);
+    return wf_values_text(a, values);
+}
+
 // NOLINTNEXTLINE(misc-no-recursion): resources do not contain themselves
 static void compare_field(const struct comparison *c, struct wf_values old, struct wf_values new)
 {
@@ -366,7 +389,7 @@ static void compare_field(const struct comparison *c, struct wf_values old, stru
         add(c, label, wf_value_text(a, old, 0), wf_value_text(a, new, 0),
             wf_arena_printf(a, "turned %s \"%s\"", wf_value_text(a, new, 0), label));
     else if (!compare_lines(c, label, old, new))
-        add_value(c, f, label, wf_values_text(a, old), wf_values_text(a, new));
+        add_value(c, f, label, text_in_effect(a, old), text_in_effect(a, new));
 }
 
 // NOLINTNEXTLINE(misc-no-recursion): resources do not contain themselves

@@ -204,8 +204,8 @@ static void explain_role(struct wf_audit_history *h, const struct wf_past_change
         before = earlier ? earlier->role : before;
         wf_audit_history_discard(h, mark);
     }
-    wf_describe_difference(&h->scratch, "role", role_name(h, before), role_name(h, now->role),
-                           c->entry);
+    wf_describe_difference(&h->scratch, "access level", role_name(h, before),
+                           role_name(h, now->role), c->entry);
 }
 
 // Returns the previous change by the same method. Its entry is NULL if there is none.
@@ -224,7 +224,7 @@ static void explain_command_role(struct wf_audit_history *h, const struct wf_pas
     const Wf__AccessChanged *earlier =
         wf_access_in(previous_call(h, c).event, WF__ACCESS_OBJECT__COMMAND);
 
-    wf_describe_difference(&h->scratch, "lowest role that commands incidents",
+    wf_describe_difference(&h->scratch, "lowest access level that commands incidents",
                            role_name(h, earlier ? earlier->role : WF__ROLE__RESPONDER),
                            role_name(h, c->event->access->role), c->entry);
 }

@@ -90,9 +90,9 @@ static const struct wf_sheet_column role_columns[] = {{"user", .before = ""},
                                                       {0}};
 
 const struct wf_evidence_source wf_evidence_roles = {
-    "roles", "Roles",
-    "Every role that a person or service account had at any time in the period. Without an end, "
-    "they still have it.",
+    "roles", "Access levels",
+    "Every access level that a person or service account had at any time in the period. Without an "
+    "end, they still have it.",
     role_columns, fill_roles};
 
 // --- teams ---

@@ -156,6 +156,6 @@ static const struct wf_sheet_column columns[] = {
 
 const struct wf_evidence_source wf_evidence_tokens = {
     "tokens", "API tokens",
-    "Every API token that was valid at any time in the period. A token never has a higher role "
-    "than its owner.",
+    "Every API token that was valid at any time in the period. A token never has a higher "
+    "access level than its owner.",
     columns, fill_tokens};

@@ -2,21 +2,24 @@
 <script lang="ts">
   import { SvelteMap } from 'svelte/reactivity';
   import { AccessService, type AuditEntry } from '$proto/access_pb';
-  import { client } from '../api/client';
+  import { all, client } from '../api/client';
   import { local, moment } from '../api/time';
   import { capitalise } from '../api/words';
   import { chosenPeriod, datesOf } from '../charts/period';
   import PeriodPicker from '../charts/PeriodPicker.svelte';
   import List from '../forms/List.svelte';
+  import { matches } from '../forms/pages';
   import type { Column } from '../forms/resource';
+  import { searchTextOf } from '../forms/Table.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import Problem from '../parts/Problem.svelte';
   import Segments from '../parts/Segments.svelte';
   import { Sending } from '../parts/sending.svelte';
   import { offer } from '../shell/actions.svelte';
+  import { pendingNames } from '../shell/names.svelte';
   import { param } from '../shell/router.svelte';
-  import { nameOf } from '../shell/who.svelte';
-  import { ALL_TIME, boundsOf, downloadCsv, PRESETS, readText } from './audit/audit';
+  import { actorOf, ALL_TIME, boundsOf, downloadCsv, PRESETS, readText, sentenceOf } from './audit/audit';
+  import { onlyEntries } from './audit/search';
   import Values from './audit/Values.svelte';
 
   const REFRESH_MS = 15_000; // a denied request causes no event
@@ -45,9 +48,9 @@
 
   // The IDs of tokens and sessions are left out, but the search finds them.
   function eventCell(entry: AuditEntry) {
-    const { description, code, target, changes } = entry;
+    const { description, target, changes } = entry;
     return {
-      text: (code ? capitalise(description) : description).replace(/ (?:\(tok-\d+\)|\[tok-\d+\]|with tok-\d+)/g, ''),
+      text: sentenceOf(entry),
       note: summaryOf(entry),
       href: changes.length ? linkTo(entry) : undefined,
       keywords: `${description} ${target}`,
@@ -63,10 +66,7 @@
           ? { text: count > 1 ? `Denied ${count} times` : 'Denied', tone: 'warn' }
           : { text: 'Allowed', tone: 'dim' },
     },
-    {
-      label: 'Actor',
-      cell: ({ actor, code }) => nameOf(actor?.name ?? '') || (code ? 'Unauthenticated client' : 'Watchfire'),
-    },
+    { label: 'Actor', cell: actorOf },
     { label: 'Time', cell: ({ at }) => local(moment(at)) },
   ];
 
@@ -76,14 +76,27 @@
     return { items: response.entries, next: response.nextPageToken };
   }
 
+  async function search(asked: typeof filter, text: string): Promise<AuditEntry[]> {
+    const entries = await all(
+      (pageToken) => client(AccessService).listAuditEntries({ ...asked, pageToken, pageSize: 1000 }),
+      (response) => response.entries,
+    );
+    const found = () => entries.filter((entry) => matches(searchTextOf(columns, entry), text));
+    found(); // asks for the names of former users
+    await pendingNames();
+    return found();
+  }
+
   async function exportCsv() {
     const asked = filter,
+      text = param('q').value.trim(),
       { from, to } = datesOf(period);
     const csv = await readText(async (pageToken) => {
       const response = await client(AccessService).listAuditEntries({ ...asked, csv: true, pageToken, pageSize: 1000 });
       return [response.csv, response.nextPageToken];
     });
-    downloadCsv(asked.startsAt ? `audit-log-${from}-to-${to}` : `audit-log-${to}`, csv);
+    const name = `audit-log-${asked.startsAt ? `${from}-to-` : ''}${to}${text || asked.refusalsOnly ? '-filtered' : ''}`;
+    downloadCsv(name, text ? onlyEntries(csv, await search(asked, text)) : csv);
   }
 
   const exporting = new Sending();

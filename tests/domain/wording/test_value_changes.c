@@ -2,7 +2,9 @@
 // How the differences between two versions of a resource are worded, and what they hide.
 #include "check.h"
 
+#include <jansson.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "domain/wording/value_changes.h"
@@ -111,6 +113,52 @@ static void each_kind_of_value_is_worded(void **state)
            "may have changed the chat channel, which was redacted");
 }
 
+// Returns "5m" for a comment with "Absent: 5 minutes", or NULL.
+static const char *stated_default(const char *comment)
+{
+    const char *stated = comment ? strstr(comment, "bsent: ") : NULL;
+    char *unit = NULL;
+    long n = stated ? strtol(stated + strlen("bsent: "), &unit, 10) : 0;
+
+    return n > 0 ? wf_arena_printf(&arena, "%ld%c", n, unit[1]) : NULL;
+}
+
+// Returns how many of the type's durations have a default.
+static int check_defaults(json_t *comments, const ProtobufCMessageDescriptor *type)
+{
+    int n = 0;
+
+    for (const ProtobufCFieldDescriptor *f = type->fields; f < type->fields + type->n_fields; f++) {
+        const char *value = stated_default(json_string_value(
+            json_object_get(comments, wf_arena_printf(&arena, "%s.%s", type->name, f->name))));
+        if (!value || f->descriptor != &google__protobuf__duration__descriptor)
+            continue;
+        differences(type, "", wf_arena_printf(&arena, "'%s':'7s'", f->name));
+        assert_string_equal(entry.changes[0]->before,
+                            wf_arena_printf(&arena, "%s (default)", value));
+        n++;
+    }
+    return n;
+}
+
+static void an_unset_duration_shows_the_default_that_the_api_states(void **state)
+{
+    const ProtobufCMessageDescriptor *event = &wf__config_changed__descriptor;
+    json_t *comments = wf_schema_comments(schema);
+    int n = check_defaults(comments, &wf__policy_step__descriptor);
+
+    (void)state;
+    for (unsigned i = 0; i < event->n_fields; i++)
+        if (event->fields[i].type == PROTOBUF_C_TYPE_MESSAGE)
+            n += check_defaults(comments, event->fields[i].descriptor);
+    json_decref(comments);
+    assert_true(n >= 14);
+    WORDED(policy, STEPS("{'users':['a']}"), STEPS(STEP("a", 720)),
+           "escalation step 1: changed the wait from 5m (default) to 12m");
+    WORDED(service, "'ack_timeout':'60s','idle_timeout':'60s'", "",
+           "changed the ack timeout from 1m to 30m (default) | removed the idle timeout");
+}
+
 static void private_values_are_hidden(void **state)
 {
     (void)state;
@@ -161,6 +209,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(steps_are_matched_with_their_earlier_versions),
         cmocka_unit_test(each_kind_of_value_is_worded),
+        cmocka_unit_test(an_unset_duration_shows_the_default_that_the_api_states),
         cmocka_unit_test(private_values_are_hidden),
         cmocka_unit_test(changed_lines_show_no_part_of_a_secret),
         cmocka_unit_test(a_long_list_is_shortened_but_its_change_is_named),

@@ -110,7 +110,7 @@ static void changes_from_before_the_upgrade_have_their_values(void **state)
 
     ok(NULL, "migrate", "'schema':9");
     assert_string_equal(changes_of("p"), "removed two escalation steps");
-    assert_string_equal(changes_of("sam"), "changed the role from responder to admin");
+    assert_string_equal(changes_of("sam"), "changed the access level from responder to admin");
     assert_string_equal(changes_of("retention"),
                         "changed the age for deleting resolved alerts from 400 days to 30 days");
     rig_discard();

@@ -140,7 +140,7 @@ static void deactivation_interrupts_all_access(void **state)
                         "ada,day 0,\nnoor,day 0,day 1\nnoor,day 1,day 2\nada,day 2,\n");
     assert_string_equal(table("tokens", "from until", 0, 9), "day 0,day 1\nday 1,day 2\n");
     assert_null(strstr(table("roles", "user", 3, 9), "noor"));
-    assert_contains(table("changes", "description details", 2, 9), "removed the role");
+    assert_contains(table("changes", "description details", 2, 9), "removed the access level");
     assert_null(strchr(table("changes", "description before after target", 0, 9), '@'));
 }
 

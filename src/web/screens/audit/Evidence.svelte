@@ -4,8 +4,9 @@
   import { EvidenceFormat, type GetEvidenceResponse } from '$proto/evidence_pb';
   import { client } from '../../api/client';
   import { query } from '../../api/live';
+  import { isoDate } from '../../api/time';
   import { download } from '../../api/words';
-  import { chosenPeriod, datesOf, type Period } from '../../charts/period';
+  import { chosenPeriod, datesOf, dayLabel, type Period } from '../../charts/period';
   import PeriodPicker from '../../charts/PeriodPicker.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import Problem from '../../parts/Problem.svelte';
@@ -14,8 +15,17 @@
   import { boundsOf, downloadCsv, PRESETS, readText } from './audit';
 
   const access = client(AccessService);
-  const period = $derived(chosenPeriod(PRESETS, 'last-quarter'));
-  const readSummary = (asked: Period) => access.getEvidence(boundsOf(asked));
+  let founded = $state(0); // the time of the first event
+  const lastQuarter = PRESETS.find(({ id }) => id === 'last-quarter')!.period();
+  const proposed = $derived(founded < lastQuarter.until ? 'last-quarter' : 'quarter');
+  const period = $derived(chosenPeriod(PRESETS, proposed));
+
+  async function readSummary(asked: Period): Promise<GetEvidenceResponse> {
+    const response = await access.getEvidence(boundsOf(asked));
+    const since = response.rows.find(({ cells }) => cells[0] === 'Event log since')?.cells[1];
+    founded = Date.parse(since?.replace(' UTC', 'Z').replace(' ', 'T') ?? '') || 0;
+    return response;
+  }
   const summary = $derived(query(readSummary.bind(null, period), () => false));
 
   const readTable = (asked: Period, { endsAt }: GetEvidenceResponse, table: string, format: EvidenceFormat) =>
@@ -47,6 +57,12 @@
   <PeriodPicker presets={PRESETS} {period} />
   <Problem text={$summary.error || exporting.error} />
   {#if $summary.data}
+    {#if founded > period.from}
+      <p class={['notice', { warn: founded >= period.until }]} role="status">
+        This cluster was created on {dayLabel(isoDate(founded), true)}, so the evidence has nothing
+        {founded >= period.until ? 'for this period' : 'from before that day'}.
+      </p>
+    {/if}
     <dl class="card" data-technical>
       {#each $summary.data.rows as { cells: [item, value] } (item)}
         <dt>{item}</dt>

@@ -3,14 +3,20 @@
   import type { AuditEntry } from '$proto/access_pb';
   import { local, moment } from '../../api/time';
   import Dialog from '../../parts/Dialog.svelte';
+  import { sentenceOf } from './audit';
 
   const { entry, onclose }: { entry: AuditEntry; onclose: () => void } = $props();
   const sentence = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+  const credential = $derived(/\[(tok-\d+)\]$/.exec(entry.description)?.[1]);
 </script>
 
 <Dialog title="Change" {onclose}>
-  <p><b><bdi>{entry.description}</bdi></b></p>
-  <p class="dim">{local(moment(entry.at))}, event {entry.seq}</p>
+  <p><b><bdi>{sentenceOf(entry)}</bdi></b></p>
+  <p class="dim">
+    {local(moment(entry.at))}, event {entry.seq}{#if credential}, with the credential <code data-technical>
+        {credential}
+      </code>{/if}
+  </p>
   {#if entry.reason}<p>Reason: <bdi>{entry.reason}</bdi></p>{/if}
   {#each entry.changes as { field, before, after, description }, i (i)}
     <section>

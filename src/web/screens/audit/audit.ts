@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the audit log and the evidence share: their periods, and the download of a text that comes in pages.
+// What the audit screens share: their periods, the words of an entry, and the download of a text that comes in pages.
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+import type { AuditEntry } from '$proto/access_pb';
+import { ActorKind } from '$proto/common_pb';
 import { clock, isoDate } from '../../api/time';
-import { download } from '../../api/words';
+import { capitalise, download } from '../../api/words';
 import { addDays, days, type Period, type Preset } from '../../charts/period';
+import { nameOf } from '../../shell/who.svelte';
 
 // The period of so many months, counted from January, that lies so many periods back.
 function months(length: number, back: number): Period {
@@ -30,6 +33,16 @@ export const boundsOf = ({ from, until }: Period) => ({
   startsAt: timestampFromMs(from),
   endsAt: timestampFromMs(until),
 });
+
+// Without the IDs of tokens and sessions.
+export const sentenceOf = ({ description, code }: AuditEntry): string =>
+  (code ? capitalise(description) : description).replace(/ (?:\(tok-\d+\)|\[(?:tok-|scim\/)\d+\]|with tok-\d+)/g, '');
+
+export function actorOf({ actor, method, code }: AuditEntry): string {
+  if (code) return nameOf(actor?.name ?? '') || 'Unauthenticated client';
+  if (method === 'node/scim') return 'SCIM';
+  return !actor?.name || actor.kind === ActorKind.NODE ? 'Watchfire' : nameOf(actor.name);
+}
 
 // Joins the texts of all pages.
 export async function readText(page: (pageToken: string) => Promise<[text: string, next: string]>) {
