@@ -173,7 +173,16 @@ async function teamPage({ eli: page, call }) {
     'Payments policy',
     'Settlement',
   ]);
+  assert.doesNotMatch(await region(page, 'Resources').innerText(), /owned by/);
   await look(page, 'team');
+
+  step('what its services only use is shown with its owner');
+  await call('PolicyService/CreatePolicy', { policy: { name: 'shared', steps: [{ users: ['ricardo'] }] } });
+  await call('ServiceService/CreateService', { service: { name: 'refunds', policy: 'shared', ownerTeam: 'payments' } });
+  await sees(region(page, 'Resources'), /shared\s+· owned by ricardo/i);
+  await look(page, 'team-foreign');
+  await call('ServiceService/DeleteService', { name: 'refunds' });
+  await call('PolicyService/DeletePolicy', { name: 'shared' });
 
   await call('TeamService/UpdateTeam', { team: { name: 'payments', members: ['dana'] } });
   await goTo(page, '/services');

@@ -1,4 +1,4 @@
-<!-- A team's resources, by kind. -->
+<!-- What a team owns, and what its services use, by kind. -->
 <script lang="ts">
   import { HeartbeatService } from '$proto/heartbeat_pb';
   import { PolicyService } from '$proto/policy_pb';
@@ -11,6 +11,8 @@
   import { changes } from '../../api/words';
   import { itemPath, titleOf, type Named } from '../../forms/resource';
   import Problem from '../../parts/Problem.svelte';
+  import { teamTitle, type Owned } from '../../shell/teams.svelte';
+  import { nameOf } from '../../shell/who.svelte';
 
   const { team }: { team: string } = $props();
   let pageSize = 50;
@@ -19,7 +21,7 @@
     title: string,
     path: string,
     list: (request: { teams: string[]; pageSize: number }) => Promise<P>,
-    items: (page: P) => Named[],
+    items: (page: P) => (Named & Owned)[],
   ) {
     const page = await list({ teams: [team], pageSize });
     return { title, path, items: items(page), more: !!page.nextPageToken };
@@ -38,6 +40,9 @@
     changes('service', 'schedule', 'policy', 'route', 'probe', 'heartbeat'),
   );
 
+  const ownerOf = ({ ownerTeam, manager }: Owned): string =>
+    ownerTeam ? `team ${teamTitle(ownerTeam)}` : manager ? nameOf(manager) : 'no team';
+
   function showMore() {
     pageSize = 1000;
     answer.reload();
@@ -55,7 +60,10 @@
             <small>{title}</small>
             <div class="row wrap">
               {#each items as item (item.name)}
-                <a class="link" href={itemPath(path, item.name)}><bdi>{titleOf(item)}</bdi></a>
+                <p class={{ foreign: item.ownerTeam !== team }}>
+                  <a class="link" href={itemPath(path, item.name)}><bdi>{titleOf(item)}</bdi></a>
+                  {#if item.ownerTeam !== team}<span class="dim">· owned by <bdi>{ownerOf(item)}</bdi></span>{/if}
+                </p>
               {/each}
               {#if more && items.length < 1000}<button class="compact" onclick={showMore}>Show more</button>
               {:else if more}<span class="dim">and more</span>{/if}
@@ -70,7 +78,11 @@
 </section>
 
 <style>
+  .foreign {
+    width: 100%;
+  }
   a {
+    display: inline-block;
     padding-block: 0.125rem;
     overflow-wrap: anywhere;
   }

@@ -10,6 +10,7 @@
   import Avatar from '../../parts/Avatar.svelte';
   import Crew from '../../parts/Crew.svelte';
   import Icon from '../../parts/Icon.svelte';
+  import None from '../../parts/None.svelte';
   import PageHead from '../../parts/PageHead.svelte';
   import Person from '../../parts/Person.svelte';
   import Problem from '../../parts/Problem.svelte';
@@ -51,7 +52,7 @@
     {#if team}<a class="button" href="/oncall?team={name}">On-call timeline</a>{/if}
     {#if team}<a class="button" href="/teams/{name}/edit">{mayChange(team) ? 'Edit team' : 'View settings'}</a>{/if}
   </PageHead>
-  <Problem text={$answer.error || $open.error || $onCall.error} />
+  <Problem text={$answer.error || $open.error} />
   {#if team}
     {#if team.restricted}
       <div class="notice">
@@ -87,7 +88,7 @@
                 </a>
               </li>
             {:else}
-              <li class="dim">{$onCall.data ? 'The team has no schedules.' : 'Loading…'}</li>
+              <li class="dim"><None of={$onCall}>The team has no schedules.</None></li>
             {/each}
           </ul>
           {#if $onCall.data?.nextPageToken}<footer>Showing the first {ROWS}</footer>{/if}
