@@ -75,7 +75,8 @@ await withServer(async (server) => {
   await call('AccessService/RevokeRole', { name: 'blake' });
   await goTo(page, '/settings/redactions');
   await button('Erase a former user').click();
-  await page.getByLabel('User name').fill('blake');
+  await page.getByLabel('Former user', { exact: true }).fill('Blake M');
+  await page.getByRole('option', { name: 'Blake Miller' }).click();
   await look(page, 'redact-erase');
   await button('Preview').click();
   await matches.getByText('[redacted] is away').first().waitFor();

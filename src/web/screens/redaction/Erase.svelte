@@ -1,18 +1,30 @@
 <!-- Erases the personal data of a removed user. -->
 <script lang="ts">
   import { RedactionService } from '$proto/redaction_pb';
+  import { UserService } from '$proto/user_pb';
   import { client } from '../../api/client';
+  import Picker from '../../forms/Picker.svelte';
+  import { searchedSource, type Source } from '../../forms/sources';
   import Dialog from '../../parts/Dialog.svelte';
   import { nameOf } from '../../shell/who.svelte';
   import Preview from './Preview.svelte';
 
   const { onclose }: { onclose: () => void } = $props();
-  let name = $state(''),
+  const id = $props.id();
+  const formerUsers: Source = {
+    ...searchedSource(
+      'former users',
+      (page) => client(UserService).listUsers({ ...page, removed: true }),
+      (list) => list.users,
+    ),
+    label: nameOf,
+  };
+  let chosen = $state<string[]>([]),
     also = $state(''),
     previewing = $state(false);
   let accepted = false; // the open dialog closes because it was submitted
   const erase = $derived({
-    name: name.trim(),
+    name: chosen.at(0) ?? '',
     also: also
       .split('\n')
       .map((line) => line.trim())
@@ -43,9 +55,10 @@
       history. The user name stays, and so does what the user did and wrote. Former display names and unverified
       addresses are replaced only in the user's own records.
     </p>
-    <label class="field">
-      <span>User name</span><input required autocomplete="off" autocapitalize="off" bind:value={name} />
-    </label>
+    <div class="field">
+      <span><label for={id}>Former user</label></span>
+      <Picker {id} required source={formerUsers} values={chosen} onchange={(values) => (chosen = values)} />
+    </div>
     <label class="field">
       <span>Other spellings and addresses (optional, one per line)</span><textarea rows="2" bind:value={also}
       ></textarea>
