@@ -89,6 +89,8 @@ async function commanders({ page }) {
   await button(page, 'Remove Maria Keller').click();
   await look(page, 'commanders-new');
   await button(page, 'Create schedule').click();
+  await sees(page, 'open an alert, and choose “Page the incident commander”');
+  await look(page, 'setup-commanders-done');
   await follow(page, 'Add stakeholders');
   await page.getByLabel('Name', { exact: true }).fill('Leadership');
   await page.getByLabel('Email addresses').fill('leads@example.org');

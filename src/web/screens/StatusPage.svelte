@@ -84,6 +84,7 @@
   {:else if $sites.data}
     <div class="card">
       <Empty
+        of={$sites}
         title="No status page yet"
         text="Customers cannot see status posts until an admin creates the status page."
       >

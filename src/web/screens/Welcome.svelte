@@ -4,24 +4,22 @@
   import { returnPath } from '../forms/resource';
   import PageHead from '../parts/PageHead.svelte';
   import Problem from '../parts/Problem.svelte';
-  import { Sending } from '../parts/sending.svelte';
-  import { contacts } from './me/channels';
   import Contacts from './me/Contacts.svelte';
   import PhoneLogin from './me/PhoneLogin.svelte';
   import SilentMode from './me/SilentMode.svelte';
+  import TestFailures from './me/TestFailures.svelte';
+  import { TestPages } from './me/testPages.svelte';
   import { accountOf, adoptTimeZone, getsUrgentAlerts, isPaged } from './people/accounts';
   import EditProfile from './people/EditProfile.svelte';
 
   const account = accountOf(),
-    sending = new Sending();
+    test = new TestPages();
   const verified = $derived($account.data?.contacts.some(getsUrgentAlerts));
-  let tested = $state(false),
-    editing = $state(false);
+  let editing = $state(false);
   const paged = $derived(!!$account.data && isPaged($account.data));
   $effect(() => {
     if (paged) void adoptTimeZone(untrack(() => $account.data!.user!));
   });
-  const test = async () => (tested = (await sending.run(() => contacts.testContact({}))) || tested);
 </script>
 
 <main class="page">
@@ -39,18 +37,25 @@
       <Contacts />
       <h2 class="row"><span class={['number', { now: verified }]}>2</span>Check that a page reaches you</h2>
       <section class="card body stack">
-        <p role="status">
-          {#if tested}A test page is on its way. If it does not arrive, check “Last message” above.
-          {:else if verified}Put your phone on silent first, as it would be at night.
+        <p>
+          {#if verified}Put your phone on silent first, as it would be at night.
           {:else}Verify a contact method for urgent alerts first.{/if}
         </p>
-        <Problem text={sending.error} />
         <div class="actions">
-          {#if tested}<a class="button go" href={returnPath('/')}>It arrived: finish</a>{/if}
-          <button class={{ go: verified && !tested }} disabled={!verified} onclick={test}>
-            {tested ? 'Send again' : 'Send me a test page'}
+          <button
+            class={{ go: verified && !test.underWay }}
+            disabled={!verified}
+            aria-disabled={test.sending.busy}
+            onclick={() => test.send()}
+          >
+            Send me a test page
           </button>
         </div>
+        <TestFailures of={test} />
+        {#if test.underWay}
+          <p role="status">A test page is on its way.</p>
+          <div class="actions"><a class="button go" href={returnPath('/')}>It arrived: finish</a></div>
+        {/if}
       </section>
       <SilentMode />
       <div class="actions"><PhoneLogin /><a class="button plain" href={returnPath('/')}>Skip for now</a></div>

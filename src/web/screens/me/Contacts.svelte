@@ -23,17 +23,33 @@
   import Proposals from './Proposals.svelte';
   import VerifyContact from './VerifyContact.svelte';
 
-  let { user, ondialog, mutedTestLater }: { user?: string; mutedTestLater?: boolean; ondialog?: (open: boolean) => void } = $props();
-  const account = accountOf(untrack(() => user)), adding = param('add'), sending = new Sending();
-  const card = query(() => contacts.getContactCard({}), () => false);
-  const found = query(async () => contacts.listContacts({ user: user ?? await myName() }),
-    (event) => changesAccounts(event) || (event.what.case === 'pager' && !!event.what.value.contactId && event.what.value.users.includes(user ?? me.name)));
+  let {
+    user,
+    ondialog,
+    mutedTestLater,
+  }: { user?: string; mutedTestLater?: boolean; ondialog?: (open: boolean) => void } = $props();
+  const account = accountOf(untrack(() => user)),
+    adding = param('add'),
+    sending = new Sending();
+  const card = query(
+    () => contacts.getContactCard({}),
+    () => false,
+  );
+  const found = query(
+    async () => contacts.listContacts({ user: user ?? (await myName()) }),
+    (event) =>
+      changesAccounts(event) ||
+      (event.what.case === 'pager' && !!event.what.value.contactId && event.what.value.users.includes(user ?? me.name)),
+  );
 
-  const list = $derived($found.data?.contacts ?? []), proposed = $derived(!!$account.data?.proposedContacts.length);
-  const own = $derived(!user || user === me.name), editable = $derived(own || me.admin);
+  const list = $derived($found.data?.contacts ?? []),
+    proposed = $derived(!!$account.data?.proposedContacts.length);
+  const own = $derived(!user || user === me.name),
+    editable = $derived(own || me.admin);
   const served = $derived($availableChannels.data?.map(({ channel }) => channel) ?? []);
   const mayAdd = $derived(editable && served.some((channel) => channel !== Channel.WEB_PUSH));
-  let thisDevice = $state.raw<Contact>(), editingDefaults = $state(false);
+  let thisDevice = $state.raw<Contact>(),
+    editingDefaults = $state(false);
   let dialog = $state.raw<{ action: 'verify' | 'muted' | 'edit' | 'delete' | 'adopt'; contact: Contact }>();
   const close = () => (dialog = undefined);
   let phone = $state<Phone>();
@@ -41,14 +57,18 @@
 
   const muted = param('muted'); // set by the setup's link
   $effect(() => {
-    const contact = own && muted.value && list.find((one) => one.verified && !one.disabled && canRingMuted(one.channel));
+    const contact =
+      own && muted.value && list.find((one) => one.verified && !one.disabled && canRingMuted(one.channel));
     if (!contact) return;
     dialog = { action: 'muted', contact };
     muted.value = '';
   });
 
   function verified(contact: Contact, done: boolean): void {
-    dialog = done && own && !mutedTestLater && (phone || canRingMuted(contact.channel)) ? { action: 'muted', contact } : undefined;
+    dialog =
+      done && own && !mutedTestLater && (phone || canRingMuted(contact.channel))
+        ? { action: 'muted', contact }
+        : undefined;
   }
 
   function added(contact?: Contact, device?: Phone) {
@@ -58,14 +78,21 @@
   }
 
   const RESEND_MS = 30_000; // a code needs time to arrive, and a new one replaces it
-  const resend = (contact: Contact) => sending.run(async () => {
-    await contacts.deleteContact({ contactId: contact.id });
-    added((await contacts.createContact({ contact: { ...contact, rules: contact.ownRules ? contact.rules : [] } })).contact, phone);
-  });
+  const resend = (contact: Contact) =>
+    sending.run(async () => {
+      await contacts.deleteContact({ contactId: contact.id });
+      added(
+        (await contacts.createContact({ contact: { ...contact, rules: contact.ownRules ? contact.rules : [] } }))
+          .contact,
+        phone,
+      );
+    });
 </script>
 
 {#snippet action(label: string, contact: Contact, onclick: () => unknown)}
-  <button class="compact" aria-label="{label}: {channelName(contact.channel)} {contact.address}" {onclick}>{label}</button>
+  <button class="compact" aria-label="{label}: {channelName(contact.channel)} {contact.address}" {onclick}>
+    {label}
+  </button>
 {/snippet}
 
 <Problem text={$found.error ?? $account.error ?? $availableChannels.error ?? sending.error} />
@@ -74,7 +101,11 @@
   <section class="card">
     <header><h2>Contact methods</h2></header>
     {#if !served.length}
-      <Empty title="No provider yet" text="An admin has to add a provider before Watchfire can send pages.">
+      <Empty
+        of={$availableChannels}
+        title="No provider yet"
+        text="An admin has to add a provider before Watchfire can send pages."
+      >
         {#if me.admin}<a class="button" href="/providers/new">Add provider</a>{/if}
       </Empty>
     {/if}
@@ -83,20 +114,35 @@
         <li>
           <span class="tile"><Icon name={channelIcon(contact.channel)} /></span>
           <div class="grow">
-            <p><b>{channelName(contact.channel)}</b> <bdi>{contact.address}</bdi>{#if contact.id === thisDevice?.id}, this device{/if}</p>
+            <p>
+              <b>{channelName(contact.channel)}</b> <bdi>{contact.address}</bdi>{#if contact.id === thisDevice?.id},
+                this device{/if}
+            </p>
             {#if !contact.verified}<span class="badge warn">Not verified</span>
             {:else if contact.disabled}<span class="badge fire">Disabled</span>
             {:else if !served.includes(contact.channel)}<span class="badge fire">No provider for this channel</span>
             {:else}<small>{describeRules(contact) || 'Used only when another contact method fails'}</small>{/if}
-            {#if contact.orphaned}<small class="fire">Receives pages but cannot acknowledge them, because the credential that added it was revoked.</small>{/if}
+            {#if contact.orphaned}<small class="fire">
+                Receives pages but cannot acknowledge them, because the credential that added it was revoked.
+              </small>{/if}
             {#if contact.lastResult}<small>Last message: {contact.lastResultDescription}</small>{/if}
             {#if contact.testAt}<small>Test page scheduled for <When at={contact.testAt} /></small>{/if}
             {#if editable}
               <div class="actions">
-                {#if contact.orphaned}{@render action('Reactivate', contact, () => (dialog = { action: 'adopt', contact }))}{/if}
+                {#if contact.orphaned}{@render action(
+                    'Reactivate',
+                    contact,
+                    () => (dialog = { action: 'adopt', contact }),
+                  )}{/if}
                 {#if contact.verified}
-                  {#if own && !contact.disabled}{@render action('Test', contact, () => sending.run(() => contacts.testContact({ contactId: contact.id })))}{/if}
-                  {#if own && !contact.disabled && canRingMuted(contact.channel)}{@render action('Test muted', contact, () => (dialog = { action: 'muted', contact }))}{/if}
+                  {#if own && !contact.disabled}{@render action('Test', contact, () =>
+                      sending.run(() => contacts.testContact({ contactId: contact.id })),
+                    )}{/if}
+                  {#if own && !contact.disabled && canRingMuted(contact.channel)}{@render action(
+                      'Test muted',
+                      contact,
+                      () => (dialog = { action: 'muted', contact }),
+                    )}{/if}
                   {@render action('Edit', contact, () => (dialog = { action: 'edit', contact }))}
                 {:else}
                   {@render action('Enter code', contact, () => (dialog = { action: 'verify', contact }))}
@@ -122,20 +168,36 @@
             <small>Matched by email address. Commands and buttons work, but no pages go there.</small>
             {#if own}
               <div class="actions">
-                <button class="compact" onclick={() => sending.run(() => contacts.createContact({ contact: { channel: Channel.SLACK } }))}>Page me in Slack too</button>
+                <button
+                  class="compact"
+                  onclick={() => sending.run(() => contacts.createContact({ contact: { channel: Channel.SLACK } }))}
+                >
+                  Page me in Slack too
+                </button>
               </div>
             {/if}
           </div>
         </li>
       {/if}
-      {#if own && $card.data && served.includes(Channel.WEB_PUSH)}<Device {list} pushKey={$card.data.webPushKey} bind:own={thisDevice} />{/if}
+      {#if own && $card.data && served.includes(Channel.WEB_PUSH)}<Device
+          {list}
+          pushKey={$card.data.webPushKey}
+          bind:own={thisDevice}
+        />{/if}
     </ul>
     {#if mayAdd || (editable && list.length)}
       <footer>
         {#if mayAdd}
-          <button class={{ go: own && !list.some((contact) => !contact.verified || getsUrgentAlerts(contact)) && !proposed }} onclick={() => (adding.value = '1')}><Icon name="plus" />Add contact method</button>
+          <button
+            class={{ go: own && !list.some((contact) => !contact.verified || getsUrgentAlerts(contact)) && !proposed }}
+            onclick={() => (adding.value = '1')}
+          >
+            <Icon name="plus" />Add contact method
+          </button>
         {/if}
-        {#if list.length || !own}<button onclick={() => (editingDefaults = true)}>Default notification rules</button>{/if}
+        {#if list.length || !own}<button onclick={() => (editingDefaults = true)}>
+            Default notification rules
+          </button>{/if}
       </footer>
     {/if}
   </section>
@@ -161,11 +223,25 @@
         <ContactRules {contact} onclose={close} />
       {/await}
     {:else if dialog.action === 'adopt'}
-      <Dialog title="Reactivate {contact.address}?" verb="Reactivate" submit={() => client(AccessService).adoptGrants({ ids: [contact.id] })} onclose={close}>
-        <p>Whoever receives its messages can acknowledge and resolve alerts as {nameOf(contact.user)}. If you do not recognise the address, delete it.</p>
+      <Dialog
+        title="Reactivate {contact.address}?"
+        verb="Reactivate"
+        submit={() => client(AccessService).adoptGrants({ ids: [contact.id] })}
+        onclose={close}
+      >
+        <p>
+          Whoever receives its messages can acknowledge and resolve alerts as {nameOf(contact.user)}. If you do not
+          recognise the address, delete it.
+        </p>
       </Dialog>
     {:else}
-      <Dialog title="Delete {contact.address}?" verb="Delete contact method" danger submit={() => contacts.deleteContact({ contactId: contact.id })} onclose={close}>
+      <Dialog
+        title="Delete {contact.address}?"
+        verb="Delete contact method"
+        danger
+        submit={() => contacts.deleteContact({ contactId: contact.id })}
+        onclose={close}
+      >
         <p>It receives no more pages, and open alerts that were acknowledged through it page again.</p>
         <Consequences calls={[[ContactService.method.deleteContact, { contactId: contact.id }]]} />
       </Dialog>

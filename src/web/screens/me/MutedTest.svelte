@@ -6,11 +6,11 @@
   import { clock } from '../../api/time';
   import { download } from '../../api/words';
   import Dialog from '../../parts/Dialog.svelte';
-  import Problem from '../../parts/Problem.svelte';
-  import { Sending } from '../../parts/sending.svelte';
-  import { channelName, contacts } from './channels';
+  import { channelName } from './channels';
   import PhoneChoice from './PhoneChoice.svelte';
   import { methodFor, methods, type Phone } from './phones';
+  import TestFailures from './TestFailures.svelte';
+  import { TestPages } from './testPages.svelte';
 
   interface Props {
     contact: Contact;
@@ -21,18 +21,20 @@
   let { contact, card, phone = $bindable(), onclose }: Props = $props();
 
   const DELAY_S = 10; // time to lock the phone that shows this dialog
-  const sending = new Sending();
+  const test = new TestPages();
   const method = $derived(phone && methodFor(phone, contact.channel));
   const byNumber = $derived(contact.channel === Channel.SMS || contact.channel === Channel.VOICE);
-  let stage = $state<'ready' | 'waiting' | 'sent' | 'silent'>('ready');
+  let progress = $state<'ready' | 'waiting' | 'sent' | 'silent'>('ready');
+  const stage = $derived(test.failures.length ? 'ready' : progress);
 
   async function send(): Promise<void> {
+    progress = 'ready';
     const at = timestampFromMs(Math.round(clock()) + DELAY_S * 1000);
-    if (await sending.run(() => contacts.testContact({ contactId: contact.id, at }))) stage = 'waiting';
+    if (await test.send({ contactId: contact.id, at })) progress = 'waiting';
   }
 
   $effect(() => {
-    const timer = stage === 'waiting' ? setTimeout(() => (stage = 'sent'), DELAY_S * 1000) : undefined;
+    const timer = progress === 'waiting' ? setTimeout(() => (progress = 'sent'), DELAY_S * 1000) : undefined;
     return () => clearTimeout(timer);
   });
 </script>
@@ -63,10 +65,10 @@
     {/if}
     {#if stage === 'sent' || stage === 'silent'}<p><small>Last message: {contact.lastResultDescription}</small></p>{/if}
   </div>
-  <Problem text={sending.error} />
+  <TestFailures of={test} />
   <div class="row wrap">
     {#if stage === 'ready' || stage === 'silent'}
-      <button type="button" class="go" aria-disabled={sending.busy} onclick={send}>Send test page</button>
+      <button type="button" class="go" aria-disabled={test.sending.busy} onclick={send}>Send test page</button>
       {#if byNumber && card?.numbers.length}
         <button type="button" onclick={() => download('watchfire.vcf', 'text/vcard', card!.vcard)}>
           Save contact card
@@ -74,7 +76,7 @@
       {/if}
     {:else if stage === 'sent'}
       <button type="button" class="go" onclick={onclose}>Yes, it rang</button>
-      <button type="button" onclick={() => (stage = 'silent')}>No</button>
+      <button type="button" onclick={() => (progress = 'silent')}>No</button>
     {/if}
   </div>
 </Dialog>

@@ -37,7 +37,7 @@
           {
             value: 'mcp:write',
             label: 'An AI assistant that also writes',
-            hint: 'Adds notes, drafts sitreps and acknowledges alerts. Needs the responder role.',
+            hint: 'Adds notes, drafts sitreps and acknowledges alerts. Needs the access level Responder.',
           },
         ],
         get: ({ scopes }) => scopes[0] ?? 'api',

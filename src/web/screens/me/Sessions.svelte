@@ -6,6 +6,7 @@
   import { query } from '../../api/live';
   import { local, localDate, moment } from '../../api/time';
   import Dialog from '../../parts/Dialog.svelte';
+  import None from '../../parts/None.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
   import { me } from '../../shell/who.svelte';
@@ -15,13 +16,18 @@
   import PhoneLogin from './PhoneLogin.svelte';
 
   let { owner }: { owner: string } = $props();
-  const sessions = client(SessionService), sending = new Sending();
-  const found = query(async () => ({
-    current: (await client(AccessService).whoAmI({})).tokenId,
-    list: (await sessions.listSessions({ owner })).sessions,
-  }), changesAccess);
+  const sessions = client(SessionService),
+    sending = new Sending();
+  const found = query(
+    async () => ({
+      current: (await client(AccessService).whoAmI({})).tokenId,
+      list: (await sessions.listSessions({ owner })).sessions,
+    }),
+    changesAccess,
+  );
 
-  let ending = $state<string>(), stolen = $state(false); // ending: a session's id, or '' for all
+  let ending = $state<string>(),
+    stolen = $state(false); // ending: a session's id, or '' for all
   const leave = () => toLogin('why=logout');
 
   async function end() {
@@ -39,15 +45,25 @@
         <p class="grow">
           <b>{browser || (method === LoginMethod.INVITATION ? 'Unused invitation' : 'Unused login link')}</b>
           {#if id === $found.data?.current}<span class="badge you">This browser</span>{/if}
-          <small>Since {localDate(moment(createdAt))} · {browser && renewsUntil ? 'renews while in use' : `expires ${local(moment(expiresAt))}`}</small>
+          <small>
+            Since {localDate(moment(createdAt))} · {browser && renewsUntil
+              ? 'renews while in use'
+              : `expires ${local(moment(expiresAt))}`}
+          </small>
         </p>
         <span>
           {#if id === $found.data?.current}<LogOut logOut={() => sending.run(() => sessions.logOut({}).then(leave))} />
-          {:else}<button class="compact" aria-label="End session: {browser || 'unused link'}" onclick={() => (ending = id)}>End</button>{/if}
+          {:else}<button
+              class="compact"
+              aria-label="End session: {browser || 'unused link'}"
+              onclick={() => (ending = id)}
+            >
+              End
+            </button>{/if}
         </span>
       </li>
     {:else}
-      <li class="dim">{$found.error ?? 'No browser is logged in.'}</li>
+      <li class="dim"><None of={$found}>No browser is logged in.</None></li>
     {/each}
   </ul>
   <div class="body actions">
@@ -58,13 +74,24 @@
 <Problem text={sending.error} />
 
 {#if ending !== undefined}
-  <Dialog title={ending ? 'End this session?' : 'Log out everywhere?'} verb="{stolen ? 'Revoke' : 'End'} {ending ? 'session' : 'all sessions'}"
-    danger={stolen} submit={end} onclose={() => ([ending, stolen] = [undefined, false])}>
+  <Dialog
+    title={ending ? 'End this session?' : 'Log out everywhere?'}
+    verb="{stolen ? 'Revoke' : 'End'} {ending ? 'session' : 'all sessions'}"
+    danger={stolen}
+    submit={end}
+    onclose={() => ([ending, stolen] = [undefined, false])}
+  >
     {#if !ending && owner === me.name}<NoWayBack />{/if}
-    <label class="check"><input type="checkbox" bind:checked={stolen} />Somebody else may have used {ending ? 'this session' : 'a session'}</label>
+    <label class="check">
+      <input type="checkbox" bind:checked={stolen} />Somebody else may have used {ending ? 'this session' : 'a session'}
+    </label>
     {#if stolen}
-      <div class="notice fire"><p>Tokens, logins and invitations created there are revoked. Contact methods and providers added there
-        still deliver pages, but accept no acknowledgements until they are reactivated.</p></div>
+      <div class="notice fire">
+        <p>
+          Tokens, logins and invitations created there are revoked. Contact methods and providers added there still
+          deliver pages, but accept no acknowledgements until they are reactivated.
+        </p>
+      </div>
     {:else}
       <p class="dim">Pages and acknowledge links keep working.</p>
     {/if}

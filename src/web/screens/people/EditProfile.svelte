@@ -6,9 +6,10 @@
   import { untrack } from 'svelte';
   import { client } from '../../api/client';
   import { timeZoneField } from '../../forms/common';
-  import { Form } from '../../forms/form.svelte';
+  import { FieldError, Form } from '../../forms/form.svelte';
   import { me } from '../../shell/who.svelte';
   import { accounts, isPerson } from './accounts';
+  import { incompleteDomain } from './addresses';
   import FormDialog from './FormDialog.svelte';
 
   const { account, onclose }: { account: Account; onclose: () => void } = $props();
@@ -48,7 +49,10 @@
       },
     ],
     async save({ user, email }, { updateMask: { paths } }) {
-      if (paths.includes('email')) await accounts.setLoginEmail({ user: name, email });
+      if (paths.includes('email')) {
+        if (incompleteDomain(email)) throw new FieldError('email', incompleteDomain(email));
+        await accounts.setLoginEmail({ user: name, email });
+      }
       if (!paths.includes('user')) return;
       const updateMask = { paths: ['display_name', 'time_zone', 'no_reports'] };
       if (me.admin && user!.auditor !== form.base.user!.auditor) updateMask.paths.push('auditor');

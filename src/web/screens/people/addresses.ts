@@ -26,6 +26,10 @@ export function addressOf(text: string): string {
   return ADDRESS.test(address) ? address : '';
 }
 
+// The server accepts "dana@example", because a host in a private network can receive email. It is usually a typo.
+export const incompleteDomain = (address: string): string =>
+  /@[^@]+\.[^@.]+$/.test(address) || !address ? '' : 'Enter the whole address, such as dana@example.org.';
+
 // A name that only repeats the address is none.
 export const tidyName = (name: string): string =>
   addressOf(name)

@@ -155,7 +155,7 @@
           {#if more}<button class="compact end" onclick={showMore}>Show more</button>{/if}
         </footer>
       {:else}
-        <Empty title="Nothing in this period" text="Choose other days, or remove a filter." />
+        <Empty of={$answer} title="Nothing in this period" text="Choose other days, or remove a filter." />
       {/if}
     </div>
   {:else if !$answer.error}<p class="dim" role="status">Loading…</p>{/if}

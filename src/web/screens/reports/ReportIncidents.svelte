@@ -101,7 +101,7 @@
         </table>
         <footer><span role="status">{count(incidents.length, 'incident')}</span></footer>
       {:else}
-        <Empty title="No incidents" text="This figure counts none in that period." />
+        <Empty of={$answer} title="No incidents" text="This figure counts none in that period." />
       {/if}
     </div>
   {:else if !$answer.error}<p class="dim" role="status">Loading…</p>{/if}

@@ -9,11 +9,13 @@
   import { FieldError, Form } from '../../forms/form.svelte';
   import FormFrame from '../../forms/FormFrame.svelte';
   import { accounts, adoptTimeZone } from '../people/accounts';
+  import { incompleteDomain } from '../people/addresses';
 
   const { account, skip }: { account: Account; skip: Snippet } = $props();
   const users = client(UserService);
 
   async function save({ user, email }: Account) {
+    if (email !== account.email && incompleteDomain(email)) throw new FieldError('email', incompleteDomain(email));
     const { name, displayName } = account.user!;
     if (user!.displayName !== displayName) await users.updateUser({ user: { name, displayName: user!.displayName } });
     await adoptTimeZone(account.user!);

@@ -53,6 +53,7 @@
 {:else if task.settings}
   <SettingsForm saved={facts.settings} only={task.settings} />
 {/if}
+{#if task.advice}<p>{task.advice}</p>{/if}
 {#if task.links?.length || task.guide || (onskip && task.id !== 'identity')}
   <div class="actions">
     {#each task.links ?? [] as [label, href], i (href)}

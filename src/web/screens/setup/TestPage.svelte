@@ -80,7 +80,7 @@
   {:else if test?.alert.state === AlertState.SILENCED}
     <div class="notice warn">
       <Icon name="mute" />
-      <p><b>The test alert is suppressed.</b> It pages nobody until that ends.</p>
+      <p><b>The test alert pages nobody.</b> It is silenced, or waiting for a cause.</p>
     </div>
   {:else if test && waiting}
     <div class="notice">

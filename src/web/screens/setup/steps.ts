@@ -18,6 +18,7 @@ export interface Task {
   hint: string;
   result: string; // what was set up; empty until then
   warning?: string; // it was set up, but does not work yet
+  advice?: string; // how to try it out
   required?: boolean; // later tasks need it, so it cannot be skipped
   links?: [label: string, href: string][];
   settings?: string[]; // the cluster settings that its form shows
@@ -47,7 +48,7 @@ const humans = () => people().filter(({ kind }) => kind === ActorKind.USER);
 export const adminNames = (): string => names(humans().filter(({ role }) => role === Role.ADMIN));
 
 const form = (path: string, parameters: Record<string, string> = {}): string =>
-  `${path}?${new URLSearchParams({ ...parameters, next: '/setup' })}`;
+  `${path}?${new URLSearchParams({ next: '/setup', ...parameters })}`;
 
 // For a task that is done when the doctor no longer has the finding with this code.
 const unlessFound = ({ findings }: Facts, code: string, result: string): string =>
@@ -186,9 +187,15 @@ const incidents = (facts: Facts): Task[] => [
     hint: 'A responder who cannot fix an alert in five minutes pages the commander on call, who leads the incident.',
     result: names(facts.commanders),
     warning: unreachableIn(facts.commanders, facts),
+    advice: facts.commanders.length
+      ? 'To try it, warn the commander on call, open an alert, and choose “Page the incident commander”. A drill practises a whole incident.'
+      : undefined,
     links: facts.commanders.length
-      ? [['View commanders', '/oncall/settings/commanders']]
-      : [['Choose commanders', form('/oncall/new', { commanders: '1' })]],
+      ? [
+          ['View commanders', '/oncall/settings/commanders'],
+          ['Create a drill', '/drills/new'],
+        ]
+      : [['Choose commanders', form('/oncall/new', { commanders: '1', next: '/setup?task=commanders' })]],
   },
   {
     id: 'stakeholders',
