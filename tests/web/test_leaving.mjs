@@ -37,9 +37,9 @@ await withServer(async (server) => {
   const maria = await invite(first, 'Maria Keller', 'Responder'),
     yuki = await invite(first, 'Yuki Mori', 'Responder');
   await addWebhookContact(yuki, hook, 'yuki-pager');
-  await manage(first, 'Maria Keller', 'Change role');
+  await manage(first, 'Maria Keller', 'Change access level');
   await first.getByRole('radio', { name: /^Admin/ }).check();
-  await submit(first, 'Save role');
+  await submit(first, 'Save access level');
   await goTo(maria, '/people');
   await sees(maria, 'ricardo has on-call duties but cannot be paged');
   await maria.getByLabel('Actions for ricardo').waitFor();
@@ -52,11 +52,15 @@ await withServer(async (server) => {
   await look(maria, 'revoke');
   await submit(maria, 'Cancel');
   await manage(maria, 'ricardo', 'Offboard…');
+  await sees(maria.getByRole('dialog').locator('footer'), /cannot be paged|page nobody|reach nobody/);
   await sees(maria, /Maria Keller.* cannot be paged/);
+  assert.equal(await maria.getByRole('dialog').getByText('is on call, but cannot be paged').count(), 0);
+  await look(maria, 'offboard-unpageable');
   await maria.getByLabel('On-call duties go to').fill('Yuki');
   await maria.keyboard.press('Enter');
   await sees(maria, 'Yuki Mori will be on call in schedule primary');
   await sees(maria, '1 integration key');
+  assert.doesNotMatch(await maria.getByRole('dialog').innerText(), /key-/);
   await look(maria, 'offboard');
   await acceptWarnings(maria);
   await submit(maria, 'Transfer and offboard');
@@ -110,7 +114,7 @@ await withServer(async (server) => {
   await look(maria, 'sso');
   const { oidc } = await callAs(maria, 'SessionService/GetOidc');
   assert.deepEqual([oidc.hasSecret, oidc.groupRoles], [true, [{ group: 'sre', role: 'ROLE_RESPONDER' }]]);
-  await sees(maria, 'Roles by group are not in effect yet');
+  await sees(maria, 'Access levels by group are not in effect yet');
 
   step('the groups that a provider sent are shown; system.identity_providers has the real logins');
   // A protobuf field of under 128 bytes. The tags are those of OidcLogin, and of GetOidcResponse.recent_logins.

@@ -129,7 +129,7 @@ async function formerUser({ page, call, press }) {
   await sees(page, 'Blake Turner was removed');
 
   await goTo(page, '/people/ricardo');
-  await press('Change role');
+  await press('Change access level');
   await page.getByRole('radio', { name: 'Viewer' }).check();
   await sees(page, 'Watchfire needs at least one admin');
   await press('Cancel');

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // An admin turns SCIM on, sees what the provider has sent, corrects a match, confirms a demotion, and turns SCIM off.
 import assert from 'node:assert/strict';
-import { goTo, look, sees, step, withServer } from './harness.mjs';
+import { goTo, look, sees, step, until, withServer } from './harness.mjs';
 import { button, callAs, followLink, submit } from './people.mjs';
 
 await withServer(async (server) => {
   const page = await server.login();
   await callAs(page, 'TeamService/CreateTeam', { team: { name: 'sre', displayName: 'Site Reliability' } });
+  await goTo(page, '/settings/sso');
+  await sees(page, 'Set up single sign-on first');
+  await look(page, 'scim-without-sso');
+  await goTo(page, '/');
   await callAs(page, 'SessionService/SetOidc', {
     oidc: {
       issuer: 'https://localhost:1',
@@ -43,6 +47,31 @@ await withServer(async (server) => {
   await sees(page, 'Not sent by the provider');
   await page.getByRole('region', { name: 'SCIM provisioning' }).scrollIntoViewIfNeeded();
   await look(page, 'scim');
+
+  step('a group is mapped from the list');
+  await button(page, 'Map to team: <b>Everyone</b>').click();
+  await until('the focus', () =>
+    page.evaluate(() => document.activeElement.closest('[aria-label="team mapping 2"]') && true),
+  );
+  await page.keyboard.type('Site');
+  await page.getByRole('option', { name: 'Site Reliability' }).click();
+  await button(page, 'Map to access level: <b>Everyone</b>').click();
+  await look(page, 'scim-mapping');
+  await button(page, 'Save single sign-on').click();
+  await sees(page, '0 members · Responder, team Site Reliability');
+  assert.equal(await page.getByRole('button', { name: /^Map to/ }).count(), 0);
+
+  step('the audit log names SCIM, and no token');
+  await goTo(page, '/settings/audit?q=noor');
+  await page.getByRole('cell', { name: 'SCIM', exact: true }).first().waitFor();
+  await page
+    .getByRole('row', { name: /the access level/ })
+    .getByRole('link')
+    .first()
+    .click();
+  await sees(page.getByRole('dialog'), 'Access level');
+  assert.doesNotMatch(await page.getByRole('main').innerText(), /\[(scim|tok)/);
+  await submit(page, 'Close');
 
   step('an admin corrects a wrong match');
   await server.addUser('nkhan', 'responder', 'Noor K.');

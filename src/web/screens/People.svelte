@@ -131,8 +131,8 @@
       <option value="">Any reachability</option>
       {#each Object.entries(statuses) as [value, { label }] (value)}<option {value}>{label}</option>{/each}
     </select>
-    <select aria-label="Filter by role" bind:value={role.value}>
-      <option value="">Any role</option>
+    <select aria-label="Filter by access level" bind:value={role.value}>
+      <option value="">Any access level</option>
       {#each roles as { label } (label)}<option>{label}</option>{/each}
     </select>
     {#if $teams.data?.length}
@@ -145,7 +145,9 @@
       <table>
         <thead>
           <tr>
-            <th>Name</th><th>Reachability</th><th>Contact methods</th><th>Role</th><th>On call</th><th class="optional">
+            <th>Name</th><th>Reachability</th><th>Contact methods</th><th>Access level</th><th>On call</th><th
+              class="optional"
+            >
               Last notified
             </th>
             {#if me.admin}<th><span class="off">Actions</span></th>{/if}
@@ -153,7 +155,7 @@
         </thead>
         <tbody>
           {#each shown.slice(0, limit) as account (account.user!.name)}
-            <Row {account} onCall={$onCall.data ?? []} onaction={(action) => (chosen = { action, account })} />
+            <Row {account} onCall={$onCall.data} onaction={(action) => (chosen = { action, account })} />
           {/each}
         </tbody>
       </table>
@@ -165,7 +167,7 @@
     </div>
   {:else if $everybody.data}
     <div class="card">
-      <Empty title="Nobody matches" text="The filters hide {count(sorted.length, 'person', 'people')}.">
+      <Empty of={$everybody} title="Nobody matches" text="The filters hide {count(sorted.length, 'person', 'people')}.">
         <button onclick={() => setParams({ q: '', status: '', 'with-role': '', team: '' })}>Clear filters</button>
       </Empty>
     </div>

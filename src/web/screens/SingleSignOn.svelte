@@ -17,7 +17,8 @@
     redirect = `${location.origin}/login/oidc/callback`;
   const settings = query(() => sessions.getOidc({}), changesAccess);
   const enabled = $derived(!!$settings.data?.oidc);
-  let removing = $state(false);
+  let removing = $state(false),
+    form = $state<OidcForm>();
 </script>
 
 <main class="page">
@@ -31,12 +32,12 @@
   {#if $settings.data}
     {#if $settings.data.groupRolesPending}
       <p class="notice warn" role="status">
-        Roles by group are not in effect yet, because no login has shown one of these groups. Until then, logins change
-        no roles. Log in with single sign-on, and compare the groups with what the provider sent.
+        Access levels by group are not in effect yet, because no login has shown one of these groups. Until then, logins
+        change no access levels. Log in with single sign-on, and compare the groups with what the provider sent.
       </p>
     {/if}
     <div class="columns">
-      {#key enabled}<OidcForm saved={$settings.data.oidc} />{/key}
+      {#key enabled}<OidcForm bind:this={form} saved={$settings.data.oidc} />{/key}
       <div class="stack first">
         <section class="card">
           <header><h2>At your identity provider</h2></header>
@@ -50,11 +51,11 @@
             <p><a href="/docs/operate/login.md#providers" target="_blank">Steps for Google, Entra ID and Okta</a></p>
           </div>
         </section>
+        <Scim onmap={enabled ? (group, to) => form?.mapGroup(group, to) : undefined} />
         {#if enabled}<SentGroups settings={$settings.data} />{/if}
         {#if $settings.data.checks}<SessionChecks checks={$settings.data.checks} />{/if}
       </div>
     </div>
-    <Scim />
   {/if}
 </main>
 

@@ -1,4 +1,4 @@
-<!-- Changes a user's role. After a demotion an admin owns what needed the old role, so nothing is suspended. -->
+<!-- Changes a user's access level. After a demotion an admin owns what needed the old level, so nothing is suspended. -->
 <script lang="ts">
   import { AccessService, GrantRoleRequestSchema } from '$proto/access_pb';
   import { ActorKind, Role } from '$proto/common_pb';
@@ -11,6 +11,7 @@
   import { me, nameOf, people } from '../../shell/who.svelte';
   import Conflicts from '../oncall/Conflicts.svelte';
   import { roles } from './accounts';
+  import { withoutUnreachable } from './conflicts';
   import FormDialog from './FormDialog.svelte';
   import { Preview } from './preview.svelte';
 
@@ -29,17 +30,17 @@
     schema: GrantRoleRequestSchema,
     draft: `role/${name}`,
     initial: { role: before },
-    fields: [{ kind: 'choice', key: 'role', label: 'Role', choices: roles }],
+    fields: [{ kind: 'choice', key: 'role', label: 'Access level', choices: roles }],
     save: async ({ role }) => void (await grant(role, false)),
   });
   const preview = new Preview(() => (form.value.role < before ? grant(form.value.role, true) : undefined));
 </script>
 
-<FormDialog {form} title="Role of {nameOf(name)}" verb="Save role" {onclose}>
+<FormDialog {form} title="Access level of {nameOf(name)}" verb="Save access level" {onclose}>
   <Problem text={form.error ? '' : preview.error} />
   {#if preview.data && admin}<p class="dim">
-      Resources that need the old role are transferred to <bdi>{nameOf(admin)}</bdi>.
+      Resources that need the old access level are transferred to <bdi>{nameOf(admin)}</bdi>.
     </p>{/if}
   <Consequences calls={[[AccessService.method.grantRole, requestFor(form.value.role)]]} />
-  <Conflicts of={preview.data?.shiftReport} asksForCover />
+  <Conflicts of={withoutUnreachable(preview.data?.shiftReport)} asksForCover />
 </FormDialog>

@@ -67,7 +67,7 @@
       <section class="stack tight" aria-label={nameOf(user)}>
         <h3><bdi>{nameOf(user)}</bdi></h3>
         <p>
-          {becomesViewer ? 'Becomes a viewer, who is not paged.' : 'Keeps their role.'}
+          {becomesViewer ? 'Becomes a viewer, who is not paged.' : 'Keeps their access level.'}
           {#if teams.length}
             Leaves {#each teams as id, i (id)}{i ? ', ' : ''}<Name kind="team" {id} />{/each}.
           {/if}

@@ -28,7 +28,7 @@
     {#if chosen}<Manage action={chosen} account={$account.data} onclose={() => (chosen = undefined)} />{/if}
   {:else if $account.data === null}
     <div class="card">
-      <Empty title="No such user" text="{nameOf(name)} was removed, or never had an account.">
+      <Empty of={$account} title="No such user" text="{nameOf(name)} was removed, or never had an account.">
         <a class="button" href="/people">Show all people</a>
       </Empty>
     </div>

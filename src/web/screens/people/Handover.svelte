@@ -1,14 +1,22 @@
-<!-- What an offboarding does: who gets each duty, which alerts page again, and what is left. -->
+<!-- What an offboarding does, the worst first: what is left, which alerts page again, and who gets each duty. -->
 <script lang="ts">
   import type { RevokeRoleResponse } from '$proto/access_pb';
+  import type { Snippet } from 'svelte';
   import { count, isolate } from '../../api/words';
+  import Worst from '../../parts/Worst.svelte';
   import { nameOf } from '../../shell/who.svelte';
   import { withNames } from './preview.svelte';
   import Transfers from './Transfers.svelte';
 
-  const { name, of }: { name: string; of: RevokeRoleResponse } = $props();
+  // The children come between the warnings and the transfers.
+  const { name, of, children }: { name: string; of: RevokeRoleResponse; children?: Snippet } = $props();
+  const lost = $derived(of.alerts.filter(({ pages }) => !pages.length).map(({ id }) => id));
 </script>
 
+<Worst grave text={lost.length ? `${lost.join(', ')} will page nobody.` : ''} />
+{#each of.left as duty (duty)}
+  <div class="notice warn"><p><b>Reassign by hand:</b> {nameOf(name)} {withNames(duty)}</p></div>
+{/each}
 {#if of.alertCount}
   <div class="notice warn">
     <div class="stack tight">
@@ -28,13 +36,14 @@
     </div>
   </div>
 {/if}
-<Transfers
-  of={of.transfers}
-  none={of.left.length ? 'Nothing is transferred.' : 'This user has no shifts or resources.'}
-/>
-{#each of.left as duty (duty)}
-  <div class="notice warn"><p><b>Reassign by hand:</b> {nameOf(name)} {withNames(duty)}</p></div>
-{/each}
+{@render children?.()}
+<div class="field">
+  <span>What is transferred</span>
+  <Transfers
+    of={of.transfers}
+    none={of.left.length ? 'Nothing is transferred.' : 'This user has no shifts or resources.'}
+  />
+</div>
 
 <style>
   small {

@@ -84,7 +84,12 @@
     const target = team.length ? await findTeam(team[0]) : undefined;
     if (team.length && !target)
       throw new ConnectError('Nobody was invited yet. Create the team, or remove it from the form.', Code.NotFound);
-    const entries = invitees.map((one) => ({ ...one, sendEmail: emailed(one), requestId: crypto.randomUUID() }));
+    // One user's invitation has no stored plan. With an empty ID, its retry gets the same ID from the journal.
+    const entries = invitees.map((one) => ({
+      ...one,
+      sendEmail: emailed(one),
+      requestId: account ? '' : crypto.randomUUID(),
+    }));
     batch.plan = { entries, role: account ? undefined : role, team: target?.name, days };
     if (!table) return;
     const { headingLine, delimiter, hasHeadings, uses } = table;
@@ -245,7 +250,7 @@
   </div>
   {#if !account}
     <fieldset>
-      <legend>Role</legend>
+      <legend>Access level</legend>
       <div class="choices">
         {#each roles as { value, label, hint } (value)}
           <label class="check">
@@ -298,7 +303,9 @@
   {#if canEmail}<label class="check">
       <input type="checkbox" bind:checked={copyLinks} />Copy links instead of sending emails
     </label>
-  {:else}<div class="notice"><p>There is no email provider, so you get links to send yourself.</p></div>{/if}
+  {:else if $availableChannels.data}<div class="notice">
+      <p>There is no email provider, so you get links to send yourself.</p>
+    </div>{/if}
 {/snippet}
 
 <style>

@@ -24,7 +24,7 @@
   {#if previous}
     <p>
       If this person could log in as <bdi>{nameOf(previous)}</bdi>, the tokens and contact methods from those logins are
-      suspended. Afterwards, check the role and contact methods of that user.
+      suspended. Afterwards, check the access level and contact methods of that user.
     </p>
   {/if}
   <label class="tick"><input type="checkbox" bind:checked={createUser} />Create a user, for a new colleague</label>

@@ -5,7 +5,7 @@
 
   const labels = {
     edit: 'Edit profile',
-    role: 'Change role',
+    role: 'Change access level',
     invite: 'Send invitation',
     offboard: 'Offboard…',
     revoke: 'Revoke as compromised…',

@@ -10,6 +10,7 @@
   import Problem from '../../parts/Problem.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
   import Conflicts from '../oncall/Conflicts.svelte';
+  import { withoutUnreachable } from './conflicts';
   import Handover from './Handover.svelte';
   import { Preview } from './preview.svelte';
 
@@ -38,6 +39,7 @@
     <div class="field">
       <span><label for={id}>Successor</label></span>
       <Picker {id} required source={users} values={owner} onchange={(values) => (owner = values)} />
+      <small>Owns their resources and tasks.</small>
     </div>
     <div class="field">
       <span><label for="{id}-shifts">On-call duties go to</label></span>
@@ -53,16 +55,13 @@
   </div>
   <Problem text={preview.error} />
   {#if preview.data}
-    <div class="field">
-      <span>What is transferred</span>
-      <div class="stack tight"><Handover {name} of={preview.data} /></div>
-      <small>
-        The user's own API tokens are revoked. Keys and secrets that they have seen keep working: replace those if
-        needed.
-      </small>
-    </div>
-    <Consequences calls={[[AccessService.method.revokeRole, request]]} />
-    <Conflicts of={preview.data.shiftReport} asksForCover />
+    <Handover {name} of={preview.data}>
+      <Conflicts of={withoutUnreachable(preview.data.shiftReport)} asksForCover />
+      <Consequences calls={[[AccessService.method.revokeRole, request]]} />
+    </Handover>
+    <small>
+      The user's own API tokens are revoked. Keys and secrets that they have seen keep working: replace those if needed.
+    </small>
   {/if}
 </Dialog>
 

@@ -2,18 +2,21 @@
 <script lang="ts">
   import { Role } from '$proto/common_pb';
   import { OidcSchema, SessionService, type Oidc } from '$proto/session_pb';
-  import { untrack } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import { client } from '../../api/client';
   import type { Field } from '../../forms/fields';
   import { Form } from '../../forms/form.svelte';
   import FormCard from '../../forms/FormCard.svelte';
   import { teams } from '../../forms/sources';
-  import { roles } from './accounts';
+  import { setAt } from '../../forms/values';
+  import { roles, type Mapping } from './accounts';
 
   const { saved }: { saved?: Oidc } = $props();
   const sessions = client(SessionService);
   const choices = roles.map(({ value, label }) => ({ value, label }));
   const rolesOr = (label: string) => [{ value: Role.UNSPECIFIED, label }, ...choices];
+
+  const NOUNS = { groupRoles: 'group', groupTeams: 'team mapping' };
 
   const fields: Field<Oidc>[] = [
     {
@@ -43,26 +46,26 @@
     { kind: 'text', key: 'displayName', label: 'Name on the login button', placeholder: 'Okta', half: true },
     {
       kind: 'section',
-      label: 'Users and roles',
+      label: 'Users and access levels',
       fields: [
         { kind: 'toggle', key: 'createUsers', label: 'Create users at their first login' },
         {
           kind: 'repeat',
           key: 'groupRoles',
-          label: 'Roles by group',
-          noun: 'group',
+          label: 'Access levels by group',
+          noun: NOUNS.groupRoles,
           max: 100,
           blank: () => ({ role: Role.RESPONDER }),
-          hint: 'Each login gives the user the highest role of their groups, replacing the role set in Watchfire. Write groups as the provider sends them: Entra ID sends IDs, and Google sends none. Groups from SCIM count too.',
+          hint: 'Each login gives the user the highest access level of their groups, replacing the level set in Watchfire. Write groups as the provider sends them: Entra ID sends IDs, and Google sends none. Groups from SCIM count too.',
           fields: [
             { kind: 'text', key: 'group', label: 'Group name or ID', required: true, half: true },
-            { kind: 'choice', key: 'role', label: 'Role', choices, half: true },
+            { kind: 'choice', key: 'role', label: 'Access level', choices, half: true },
           ],
         },
         {
           kind: 'choice',
           key: 'defaultRole',
-          label: 'Default role',
+          label: 'Default access level',
           choices: rolesOr('Not set'),
           hint: 'If not set, users in none of these groups cannot log in. Without any groups, new users are viewers.',
         },
@@ -83,7 +86,7 @@
           kind: 'repeat',
           key: 'groupTeams',
           label: 'Teams by group',
-          noun: 'team mapping',
+          noun: NOUNS.groupTeams,
           max: 1000,
           hint: 'Each login adds the user to the teams of their groups, and removes them from the other mapped teams. SCIM does so at once. Members who were added by hand stay.',
           fields: [
@@ -113,7 +116,13 @@
           label: 'Scopes',
           hint: 'Besides openid. The default is email and profile; some providers also need groups.',
         },
-        { kind: 'choice', key: 'role', label: 'Highest role of a session', choices: rolesOr('No limit'), half: true },
+        {
+          kind: 'choice',
+          key: 'role',
+          label: 'Highest access level of a session',
+          choices: rolesOr('No limit'),
+          half: true,
+        },
         {
           kind: 'duration',
           key: 'sessionLife',
@@ -148,6 +157,20 @@
     save: async (oidc, { secrets: { secret } }) => (await sessions.setOidc({ oidc, secret, edit: true })).oidc,
     reload: async () => (await sessions.getOidc({})).oidc,
   });
+
+  let card: HTMLElement;
+
+  // Adds an unsaved row for the group, and moves the focus to what the admin must choose there.
+  export async function mapGroup(group: string, key: Mapping): Promise<void> {
+    const rows: { group: string }[] = form.value[key];
+    if (!rows.some((row) => row.group === group))
+      setAt(form.value, key, [...rows, key === 'groupRoles' ? { group, role: Role.RESPONDER } : { group }]);
+    await tick();
+    const number = form.value[key].findIndex((row) => row.group === group) + 1;
+    const row = card.querySelector(`[aria-label="${NOUNS[key]} ${number}"]`);
+    row?.scrollIntoView({ block: 'center' });
+    row?.querySelector<HTMLElement>('select, [role=combobox], :checked')?.focus();
+  }
 </script>
 
-<FormCard {form} verb="Save single sign-on" />
+<div bind:this={card}><FormCard {form} verb="Save single sign-on" /></div>

@@ -50,7 +50,7 @@
         <dd><bdi>{nameOf(user.name)}</bdi></dd>
         <dt>User name</dt>
         <dd><code data-technical>{user.name}</code></dd>
-        <dt>Role</dt>
+        <dt>Access level</dt>
         <dd>{roleName(user.role)}{user.auditor ? ', auditor' : ''}</dd>
         {#if isPerson(account) && (own || me.responds)}
           <dt>Login email</dt>

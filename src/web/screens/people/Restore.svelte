@@ -4,6 +4,7 @@
   import Dialog from '../../parts/Dialog.svelte';
   import Name from '../../parts/Name.svelte';
   import Problem from '../../parts/Problem.svelte';
+  import Worst from '../../parts/Worst.svelte';
   import { nameOf } from '../../shell/who.svelte';
   import Conflicts from '../oncall/Conflicts.svelte';
   import { accounts, roleName } from './accounts';
@@ -31,7 +32,7 @@
   {#if preview.data}
     {const { user, restored, skipped, more, shiftReport } = $derived(preview.data)}
     <p>
-      {returned ? 'They have an account again' : 'They get their account back'}, with the role
+      {returned ? 'They have an account again' : 'They get their account back'}, with the access level
       <b>{roleName(user!.role)}</b>. Their old sessions, tokens and calendar feeds stay revoked.
     </p>
     {#if onCallAtOnce.length}
@@ -58,9 +59,7 @@
       </div>
     {/if}
     {#if skipped.some(({ kind }) => kind === 'login by email')}
-      <div class="notice warn">
-        <p><b>They cannot log in</b>, because the identity provider has disabled them. Activate them there.</p>
-      </div>
+      <Worst text="They cannot log in, because the identity provider has disabled them. Activate them there." />
     {/if}
     <Conflicts of={shiftReport} />
   {/if}

@@ -6,8 +6,10 @@
   import Consequences from '../../forms/Consequences.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import Problem from '../../parts/Problem.svelte';
+  import Worst from '../../parts/Worst.svelte';
   import { nameOf } from '../../shell/who.svelte';
   import Conflicts from '../oncall/Conflicts.svelte';
+  import { withoutUnreachable } from './conflicts';
   import { Preview, withNames } from './preview.svelte';
 
   const { name, onclose }: { name: string; onclose: () => void } = $props();
@@ -30,13 +32,16 @@
   {#if preview.data}
     {const { orphans, shiftReport, left, endsOwnSession } = $derived(preview.data)}
     {#if endsOwnSession}
-      <div class="notice fire">
-        <p>
-          <b>You will be logged out too,</b> because your login depends on this account. You may need the server's operator
-          to get back in.
-        </p>
-      </div>
+      <Worst
+        grave
+        text="You will be logged out too, because your login depends on this account. You may need the server’s operator to get back in."
+      />
     {/if}
+    <Consequences calls={[[AccessService.method.revokeRole, { name }]]} />
+    <Conflicts of={withoutUnreachable(shiftReport)} asksForCover />
+    {#each left as duty (duty)}<div class="notice warn">
+        <p><b>Reassign by hand:</b> {nameOf(name)} {withNames(duty)}</p>
+      </div>{/each}
     {#if orphans}
       <div class="field">
         <span>What is suspended</span>
@@ -45,15 +50,11 @@
           {#if orphans.more}<li class="dim">and {orphans.more} more</li>{/if}
         </ul>
         <small>
-          Suspended providers and contact methods deliver pages, but accept no acknowledgements. Roles, integration keys
-          and silences stay in effect until you delete them, and cluster settings until you replace them.
+          Suspended providers and contact methods deliver pages, but accept no acknowledgements. Access levels,
+          integration keys and silences stay in effect until you delete them, and cluster settings until you replace
+          them.
         </small>
       </div>
     {/if}
-    <Consequences calls={[[AccessService.method.revokeRole, { name }]]} />
-    <Conflicts of={shiftReport} asksForCover />
-    {#each left as duty (duty)}<div class="notice warn">
-        <p><b>Reassign by hand:</b> {nameOf(name)} {withNames(duty)}</p>
-      </div>{/each}
   {/if}
 </Dialog>

@@ -11,13 +11,13 @@
   import { isPerson, roleName, statuses, statusOf } from './accounts';
   import { actionsFor, type Action } from './Manage.svelte';
 
-  const { account, onCall, onaction }: { account: Account; onCall: OnCall[]; onaction: (action: Action) => void } =
+  const { account, onCall, onaction }: { account: Account; onCall?: OnCall[]; onaction: (action: Action) => void } =
     $props();
   const { name, role, deactivation } = $derived(account.user!);
   const status = $derived(statuses[statusOf(account)]),
     expires = $derived(moment(account.invitationExpiresAt));
   const shift = $derived(
-    onCall.find(({ users }) => users.includes(name)) ?? onCall.find(({ next }) => next.includes(name)),
+    onCall?.find(({ users }) => users.includes(name)) ?? onCall?.find(({ next }) => next.includes(name)),
   );
   let open = $state(false),
     summary = $state<HTMLElement>();
@@ -83,7 +83,7 @@
       {#if shift.users.includes(name)}<b>Now</b>{:else}{localDate(moment(shift.nextAt))}{/if}
       <a class="dim" href="/oncall/{shift.schedule}">· <Name kind="schedule" id={shift.schedule} /></a>
     </td>
-  {:else}<td class="dim wide">Not now</td>{/if}
+  {:else}<td class="dim wide">{onCall ? 'Not now' : '–'}</td>{/if}
   <td class="dim wide optional">{account.lastNotifiedAt ? age($now - moment(account.lastNotifiedAt)) : 'Never'}</td>
   {#if me.admin}
     <td class="act">

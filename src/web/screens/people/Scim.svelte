@@ -11,9 +11,11 @@
   import When from '../../parts/When.svelte';
   import { resourceName } from '../../shell/names.svelte';
   import { nameOf } from '../../shell/who.svelte';
-  import { changesAccess, roles } from './accounts';
+  import { changesAccess, roles, type Mapping } from './accounts';
   import LinkScimUser from './LinkScimUser.svelte';
 
+  // onmap is absent while single sign-on is off.
+  const { onmap }: { onmap?: (group: string, to: Mapping) => unknown } = $props();
   const scim = client(ScimService);
   const status = query(() => scim.getScim({}), changesAccess);
   let asking = $state<'token' | 'off'>();
@@ -24,6 +26,10 @@
     secret = (await scim.createScimToken({})).secret;
   }
 </script>
+
+{#snippet map(label: string, group: string, to: Mapping)}
+  <button class="compact" aria-label="{label}: {group}" onclick={() => onmap?.(group, to)}>{label}</button>
+{/snippet}
 
 <section class="card" aria-labelledby="scim">
   <header>
@@ -40,6 +46,11 @@
         Okta or Entra ID creates users, keeps their groups current, and deactivates people who leave.
         <a href="/docs/operate/scim.md" target="_blank">Steps for Okta and Entra ID</a>
       </p>
+      {#if !onmap}
+        <p class={token ? 'notice warn' : 'dim'}>
+          Set up single sign-on first. Without it, SCIM creates only viewers, and groups give no access level or team.
+        </p>
+      {/if}
       {#if token}
         {#if token.suspended}
           <p class="notice warn" role="status">
@@ -78,16 +89,19 @@
                 ...teams.map((team) => `team ${resourceName('team', team)}`),
               ])}
               <li>
-                <p class="grow">
+                <div class="grow">
                   <b><bdi>{displayName}</bdi></b>
                   <small>{count(memberCount, 'member')} · {gives.join(', ') || 'not mapped'}</small>
-                </p>
+                  {#if onmap && !(role && teams.length)}
+                    <div class="actions">
+                      {#if !role}{@render map('Map to access level', displayName, 'groupRoles')}{/if}
+                      {#if !teams.length}{@render map('Map to team', displayName, 'groupTeams')}{/if}
+                    </div>
+                  {/if}
+                </div>
               </li>
             {/each}
           </ul>
-          {#if groups.some(({ role, teams }) => !role && !teams.length)}<small>
-              Map these groups above, under Roles by group and Teams by group.
-            </small>{/if}
         {/if}
       {/if}
       <div class="row wrap">
@@ -111,7 +125,10 @@
     submit={() => scim.disableScim({})}
     onclose={() => (asking = undefined)}
   >
-    <p>The token is revoked, so the provider can no longer deactivate people. Users keep their accounts and roles.</p>
+    <p>
+      The token is revoked, so the provider can no longer deactivate people. Users keep their accounts and access
+      levels.
+    </p>
   </Dialog>
 {:else if linking}
   <LinkScimUser userName={linking} onclose={() => (linking = '')} />

@@ -23,7 +23,7 @@
   const NAMELESS = ['override', 'token', 'calendar feed', 'time off', 'login email', 'display name'];
 
   function nameIn(transfer: string, item: string): string {
-    if (transfer === 'integration key') return resourceName('integration', `key-${item}`);
+    if (transfer === 'integration key') return resourceName('integration', item.replace(/^(key-)?/, 'key-'));
     const kinds = KINDS[transfer] ?? (transfer in kindPaths ? [transfer as Kind] : []);
     return kinds.map((kind) => resourceName(kind, item)).find((shown) => shown !== item) ?? item;
   }

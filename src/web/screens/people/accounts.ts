@@ -60,8 +60,11 @@ export const roles = [
   { value: Role.VIEWER, label: 'Viewer', hint: 'Reads alerts, incidents and reports.' },
   { value: Role.RESPONDER, label: 'Responder', hint: 'Goes on call, handles alerts and works on incidents.' },
   { value: Role.COMMANDER, label: 'Commander', hint: 'Can be incident commander even where that is restricted.' },
-  { value: Role.ADMIN, label: 'Admin', hint: 'Also manages people, providers and regions.' },
+  { value: Role.ADMIN, label: 'Admin', hint: 'Also manages people, providers and servers.' },
 ];
+
+// The settings of single sign-on that give a group an access level or a team.
+export type Mapping = 'groupRoles' | 'groupTeams';
 
 export const isPerson = ({ user }: Account) => user!.kind === ActorKind.USER;
 export const isPaged = (account: Account) =>
