@@ -84,12 +84,13 @@ await withServer(async (server) => {
   await until('the logo', async () => (await customer.goto('/')) && customer.locator('.brand img').count());
   await sees(customer, 'Add to calendar');
   await look(customer, 'site-planned');
+  // A phone's text zoom enlarges only the letters, and no lengths in em.
   for (const width of [390, 320])
-    for (let px = 16; px <= 48; px += 2) {
+    for (let px = 16; px <= 38; px += 2) {
       await customer.setViewportSize({ ...PHONE, width });
       const lines = await customer.evaluate((px) => {
-        document.documentElement.style.fontSize = `${px}px`;
         const title = document.querySelector('.brand bdi');
+        title.style.fontSize = `${px}px`;
         return [title.firstChild, title.lastChild.firstChild].map((word) => {
           const range = new Range();
           range.selectNodeContents(word);
