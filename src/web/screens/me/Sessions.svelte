@@ -52,7 +52,7 @@
           </small>
         </p>
         <span>
-          {#if id === $found.data?.current}<LogOut logOut={() => sending.run(() => sessions.logOut({}).then(leave))} />
+          {#if id === $found.data?.current}<LogOut {sending} logOut={() => sessions.logOut({}).then(leave)} />
           {:else}<button
               class="compact"
               aria-label="End session: {browser || 'unused link'}"
