@@ -5,7 +5,7 @@
 // one part, and WF_ROUTES=REGEX tries everything on the matching paths.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import fs from 'node:fs';
+import { tryDialogs } from './everywhere/dialogs.mjs';
 import { tryReads } from './everywhere/reads.mjs';
 import { receiver, step, visitor, withServer } from './harness.mjs';
 import { examplePaths } from './routes.mjs';
@@ -15,9 +15,7 @@ const { WF_FULL, WF_PART, WF_ROUTES, WF_SEED: seed = '1' } = process.env;
 const full = process.argv.includes('--full') || !!WF_FULL || !!WF_ROUTES;
 
 // The reads come first, because the dialogs change the data.
-const parts = { reads: tryReads };
-if (fs.existsSync(new URL('everywhere/dialogs.mjs', import.meta.url)))
-  parts.dialogs = (await import('./everywhere/dialogs.mjs')).tryDialogs;
+const parts = { reads: tryReads, dialogs: tryDialogs };
 assert.ok(!WF_PART || WF_PART in parts, `WF_PART must be one of: ${Object.keys(parts).join(', ')}`);
 
 // Returns pick(list, count), which draws a sample and keeps its order.

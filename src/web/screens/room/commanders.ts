@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads the commander rotation: to whom command can be handed off, and why no commander was paged.
+// Reads the commander rotation: to whom command can be handed off.
 import { ScheduleService } from '$proto/schedule_pb';
 import { all, client } from '../../api/client';
-import { nameOf } from '../../shell/who.svelte';
 
 type Choice = [name: string, label: string];
 
@@ -12,7 +11,7 @@ const PATIENCE_MS = 1500;
 const schedules = client(ScheduleService);
 
 // Returns the people of the commander rotation, and who of them is on call.
-async function readRotation(): Promise<{ exists: boolean; members: string[]; onCall: string[] }> {
+async function readRotation(): Promise<{ members: string[]; onCall: string[] }> {
   const everything = await all(
     (pageToken) => schedules.listSchedules({ pageToken, pageSize: 1000 }),
     (page) => page.schedules,
@@ -20,7 +19,6 @@ async function readRotation(): Promise<{ exists: boolean; members: string[]; onC
   const rotation = everything.filter(({ commanders }) => commanders);
   const shifts = await Promise.all(rotation.map(({ name }) => schedules.getOnCall({ schedule: name })));
   return {
-    exists: rotation.length > 0,
     members: rotation.flatMap(({ layers }) => layers.flatMap(({ users }) => users)),
     onCall: shifts.flatMap(({ onCall }) => onCall.flatMap(({ users }) => users)),
   };
@@ -39,14 +37,4 @@ export async function commandersFirst(people: Choice[]): Promise<Choice[]> {
     ...labelled((name) => !onCall.includes(name) && members.includes(name), ' (commander rotation)'),
     ...labelled((name) => !onCall.includes(name) && !members.includes(name), ''),
   ];
-}
-
-// Explains the reason code NOBODY_TO_PAGE. `commander` leads the alert's incident, and is paged instead of the rotation.
-export async function whyNoCommander(commander?: string): Promise<string> {
-  if (commander) return `${nameOf(commander)} commands the incident, but has no contact method for urgent pages`;
-  const rotation = await readRotation().catch(() => undefined);
-  if (!rotation) return 'no commander can be reached';
-  if (!rotation.exists) return 'there is no commander rotation';
-  if (!rotation.onCall.length) return 'nobody is on call in the commander rotation';
-  return 'the commander on call has no contact method for urgent pages';
 }
