@@ -213,8 +213,7 @@ static const struct wf_cli_command commands[] = {
      .done = "The users are active again"},
     {.noun = "user",
      .verb = "confirm-demotion",
-     .summary =
-         "Take away the access level and teams that users have lost at the identity provider",
+     .summary = "Remove the access and teams that users have lost at the identity provider",
      ACCOUNT_CALL("ConfirmDemotions"),
      .params = PARAMS(OPT_ARG("NAMES", "users", LIST, "users whose demotion waits: ada,bo"),
                       FLAG("all", 0, NULL, BOOL, "everybody whose demotion waits"),

@@ -158,7 +158,7 @@ static void put_facts(struct wf_cli *cli, const Wf__Alert *a)
     } facts[] = {
         {*a->service && !over, "State",
          a->hold && a->hold->kind == WF__HOLD_KIND__DEPENDENCY ? "waiting"
-         : wf_alert_status(a) == WF_ALERT_SNOOZED                                          ? "snoozed by {acknowledged_by}"
+         : wf_alert_status(a) == WF_ALERT_SNOOZED              ? "snoozed by {acknowledged_by}"
          : *a->acknowledged_by                                 ? "{state} by {acknowledged_by}"
                                                                : "{state}"},
         {!waits_for_cause(a), "Silenced by", a->hold ? "{hold.cause}" : ""},

@@ -281,7 +281,7 @@ static void nobody_new_is_sent_to_a_removed_node(void **state)
     free(errors);
     snprintf(line, sizeof line, "init --ca %s --remove-node iad-1", dir);
     assert_int_equal(run(line, NULL, &errors), 0);
-    assert_non_null(strstr(errors, "no node is at node.example.org:7411 any more"));
+    assert_non_null(strstr(errors, "no server is at node.example.org:7411 any more"));
     free(errors);
     assert_int_equal(run_in("init --ca %s --add-user lee --add-node gru-1@gru=gru:7411"), 0);
     assert_true(holds("users/kim/config.yaml", "node.example.org:7411"));

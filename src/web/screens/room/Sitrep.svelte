@@ -21,7 +21,8 @@
   type Fields = Record<(typeof parts)[number][0], string> & { minutes: number };
 
   let { brief, incident, close }: { brief: GetBriefResponse; incident: Incident; close: () => void } = $props();
-  const sending = new Sending(), incidentId = untrack(() => incident.id);
+  const sending = new Sending(),
+    incidentId = untrack(() => incident.id);
   const last = $derived(brief.sitrep);
   let amended = $state(0); // the number of the sitrep that is being corrected
 
@@ -61,7 +62,15 @@
 
   function post(readSeq: bigint) {
     const { minutes, whatIsBroken, impact, beingDone, who } = fields;
-    return incidents.postSitrep({ ...asCommander(incident), readSeq, whatIsBroken, impact, beingDone, who, nextDueIn: wire(minutes * MINUTE) });
+    return incidents.postSitrep({
+      ...asCommander(incident),
+      readSeq,
+      whatIsBroken,
+      impact,
+      beingDone,
+      who,
+      nextDueIn: wire(minutes * MINUTE),
+    });
   }
 
   async function correct(readSeq: bigint, keys: string[]) {
@@ -84,7 +93,10 @@
     <h2>Sitrep {amended || ($link.state === 'no quorum' ? '' : incident.lastSitrep + 1)}</h2>
     <small class="end">Markdown is supported</small>
   </div>
-  <IncidentConflicts {edit} postHeading={amended ? undefined : 'There is newer information than when you began this sitrep.'} />
+  <IncidentConflicts
+    {edit}
+    postHeading={amended ? undefined : 'There is newer information than when you began this sitrep.'}
+  />
   {#await import('./SitrepDraft.svelte') then { default: SitrepDraft }}
     <SitrepDraft incidentId={incident.id} onuse={(texts) => Object.assign(fields, texts)} />
   {:catch}
