@@ -2,7 +2,7 @@
 // Bad connections on every route, so that a new screen is covered without an edit here. Each part is in everywhere/.
 //
 // It tries a seeded sample, and everything with --full or WF_FULL=1. WF_SEED=N draws another sample, WF_PART=NAME runs
-// one part, and WF_ROUTES=REGEX tries everything on the matching paths.
+// one part, WF_ROUTES=REGEX tries everything on the matching paths, and WF_SCENES=REGEX only those rare dialogs.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { tryDialogs } from './everywhere/dialogs.mjs';
@@ -11,8 +11,8 @@ import { receiver, step, visitor, withServer } from './harness.mjs';
 import { examplePaths } from './routes.mjs';
 import { populate } from './setups.mjs';
 
-const { WF_FULL, WF_PART, WF_ROUTES, WF_SEED: seed = '1' } = process.env;
-const full = process.argv.includes('--full') || !!WF_FULL || !!WF_ROUTES;
+const { WF_FULL, WF_PART, WF_ROUTES, WF_SCENES, WF_SEED: seed = '1' } = process.env;
+const full = process.argv.includes('--full') || !!WF_FULL || !!WF_ROUTES || !!WF_SCENES;
 
 // The reads come first, because the dialogs change the data.
 const parts = { reads: tryReads, dialogs: tryDialogs };

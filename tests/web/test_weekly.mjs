@@ -2,6 +2,8 @@
 // A server lives through two weeks with a false clock. Its manager reads Monday's emails, opens the review, and applies
 // its proposal.
 import assert from 'node:assert/strict';
+import { tryScene } from './everywhere/dialogs.mjs';
+import { press } from './everywhere/dialogs_scenes.mjs';
 import { falseClock, setClock } from './false_clock.mjs';
 import { look, PHONE, receiver, sees, step, takePictures, until, withServer } from './harness.mjs';
 import { mailbox } from './mailbox.mjs';
@@ -190,6 +192,11 @@ await withServer(async (server) => {
   await sees(outsider.getByRole('region', { name: 'What to fix first' }), 'or an admin to make this change.');
   assert.equal(await outsider.getByRole('button', { name: 'Review this change' }).count(), 0);
   await look(outsider, 'weekly-whom-to-ask');
+
+  step('the proposal survives a double click and a lost connection');
+  const { pathname, search } = new URL(page.url());
+  const scene = ['ProposalDialog', 'Make this alert wait', [pathname + search, press('Review this change')]];
+  assert.deepEqual(await tryScene(await server.open('ricardo', '/alerts'), scene), []);
 
   step('the proposal is a route for that alert, and changes nothing until it is created');
   const routes = async () =>

@@ -4,10 +4,12 @@
 import { goTo, receiver, until } from '../harness.mjs';
 import { addData } from './dialogs_data.mjs';
 import { describeMethods, findControls, interceptWrites } from './dialogs_probe.mjs';
+import { scenes, triedElsewhere } from './dialogs_scenes.mjs';
 import { compareWithSources } from './dialogs_sources.mjs';
-import { click, Trial } from './dialogs_trial.mjs';
+import { click, PREVIEW_MS, Trial } from './dialogs_trial.mjs';
+import { falseClaims, MAY_BE_SILENT, REASON } from './reads.mjs';
 
-const SAMPLE = { routes: 6, openers: 5 }; // openers of each screen or dialog
+const SAMPLE = { routes: 6, openers: 5, scenes: 1 }; // openers of each screen or dialog
 const ALWAYS = '/maintenance'; // its dialog has the longest button
 const DEPTH = 3; // such as a tab, a button on it, and a button in its dialog
 
@@ -34,6 +36,8 @@ function settler(page) {
 class Explorer {
   dialogs = []; // all that were seen
   outcomes = new Map(); // by name: 'sent', 'not sent' or 'no button'
+  named = new Set(); // the components that scenes have opened
+  reads = 0; // of dialogs, that were made to fail
   buttons = 0; // that write without a form
   #pressed = new Set();
   #opened; // the latest screen, as it looked at first
@@ -89,15 +93,41 @@ class Explorer {
     this.#opened = { path, looks: await looks() };
   }
 
-  // A trail is a path, and the labels of what is pressed there.
-  async #reach(trail) {
-    if (this.#shown === trail) return true;
-    const [path, ...labels] = trail;
+  // A trail is a path, and what is done there: the label of what is pressed, or a step of a scene. The read `failing`
+  // fails in its last step.
+  async #reach(trail, failing) {
+    if (this.#shown === trail && !failing) return true;
+    const { page } = this;
+    const [path, ...steps] = trail;
     this.#shown = undefined;
     await this.#open(path);
-    for (const label of labels) if (!(await this.#pressByKey(label))) return false;
-    this.#shown = trail;
+    for (const [i, step] of steps.entries()) {
+      const plan = failing && i === steps.length - 1 ? { method: failing, reason: REASON } : undefined;
+      await page.evaluate((one) => Object.assign(window.probe, { failing: one }).reads.clear(), plan);
+      if (typeof step === 'function') await step(page).then(() => this.settle());
+      else if (!(await this.#pressByKey(step))) return false;
+    }
+    if (!failing) this.#shown = trail;
     return true;
+  }
+
+  // Opens a dialog again for each read that its opening has made.
+  async #failReads(trail, reads, healthy) {
+    const { page } = this;
+    for (const method of reads.filter((one) => !MAY_BE_SILENT.test(one) && one !== 'GetClusterStatus')) {
+      if (!(await this.#reach(trail, method))) continue;
+      await this.settle(PREVIEW_MS);
+      const { hit, lines, text } = await page.evaluate(
+        (name) => ({ hit: window.probe.reads.has(name), lines: window.probe.lines(), text: document.body.innerText }),
+        method,
+      );
+      if (!hit) continue; // its answer was kept
+      this.reads++;
+      const shown = lines.join(' ').trim() || text;
+      if (!shown.includes(REASON) && !/could not be (checked|loaded)/.test(shown))
+        this.#fault(trail, `it does not say that ${method} has failed`);
+      for (const claim of falseClaims(lines, healthy)) this.#fault(trail, `it says "${claim}" while ${method} fails`);
+    }
   }
 
   async #escape(trail) {
@@ -117,11 +147,11 @@ class Explorer {
   }
 
   // Tries the forms that the trail shows, unless another trail has shown them.
-  async #tryForms(trail, forms) {
+  async #tryForms(trail, forms, scene) {
     const { page, settle, url } = this;
     for (const [index, { isDialog, title, verb, text }] of forms.entries()) {
       const name = (isDialog ? `${title} [${verb}]` : `${trail[0].split('/')[1]} [${verb}]`).replace(/\d+/g, 'N');
-      if (this.outcomes.has(name) || !(await this.#reach(trail))) continue;
+      if ((this.outcomes.has(name) && !scene) || !(await this.#reach(trail))) continue;
       if ((await this.#forms())[index]?.verb !== verb) continue;
       this.#shown = undefined;
       if (isDialog) this.dialogs.push({ title, text });
@@ -129,11 +159,25 @@ class Explorer {
       await page.evaluate((i) => window.probe.choose(i), index);
       if (isDialog && !(await page.evaluate(() => window.probe.box.contains(document.activeElement))))
         fault('it does not take the focus');
-      const trial = new Trial({ page, settle, fault, url, isDialog });
+      if (isDialog) await settle(PREVIEW_MS);
+      const [reads, healthy] = await page.evaluate(() => [[...window.probe.reads], window.probe.lines()]);
+      const trial = new Trial({ page, settle, fault, url, isDialog, handsOver: scene?.remark === 'hands over' });
       this.outcomes.set(name, !verb ? 'no button' : (await trial.run()) ? 'sent' : 'not sent');
       if (trial.question) this.dialogs.push(trial.question);
       if (isDialog && (await page.evaluate(() => window.probe.state().open))) await this.#escape(trail);
+      if (isDialog && trail.length > 1 && scene?.remark !== 'once') await this.#failReads(trail, reads, healthy);
     }
+  }
+
+  async play([file, title, trail, remark]) {
+    this.#opened = undefined;
+    const seen = this.dialogs.length;
+    await this.#reach(trail);
+    await this.settle(PREVIEW_MS);
+    await this.#tryForms(trail, (await this.#forms()).slice(0, 1), { remark });
+    const titles = this.dialogs.slice(seen).map((one) => one.title);
+    if (titles.some((one) => one === title || title.test?.(one))) this.named.add(file);
+    else this.#fault(trail, `it opens ${JSON.stringify(titles)}, not the dialog of ${file}`);
   }
 
   // Clicks an opener. If that sends a write or opens a dialog, it clicks again. Returns the forms that it has led to,
@@ -182,29 +226,57 @@ class Explorer {
   }
 }
 
-function summarise({ outcomes, dialogs, buttons, full }) {
+function summarise({ outcomes, dialogs, named: ofScenes, reads, buttons, complete, report }) {
   const named = (outcome) => [...outcomes].filter(([, one]) => one === outcome).map(([name]) => name);
   console.log(
     `${outcomes.size} dialogs and forms: ${named('sent').length} sent a write, and ${named('no button').length} have no main button`,
   );
-  console.log(`${buttons} buttons that write without a form`);
+  console.log(`${buttons} buttons that write without a form, and ${reads} failed reads of dialogs`);
   if (named('not sent').length) console.log(`sent nothing, so tried only by keyboard: ${named('not sent').join('; ')}`);
-  if (!full) return;
-  const { total, missed } = compareWithSources(dialogs);
-  console.log(`reached ${total - missed.length} of the ${total} components with a dialog; not: ${missed.join(' ')}`);
+  if (!complete) return;
+  const { total, missed } = compareWithSources(dialogs, [...ofScenes, ...Object.keys(triedElsewhere)]);
+  console.log(`reached ${total - missed.length} of the ${total} components with a dialog`);
+  for (const file of missed) report(`nothing opens the dialog of ${file}: add a scene to dialogs_scenes.mjs`);
 }
 
-export async function tryDialogs({ server, page, paths, pick, full, report }) {
-  const { url } = await receiver();
-  const more = await addData(server);
+async function installProbe(page) {
   await page.addInitScript(interceptWrites, describeMethods());
   await page.addInitScript(findControls);
   await page.reload();
-  const explorer = new Explorer({ page, pick, full, report, url });
-  const all = [...paths, ...more.filter((path) => new RegExp(process.env.WF_ROUTES ?? '').test(path))];
-  for (const path of new Set([...all.filter((one) => one === ALWAYS), ...pick(all, SAMPLE.routes)])) {
+}
+
+// Tries one entry of a scene, in a page that is good for nothing else afterwards. Returns the faults.
+export async function tryScene(page, entry) {
+  const faults = [];
+  await installProbe(page);
+  await new Explorer({ page, report: (fault) => faults.push(fault) }).play(entry);
+  return faults;
+}
+
+export async function tryDialogs({ server, page, paths, pick, full, report }) {
+  const { WF_ROUTES, WF_SCENES } = process.env;
+  const hook = await receiver(),
+    { url } = hook;
+  const more = await addData(server);
+  await installProbe(page);
+  const explorer = new Explorer({ page, pick, full, report, url, complete: full && !WF_ROUTES && !WF_SCENES });
+  const all = [...paths, ...more.filter((path) => new RegExp(WF_ROUTES ?? '').test(path))];
+  for (const path of WF_SCENES ? [] : new Set([...all.filter((one) => one === ALWAYS), ...pick(all, SAMPLE.routes)])) {
     console.log(`  ${path}`);
     await explorer.explore([path]).catch((error) => report(`${path}: ${error.stack}`));
+  }
+  const call = (method, request) => server.call('ricardo', method, request);
+  const cli = (...words) => server.cli('ricardo', ...words);
+  const names = WF_ROUTES ? [] : Object.keys(scenes).filter((name) => new RegExp(WF_SCENES ?? '').test(name));
+  for (const name of pick(names, SAMPLE.scenes)) {
+    const fail = (where) => async (error) =>
+      void report(
+        `${where}: ${error.stack}\n${(await page.locator('main').innerText()).replaceAll('\n', ' ').slice(0, 600)}`,
+      );
+    for (const entry of (await scenes[name]({ server, page, hook, call, cli }).catch(fail(name))) ?? []) {
+      console.log(`  ${entry[0]}`);
+      await explorer.play(entry).catch(fail(entry[0]));
+    }
   }
   summarise(explorer);
   if (paths.includes(ALWAYS) && ![...explorer.outcomes.values()].includes('sent')) report('no form has sent a write');

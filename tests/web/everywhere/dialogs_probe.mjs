@@ -42,13 +42,18 @@ export function interceptWrites(methods) {
   }
 
   const send = window.fetch,
-    probe = (window.probe = { writes: [], reading: 0 });
+    probe = (window.probe = { writes: [], reads: new Set() });
   window.fetch = async (url, init) => {
     const method = String(url).split('/').at(-1),
       { reads, requestId, dryRun } = methods[method] ?? { reads: !init?.method };
     const fields = reads || !requestId ? {} : decode(init.body);
+    if (method === probe.passes) return send(url, init);
     if (!reads && !fields[dryRun])
       return new Promise((resolve, reject) => probe.writes.push({ method, id: fields[requestId], resolve, reject }));
+    // Only the client's single calls have this header.
+    if (new Headers(init?.headers).has('watchfire-interactive')) probe.reads.add(method);
+    if (method === probe.failing?.method)
+      return Response.json({ code: 'internal', message: probe.failing.reason }, { status: 500 });
     await probe.stalled?.promise;
     return send(url, init);
   };
@@ -185,7 +190,9 @@ export function findControls() {
       text: (document.querySelector('main') ?? document.body).textContent,
     };
   };
+  probe.lines = () => (topDialog()?.innerText ?? '').split(/[\n\t]+/).map((line) => line.trim());
   probe.abandon = () => {
+    probe.passes = probe.failing = undefined;
     for (const dialog of all('dialog[open]')) dialog.close();
     probe.refuse('The test has moved on');
   };

@@ -23,14 +23,14 @@ function describe(file, source) {
   return { file, patterns, phrases: [...phrases] };
 }
 
-// `dialogs` have a title and a text. Each counts for one component at most.
-export function compareWithSources(dialogs) {
+// `dialogs` have a title and a text. Each counts for one component at most. `named` are known to be reached.
+export function compareWithSources(dialogs, named) {
   const components = fs
     .globSync('**/*.svelte', { cwd: root })
     .map((file) => [file, fs.readFileSync(new URL(file, root), 'utf8')])
     .filter(([file, source]) => DIALOG.test(source) && !WRAPPERS.includes(file))
     .map(([file, source]) => describe(file, source));
-  const reached = new Set();
+  const reached = new Set(named);
   for (const { title, text } of dialogs) {
     const score = ({ patterns, phrases }) =>
       phrases.filter((phrase) => text.includes(phrase)).join('').length + 30 * patterns.some((one) => one.test(title));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What dialogs.mjs does to one dialog or form, which probe.choose() has chosen.
 const REFUSAL = 'Refused by the test';
-const PREVIEW_MS = 350; // a preview waits for a pause in typing
+export const PREVIEW_MS = 350; // a preview waits for a pause in typing
 const RETRY_MS = 10_000; // only ends the wait for a retry that never comes
 const MAX_TABS = 200;
 
@@ -23,8 +23,8 @@ function textFor({ type, pattern, label, inputMode, placeholder }, url) {
 
 export class Trial {
   // fault(text) reports one. settle() waits until the console has its answers.
-  constructor({ page, settle, fault, url, isDialog }) {
-    Object.assign(this, { page, keys: page.keyboard, settle, fault, url, isDialog });
+  constructor({ page, settle, fault, url, isDialog, handsOver }) {
+    Object.assign(this, { page, keys: page.keyboard, settle, fault, url, isDialog, handsOver });
   }
 
   state = () => this.page.evaluate(() => window.probe.state());
@@ -118,6 +118,13 @@ export class Trial {
     return this.sent();
   }
 
+  // A form may read again before it shows the answer.
+  async #answered() {
+    const idle = () => !window.probe.main.isConnected || window.probe.main.ariaDisabled !== 'true';
+    await this.page.waitForFunction(idle, null, { timeout: RETRY_MS }).catch(() => undefined);
+    await this.settle();
+  }
+
   async #cutConnection([write], before) {
     const { page, fault } = this;
     const isRepeat = (writes) => writes.length === 1 && writes[0].id === write.id;
@@ -126,7 +133,7 @@ export class Trial {
       if (!isRepeat(await this.#retried())) fault(`the automatic retry of ${write.method} is not the same request`);
     }
     await page.evaluate(() => window.probe.cut(true));
-    await this.settle();
+    await this.#answered();
     const { open, values, alerts, text } = await this.state();
     if (!open) return fault('it closes when the connection is lost');
     // A form may give way to its progress. The retry then shows whether it has kept its input.
@@ -145,7 +152,7 @@ export class Trial {
   async #refuse() {
     const { page, fault } = this;
     await page.evaluate((text) => window.probe.refuse(text), REFUSAL);
-    await this.settle();
+    await this.#answered();
     const { open, alerts } = await this.state();
     if (!open) return fault('it closes after a refusal');
     if (!alerts.includes(REFUSAL)) return fault('it does not show a refusal');
@@ -161,7 +168,7 @@ export class Trial {
     if (!sent) return false;
     const { before, between, after, writes } = sent;
     if (writes.length > 1) this.fault(`a double click sends ${writes.map(({ method }) => method)}`);
-    if (!after.open) this.fault('it closes before its write is answered');
+    if (!after.open && !this.handsOver) this.fault('it closes before its write is answered');
     const moved = [between, ...(this.isDialog ? [after] : [])].find(({ buttons }) => buttons !== before.buttons);
     if (moved?.open) this.fault(`its buttons move under the pointer, from ${before.buttons} to ${moved.buttons}`);
     if (after.open && (await this.#cutConnection(writes, before))) await this.#refuse();

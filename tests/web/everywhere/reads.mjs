@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Delays and fails each read of each screen. The screen must show the failure, recover on Retry, and say "none" only
 // where it also does when the read succeeds.
+/* global network */
 import { goTo, step, takesRequestId } from '../harness.mjs';
 import { DAY } from '../setups.mjs';
 
 // docs/spec/console.md says what each of these falls back to.
-const MAY_BE_SILENT = /\/(GetAllowedActions|GetDisplayNames|RenderMarkdown)$/;
-const REASON = 'Failed by the test';
+export const MAY_BE_SILENT = /\b(GetAllowedActions|GetDisplayNames|RenderMarkdown)$/;
+export const REASON = 'Failed by the test';
 const NONE = /\b(no|none|nobody|nothing|never|empty|not (now|set|yet))\b|(?<![\w.:,/-])0(?![\w.:,/-]| (s|ms|min)\b)/i;
 const BLANK = '/no-such-screen';
 const SAMPLE = { routes: 8, shellReads: 1 };
@@ -92,7 +93,7 @@ const recover = (page) =>
   }, REASON);
 
 // The sentences that say "none" more often than on the healthy screens. Ages and countdowns may differ between them.
-function falseClaims(lines, ...healthy) {
+export function falseClaims(lines, ...healthy) {
   const shape = (text) => text.replace(/[1-9]\d*/g, '1');
   const claimsIn = (screen) =>
     screen
