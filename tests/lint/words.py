@@ -46,9 +46,13 @@ ALLOWED = {
     "docs/spec/rights.md": {"vital"},  # the name of a service of the API
 }
 
-MARKDOWN_CODE = re.compile(r"^ *```.*?^ *```|^(?: {4}|\t)(?! *[-*] |\d+\. )[^\n]*|`[^`]*`|\]\([^)]*\)|<!--.*?-->", re.M | re.S)
+MARKDOWN_CODE = re.compile(
+    r"^ *```.*?^ *```|^(?: {4}|\t)(?! *[-*] |\d+\. )[^\n]*|`[^`]*`|\]\([^)]*\)|<!--.*?-->", re.M | re.S
+)
 C_TOKEN = re.compile(r"//[^\n]*|/\*.*?\*/|'(?:\\.|[^'\\])+'|#include[^\n]*|\"((?:\\.|[^\"\\\n])*)\"", re.S)
-SCRIPT_TOKEN = re.compile(r"//[^\n]*|/\*.*?\*/|'((?:\\.|[^'\\\n])*)'|\"((?:\\.|[^\"\\\n])*)\"|`((?:\\.|[^`\\])*)`", re.S)
+SCRIPT_TOKEN = re.compile(
+    r"//[^\n]*|/\*.*?\*/|'((?:\\.|[^'\\\n])*)'|\"((?:\\.|[^\"\\\n])*)\"|`((?:\\.|[^`\\])*)`", re.S
+)
 EXPRESSION = re.compile(r"\$?\{[^{}]*\}")
 NOT_MARKUP = re.compile(r"<(script|style)\b.*?</\1>|<!--.*?-->|<code\b.*?</code\s*>", re.S)
 TAG = re.compile(r"<[^<>]*>")

@@ -50,7 +50,7 @@ BUGS = (
     (27, "state/chat/messages/chat.c", "wf_chat_card_aim(op, room, p);", ";"),
     (28, "domain/pager/time/zone.c", "local - z->parts[i].offset", "local - z->parts[0].offset"),
     (29, "domain/pager/time/rota.c", "turn + layer->moved", "turn"),
-    (30, "state/oncall/overrides.c", "if (collides(op, o, list[i]))", "if (0)"),
+    (30, "state/oncall/overrides.c", "if (collides(op, o, list[i], by))", "if (0)"),
     (31, "state/notices/notices.c", "come.n_users + go.n_users > 0", "1"),
     (29, "state/oncall/stacking.c", "if (o->taken &&", "if (0 &&"),
     (32, "state/alerts/alerts.c", "WHERE owner = ? AND key", "WHERE ? <> '' AND key"),

@@ -53,7 +53,7 @@ static bool begin(const struct subject *s, const char *name, int command_case)
 // Adds the people who pass the check, which calls each of them `user`, to the last action.
 #define TRY_PEOPLE(s, user, check)                                                                 \
     for (size_t i_ = 0; i_ < (s)->n_people; i_++) {                                                \
-        const char *user = (s)->people[i_];                                                        \
+        const char *(user) = (s)->people[i_];                                                      \
         WF_TRY_TARGET((s)->t, user, check);                                                        \
     }
 

@@ -22,7 +22,6 @@
 #include "state/core/private_texts.h"
 #include "state/core/queries/audience.h"
 #include "state/core/queries/reader.h"
-#include "state/core/methods.h"
 #include "query/actions/actions.h"
 #include "query/incident/assigned_tasks.h"
 #include "state/incident/incident.h"

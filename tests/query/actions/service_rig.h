@@ -121,7 +121,8 @@ static inline void change_owners(void)
             ONE_OF("", "shop", "ops"));
     else
         ask("ada", "update_team",
-            "'team':{'name':'%s','members':[%s],'restricted':%s},'update_mask':'members,restricted'",
+            "'team':{'name':'%s','members':[%s],'restricted':%s},'update_mask':'members,"
+            "restricted'",
             ONE_OF("shop", "ops"), ONE_OF("'tia'", "'sam','chris'", "'tia','vic','ricardo'"),
             ONE_OF("false", "false", "true"));
 }

@@ -24,10 +24,9 @@ static const Wf__Maintenance *stored(void)
 
 static void book(void)
 {
-    const char *what =
-        TEXT("'name':'m','manager':'%s',%s", ONE_OF("ada", "sam", "chris"),
-             ONE_OF("'services':['web']", "'services':['db','mail']", "'services':['db']," TOLD,
-                    TOLD));
+    const char *what = TEXT(
+        "'name':'m','manager':'%s',%s", ONE_OF("ada", "sam", "chris"),
+        ONE_OF("'services':['web']", "'services':['db','mail']", "'services':['db']," TOLD, TOLD));
     int starts = (below(3) - 1) * HOUR;
 
     ask("ada", "delete_maintenance", "'name':'m'");
@@ -74,7 +73,8 @@ static void try_action(const char *user, const Wf__Maintenance *m, const Wf__Obj
     else if (strcmp(a->name, "announce") == 0)
         compare(user, a, nullptr,
                 ask(user, "update_maintenance",
-                    "'maintenance':{'name':'m','display_name':'%s','body':'Slow.'},%s", title, dry));
+                    "'maintenance':{'name':'m','display_name':'%s','body':'Slow.'},%s", title,
+                    dry));
     else if (strcmp(a->name, "delete") == 0)
         compare(user, a, nullptr, ask(user, "delete_maintenance", "'name':'m',%s", dry));
     else
@@ -87,8 +87,9 @@ static void try_new(const char *user)
     const char *service = ANY_SERVICE();
 
 #define CREATE "'dry_run':true,'maintenance':{'name':'n','ends_at':'%s',"
-    compare(user, new->actions[0], service,
-            ask(user, "create_maintenance", CREATE "'services':['%s']}", in_seconds(HOUR), service));
+    compare(
+        user, new->actions[0], service,
+        ask(user, "create_maintenance", CREATE "'services':['%s']}", in_seconds(HOUR), service));
     compare(user, new->actions[1], nullptr,
             ask(user, "create_maintenance", CREATE TOLD "}", in_seconds(HOUR)));
 }
@@ -119,8 +120,8 @@ static void step(void)
 
 static void the_actions_agree_with_the_rules(void **)
 {
-    static const char *const names[] = {"schedule", "schedule target",  "announce", "extend",
-                                        "end",      "cancel",           "correct",  "delete",
+    static const char *const names[] = {"schedule", "schedule target",  "announce",   "extend",
+                                        "end",      "cancel",           "correct",    "delete",
                                         "edit",     "correct_previous", "edit target"};
 
     seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, nullptr);

@@ -100,9 +100,17 @@ static void step(void)
 
 static void the_actions_agree_with_the_rules(void **)
 {
-    static const char *const names[] = {
-        "edit",         "rename",  "delete",    "test_alert",           "change_stage target", "resume",
-        "change_stage", "advance", "set_check", "schedule_maintenance", "set_check target"};
+    static const char *const names[] = {"edit",
+                                        "rename",
+                                        "delete",
+                                        "test_alert",
+                                        "change_stage target",
+                                        "resume",
+                                        "change_stage",
+                                        "advance",
+                                        "set_check",
+                                        "schedule_maintenance",
+                                        "set_check target"};
 
     seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, nullptr);
     play(8, 200, step);
@@ -120,7 +128,8 @@ static void status_is(const char *status)
     assert_string_equal(read_actions("vic", "service/web")->status, status);
     ok("ada", "trigger_alert",
        "'service':'web','signal':{'summary':'Down','severity':'ALERT_SEVERITY_CRITICAL'}");
-    int number = (int)wf_db_int(&rig.w.s->db, 0, "SELECT max(id) FROM open_alerts WHERE owner = 'web'", "");
+    int number =
+        (int)wf_db_int(&rig.w.s->db, 0, "SELECT max(id) FROM open_alerts WHERE owner = 'web'", "");
     wait_for(1);
     for (const struct message *m; (m = next_message());)
         paged |= strstr(m->line, TEXT("sam VOICE ALT-%d", number)) != nullptr;
