@@ -25,8 +25,8 @@
   const onclose = () => (found = undefined);
 
   async function open() {
-    const [blocking, known] = await Promise.all([dependentsOf(kind, name), consequencesOf([call])]);
-    found = { blocking, known };
+    const blocking = await dependentsOf(kind, name);
+    found = { blocking, known: blocking.length ? [] : await consequencesOf([call]) };
   }
 </script>
 

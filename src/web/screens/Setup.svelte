@@ -1,6 +1,7 @@
 <!-- The checklist from an empty server to a team that can handle an incident. setup/steps.ts has its steps. -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { users } from '../api/cluster';
   import { keep, recall } from '../api/store';
   import Icon from '../parts/Icon.svelte';
   import PageHead from '../parts/PageHead.svelte';
@@ -24,7 +25,7 @@
   const needed = $derived($cluster.data ? neededRegions($cluster.data).join(' ') : '');
   const facts: Facts | undefined = $derived.by(() => {
     const answered = [$testPage, $findings].every(({ data, error }) => data !== undefined || error);
-    if (!$progress.data || !answered) return undefined;
+    if (!$progress.data || !$users.data || !answered) return undefined;
     const pageArrived = !!$testPage.data?.evidence;
     const undelivered = $everybody.data?.filter(({ invitationError }) => invitationError) ?? [];
     return {

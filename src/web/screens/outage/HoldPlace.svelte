@@ -4,6 +4,7 @@
   import type { HoldPlaceResponse, Incident } from '$proto/incident_pb';
   import { explain } from '../../api/client';
   import { incidents } from '../../api/cluster';
+  import { ifRefused } from '../../api/errors';
   import { query } from '../../api/live';
   import { count, isolate } from '../../api/words';
   import Dialog from '../../parts/Dialog.svelte';
@@ -29,7 +30,7 @@
       holdable: Record<string, boolean> = Object.create(null);
     for (const { name, value } of labels) {
       const matcher = `${name}=${/^[\w.:/-]+$/.test(value) ? value : JSON.stringify(value)}`;
-      holdable[name] ??= await hold([`${name}=any`], true).then(Boolean, () => false);
+      holdable[name] ??= await hold([`${name}=any`], true).then(Boolean, ifRefused(false));
       if (holdable[name]) counts[matcher] = (counts[matcher] ?? 0) + 1;
     }
     return Object.keys(counts).sort((a, b) => counts[b] - counts[a]);

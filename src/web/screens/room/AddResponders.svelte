@@ -5,7 +5,7 @@
   import { AvailabilityService, type TimeOff } from '$proto/availability_pb';
   import { RiskKind } from '$proto/common_pb';
   import type { Incident } from '$proto/incident_pb';
-  import { ScheduleService } from '$proto/schedule_pb';
+  import { ScheduleService, type OnCall } from '$proto/schedule_pb';
   import { readTargets } from '../../api/actions';
   import { all, client } from '../../api/client';
   import { isPrivate } from '../../api/incident';
@@ -16,6 +16,7 @@
   import { schedules, services, teams, type Option, type Source } from '../../forms/sources';
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
+  import { optionalReads } from '../../parts/optional.svelte';
   import { me, nameOf, onCallName, people } from '../../shell/who.svelte';
   import TeamPages from '../alerts/TeamPages.svelte';
   import { dateIn, endsWithDay, zoneNote, zoneOf } from '../oncall/absence';
@@ -44,19 +45,16 @@
   const known: Record<string, Option> = {};
   const labelOf = (value: string) => known[value]?.displayName ?? value;
 
-  const onCall = client(ScheduleService)
-    .getOnCall({ pageSize: 1000 })
-    .then((response) => response.onCall)
-    .catch(() => []);
-  let away = $state.raw<TimeOff[]>([]);
-  const timeOff = all(
-    (pageToken) =>
-      client(AvailabilityService).listTimeOff({ endsAt: wire(clock() + MINUTE), pageToken, pageSize: 1000 }),
-    (page) => page.timeOff,
-  ).then(
-    (list) => (away = list),
-    () => {}, // paging must work without this
-  );
+  // Paging must work without these.
+  const optional = optionalReads();
+  let duty: OnCall[] = [],
+    away = $state.raw<TimeOff[]>([]);
+  const readTimeOff = (pageToken: string) =>
+    client(AvailabilityService).listTimeOff({ endsAt: wire(clock() + MINUTE), pageToken, pageSize: 1000 });
+  const notes = Promise.all([
+    optional(async () => (duty = (await client(ScheduleService).getOnCall({ pageSize: 1000 })).onCall)),
+    optional(async () => (away = await all(readTimeOff, (page) => page.timeOff))),
+  ]);
 
   const actions = untrack(() => readTargets('incident', incident.id, 'add_responders'));
 
@@ -101,9 +99,9 @@
   const commander = { name: '!ic', displayName: 'Incident commander on call', note: 'Commander rotation' };
   async function page(token: string, search = '') {
     if (token) return { items: [], next: '' }; // the rest is found by typing more
-    const [allowed, duty, ...pages] = await Promise.all([
+    const [allowed, , ...pages] = await Promise.all([
       actions,
-      timeOff.then(() => onCall),
+      notes,
       teams.page('', search),
       schedules.page('', search),
       services.page('', search),
@@ -145,10 +143,10 @@
   const unreachable = $state<Record<string, boolean>>({});
   $effect(() => {
     for (const user of chosenPeople)
-      accounts.listAccounts({ user, hideAddresses: true }).then(
-        (response) => (unreachable[user] = response.accounts.at(0)?.risk === RiskKind.UNREACHABLE),
-        () => {}, // paging must work without this
-      );
+      void optional(async () => {
+        const response = await accounts.listAccounts({ user, hideAddresses: true });
+        unreachable[user] = response.accounts.at(0)?.risk === RiskKind.UNREACHABLE;
+      });
   });
   const verb = $derived(
     values.length === 1 && chosenPeople.length ? `Page ${nameOf(chosenPeople[0]).split(' ')[0]}` : 'Page responders',

@@ -24,11 +24,11 @@ async function readRotation(): Promise<{ members: string[]; onCall: string[] }> 
   };
 }
 
-// Puts the commander on call first, then the rest of the rotation. If that cannot be read, the order stays.
-export async function commandersFirst(people: Choice[]): Promise<Choice[]> {
+// Puts the commander on call first, then the rest of the rotation. Undefined if that cannot be read.
+export async function commandersFirst(people: Choice[]): Promise<Choice[] | undefined> {
   const tooLate = new Promise<undefined>((resolve) => setTimeout(resolve, PATIENCE_MS));
   const rotation = await Promise.race([readRotation().catch(() => undefined), tooLate]);
-  if (!rotation) return people;
+  if (!rotation) return undefined;
   const { members, onCall } = rotation;
   const labelled = (wanted: (name: string) => boolean, note: string): Choice[] =>
     people.filter(([name]) => wanted(name)).map(([name, label]) => [name, label + note]);

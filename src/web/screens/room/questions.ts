@@ -123,12 +123,13 @@ export async function offerRole(incident: Incident, own?: RoleAssignment): Promi
   const text = `${isPrivate(incident) ? 'They become a member of this private incident now.' : 'Nothing changes until they accept.'} The offer expires in ten minutes.`;
   if (own) {
     const successors = peopleFor(actions, roleAction('offer', own));
+    const sorted = own.role === IncidentRole.COMMANDER ? await commandersFirst(successors) : successors;
     return {
       title: `Hand off ${roleInWords(own)}`,
-      text,
+      text: sorted ? text : `${text} The commander rotation could not be loaded.`,
       planned,
       verb: 'Offer',
-      fields: [to(own.role === IncidentRole.COMMANDER ? await commandersFirst(successors) : successors)],
+      fields: [to(sorted ?? successors)],
       extra: own.role === IncidentRole.COMMANDER ? heldPlaces(incident.id, false) : undefined,
       submit: (to) => send(to, own.role, own.group),
     };
