@@ -103,7 +103,7 @@ class Explorer {
     await this.#open(path);
     for (const [i, step] of steps.entries()) {
       const plan = failing && i === steps.length - 1 ? { method: failing, reason: REASON } : undefined;
-      await page.evaluate((one) => Object.assign(window.probe, { failing: one }).reads.clear(), plan);
+      await page.evaluate((one) => window.probe.onNextPress(one), plan);
       if (typeof step === 'function') await step(page).then(() => this.settle());
       else if (!(await this.#pressByKey(step))) return false;
     }
@@ -123,6 +123,7 @@ class Explorer {
       );
       if (!hit) continue; // its answer was kept
       this.reads++;
+      if ((await this.#sent()).length) continue; // the read only decided whether to ask first
       const shown = lines.join(' ').trim() || text;
       if (!shown.includes(REASON) && !/could not be (checked|loaded)/.test(shown))
         this.#fault(trail, `it does not say that ${method} has failed`);

@@ -60,6 +60,12 @@ export function interceptWrites(methods) {
   window.open = () => null;
   addEventListener('submit', (event) => event.preventDefault()); // the browser must not post a form by itself
 
+  // The reads before a press are the screen's, and may be what shows the button.
+  let nextPress;
+  probe.onNextPress = (failing) => (nextPress = { failing, reads: new Set() });
+  const pressed = () => void (Object.assign(probe, nextPress), (nextPress = undefined));
+  for (const type of ['keydown', 'click']) addEventListener(type, pressed, { capture: true });
+
   probe.sent = () => probe.writes.map(({ method, id }) => ({ method, id }));
   probe.refuse = (message) => {
     for (const { resolve } of probe.writes.splice(0))
@@ -158,15 +164,21 @@ export function findControls() {
 
   const fields = () =>
     all('input, textarea, select', probe.box).filter((one) => visible(one) && !one.matches(':disabled'));
-  probe.enter = () => (fields()[0] ?? probe.main).focus();
+  probe.enter = () => {
+    probe.previous = undefined;
+    (fields()[0] ?? probe.main).focus();
+  };
   probe.focused = () => {
     const one = document.activeElement;
     const { type, required, pattern, value, checked, role, readOnly, inputMode, placeholder } = one;
     const label = one.ariaLabel ?? one.labels?.[0]?.textContent ?? '',
       hasTokens = !!one.closest('.tokens')?.querySelector('.token');
     const place = one === probe.main ? 'main' : fields().includes(one) && !readOnly ? 'field' : 'other';
+    const again = one === probe.previous; // a date has several tab stops
+    probe.previous = one;
     return {
       place,
+      again,
       type,
       required,
       pattern,
@@ -183,6 +195,7 @@ export function findControls() {
       row = main?.isConnected ? [...main.parentElement.children].filter((one) => one.matches('button')) : [];
     return {
       open: box.isConnected && box.open !== false,
+      dialogs: all('dialog[open]').length,
       values: fields().map((one) => (one.matches('[type=checkbox], [type=radio]') ? one.checked : one.value)),
       buttons: row.map(boxOf).join(' '),
       errors: all('.problem, [data-error]').map(labelOf).join(' '),

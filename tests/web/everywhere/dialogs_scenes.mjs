@@ -91,6 +91,7 @@ async function incidents({ server, call, cli }) {
   await cli('alert', 'attach', cause, over);
   await cli('alert', 'ack', cause);
   await cli('alert', 'hold', symptom, '--behind', cause);
+  await until('the wait', async () => (await call('AlertService/GetAlert', { alertId: symptom })).alert.symptom);
   for (const alertId of [cause, symptom]) await call('AlertService/ResolveAlert', { alertId });
   await cli('incident', 'resolve', over);
   await call('PostmortemService/UpdatePostmortem', {

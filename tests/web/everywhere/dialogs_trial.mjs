@@ -16,6 +16,7 @@ function textFor({ type, pattern, label, inputMode, placeholder }, url) {
   if (type === 'url' || /URL|Target|Issuer|Endpoint/.test(label) || /^https?:/.test(placeholder)) return url;
   if (type === 'email' || /mail/i.test(label)) return 'somebody@example.org';
   if (type === 'tel') return '+15550000001';
+  if (/^\w+=/.test(placeholder)) return placeholder; // an example of a matcher
   const texts = [type === 'number' || /numeric|decimal/.test(inputMode) ? '1' : 'typed', '123456', '1h', 'a=b'];
   if (!pattern) return texts[0];
   return [...texts, pattern.replaceAll('\\', '')].find((text) => new RegExp(`^(?:${pattern})$`, 'v').test(text)) ?? '';
@@ -50,8 +51,17 @@ export class Trial {
       await keys.insertText(textFor(field, this.url));
   }
 
-  // Tabs to the main button, and fills in the required fields on its way, or all of them. False if Tab never gets there.
-  async #fill(everything) {
+  // For a form that saves only what has changed.
+  async #changeField(field) {
+    if (field.type === 'datetime-local') {
+      const input = this.page.locator(':focus');
+      await input.fill(new Date(Date.parse(`${await input.inputValue()}Z`) - 60_000).toISOString().slice(0, 16));
+    } else if (field.type === 'select-one' || field.role === 'combobox') await this.#fillField(field);
+  }
+
+  // Tabs to the main button. On its way it fills in the 'required' fields or 'all' empty ones, or changes those that are
+  // 'filled'. False if Tab never gets there.
+  async #fill(which) {
     const { page, keys } = this;
     this.days = 0;
     await page.evaluate(() => window.probe.enter());
@@ -60,8 +70,10 @@ export class Trial {
       const field = await page.evaluate(() => window.probe.focused());
       if (field.place === 'main') return true;
       const isText = field.place === 'field' && !field.role && /^text/.test(field.type) && !field.pattern;
-      const wanted = field.required || (everything && !/^date|^time/.test(field.type)) || (isText && !typed);
+      const wanted = field.required || (which === 'all' && !/^date|^time/.test(field.type)) || (isText && !typed);
       if (field.place === 'field' && field.empty && wanted) await this.#fillField(field);
+      else if (field.place === 'field' && !field.empty && !field.again && which === 'filled')
+        await this.#changeField(field);
       else if (isText && !typed && !field.inputMode) await keys.press('End').then(() => keys.insertText('x'));
       typed ||= isText;
       await keys.press('Tab');
@@ -101,9 +113,8 @@ export class Trial {
 
   // Returns the first double click that sends something. A form may need more fields, or first show a warning.
   async #send() {
-    for (const everything of [false, true, undefined]) {
-      if (everything !== undefined && !(await this.#fill(everything)))
-        return this.fault('Tab does not reach its main button');
+    for (const which of ['required', 'all', undefined, 'filled', undefined]) {
+      if (which && !(await this.#fill(which))) return this.fault('Tab does not reach its main button');
       const result = await this.#doubleClick();
       if (result.writes.length) return result;
       if (result.between.open && !result.after.open && result.between.buttons !== result.before.buttons)
@@ -168,7 +179,8 @@ export class Trial {
     if (!sent) return false;
     const { before, between, after, writes } = sent;
     if (writes.length > 1) this.fault(`a double click sends ${writes.map(({ method }) => method)}`);
-    if (!after.open && !this.handsOver) this.fault('it closes before its write is answered');
+    const givesWay = this.handsOver || (this.question && after.dialogs > 0);
+    if (!after.open && !givesWay) this.fault('it closes before its write is answered');
     const moved = [between, ...(this.isDialog ? [after] : [])].find(({ buttons }) => buttons !== before.buttons);
     if (moved?.open) this.fault(`its buttons move under the pointer, from ${before.buttons} to ${moved.buttons}`);
     if (after.open && (await this.#cutConnection(writes, before))) await this.#refuse();

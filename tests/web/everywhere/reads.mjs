@@ -2,11 +2,11 @@
 // Delays and fails each read of each screen. The screen must show the failure, recover on Retry, and say "none" only
 // where it also does when the read succeeds.
 /* global network */
-import { goTo, step, takesRequestId } from '../harness.mjs';
+import { goTo, step, takesRequestId, visitor } from '../harness.mjs';
 import { DAY } from '../setups.mjs';
 
 // docs/spec/console.md says what each of these falls back to.
-export const MAY_BE_SILENT = /\b(GetAllowedActions|GetDisplayNames|RenderMarkdown)$/;
+export const MAY_BE_SILENT = /\b(CheckStatusDraft|GetAllowedActions|GetDisplayNames|RenderMarkdown)$/;
 export const REASON = 'Failed by the test';
 const NONE = /\b(no|none|nobody|nothing|never|empty|not (now|set|yet))\b|(?<![\w.:,/-])0(?![\w.:,/-]| (s|ms|min)\b)/i;
 const BLANK = '/no-such-screen';
@@ -93,8 +93,13 @@ const recover = (page) =>
   }, REASON);
 
 // The sentences that say "none" more often than on the healthy screens. Ages and countdowns may differ between them.
+// So may what stands before that word, such as a person's ID in place of their name, and clauses after a comma.
 export function falseClaims(lines, ...healthy) {
-  const shape = (text) => text.replace(/[1-9]\d*/g, '1');
+  const shape = (text) =>
+    text
+      .slice(text.search(NONE))
+      .replace(/,.*|\.$/, '')
+      .replace(/[1-9]\d*/g, '1');
   const claimsIn = (screen) =>
     screen
       .flatMap((line) => line.split(/ · |(?<=\.) /))
@@ -143,7 +148,7 @@ async function tryRead({ page, report }, { path, healthy }, method) {
 }
 
 // The shell reads once for all screens, so the console is loaded with the failure, and then visits them.
-async function tryShellRead({ page, visit, report }, screens, method) {
+async function tryShellRead({ server, page, visit, report }, screens, method) {
   const plan = (value) => page.evaluate((text) => sessionStorage.setItem('test network', text), JSON.stringify(value));
   await plan({ method, mode: 'fail' });
   await visit('/alerts', { reload: true });
@@ -158,11 +163,19 @@ async function tryShellRead({ page, visit, report }, screens, method) {
   await leave(page);
   if (!(await recover(page))) report(`the shell does not recover on Retry after ${method} has failed`);
   // A claim may have become true since the survey.
+  // Without the overview the console does not know its user, and may say of them what it tells a colleague.
+  const colleague = method.endsWith('/GetOverview') && suspects.length && (await server.open('blake', BLANK));
   for (const { path, healthy, lines } of suspects) {
     await visit(path);
-    for (const claim of falseClaims(lines, healthy, await linesOn(page)))
+    const truths = [healthy, await linesOn(page)];
+    if (colleague) {
+      await visitor(colleague)(path);
+      truths.push((await colleague.innerText('body')).split(/[\n\t]+/).filter((line) => !/\byour?\b/i.test(line)));
+    }
+    for (const claim of falseClaims(lines, ...truths))
       report(`${path} says "${claim}" while the shell's ${method} fails`);
   }
+  if (colleague) await colleague.context().close();
 }
 
 // With three schedules in its team, the On-call screen speaks of the viewer's own shifts.
