@@ -119,7 +119,7 @@ static Wf__GetOutageResponse choices_for(const struct draft *d, const Wf__Alert 
         wf_cause_choices_list(d->db, d->a, cause, &r);
     else if (cause)
         wf_cause_choices_add(d->db, d->a, cause, wf_alert_number(cause->id),
-                             wf_timestamp_ms(cause->triggered_at), &r);
+                             wf_timestamp_ms(cause->triggered_at), "", &r);
     return r;
 }
 

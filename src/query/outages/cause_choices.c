@@ -12,6 +12,7 @@
 #include "state/core/resources/things.h"
 #include "state/outages/cause_tables.h"
 #include "state/outages/nearby_alerts.h"
+#include "state/services/restriction.h"
 
 enum {
     SERVICES_MIN = 3, // with fewer, nobody is asked which is the cause
@@ -102,6 +103,7 @@ struct choices {
     wf_unix_ms now;
     GHashTable *rows;      // by place and service
     GHashTable *by_labels; // the same rows
+    const char *user;      // to whom teams' restrictions apply, or ""
 };
 
 static bool is_before(const struct standing *x, const struct standing *y)
@@ -155,7 +157,7 @@ static struct row *cached_row_of(const struct choices *c, const Wf__Alert *m)
 
 static void judge(const struct choices *c, struct row *row, const Wf__Alert *m)
 {
-    const struct wf_named_cause naming = {.user = "", .seq = UINT64_MAX, .at = INT64_MAX};
+    const struct wf_named_cause naming = {.user = c->user, .seq = UINT64_MAX, .at = INT64_MAX};
     struct standing s = {3, leader_of(m) != NULL, m->signal->severity, wf_alert_number(m->id)};
     struct wf_case alert = {c->db,     c->a, row->service, m->signal, c->now, WF_SILENCE_STEPS,
                             .alert = m};
@@ -192,7 +194,7 @@ static void count_alert(void *ctx, const Wf__Alert *m)
     row->first = MIN(row->first, wf_alert_number(m->id));
     row->pages |= !leader_of(m) && !waits(m);
     row->m->alerts++;
-    if (!c->cause)
+    if (!c->cause || (*c->user && wf_restricted_by(c->db, c->a, row->service, m, c->user)))
         return;
     bool taken = wf_naming_takes(c->db, m, c->cause, false);
     row->taken += taken;
@@ -227,12 +229,12 @@ static bool is_worth_asking(struct wf_db *db, const GList *rows)
 }
 
 static void add_rows(struct wf_db *db, struct wf_arena *a, const Wf__Alert *cause, int64_t near,
-                     wf_unix_ms at, bool always, Wf__GetOutageResponse *out)
+                     wf_unix_ms at, bool always, const char *user, Wf__GetOutageResponse *out)
 {
     g_autoptr(GHashTable) rows = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) by_labels = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    struct choices c = {db,   a,        NULL, wf_db_int(db, 0, "SELECT time FROM meta", ""),
-                        rows, by_labels};
+    struct choices c = {db,   a,         NULL, wf_db_int(db, 0, "SELECT time FROM meta", ""),
+                        rows, by_labels, user};
     const Wf__Service *service =
         cause ? (void *)wf_thing_find(db, a, &wf_kind_service, cause->service) : NULL;
     struct wf_cause proposed = {};
@@ -262,14 +264,14 @@ static void add_rows(struct wf_db *db, struct wf_arena *a, const Wf__Alert *caus
 }
 
 void wf_cause_choices_add(struct wf_db *db, struct wf_arena *a, const Wf__Alert *cause,
-                          int64_t near, wf_unix_ms at, Wf__GetOutageResponse *out)
+                          int64_t near, wf_unix_ms at, const char *user, Wf__GetOutageResponse *out)
 {
-    add_rows(db, a, cause, near, at, false, out);
+    add_rows(db, a, cause, near, at, false, user, out);
 }
 
 void wf_cause_choices_list(struct wf_db *db, struct wf_arena *a, const Wf__Alert *cause,
                            Wf__GetOutageResponse *out)
 {
     add_rows(db, a, cause, wf_alert_number(cause->id), wf_timestamp_ms(cause->triggered_at), true,
-             out);
+             "", out);
 }

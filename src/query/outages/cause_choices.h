@@ -15,9 +15,10 @@ const Wf__Alert *wf_cause_of_incident(struct wf_db *db, struct wf_arena *a,
                                       const Wf__Incident *inc);
 
 // Sets proposed_cause and alerting. Without a cause, the rows are those around that alert number and time, and none is
-// selectable.
+// selectable. Teams' restrictions apply to `user`, which is "" for an admin or a shared message.
 void wf_cause_choices_add(struct wf_db *db, struct wf_arena *a, const Wf__Alert *cause,
-                          int64_t near, wf_unix_ms at, Wf__GetOutageResponse *out);
+                          int64_t near, wf_unix_ms at, const char *user,
+                          Wf__GetOutageResponse *out);
 // Likewise for somebody who has asked, however few services alert.
 void wf_cause_choices_list(struct wf_db *db, struct wf_arena *a, const Wf__Alert *cause,
                            Wf__GetOutageResponse *out);

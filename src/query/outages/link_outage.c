@@ -267,7 +267,7 @@ struct wf_link_outage wf_link_outage_of_page(struct wf_state_reader *reader,
 
     if (s->alert) {
         Wf__Alert *m = wf_arena_clone(r.a, &s->alert->base);
-        const Wf__GetOutageResponse *around = wf_outage_around(r.db, r.a, m, nullptr);
+        const Wf__GetOutageResponse *around = wf_outage_around(r.db, r.a, m, nullptr, s->user);
         wf_symptoms_fill(r.db, r.a, m);
         r.alert = m;
         for (size_t i = 0; i < around->n_outages; i++)
@@ -276,7 +276,7 @@ struct wf_link_outage wf_link_outage_of_page(struct wf_state_reader *reader,
                                      ? wf_alert_read(r.db, r.a, wf_alert_number(s->cause_id))
                                      : nullptr;
         other = wf_cause_to_propose(r.db, r.a, other);
-        add_choices(&r, other ? wf_outage_around(r.db, r.a, m, other) : around);
+        add_choices(&r, other ? wf_outage_around(r.db, r.a, m, other, s->user) : around);
     }
     add_wait(&r, outage_of(&r, s->asked_about), false);
     if (s->offers_command || commands(&r, s->incident))

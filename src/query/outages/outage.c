@@ -219,7 +219,7 @@ static void add_incident(struct wf_db *db, struct wf_arena *a, const Wf__Inciden
 }
 
 Wf__GetOutageResponse *wf_outage_around(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
-                                        const Wf__Alert *cause)
+                                        const Wf__Alert *cause, const char *user)
 {
     Wf__GetOutageResponse *out = WF_NEW(a, Wf__GetOutageResponse, wf__get_outage_response__init);
     const Wf__Symptom *symptom = wf_symptom_of(db, a, m);
@@ -236,13 +236,13 @@ Wf__GetOutageResponse *wf_outage_around(struct wf_db *db, struct wf_arena *a, co
         add_incident(db, a, inc, out);
     if (cause || wf_may_be_named(db, m))
         wf_cause_choices_add(db, a, cause ? cause : wf_cause_to_propose(db, a, m),
-                             wf_alert_number(m->id), wf_timestamp_ms(m->triggered_at), out);
+                             wf_alert_number(m->id), wf_timestamp_ms(m->triggered_at), user, out);
     return out;
 }
 
 // An incident without an open alert looks around its declaration.
 static Wf__GetOutageResponse *around_incident(struct wf_db *db, struct wf_arena *a, uint64_t number,
-                                              const Wf__Alert *cause)
+                                              const Wf__Alert *cause, const char *user)
 {
     Wf__GetOutageResponse *out = WF_NEW(a, Wf__GetOutageResponse, wf__get_outage_response__init);
     const Wf__Incident *inc = wf_incident_read(db, a, number, false);
@@ -252,7 +252,7 @@ static Wf__GetOutageResponse *around_incident(struct wf_db *db, struct wf_arena 
         add_incident(db, a, inc, out);
     if (inc && !inc->resolved_at && !inc->drill)
         wf_cause_choices_add(db, a, cause ? cause : wf_cause_of_incident(db, a, inc), INT64_MAX,
-                             wf_timestamp_ms(inc->declared_at), out);
+                             wf_timestamp_ms(inc->declared_at), user, out);
     return out;
 }
 
@@ -273,8 +273,9 @@ int wf_query_outage(struct wf_state_reader *r, const Wf__GetOutageRequest *q,
         cause = NULL;
     if (rc != WF_OK)
         return rc;
-    Wf__GetOutageResponse *answer = m ? wf_outage_around(r->db, &r->arena, m, cause)
-                                      : around_incident(r->db, &r->arena, incident, cause);
+    const char *user = r->caller && r->caller->role != WF__ROLE__ADMIN ? r->caller->name : "";
+    Wf__GetOutageResponse *answer = m ? wf_outage_around(r->db, &r->arena, m, cause, user)
+                                      : around_incident(r->db, &r->arena, incident, cause, user);
     // Only a request that names a private incident is checked for its members.
     const Wf__Incident *own = m ? wf_open_incident_of(r->db, &r->arena, m) : NULL;
     if (own && !wf_is_private(own))

@@ -16,8 +16,9 @@ size_t wf_outages_of_incident(struct wf_db *db, struct wf_arena *a, uint64_t inc
 // Sets ServiceSymptoms.unknown, which the functions above and wf_outage_around() leave at 0.
 void wf_outages_count_unknown(struct wf_sampler *sampler, Wf__Outage *const *outages, size_t n);
 // Returns what GetOutage answers for the alert. cause: the alert to propose; NULL: the default.
+// user: as for wf_cause_choices_add().
 Wf__GetOutageResponse *wf_outage_around(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
-                                        const Wf__Alert *cause);
+                                        const Wf__Alert *cause, const char *user);
 
 int wf_query_outage(struct wf_state_reader *r, const Wf__GetOutageRequest *q,
                     ProtobufCMessage **out, struct wf_err *err);

@@ -24,6 +24,7 @@
 #include "state/outages/symptom_news.h"
 #include "state/responders/muster.h"
 #include "state/services/memo.h"
+#include "state/services/restriction.h"
 #include "state/services/service_names.h"
 
 enum {
@@ -181,8 +182,13 @@ static void count_held(void *ctx, const Wf__Alert *m)
 {
     struct naming_job *job = ctx;
     const struct group *g = group_of(job, m);
+    struct wf_op *op = job->op;
+    struct wf_db *db = &op->s->db;
 
-    job->out->alerts += g->named && wf_naming_takes(&job->op->s->db, m, &job->cause, g->insists);
+    job->out->alerts +=
+        g->named && wf_naming_takes(db, m, &job->cause, g->insists) &&
+        !(*job->naming.user &&
+          wf_restricted_by(db, op->arena, wf_memo_service(op, m->service), m, job->naming.user));
 }
 
 static void visit_nearby(struct naming_job *job, void (*visit)(void *ctx, const Wf__Alert *m))
