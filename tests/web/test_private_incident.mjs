@@ -36,6 +36,23 @@ await withServer(async (server) => {
   await ada.locator('strong', { hasText: 'payroll key' }).waitFor();
   await look(ada, 'private-member');
 
+  step('a group lead can hand off, and a token reads only what its scopes allow');
+  const role = { incidentId: 'INC-1', role: 'INCIDENT_ROLE_OPS_LEAD', group: 'payroll' };
+  await server.call('ada', 'IncidentService/OfferRole', { ...role, to: 'ada' });
+  await server.call('ada', 'IncidentService/AcceptRole', role);
+  const question = { objects: ['incident/INC-1'], actions: ['offer/operations/payroll'], withTargets: true };
+  const [{ actions }] = (await server.call('ada', 'ActionService/GetAllowedActions', question)).objects;
+  assert.equal(actions.length, 1);
+  assert.ok(actions[0].targets.includes('blake'));
+  const token = await server.cli('ada', 'token', 'create', 'narrow', '--scope', 'ActionService', '-q');
+  const answer = await fetch(`${server.url}/watchfire.v1.ActionService/GetAllowedActions`, {
+    method: 'POST',
+    headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
+    body: JSON.stringify({ objects: question.objects }),
+  });
+  assert.match(await answer.text(), /not for|scope/i);
+  assert.equal(answer.status, 403);
+
   step('a status update starts empty');
   await click(ada, /^Status update/);
   const update = ada.getByRole('region', { name: 'Write' }).locator('textarea');

@@ -137,17 +137,31 @@ static bool copy_has_page(const Wf__ListAlertsRequest *list)
             page.below >= WF_PROVISIONAL);
 }
 
+// The copy is read on the loop, which also takes the acknowledgements.
+static bool is_cheap(const Wf__GetAllowedActionsRequest *q)
+{
+    enum { ALL_ACTIONS = 20, CHECKS_MAX = 400 };
+
+    return q->n_objects * (q->n_actions ? q->n_actions : ALL_ACTIONS) <= CHECKS_MAX &&
+           (!q->with_targets || q->n_objects == 1);
+}
+
 // True if GetAllowedActions asks about something that only this server's copy shows as it is now.
 static bool has_spooled_object(const struct wf_api *api, const Wf__GetAllowedActionsRequest *q)
 {
     static const char alert[] = "alert/", incident[] = "incident/";
-    const char *first = q->n_objects > 0 ? q->objects[0] : "";
+    bool alerts = false, incidents = false;
 
-    // The copy has the changes of command, and checks what is posted without a quorum.
-    if (strncmp(first, incident, strlen(incident)) == 0)
-        return wf_quorum_is_lost(api) || wf_spool_has_posts(api);
-    // The copy is read on the loop. Every action with targets needs a quorum anyway.
-    return strncmp(first, alert, strlen(alert)) == 0 && !q->with_targets && wf_spool_stranded(api);
+    if (!is_cheap(q))
+        return false;
+    for (size_t i = 0; i < q->n_objects; i++) {
+        alerts |= strncmp(q->objects[i], alert, strlen(alert)) == 0;
+        incidents |= strncmp(q->objects[i], incident, strlen(incident)) == 0;
+    }
+    // The copy has the changes of command, and checks what is posted without a quorum. An alert's actions with targets
+    // all need a quorum.
+    return (incidents && (wf_quorum_is_lost(api) || wf_spool_has_posts(api))) ||
+           (alerts && !q->with_targets && wf_spool_stranded(api));
 }
 
 bool wf_spool_answers(const struct wf_api *api, const ProtobufCMessage *request)

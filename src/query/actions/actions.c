@@ -4,23 +4,27 @@
 #include <string.h>
 
 #include "query/actions/trial.h"
+#include "state/core/methods.h"
 #include "state/core/queries/reader.h"
 
 enum { OBJECTS_MAX = 200, OBJECTS_WITH_TARGETS_MAX = 10, ACTIONS_MAX = 32 };
 // For each action. A storm can have a hundred times as many alerts to merge into.
 enum { CANDIDATES_MAX = 2000 };
+// Degraded mode's copy is read on the loop.
+enum { CANDIDATES_OF_COPY_MAX = 100 };
 
 static const struct kind {
     const char *prefix;
     bool (*try)(struct wf_trial *t, const char *id);
+    const char *read; // a token's scopes must allow this method
 } kinds[] = {
-    {"alert/", wf_try_alert},
-    {"incident/", wf_try_incident},
-    {"maintenance/", wf_try_maintenance},
-    {"override/", wf_try_override},
-    {"schedule/", wf_try_schedule},
-    {"service/", wf_try_service},
-    {"server/", wf_try_server},
+    {"alert/", wf_try_alert, "/watchfire.v1.AlertService/GetAlert"},
+    {"incident/", wf_try_incident, "/watchfire.v1.IncidentService/GetIncident"},
+    {"maintenance/", wf_try_maintenance, "/watchfire.v1.MaintenanceService/GetMaintenance"},
+    {"override/", wf_try_override, "/watchfire.v1.ScheduleService/GetShifts"},
+    {"schedule/", wf_try_schedule, "/watchfire.v1.ScheduleService/GetSchedule"},
+    {"service/", wf_try_service, "/watchfire.v1.ServiceService/GetService"},
+    {"server/", wf_try_server, "/watchfire.v1.ClusterService/GetClusterStatus"},
 };
 
 static const struct kind *kind_of(const char *object)
@@ -63,6 +67,22 @@ static int check_request(const Wf__GetAllowedActionsRequest *q, struct wf_err *e
     return WF_OK;
 }
 
+// An object's status is part of the object, and targets name resources of every kind.
+static int check_scopes(const Wf__GetAllowedActionsRequest *q, const struct wf_principal *who,
+                        struct wf_err *err)
+{
+    int rc = WF_OK;
+
+    if (who->n_scopes == 0)
+        return WF_OK;
+    if (q->with_targets)
+        return wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_OUT_OF_SCOPE,
+                              "with_targets needs a token without scopes");
+    for (size_t i = 0; rc == WF_OK && i < q->n_objects; i++)
+        rc = wf_check_call(who, kind_of(q->objects[i])->read, WF__ROLE__VIEWER, err);
+    return rc;
+}
+
 int wf_query_allowed_actions(struct wf_state_reader *r, const Wf__GetAllowedActionsRequest *q,
                              ProtobufCMessage **out, struct wf_err *err)
 {
@@ -72,6 +92,8 @@ int wf_query_allowed_actions(struct wf_state_reader *r, const Wf__GetAllowedActi
     struct wf_trial t;
     int rc = check_request(q, err);
 
+    if (rc == WF_OK && r->caller)
+        rc = check_scopes(q, r->caller, err);
     if (rc != WF_OK)
         return rc;
     answer->objects = wf_reader_rows(r, q->n_objects);
@@ -79,7 +101,7 @@ int wf_query_allowed_actions(struct wf_state_reader *r, const Wf__GetAllowedActi
     t.with_targets = q->with_targets;
     t.only = q->actions;
     t.n_only = q->n_actions;
-    t.candidates_max = CANDIDATES_MAX;
+    t.candidates_max = r->state->alone ? CANDIDATES_OF_COPY_MAX : CANDIDATES_MAX;
     for (size_t i = 0; i < q->n_objects; i++)
         if ((answer->objects[answer->n_objects] = try_object(&t, q->objects[i])))
             answer->n_objects++;
@@ -114,6 +136,7 @@ const Wf__ObjectAction *wf_allowed_targets(struct wf_state_reader *r,
     t.with_targets = true;
     t.only = &action;
     t.n_only = 1;
+    t.lists_untried = true;
     t.candidates_max = CANDIDATES_MAX;
     const Wf__ObjectActions *actions = try_object(&t, object);
     wf_trial_close(&t);

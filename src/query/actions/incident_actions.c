@@ -20,6 +20,7 @@
 #include "state/incident/tasks.h"
 #include "state/incident/visibility.h"
 #include "state/outages/place_requests.h"
+#include "state/responders/commanders.h"
 #include "state/responders/muster.h"
 #include "state/services/memo.h"
 #include "state/services/restriction.h"
@@ -196,11 +197,19 @@ static bool can_respond(const struct subject *s, const char *user)
     return wf_need_responder_role(s->op, "targets", user) && wf_drill_may_call(s->op, s->inc, user);
 }
 
+static bool has_commander_rotation(struct wf_op *op)
+{
+    const char *schedules[WF_COMMANDER_SCHEDULES_MAX];
+
+    return wf_commander_schedules(&op->s->db, op->arena, schedules) > 0;
+}
+
 // Every responder can do these in any state.
 static void try_work(const struct subject *s)
 {
     TRY(s, "add_responders", CALL_PEOPLE, true);
     TRY_PEOPLE(s, user, can_respond(s, user))
+    WF_TRY_TARGET(s->t, "oncall:ic", has_commander_rotation(s->op));
     TRY(s, "add_task", ADD_TASK, true);
     TRY_PEOPLE(s, user, wf_check_task_assignee(s->op, user))
     TRY(s, "update_task", UPDATE_TASK, true);
@@ -343,6 +352,17 @@ static void try_privacy(const struct subject *s)
         WF_TRY_TARGET(s->t, members[i], wf_check_member_removal(op, s->inc, members[i]));
 }
 
+static void drop_unwanted(struct wf_trial *t)
+{
+    Wf__ObjectActions *out = t->out;
+    size_t kept = 0;
+
+    for (size_t i = 0; i < out->n_actions; i++)
+        if (wf_trial_wants(t, out->actions[i]->name))
+            out->actions[kept++] = out->actions[i];
+    out->n_actions = kept;
+}
+
 bool wf_try_incident(struct wf_trial *t, const char *id)
 {
     struct wf_op *op = &t->op;
@@ -355,6 +375,9 @@ bool wf_try_incident(struct wf_trial *t, const char *id)
         return false;
     bool is_private = wf_is_private(s.inc);
     bool reads_all = !is_private || wf_incident_has_member(db, number, member);
+    size_t n_only = t->n_only;
+    if (is_private)
+        t->n_only = 0; // the actions of a group get their names when they are revealed
     if (t->with_targets)
         read_people(&s);
     t->out->status = status_of(s.inc);
@@ -369,5 +392,7 @@ bool wf_try_incident(struct wf_trial *t, const char *id)
     TRY(&s, "stop_drill", STOP_DRILL, wf_check_drill_stop(op, s.inc));
     if (is_private)
         wf_private_reveal(db, op->arena, member, number, &t->out->base);
+    t->n_only = n_only;
+    drop_unwanted(t);
     return true;
 }

@@ -128,6 +128,11 @@ bool wf_trial_wants_targets(const struct wf_trial *t)
     return t->with_targets && !*t->action->refusal_reason && !t->action->more_targets;
 }
 
+bool wf_trial_is_spent(const struct wf_trial *t)
+{
+    return t->candidates_max > 0 && t->candidates >= t->candidates_max;
+}
+
 void wf_trial_target(struct wf_trial *t, const char *id, bool accepted)
 {
     Wf__ObjectAction *a = t->action;
@@ -137,7 +142,7 @@ void wf_trial_target(struct wf_trial *t, const char *id, bool accepted)
             wf_arena_grow(t->op.arena, a->targets, a->n_targets, wf_arena_text(t->op.arena, id));
         a->n_targets++;
     }
-    if (wf_trial_wants_targets(t) && ++t->candidates == t->candidates_max)
+    if (wf_trial_wants_targets(t) && ++t->candidates == t->candidates_max && !t->lists_untried)
         a->more_targets = true;
     clear(&t->op);
 }

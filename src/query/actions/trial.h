@@ -18,6 +18,7 @@ struct wf_trial {
     const char *const *only; // if n_only > 0, the other actions are neither tried nor listed
     size_t n_only;
     size_t candidates, candidates_max; // tried as targets of the last action; max 0: no limit
+    bool lists_untried;                // beyond that limit, in place of more_targets
     Wf__ObjectActions *out;
     Wf__ObjectAction *action; // the last one that was tried
     struct wf_db *lender;     // whose connection op.s has borrowed, or NULL
@@ -34,7 +35,8 @@ void wf_trial_close(struct wf_trial *t);
      wf_trial_end(t))
 
 // Adds a target to the last action, unless the check is false or refuses.
-#define WF_TRY_TARGET(t, id, check) wf_trial_target(t, id, wf_trial_wants_targets(t) && (check))
+#define WF_TRY_TARGET(t, id, check)                                                                \
+    wf_trial_target(t, id, wf_trial_wants_targets(t) && (wf_trial_is_spent(t) || (check)))
 
 // False if the answer leaves that action out, so that work for it can be skipped.
 bool wf_trial_wants(const struct wf_trial *t, const char *name);
@@ -44,6 +46,7 @@ bool wf_trial_wants_targets(const struct wf_trial *t);
 // The parts of the macros. wf_trial_end() returns whether the action is possible.
 bool wf_trial_begin(struct wf_trial *t, const char *name, int command_case);
 bool wf_trial_end(struct wf_trial *t);
+bool wf_trial_is_spent(const struct wf_trial *t);
 void wf_trial_target(struct wf_trial *t, const char *id, bool accepted);
 
 // Each sets the status of t->out, and tries the actions of that object. False if the caller cannot see it.

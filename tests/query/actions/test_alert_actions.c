@@ -406,11 +406,22 @@ static void credentials_and_limits_count(void **)
     assert_string_equal(find(actions_for(who, 1), "move")->refusal_reason, "DAY_WRITTEN");
     who = principal("sam");
     g_strlcpy(who.scopes[who.n_scopes++], "ActionService", sizeof *who.scopes);
-    assert_string_equal(find(actions_for(who, 1), "acknowledge")->refusal_reason, "OUT_OF_SCOPE");
+    Wf__GetAllowedActionsRequest q = WF__GET_ALLOWED_ACTIONS_REQUEST__INIT;
+    ProtobufCMessage *refused;
+    struct wf_err err;
+    q.objects = (const char *[]){"alert/ALT-1"};
+    q.n_objects = 1;
+    assert_int_equal(wf_state_query_for(rig.w.r, &who, &q.base, &refused, &err),
+                     WF_PERMISSION_DENIED);
     g_strlcpy(who.scopes[who.n_scopes++], "AlertService", sizeof *who.scopes);
-    assert_string_equal(find(actions_for(who, 1), "acknowledge")->refusal_reason, "");
-    assert_false(find(actions_for(who, 1), "acknowledge")->needs_quorum);
-    assert_true(find(actions_for(who, 1), "reassign")->needs_quorum);
+    const Wf__ObjectActions *allowed = read_as(&who, &q)->objects[0];
+    assert_string_equal(find(allowed, "acknowledge")->refusal_reason, "");
+    assert_string_equal(find(allowed, "declare")->refusal_reason, "OUT_OF_SCOPE");
+    assert_false(find(allowed, "acknowledge")->needs_quorum);
+    assert_true(find(allowed, "reassign")->needs_quorum);
+    q.with_targets = true;
+    assert_int_equal(wf_state_query_for(rig.w.r, &who, &q.base, &refused, &err),
+                     WF_PERMISSION_DENIED);
 }
 
 // Loading an alert in a command runs the jobs of its large page, which write.
