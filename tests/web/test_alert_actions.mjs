@@ -60,8 +60,16 @@ await withServer(async (server) => {
   await goTo(page, '/');
   await button(`Acknowledge ${first}`).waitFor();
   await look(page, 'dashboard-acknowledge');
+  const { x, y } = await button(`Acknowledge ${first}`).boundingBox();
   await button(`Acknowledge ${first}`).click();
   await acknowledged(first);
+  await sees(page, '2 triggered alerts');
+  const underFinger = await page.evaluate(
+    (at) => document.elementFromPoint(...at).textContent.trim(),
+    [x + 20, y + 10],
+  );
+  assert.equal(underFinger, 'Acknowledged');
+  await look(page, 'dashboard-acknowledged');
   await goTo(page, '/alerts');
   await button(`Acknowledge ${second}`).waitFor();
   await look(page, 'alerts-acknowledge');

@@ -126,7 +126,7 @@ static int show_board(struct wf_cli *cli, const ProtobufCMessage *response)
         put_cell(cli, &t, "{team}", &e->base);
         put_cell(cli, &t, "{manager}", &e->base);
         if (e->owed > 0)
-            snprintf(done, sizeof done, "owes %u", e->owed);
+            snprintf(done, sizeof done, "%u due", e->owed);
         else if (e->next_points > 0)
             snprintf(done, sizeof done, "%u of %u", e->next_done, e->next_points);
         wf_table_cell(&t, done);

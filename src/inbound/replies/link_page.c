@@ -395,7 +395,7 @@ static void put_actions(struct link_page *p)
     if (can_respond(p) && p->task == ALERTS && p->alert->state == WF__ALERT_STATE__ACKNOWLEDGED &&
         !wf_link_reader_handed_over(p)) {
         wf_buf_puts(p->out,
-                    "<details><summary class=\"dim link\">Resolve as a false alarm</summary>");
+                    "<details><summary class=\"dim link\">Resolve: no action was needed</summary>");
         g_autofree char *label =
             g_strconcat("Resolve: no action needed", *p->all ? " for" : "", p->all, NULL);
         wf_link_put_button(p, WF_LINK_NO_ACTION, "compact", label);

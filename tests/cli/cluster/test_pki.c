@@ -338,7 +338,7 @@ static void a_node_that_moves_gets_a_certificate_for_its_new_address(void **stat
     assert_true(holds("nodes/fra-1/watchfired.yaml", "sold-1"));
     assert_non_null(strstr(errors, "`advertise`"));
     assert_non_null(strstr(errors, "systemctl restart"));
-    assert_non_null(strstr(errors, "no node is at 127.0.0.1:7411 any more"));
+    assert_non_null(strstr(errors, "no server is at 127.0.0.1:7411 any more"));
     free(errors);
     openssl_verifies("nodes/fra-1/node.pem", "sslserver", "-verify_hostname fra.example.org");
 }

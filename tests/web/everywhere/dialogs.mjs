@@ -163,7 +163,15 @@ class Explorer {
       if (isDialog) await settle(PREVIEW_MS);
       const [reads, healthy] = await page.evaluate(() => [[...window.probe.reads], window.probe.lines()]);
       const trial = new Trial({ page, settle, fault, url, isDialog, handsOver: scene?.remark === 'hands over' });
-      this.outcomes.set(name, !verb ? 'no button' : (await trial.run()) ? 'sent' : 'not sent');
+      let sent = !!verb && (await trial.run());
+      // An editor that was left unchanged closes without a write.
+      const closed = verb && !sent && isDialog && !(await page.evaluate(() => window.probe.state().dialogs));
+      if (closed && !scene && (await this.#reach(trail))) {
+        this.#shown = undefined;
+        await page.evaluate((i) => window.probe.choose(i), index);
+        sent = await trial.run(['filled', 'all']);
+      }
+      this.outcomes.set(name, !verb ? 'no button' : sent ? 'sent' : 'not sent');
       if (trial.question) this.dialogs.push(trial.question);
       if (isDialog && (await page.evaluate(() => window.probe.state().open))) await this.#escape(trail);
       if (isDialog && trail.length > 1 && scene?.remark !== 'once') await this.#failReads(trail, reads, healthy);

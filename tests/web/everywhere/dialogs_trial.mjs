@@ -112,8 +112,8 @@ export class Trial {
   }
 
   // Returns the first double click that sends something. A form may need more fields, or first show a warning.
-  async #send() {
-    for (const which of ['required', 'all', undefined, 'filled', undefined]) {
+  async #send(passes) {
+    for (const which of passes) {
       if (which && !(await this.#fill(which))) return this.fault('Tab does not reach its main button');
       const result = await this.#doubleClick();
       if (result.writes.length) return result;
@@ -174,8 +174,8 @@ export class Trial {
   }
 
   // Returns whether the form has sent a write.
-  async run() {
-    const sent = await this.#send();
+  async run(passes = ['required', 'all', undefined, 'filled', undefined]) {
+    const sent = await this.#send(passes);
     if (!sent) return false;
     const { before, between, after, writes } = sent;
     if (writes.length > 1) this.fault(`a double click sends ${writes.map(({ method }) => method)}`);

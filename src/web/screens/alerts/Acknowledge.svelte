@@ -6,13 +6,15 @@
   import { Sending } from '../../parts/sending.svelte';
   import { updateAlerts } from './bulk';
   import { acknowledgeLabel, type Row } from './folding';
+  import type { SteadyRows } from './steady.svelte';
 
   export interface Rows {
     idsOf: (row: Row) => Promise<string[]>; // of the alerts that the row stands for
     reload: () => unknown;
   }
   // only: the screens on which it is shown, if not on all.
-  const { row, rows, only }: { row: Row; rows: Rows; only?: 'narrow' | 'wide' } = $props();
+  const { row, rows, steady, only }: { row: Row; rows: Rows; steady: SteadyRows; only?: 'narrow' | 'wide' } = $props();
+  const done = $derived(steady.acknowledged.has(row.alert.id));
   // Each row has its own, so that a tap does not wait for the row before it.
   const sending = new Sending();
   async function acknowledge() {
@@ -25,11 +27,11 @@
 <td class={only}>
   <button
     class="compact"
-    aria-label={acknowledgeLabel(row)}
-    aria-disabled={sending.busy}
-    onclick={() => sending.run(acknowledge)}
+    aria-label={done ? undefined : acknowledgeLabel(row)}
+    aria-disabled={sending.busy || done}
+    onclick={() => done || sending.run(() => steady.during(row, acknowledge))}
   >
-    Acknowledge{row.identical ? ` ${row.identical + 1}` : ''}
+    Acknowledge{done ? 'd' : row.identical ? ` ${row.identical + 1}` : ''}
   </button>
   <Problem text={sending.error} />
 </td>

@@ -2,12 +2,13 @@
 <script lang="ts">
   import { Code, ConnectError } from '@connectrpc/connect';
   import { untrack } from 'svelte';
-  import { BulkAction, type Alert } from '$proto/alert_pb';
+  import { AlertState, BulkAction, type Alert } from '$proto/alert_pb';
   import { clock, DAY, fromField, isoDate, toField, wire, zoneName } from '../../api/time';
   import { count, word } from '../../api/words';
   import Picker from '../../forms/Picker.svelte';
   import { schedules, services, source, teams, users } from '../../forms/sources';
   import Dialog from '../../parts/Dialog.svelte';
+  import { resourceName } from '../../shell/names.svelte';
   import { alerts, DURATIONS, headlineOf } from './alerts';
   import type { Change } from './bulk';
   import { limited, readFilter, type Filter } from './targets';
@@ -39,11 +40,13 @@
     service: limited(services, filter, 'service:'),
   };
   const destinations = limited(services, filter);
+  const noteOf = ({ id, service, state }: Alert): string =>
+    [id, resourceName('service', service), state !== AlertState.TRIGGERED && 'Not paging'].filter(Boolean).join(' · ');
   const openAlerts = limited(
     source(
       'open alerts',
       (page) => alerts.listAlerts({ ...page, open: true }),
-      (page) => page.alerts.map((alert) => ({ name: alert.id, displayName: headlineOf(alert) })),
+      (page) => page.alerts.map((alert) => ({ name: alert.id, displayName: headlineOf(alert), note: noteOf(alert) })),
     ),
     filter,
   );
@@ -164,7 +167,10 @@
         required
         aria-label="Merge into"
       />
-      <small>Only this alert keeps paging. When a person resolves it, the merged alerts are resolved too.</small>
+      <small>
+        {ids.length === 1 ? `${ids[0]} stops` : 'The merged alerts stop'} paging, even if the alert that you choose is acknowledged
+        or snoozed. Resolving that alert also resolves {ids.length === 1 ? ids[0] : 'them'}.
+      </small>
     </div>
   {/if}
 </Dialog>

@@ -321,7 +321,7 @@
       <Icon name="key" />
       <p>
         Only members of <a class="link" href="/teams/{team}"><bdi>{teamTitle(team)}</bdi></a>, admins, people who were
-        paged and the incident commander can resolve or silence this alert.
+        paged and the incident commander can resolve, snooze, reassign or silence this alert.
       </p>
     </div>
   {/if}

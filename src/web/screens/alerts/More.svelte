@@ -7,15 +7,18 @@
   // children: notes below the actions, such as why one is missing.
   const { actions, children }: { actions: Action[]; children?: Snippet } = $props();
   const id = $props.id();
-  let place = $state({ top: 'auto', bottom: 'auto', right: '0' });
+  const MENU_PX = 280; // the widest menu
+  let place = $state({ top: 'auto', bottom: 'auto', left: 'auto', right: '0' });
 
   function position({ currentTarget }: { currentTarget: HTMLElement }) {
-    const { top, bottom, right } = currentTarget.getBoundingClientRect(),
-      upwards = top > innerHeight / 2;
+    const { top, bottom, left, right } = currentTarget.getBoundingClientRect(),
+      upwards = top > innerHeight / 2,
+      rightwards = right < MENU_PX;
     place = {
       top: upwards ? 'auto' : `${bottom}px`,
       bottom: upwards ? `${innerHeight - top}px` : 'auto',
-      right: `${innerWidth - right}px`,
+      left: rightwards ? `${Math.min(left, innerWidth - MENU_PX)}px` : 'auto',
+      right: rightwards ? 'auto' : `${innerWidth - right}px`,
     };
   }
 </script>
@@ -23,7 +26,7 @@
 <button class="square plain" aria-label="More actions" popovertarget={id} onclick={position}>
   <Icon name="more" />
 </button>
-<div {id} popover style:top={place.top} style:bottom={place.bottom} style:right={place.right}>
+<div {id} popover style:top={place.top} style:bottom={place.bottom} style:left={place.left} style:right={place.right}>
   {#each actions as { label, run } (label)}<button
       class="nav-item"
       popovertarget={id}
@@ -37,7 +40,6 @@
 
 <style>
   [popover] {
-    left: auto;
     margin: 0.25rem 0;
     padding: 0.25rem;
     border: 1px solid var(--line-2);

@@ -16,6 +16,7 @@
   import Severity from './Severity.svelte';
   import Status from './Status.svelte';
   import { canAcknowledge } from './statuses.svelte';
+  import { SteadyRows } from './steady.svelte';
 
   interface Props {
     rows: Row[];
@@ -32,7 +33,7 @@
     listHref?: (params: Record<string, string>) => string; // opens a row's similar alerts
   }
   const {
-    rows,
+    rows: latest,
     selection,
     acknowledging,
     folded = {},
@@ -40,6 +41,8 @@
     href = (number) => `/alerts/${number}`,
     listHref = (params) => `/alerts?${new URLSearchParams(params)}`,
   }: Props = $props();
+  const steady = new SteadyRows(() => latest);
+  const { rows } = $derived(steady);
   const everything = $derived(
     !!selection &&
       selection.selected.size >= selection.total &&
@@ -146,8 +149,8 @@
           <span class="narrow clip">{assignee || 'Nobody'} ·</span>
           {duration(Math.max($now - moment(alert.triggeredAt), 0))}
         </td>
-        {#if acknowledging && (alert.state === AlertState.TRIGGERED || waitsForMe(alert)) && canAcknowledge(alert)}
-          <Acknowledge {row} only="narrow" rows={acknowledging} />
+        {#if acknowledging && (alert.state === AlertState.TRIGGERED || waitsForMe(alert)) && (steady.touched.has(alert.id) || canAcknowledge(alert))}
+          <Acknowledge {row} {steady} only="narrow" rows={acknowledging} />
         {/if}
       </tr>
     {/each}
@@ -155,6 +158,10 @@
 </table>
 
 <style>
+  /* The window must not follow a row that moves down when it is acknowledged. */
+  tbody {
+    overflow-anchor: none;
+  }
   .status-column {
     width: 8rem;
   }

@@ -34,6 +34,7 @@
   import Severity from '../alerts/Severity.svelte';
   import Status from '../alerts/Status.svelte';
   import { statusOf } from '../alerts/statuses.svelte';
+  import { SteadyRows } from '../alerts/steady.svelte';
   import Requests from './Requests.svelte';
 
   const ROWS = 6;
@@ -76,13 +77,15 @@
   const rows = $derived([
     ...new Map([...paging, ...rowsOf($triggered.data)].map((row) => [row.alert.id, row])).values(),
   ]);
-  const shown = $derived(rows.slice(0, ROWS));
+  const first = $derived(rows.slice(0, ROWS));
+  const steady = new SteadyRows(() => first);
+  const shown = $derived(steady.rows);
   const total = $derived(Math.max(counts?.triggered ?? 0, alertsIn(paging), rows.length));
   const acknowledged = $derived(myRows.filter(({ alert }) => acknowledgedByMe(alert)));
   const snoozed = $derived(acknowledged.filter(({ alert }) => statusOf(alert) === 'snoozed').length);
   const others = $derived(
     [
-      total > alertsIn(shown) && `${total - alertsIn(shown)} more triggered`,
+      total > alertsIn(first) && `${total - alertsIn(first)} more triggered`,
       ...STANDINGS.slice(1).map(
         (standing) =>
           open[standing] && `${open[standing]} ${standing}${standing === 'acknowledged' ? ' or snoozed' : ''}`,
@@ -150,7 +153,7 @@
       : `/alerts/${numberOf(row.alert.id)}`;
 
   offer(() =>
-    shown.slice(0, paging.length ? 1 : 0).map((row) => ({
+    rows.slice(0, paging.length ? 1 : 0).map((row) => ({
       label: acknowledgeLabel(row),
       key: 'a',
       cli: `ack ${row.identical ? '--same-as ' : ''}${numberOf(row.alert.id)}`,
@@ -191,7 +194,7 @@
       </h2>
       <a class="see" href="/alerts">All alerts<Icon name="right" /></a>
     </header>
-    {#if total}
+    {#if shown.length}
       <table class="alerts">
         <tbody>
           {#each shown as row (row.alert.id)}
@@ -205,6 +208,7 @@
               </td>
               {#if me.responds}<Acknowledge
                   {row}
+                  {steady}
                   rows={{ idsOf: idsOfRow, reload }}
                   only={footerSuffices ? 'wide' : undefined}
                 />{/if}

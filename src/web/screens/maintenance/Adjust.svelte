@@ -41,7 +41,7 @@
           : `Cancel ${repeats(maintenance) ? 'this window' : 'maintenance'}`,
   );
   const heading = $derived(
-    action === EXTEND ? 'Extend' : action === END ? 'End' : action === CANCEL ? 'Cancel' : 'Change the times of',
+    action === EXTEND ? 'Extend' : action === END ? 'End' : action === CANCEL ? 'Cancel' : 'Correct the times of',
   );
 
   const later = (ms: number): string => toField(moment(window.endsAt) + ms);

@@ -95,7 +95,7 @@
             <Name kind="service" {id} />
           </a>{:else}No service. All alerts page.{/each}
       </dd>
-      {#if maintenance.services.length}
+      {#if maintenance.services.length && status.state !== MaintenanceState.ENDED}
         <dt>Alerts</dt>
         <dd>
           {maintenance.includeOpenAlerts

@@ -6,7 +6,7 @@
   import { RiskKind } from '$proto/common_pb';
   import type { Incident } from '$proto/incident_pb';
   import { ScheduleService, type OnCall } from '$proto/schedule_pb';
-  import { readTargets } from '../../api/actions';
+  import { readTargets, type Actions } from '../../api/actions';
   import { all, client } from '../../api/client';
   import { isPrivate } from '../../api/incident';
   import { link } from '../../api/link';
@@ -97,6 +97,9 @@
   }
 
   const commander = { name: '!ic', displayName: 'Incident commander on call', note: 'Commander rotation' };
+  const commanderIn = (allowed: Actions): Option[] => allowed.targets('add_responders', [commander], () => 'oncall:ic');
+  let pinned = $state.raw<Option>();
+  void actions.then((allowed) => ([pinned] = commanderIn(allowed)));
   async function page(token: string, search = '') {
     if (token) return { items: [], next: '' }; // the rest is found by typing more
     const [allowed, , ...pages] = await Promise.all([
@@ -125,7 +128,7 @@
       ...of(0, '+', () => 'Team'),
       ...of(1, '~', aboutSchedule),
       ...of(2, '#', () => 'Service · whoever it pages first'),
-      commander,
+      ...commanderIn(allowed),
     ];
     for (const option of items) known[option.name] = option;
     return { items, next: pages.some(({ next }) => next) ? 'more' : '', searchable: true };
@@ -168,7 +171,7 @@
     <Picker
       {id}
       {source}
-      pinned={commander}
+      {pinned}
       {values}
       onchange={(chosen) => (values = [...new Set(chosen.map(resolve))])}
       placeholder="Search by name"
