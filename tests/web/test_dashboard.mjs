@@ -102,7 +102,7 @@ async function duties(server, dana) {
 
 async function requests(server, dana, admin) {
   step('a responder request and a test wait in cards of their own, and count as no alert');
-  const { alert } = await server.call('blake', 'AlertService/CallPeople', {
+  await server.call('blake', 'AlertService/CallPeople', {
     targets: ['dana'],
     why: 'We need the database team',
   });
@@ -127,7 +127,7 @@ async function requests(server, dana, admin) {
   await look(admin, 'alerts-request');
   await goTo(admin, '/');
   for (const [card, name] of [
-    [alert.id, 'Accept'],
+    ['Responder request', 'Accept'],
     ['Test', 'Acknowledge'],
   ]) {
     await region(dana, card).getByRole('button', { name }).click();

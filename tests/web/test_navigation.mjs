@@ -100,7 +100,7 @@ async function everyday(page) {
   await hasLinks(section(page), ['Services', 'Integrations', 'Monitors', 'Lifecycle', 'More']);
   await navigate(page, 'Settings');
   const tabs = ['Notifications', 'Stakeholders', 'Access', 'Servers', 'Data', 'More'];
-  await hasLinks(section(page), [...tabs, 'Providers', 'Outgoing webhooks', 'Backup pager']);
+  await hasLinks(section(page), [...tabs, 'Providers', 'Outgoing webhooks', 'Issue trackers', 'Backup pager']);
 
   step('the sidebar fits a small laptop');
   await page.setViewportSize(SMALL_LAPTOP);

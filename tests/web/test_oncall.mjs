@@ -193,8 +193,10 @@ await withServer(async (server) => {
   ]) {
     await goTo(viewer, path);
     await sees(viewer, text);
+    const main = viewer.locator('main'),
+      noShift = main.locator(':not([data-until])'); // a shift's name says if it comes from an override
     for (const role of ['button', 'link'])
-      assert.equal(await viewer.locator('main').getByRole(role, { name: writes }).count(), 0, path);
+      assert.deepEqual(await main.getByRole(role, { name: writes }).and(noShift).allTextContents(), [], path);
   }
 
   step('the policy and the schedule are deleted');

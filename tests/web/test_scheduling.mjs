@@ -113,16 +113,20 @@ async function swapWeek({ server, call, hook }) {
 
   step('the week is swapped in one request, which waits on the dashboard');
   await shifts.first().click();
+  await field('Request cover').check();
+  await field('Ask').fill('nunez');
+  await look(lena, 'cover-search');
+  await lena.keyboard.press('Enter');
+  assert.match(await field('Ask').inputValue(), /Tom/);
   await field('Swap').check();
   await press('Whole week (7 shifts)');
-  await pick('Swap with', 'Jack');
+  // Only the eight colleagues with shifts are offered, which fits a menu.
+  const partner = dialog.getByRole('combobox', { name: 'Swap with' });
+  await partner.selectOption('jack');
   await dialog.getByLabel('in return').selectOption('Other period');
   await field('From').fill(hers[0].startsAt.slice(0, 16));
   await sees(dialog, 'The two periods overlap');
-  await field('Swap with').click();
-  await look(lena, 'swap-search');
-  await field('Swap with').fill('nunez');
-  await lena.keyboard.press('Enter');
+  await partner.selectOption('tomas');
   await until('his week', async () => (await dialog.getByText(/^7 shifts/).count()) === 2);
   await look(lena, 'swap-week');
   await press('Send request');

@@ -71,8 +71,11 @@
         .slice(0, 1)
         .map(({ name }) => name);
   });
+  // The picker leaves out the alert's own service, but its name can still be typed.
+  const isTyped = (name = ''): boolean =>
+    [name, resourceName('service', name)].some((one) => one.toLowerCase() === service[0]?.toLowerCase());
   async function submit() {
-    if (action === BulkAction.MOVE && from.every((name) => name === service[0]))
+    if (action === BulkAction.MOVE && from.every(isTyped))
       throw new ConnectError(
         `${ids.length === 1 ? `${ids[0]} is` : 'These alerts are'} already in that service. Choose another service`,
         Code.InvalidArgument,
