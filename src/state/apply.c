@@ -91,6 +91,7 @@
 #include "state/outages/outage_requests.h"
 #include "state/outages/place_requests.h"
 #include "state/chat/messages/chat_matches.h"
+#include "state/chat/messages/chat_places.h"
 #include "state/contact_methods/contacts.h"
 #include "state/self_monitoring/distress.h"
 #include "state/notices/handoff_notes.h"

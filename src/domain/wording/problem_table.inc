@@ -159,6 +159,14 @@ PROBLEM(SLACK_APP_OUTDATED, PROVIDERS, WARNING, ADVICE, "guides/chat",
     "A Slack app lacks the scopes with which members are matched to users by email address",
     "paste the current manifest (watchfire provider slack-manifest) under App Manifest in Slack, and reinstall the app",
     ADDED_IN(9, UNCHANGED))
+PROBLEM(PROVIDER_SECRET_EXPIRING, PROVIDERS, WARNING, LOW, "runbooks/expiring-credentials",
+    "A provider's secret expires within 14 days, according to the date that an admin has entered",
+    "create a new secret, store it in the provider, and enter its expiry date",
+    ADDED_IN(10, UNCHANGED))
+PROBLEM(TEAMS_BOT_INCOMPLETE, PROVIDERS, WARNING, ADVICE, "guides/microsoft-teams",
+    "A Microsoft Teams bot has no public hostname, has never been called by Microsoft, or is in no team",
+    "finish the steps on the provider's page (watchfire provider setup)",
+    ADDED_IN(10, UNCHANGED))
 PROBLEM(BUTTONS_FAILING, PROVIDERS, WARNING, LOW, "reference/providers",
     "A provider sends pages, but a server cannot fetch its Telegram button presses, or cannot keep its [Socket Mode"
     " connection](../guides/chat.md#socket-mode) to Slack",

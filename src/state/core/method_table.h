@@ -323,9 +323,11 @@
     READ(Provider, GetProvider, VIEWER, PROVISIONAL, NULL, wf_query_provider) \
     READ(Provider, ListProviders, VIEWER, PROVISIONAL, NULL, wf_query_providers) \
     HANDLE(Provider, ListProviderKinds, VIEWER, PROVISIONAL, wf_list_provider_kinds) \
+    LOOK(Provider, GetProviderSetup, ADMIN, PROVISIONAL, wf_get_provider_setup, NO_QUERY) \
     HANDLE(Provider, TestProvider, ADMIN, PLAIN, wf_test_provider) \
     NODE(SOUNDING, sounding, PLAIN, wf_sounding_note) \
     NODE(CHAT_MEMBERS, chat_members, PLAIN, wf_chat_matches_update) \
+    NODE(CHAT_PLACES, chat_places, PLAIN, wf_chat_places_update) \
     WRITE(Vital, PushVital, RESPONDER, OLD_CLIENT | MONITORS, PUSH_VITAL, push_vital, wf_vital_push) \
     MAKE(Contact, CreateContact, VIEWER, PLAIN, CREATE_CONTACT, create_contact, wf_contact_create, wf_create_contact) \
     WRITE(Contact, VerifyContact, VIEWER, PLAIN, VERIFY_CONTACT, verify_contact, KEEPS("the count of wrong codes", wf_contact_verify)) \

@@ -80,9 +80,29 @@ static bool is_slack_channel(const char *s)
     return *s != '@' && !(strchr("UWD", *s) && made_of(s, DIGITS "ABCDEFGHIJKLMNOPQRSTUVWXYZ"));
 }
 
+static bool is_slack_member(const char *s)
+{
+    return *s == 'U' || *s == 'W';
+}
+
+static bool is_mattermost_member(const char *s)
+{
+    return *s == '@';
+}
+
 static bool is_mattermost_channel(const char *s)
 {
-    return *s != '@';
+    return !is_mattermost_member(s);
+}
+
+static bool is_teams_member(const char *s)
+{
+    return strncmp(s, "29:", 3) == 0 && s[3] != '\0' && made_of(s, PLAIN ":.+=");
+}
+
+static bool is_teams_channel(const char *s)
+{
+    return !is_teams_member(s);
 }
 
 static bool is_telegram_group(const char *s)
@@ -106,6 +126,14 @@ const struct wf_channel_info *wf_channel_of(Wf__Channel channel)
         .valid = is_name, .address = "", .example = NAME_EXAMPLE};
 
     return (size_t)channel < COUNT && all[channel].valid ? &all[channel] : &unknown;
+}
+
+Wf__Channel wf_chat_after(Wf__Channel channel)
+{
+    for (int i = (int)channel + 1; i < COUNT; i++)
+        if (all[i].chat)
+            return (Wf__Channel)i;
+    return WF__CHANNEL__UNSPECIFIED;
 }
 
 int64_t wf_channels_quiet(void)

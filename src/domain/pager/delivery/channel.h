@@ -24,6 +24,13 @@ enum wf_low_urgency_fit {
     WF_LOW_EMAIL,
 };
 
+// The room that a chat service can create for an incident.
+enum wf_incident_room {
+    WF_ROOM_PREPARED, // none: the incident takes one of the provider's incident_channels
+    WF_ROOM_CHANNEL, // a channel with invitations and a pinned brief, if the provider asks for that
+    WF_ROOM_THREAD,  // a thread that begins with the brief
+};
+
 enum { WF_THROTTLE_WINDOWS = 3 };
 
 struct wf_channel_info {
@@ -48,7 +55,24 @@ struct wf_channel_info {
     int chat_pause_ms;       // between two posts to a chat channel; 0: WF_CHAT_PAUSE_MS
     bool per_webhook; // each provider posts to one chat channel, so an address names a provider
 
-    bool chat;            // has chat commands
+    // A chat service with commands. Rules ask for these properties, and never for a service by name.
+    bool chat;
+    bool (*is_member)(const char *address); // the address is a person's account
+    const char *command;                    // what people type before a command
+    enum wf_incident_room incident_room;
+    int edit_interval_ms, edit_burst; // the pace of all edits together, and how many may go at once
+    bool matches_members;             // it confirms its members' email addresses
+    bool page_buttons;                // a direct message has buttons for its recipient
+    bool
+        signs_requests; // it proves each press, which has an ID; otherwise the button's token is the proof
+    bool forms;         // a command or a button can open a form
+    bool message_shortcuts; // a command can be run on a message
+    bool home_tab;
+    bool user_groups;                // they can follow schedules
+    bool has_places;                 // see state/chat/messages/chat_places.h
+    bool webhook_ignores_address;    // a provider may be a webhook that posts to its own channel
+    bool only_webhooks_reach_people; // its bots, which have a url, post only to channels
+
     bool quiet;           // wakes nobody
     bool workplace;       // a workplace chat, which people mute at night
     bool spoken;          // gets no updates
@@ -64,6 +88,11 @@ const struct wf_channel_info *wf_channel_of(Wf__Channel channel);
 int64_t wf_channels_quiet(void);
 int64_t wf_channels_workplace(void);
 int64_t wf_channels_spoken(void);
+
+// Returns the first chat service with commands after that channel, or UNSPECIFIED. Start with UNSPECIFIED.
+Wf__Channel wf_chat_after(Wf__Channel channel);
+#define WF_EACH_CHAT(chat)                                                                         \
+    for (Wf__Channel chat = WF__CHANNEL__UNSPECIFIED; ((chat) = wf_chat_after(chat));)
 
 // True if providers of the channel must have that field of Provider; or must or may have it.
 bool wf_channel_requires(Wf__Channel channel, const char *field);

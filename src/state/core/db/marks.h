@@ -217,7 +217,7 @@
 // A row with its own macro can be used in WF_MARK_SQL().
 #define WF_MARK_ROW_HELD(X) X(HELD, 35, "<number>", "", ALL, "the event that says that this contact method's pages are delayed")
 #define WF_MARK_ROW_PUBLISHED(X) X(PUBLISHED, 76, "|failure", "|<node>: <output>", ALL, "when the mirror was last written; 1 for why not since")
-#define WF_MARK_ROW_CHAT_MATCH(X) X(CHAT_MATCH, 4222, "<ID>", "ambiguous|missing scope|restricted", ALL, "1 for a Slack member who fits the same " \
+#define WF_MARK_ROW_CHAT_MATCH(X) X(CHAT_MATCH, 4222, "<ID>", "ambiguous|missing scope|restricted", ALL, "1 for a chat member who fits the same " \
       "user as another; for a provider that cannot read members; for an email contact method that a restricted " \
       "credential has verified")
 #define WF_MARK_ROW_DEACTIVATED(X) X(DEACTIVATED, 5370, "<user>", "|at|source", ALL, "the user's DepartureState; when " \

@@ -753,5 +753,24 @@ wf_migration_step wf_schema_steps[WF_SCHEMA_VERSION] = {
         "CREATE INDEX offboarded_duties_of ON offboarded_duties(user, batch)",
         // state/incident/tasks.h
         "ALTER TABLE tasks ADD action_number INTEGER NOT NULL DEFAULT 0",
+        // state/chat/messages/incident_channel.h. Its key gets the chat service, which was Slack.
+        "CREATE TABLE earlier_chat_incidents AS SELECT * FROM chat_incidents",
+        "DROP TABLE chat_incidents",
+        "CREATE TABLE chat_incidents(incident INTEGER NOT NULL, channel TEXT NOT NULL,"
+        " provider TEXT NOT NULL, brief TEXT NOT NULL, chat INTEGER NOT NULL,"
+        " PRIMARY KEY(incident, chat)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX chat_incidents_at ON chat_incidents(channel)",
+        "INSERT INTO chat_incidents SELECT *, 6 FROM earlier_chat_incidents",
+        "DROP TABLE earlier_chat_incidents",
+        // state/chat/messages/chat_places.h
+        "CREATE TABLE chat_services(provider TEXT PRIMARY KEY, url TEXT NOT NULL,"
+        " reached_at INTEGER NOT NULL) STRICT, WITHOUT ROWID",
+        "CREATE TABLE chat_places(provider TEXT NOT NULL, kind INTEGER NOT NULL, id TEXT NOT NULL,"
+        " team TEXT NOT NULL, name TEXT NOT NULL, PRIMARY KEY(provider, kind, id))"
+        " STRICT, WITHOUT ROWID",
+        "CREATE INDEX chat_places_of ON chat_places(provider, team)",
+        "CREATE TABLE chat_names(name TEXT NOT NULL COLLATE NOCASE, provider TEXT NOT NULL,"
+        " id TEXT NOT NULL, PRIMARY KEY(name, provider)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX chat_names_of ON chat_names(provider, id)",
     },
 };
