@@ -3,13 +3,9 @@
 
 It follows docs.slack.dev, and system.slack_mock checks it with Slack's own client. Nodes reach it through its proxy,
 which knows who connects and can drop their traffic. slack_interactions.py has the views, and what people do."""
-import asyncio
-import base64
-import contextlib
 import itertools
 import json
 import re
-import threading
 import time
 import types
 import uuid
@@ -17,7 +13,8 @@ import uuid
 from aiohttp import WSMsgType, web
 
 from . import block_kit
-from .slack_interactions import APP, SIGNING_SECRET, TEAM, ApiError, Interactions, wait as _wait  # noqa: F401
+from .proxied_mock import ProxiedMock, wait as _wait
+from .slack_interactions import APP, SIGNING_SECRET, TEAM, ApiError, Interactions  # noqa: F401
 from .slack_limits import MethodLimits, RateLimited
 from .slack_members import Members
 
@@ -51,70 +48,22 @@ class Message:
         return "<%s in %s: %r>" % (self.ts, self.channel.name, self.content)
 
 
-class Slack(Interactions, Members):
-    """tls is a server's SSLContext; without it the mock speaks plain HTTP. The proxy hands connections that are not for
-    the mock to the proxy at the loopback port next_proxy, or refuses them.
-
-    post_signed(path, body, headers) -> (status, text) replaces Socket Mode if it is set. cut_off has the names of nodes
-    whose traffic the proxy drops. problems lists the rules of Slack that the app has broken."""
+class Slack(Interactions, Members, ProxiedMock):
+    """post_signed(path, body, headers) -> (status, text) replaces Socket Mode if it is set. problems lists the rules of
+    Slack that the app has broken."""
 
     def __init__(self, tls=None, next_proxy=None):
         super().__init__()
         self.channels, self.users, self.groups = {}, {BOT}, {}
         self.people, self.withheld_scopes = {}, set()
-        self.calls, self.problems, self.connections, self.cut_off = [], [], [], set()
+        self.calls, self.problems, self.connections = [], [], []
         self.manifest = self.post_signed = None
         self.limits, self.only_admins_edit_groups = MethodLimits(self.problems), False
-        self._next_proxy, self._faults, self._tickets, self._nodes = next_proxy, {}, set(), {}
+        self._faults, self._tickets = {}, set()
         self._numbers = itertools.count(1)
-        self._loop = asyncio.new_event_loop()
-        threading.Thread(target=self._loop.run_forever, daemon=True).start()
-        self._run(self._listen(tls))
-        self.url = "%s://127.0.0.1:%d" % ("https" if tls else "http", self.port)
+        self.serve([web.post("/api/{method}", self._on_call), web.post("/respond/{trigger}", self._on_response),
+                    web.get("/link/", self._on_socket)], tls, next_proxy)
         self.add_channel("pages")
-
-    def _run(self, coroutine):
-        return asyncio.run_coroutine_threadsafe(coroutine, self._loop).result(60)
-
-    async def _listen(self, tls):
-        app = web.Application()
-        app.add_routes([web.post("/api/{method}", self._on_call), web.post("/respond/{trigger}", self._on_response),
-                        web.get("/link/", self._on_socket)])
-        runner = web.AppRunner(app, access_log=None)
-        await runner.setup()
-        await web.TCPSite(runner, "127.0.0.1", 0, ssl_context=tls).start()
-        self.port = runner.addresses[0][1]
-        self._proxy = await asyncio.start_server(self._on_tunnel, "127.0.0.1", 0)
-        self._tunnels = set()
-
-    # --- the proxy ---
-
-    def environment(self, node):
-        port = self._proxy.sockets[0].getsockname()[1]
-        return ["env", "no_proxy=", "NO_PROXY=", "https_proxy=http://%s:x@127.0.0.1:%d" % (node, port)]
-
-    async def _on_tunnel(self, reader, writer):
-        self._tunnels.add(asyncio.current_task())
-        with contextlib.suppress(OSError, asyncio.IncompleteReadError), contextlib.closing(writer):
-            head = await reader.readuntil(b"\r\n\r\n")
-            node = base64.b64decode(re.search(rb"Proxy-Authorization: Basic (\S+)", head)[1]).decode().split(":")[0]
-            ours = head.split()[1] == b"127.0.0.1:%d" % self.port
-            if not ours and not self._next_proxy:
-                return writer.write(b"HTTP/1.1 403 Forbidden\r\n\r\n")
-            far_reader, far_writer = await asyncio.open_connection("127.0.0.1", self.port if ours else self._next_proxy)
-            self._nodes[far_writer.get_extra_info("sockname")[1]] = node
-            if not ours:
-                far_writer.write(head)
-            elif node not in self.cut_off:
-                writer.write(b"HTTP/1.1 200 OK\r\n\r\n")
-            await asyncio.gather(self._copy(node, reader, far_writer), self._copy(node, far_reader, writer))
-        self._tunnels.discard(asyncio.current_task())
-
-    async def _copy(self, node, reader, writer):
-        with contextlib.suppress(OSError), contextlib.closing(writer):
-            while data := await reader.read(65536):
-                if node not in self.cut_off:
-                    writer.write(data)
 
     # --- the workspace ---
 
@@ -139,11 +88,11 @@ class Slack(Interactions, Members):
         return _wait(lambda: "the channel %s among %s" % (where, [c.name for c in self.channels.values()]),
                      lambda: self._find(where))
 
-    def message(self, where, pattern="", button=None):
+    def message(self, where, pattern="", button=None, seconds=60):
         """Waits for a message whose text matches, and returns the newest."""
         messages = self.channel(where).messages
         return _wait(lambda: "%r with the button %s among %s" % (pattern, button, messages), lambda: [
-            m for m in messages if re.search(pattern, m.content) and (not button or button in m.buttons)])[-1]
+            m for m in messages if re.search(pattern, m.content) and (not button or button in m.buttons)], seconds)[-1]
 
     def say(self, user, where, text):
         return self._post(self.channel(where), user, dict(text=text))
@@ -361,9 +310,7 @@ class Slack(Interactions, Members):
             raise web.HTTPUnauthorized()
         self._tickets.remove(request.query["ticket"])
         socket = web.WebSocketResponse(compress=False, timeout=1)
-        connection = types.SimpleNamespace(
-            socket=socket, node=self._nodes.get(request.transport.get_extra_info("peername")[1]),
-            transport=request.transport)
+        connection = types.SimpleNamespace(socket=socket, node=self._node_of(request), transport=request.transport)
         await socket.prepare(request)
         if len(self.connections) >= MOST_CONNECTIONS:
             await socket.send_json(dict(type="disconnect", reason="too_many_websockets"))

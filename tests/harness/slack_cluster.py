@@ -1,57 +1,31 @@
 # SPDX-License-Identifier: Apache-2.0
 """Three nodes and the Slack workspace of harness/slack.py. The other providers are those of harness/providers.py."""
-import http.client
 import json
 import pathlib
 import re
-import shlex
-import ssl
-import subprocess
 
-from harness.lib import RESPONDER, InitCluster, check, wait_for, watchfire
+from harness.chat_cluster import ChatCluster
+from harness.lib import RESPONDER, check, wait_for
 from harness.slack import APP_TOKEN, BOT_TOKEN, SIGNING_SECRET, Slack
 from harness.slack_types import type_errors
-from harness.pager_cluster import PUBLIC, Pager
+from harness.pager_cluster import PUBLIC
 
 
-class SlackCluster(Pager):
+class SlackCluster(ChatCluster):
     """With Socket Mode, the cluster has no public hostname. Otherwise Slack sends signed requests to the leader."""
 
     def __init__(self, socket_mode=True, probe_seconds=600):
-        super().__init__("  provider_probe_seconds: %d\n  last_gasp_seconds: 6\n" % probe_seconds)
-        self.slack = Slack(self.world.tls, self.world.proxy.server_port)
-        self.slack.post_signed = None if socket_mode else self.post_from_slack
+        super().__init__(probe_seconds)
+        self.chat = self.slack = Slack(self.world.tls, self.world.proxy.server_port)
+        self.slack.post_signed = None if socket_mode else self.request
         for node in self.nodes if socket_mode else []:
             config = pathlib.Path(node.config)
             config.write_text(config.read_text().replace('  public_url: "%s"\n' % PUBLIC, ""))
-
-    def __exit__(self, kind, *rest):
-        super().__exit__(kind, *rest)
-        if self.slack.problems:
-            print("Slack would refuse: %s" % self.slack.problems)
-        check(kind or not self.slack.problems, "the app breaks Slack's rules")
 
     def check_types(self):
         """Checks everything that Slack was sent so far against its own types."""
         errors = type_errors(self.slack.shown)
         check(not errors, errors)
-
-    def start_node(self, node, prefix=()):
-        InitCluster.start_node(self, node, [*self.slack.environment(node.name), *prefix])
-
-    def post_from_slack(self, path, body, headers):
-        connection = http.client.HTTPSConnection(self.leader().admin,
-                                                 context=ssl.create_default_context(cafile=self.ca), timeout=60)
-        connection.request("POST", path, body, headers)
-        answer = connection.getresponse()
-        return answer.status, answer.read().decode()
-
-    def wf(self, line, given="", user="root"):
-        out = subprocess.check_output([watchfire.binary("watchfire"), "--config",
-                                       "%s/users/%s/config.yaml" % (self.made, user),
-                                       "--timeout", "60"] + shlex.split(line), input=given.encode()).decode()
-        print("$ watchfire %s\n%s" % (line, out), end="", flush=True)
-        return out
 
     def connect_slack(self, **fields):
         """Installs the app from Watchfire's manifest, and creates the provider "slack" with these fields."""

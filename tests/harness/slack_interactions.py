@@ -15,6 +15,7 @@ import uuid
 from aiohttp import web
 
 from . import block_kit
+from .proxied_mock import wait
 
 SIGNING_SECRET, TEAM, APP = "mock-signing-secret", "T0MOCK", "A0MOCK"
 RESPONSES_PER_URL, VIEW_BYTES = 5, 250_000
@@ -22,14 +23,6 @@ RESPONSES_PER_URL, VIEW_BYTES = 5, 250_000
 
 class ApiError(Exception):
     pass
-
-
-def wait(what, condition, seconds=60):
-    end = time.monotonic() + seconds
-    while not (result := condition()):
-        assert time.monotonic() < end, "waited %d s for %s" % (seconds, what() if callable(what) else what)
-        time.sleep(0.02)
-    return result
 
 
 class Reply:
@@ -49,6 +42,11 @@ class Reply:
     @property
     def text(self):
         return block_kit.text_of(self.response)
+
+    @property
+    def texts(self):
+        """Everything that the person has been shown so far."""
+        return [block_kit.text_of(response) for response in self.responses]
 
     @property
     def message(self):
@@ -211,6 +209,11 @@ class Interactions:
         if message and not hasattr(message, "ephemeral"):
             payload.update(message=message.as_json())
         return payload
+
+    @staticmethod
+    def mention(member):
+        """Returns what stands for a mention in the text of command()."""
+        return "<@%s|%s>" % (member, member.removeprefix("U0").lower())
 
     def command(self, user, text, where="#pages", via=None):
         channel = self.channel(where)

@@ -133,7 +133,7 @@ def in_slack():
 
 
 def post(path, body):
-    status, text = c.post_from_slack(path, body, {})
+    status, text = c.request(path, body, {})
     print(text, flush=True)
     return json.loads(text) if status == 200 else status
 

@@ -97,11 +97,11 @@ def in_mattermost() -> None:
     c.person("mia", mattermost="@mia")
     c.wf("provider create bot mattermost --url https://localhost/mattermost/bot")
     c.call("ProviderService/SetProviderSecret", name="bot", secret=SECRET + " proof")
-    brief = json.loads(c.post_from_slack("/chat/command/bot", urllib.parse.urlencode(dict(
+    brief = json.loads(c.request("/chat/command/bot", urllib.parse.urlencode(dict(
         token="proof", user_name="mia", channel_id="room1", trigger_id="1", text="brief INC-2")), {})[1])
     actions = brief["attachments"][0]["actions"]
     button = next(b for b in actions if b["name"] == "End the hold of eu-west-1")["integration"]
-    answer = c.post_from_slack(button["url"].removeprefix(PUBLIC), json.dumps(dict(
+    answer = c.request(button["url"].removeprefix(PUBLIC), json.dumps(dict(
         user_name="mia", channel_id="room1", trigger_id=uuid.uuid4().hex, context=button["context"])), {})
     shows(json.loads(answer[1])["ephemeral_text"], "INC-2 no longer holds eu-west-1")
 

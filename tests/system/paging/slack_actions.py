@@ -102,7 +102,7 @@ def home_tab():
     step("Slack checks the request URL; other tabs and unknown members get no list")
     challenge = json.dumps(dict(type="url_verification", challenge="3eZb"))
     check(slack.post("/chat/event", challenge) == dict(challenge="3eZb"), "the challenge")
-    check(c.post_from_slack("/chat/event", challenge, {})[0] == 403, "an unsigned request is answered")
+    check(c.request("/chat/event", challenge, {})[0] == 403, "an unsigned request is answered")
     slack.open_tab(stranger, "messages")
     unknown = slack.home(stranger)
     check("INC-" not in unknown.content and not block_kit.buttons(unknown.fields), unknown.content)
@@ -141,7 +141,7 @@ def in_mattermost():
     check([a["name"] for a in actions] == ["Acknowledge", "Resolve", MENU], str(actions))
 
     def select(value):
-        return c.post_from_slack(actions[2]["integration"]["url"].removeprefix(PUBLIC), json.dumps(dict(
+        return c.request(actions[2]["integration"]["url"].removeprefix(PUBLIC), json.dumps(dict(
             user_name="mia", channel_id="room1", trigger_id=uuid.uuid4().hex,
             context=dict(actions[2]["integration"]["context"], selected_option=value))), {})
 
@@ -152,7 +152,7 @@ def in_mattermost():
     shows(choose("Snooze…"), alert + " is snoozed until")
     shows(choose("Reassign…"), "type: reassign %s WHO" % alert)
     shows(choose("Declare an incident…"), "type: declare %s sev2" % alert)
-    shows(c.post_from_slack("/chat/command/bot", urllib.parse.urlencode(dict(
+    shows(c.request("/chat/command/bot", urllib.parse.urlencode(dict(
         token="proof", user_name="mia", channel_id="room1", trigger_id="1", text="reassign %s to bob" % alert)), {})[1],
           "Bob is paged")
 
