@@ -9,8 +9,8 @@
 #include "proto/arena.h"
 #include "state/paging.h"
 
-// Only the secret tells a Slack bot from an incoming webhook.
-static bool is_slack_bot(struct wf_api *api, const char *name)
+// Only the secret tells a bot from an incoming webhook.
+static bool is_bot_token(struct wf_api *api, const char *name)
 {
     const Wf__Provider *provider;
     struct wf_bytes sealed;
@@ -27,11 +27,11 @@ static bool is_slack_bot(struct wf_api *api, const char *name)
     return is_bot;
 }
 
-// Slack's incoming webhooks ignore the address, and post to their own channel.
+// Incoming webhooks ignore the address, and post to their own channel.
 static bool only_bots_have_sent(struct wf_api *api, const Wf__Page *p)
 {
     for (size_t i = 0; i < p->n_attempts; i++)
-        if (!is_slack_bot(api, p->attempts[i]->provider))
+        if (!is_bot_token(api, p->attempts[i]->provider))
             return false;
     return true;
 }
@@ -46,7 +46,7 @@ bool wf_link_is_personal(struct wf_api *api, struct wf_arena *a, uint64_t page)
     const struct wf_channel_info *channel = wf_channel_of(d->page->channel);
     if (channel->is_shared && channel->is_shared(d->address))
         return false;
-    if (d->page->channel != WF__CHANNEL__SLACK)
+    if (!channel->webhook_ignores_address)
         return true;
     const Wf__Page *copy = wf_arena_clone(a, &d->page->base);
     return copy && only_bots_have_sent(api, copy);

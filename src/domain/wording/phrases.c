@@ -3,12 +3,22 @@
 #include "domain/wording/rules.h"
 #include "proto/on_call_label.h"
 
-static const struct wf_phrase channels[] = {
-    {"SMS", "SMS"},         {"PUSHOVER", "Pushover"},     {"BARK", "Bark"},
-    {"SLACK", "Slack"},     {"MATTERMOST", "Mattermost"}, {"TELEGRAM", "Telegram"},
-    {"DISCORD", "Discord"}, {"TEAMS", "Microsoft Teams"}, {"GOOGLE_CHAT", "Google Chat"},
-    {"MATRIX", "Matrix"},   {"WEB_PUSH", "browser push"}, {"VOICE", "voice call"},
-    {"EXEC", "script"},     {"$", "{1:lower}"},           {0}};
+static const struct wf_phrase channels[] = {{"SMS", "SMS"},
+                                            {"PUSHOVER", "Pushover"},
+                                            {"BARK", "Bark"},
+                                            {"SLACK", "Slack"},
+                                            {"MATTERMOST", "Mattermost"},
+                                            {"TELEGRAM", "Telegram"},
+                                            {"DISCORD", "Discord"},
+                                            {"TEAMS", "Microsoft Teams"},
+                                            {"GOOGLE_CHAT", "Google Chat"},
+                                            {"MATRIX", "Matrix"},
+                                            {"WEB_PUSH", "browser push"},
+                                            {"VOICE", "voice call"},
+                                            {"EXEC", "script"},
+                                            {"TEAMS_BOT", "Microsoft Teams bot"},
+                                            {"$", "{1:lower}"},
+                                            {0}};
 
 // Stored text says "node". Use this list only for sentences about servers that quote no user's text.
 static const struct wf_phrase servers[] = {{"Node $ *", "Server {1} {2:server}"},

@@ -164,7 +164,7 @@ PROBLEM(PROVIDER_SECRET_EXPIRING, PROVIDERS, WARNING, LOW, "runbooks/expiring-cr
     "create a new secret, store it in the provider, and enter its expiry date",
     ADDED_IN(10, UNCHANGED))
 PROBLEM(TEAMS_BOT_INCOMPLETE, PROVIDERS, WARNING, ADVICE, "guides/microsoft-teams",
-    "A Microsoft Teams bot has no public hostname, has never been called by Microsoft, or is in no team",
+    "A Microsoft Teams bot has no public hostname, has never been called by Microsoft, is in no team, or does not know its channel",
     "finish the steps on the provider's page (watchfire provider setup)",
     ADDED_IN(10, UNCHANGED))
 PROBLEM(BUTTONS_FAILING, PROVIDERS, WARNING, LOW, "reference/providers",

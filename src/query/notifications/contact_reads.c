@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The part of contacts.h that lists contact methods.
 #include "state/auth/grants.h"
+#include "domain/pager/delivery/channel.h"
 #include "state/core/db/rows.h"
 #include "state/core/due.h"
 #include "state/core/queries/page.h"
@@ -8,6 +9,20 @@
 #include "state/chat/messages/chat_matches.h"
 #include "state/contact_methods/contacts.h"
 #include "state/outbox/page_log.h"
+
+static void add_matches(struct wf_state_reader *r, const char *user,
+                        Wf__ListContactsResponse *answer)
+{
+    answer->matched_channels =
+        wf_arena_calloc(&r->arena, wf__channel__descriptor.n_values, sizeof(Wf__Channel));
+    WF_EACH_CHAT (chat) {
+        const Wf__Contact *match = wf_chat_match_of(r->db, &r->arena, chat, user);
+        if (match)
+            answer->matched_channels[answer->n_matched_channels++] = chat;
+        if (match && chat == WF__CHANNEL__SLACK)
+            answer->matched_slack_member = match->address;
+    }
+}
 
 int wf_query_contacts(struct wf_state_reader *r, const Wf__ListContactsRequest *req,
                       ProtobufCMessage **out, struct wf_err *err)
@@ -37,8 +52,7 @@ int wf_query_contacts(struct wf_state_reader *r, const Wf__ListContactsRequest *
         answer->contacts[answer->n_contacts++] = c;
     }
     wf_db_done(q);
-    const Wf__Contact *match = wf_chat_match_of(r->db, &r->arena, req->user);
-    answer->matched_slack_member = match ? match->address : "";
+    add_matches(r, req->user, answer);
     answer->next_page_token = wf_page_next(&page, &r->arena);
     *out = &answer->base;
     return WF_OK;

@@ -155,6 +155,7 @@ static Wf__Delivery *envelope_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
     d->answerable_ms = c && !c->disabled ? wf_outbox_answerable(db, p) : 0;
     if (d->provider && d->provider->one_way)
         p->reply_code = 0;
+    wf_chat_locate(db, a, d);
     return d;
 }
 
@@ -180,7 +181,7 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
 
     d->first_sms = p->channel == WF__CHANNEL__SMS && is_first_message(db, a, p);
     if (p->post && p->post->group)
-        d->members = wf_chat_members(db, a, p->text);
+        d->members = wf_chat_members(db, a, p->channel, p->text);
     d->alert = wf_alert_read(db, a, (int64_t)p->alert);
     if (d->alert && d->alert->latest) // pages show the source's latest text
         *d->alert->signal = wf_signal_current(d->alert);

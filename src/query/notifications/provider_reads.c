@@ -6,6 +6,7 @@
 #include "domain/pager/delivery/channel.h"
 #include "domain/pager/normalize.h"
 #include "proto/arena.h"
+#include "state/chat/messages/chat.h"
 #include "state/core/resources/display_names.h"
 #include "state/core/queries/reader.h"
 #include "state/core/resources/things.h"
@@ -46,7 +47,8 @@ static int choose_recipient(struct wf_state_reader *r, const char *user, Wf__Del
     typed.address = d->address;
     wf_normalize(&typed.base, &r->arena);
     d->address = typed.address;
-    if (strlen(d->address) > WF_CONTACT_ADDRESS_MAX || !info->valid(d->address))
+    if (strlen(d->address) > WF_CONTACT_ADDRESS_MAX ||
+        (!info->has_places && !info->valid(d->address)))
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_BAD_CONTACT,
                               "address: a recipient for %s looks like %s", info->label,
                               info->example);
@@ -80,7 +82,9 @@ int wf_state_test_delivery(struct wf_state_reader *r, const Wf__TestProviderRequ
                                     wf_display_name_of(r->db, a, "provider", q->name));
     d->page->attempts = wf_arena_grow(a, NULL, d->page->n_attempts++, attempt);
     attempt->provider = d->provider->name;
-    return wf_reader_end(r, begun, choose_recipient(r, user, d, err), err);
+    int rc = choose_recipient(r, user, d, err);
+    wf_chat_locate(r->db, a, d);
+    return wf_reader_end(r, begun, rc, err);
 }
 
 bool wf_state_next_polled(struct wf_state_reader *r, Wf__Channel channel, const char *after,

@@ -5,6 +5,7 @@
 
 #include "base/limits/alerts.h"
 #include "base/limits/state.h"
+#include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/reply.h"
 #include "domain/pager/delivery/way.h"
 #include "proto/fields.h"
@@ -445,8 +446,9 @@ void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
     const Wf__Contact *contact = wf_contact_at(op, p->channel, c->member);
     const Wf__Actor *by =
         contact && !contact->disabled ? wf_answering_actor(op, contact->user) : NULL;
-    // Slack signs each press. Mattermost's proof is the token in the message.
-    if (!need_no_leak(op, p, p->channel == WF__CHANNEL__SLACK ? op->time : made_at(op, p)) ||
+    // Unless the service signs each press, the proof is the token in the message.
+    if (!need_no_leak(op, p,
+                      wf_channel_of(p->channel)->signs_requests ? op->time : made_at(op, p)) ||
         (by && (!wf_need_trusted_contact(op, contact) ||
                 !may_press_v9(op, (int64_t)p->alert, by, c->answer))))
         return;

@@ -79,7 +79,7 @@ Wf__Contact *wf_contact_find(struct wf_db *db, struct wf_arena *a, Wf__Channel c
                                 " AND code = 0 ORDER BY id",
                                 "si", address, (int64_t)channel));
 
-    return c || channel != WF__CHANNEL__SLACK ? c : wf_chat_match_at(db, a, address);
+    return c ? c : wf_chat_match_at(db, a, channel, address);
 }
 
 bool wf_user_responds(struct wf_db *db, const char *user)
@@ -152,7 +152,7 @@ static void put(struct wf_op *op, int action, Wf__Contact *c, const char *what)
     c->address = address;
     struct wf_bytes doc = wf_row_pack(op->arena, &c->base);
     wf_waking_note(op, c);
-    if (c->channel == WF__CHANNEL__SLACK)
+    if (wf_channel_of(c->channel)->user_groups)
         wf_chat_groups_look(op);
     wf_db_run(&op->s->db, "UPDATE contacts SET doc = ? WHERE id = ?", "bi", doc.data, doc.len,
               wf_contact_number(c->id));
@@ -189,7 +189,7 @@ static void erase(struct wf_op *op, const Wf__Contact *c)
     wf_outbox_look_at_contact(op, number);
     if (c->verified)
         wf_alerts_look_for(op, c->user);
-    if (c->channel == WF__CHANNEL__SLACK)
+    if (wf_channel_of(c->channel)->user_groups)
         wf_chat_groups_look(op);
     wf_grant_forget(op, WF_GRANT_CONTACT, c->id);
     wf_marks_drop(&op->s->db, WF_MARK_CHAT_MATCH, c->id);
@@ -202,7 +202,8 @@ void wf_contacts_drop(struct wf_op *op, const char *user)
 
     for (size_t i = 0; i < n; i++)
         erase(op, all[i]);
-    wf_chat_matches_drop(op, user);
+    WF_EACH_CHAT (chat)
+        wf_chat_match_drop(op, chat, user);
     wf_marks_drop(&op->s->db, WF_MARK_ANSWERED, user);
     if (wf_has_schema(op, WF_SCHEMA_6)) // a new account with this name has lost nothing
         wf_marks_drop(&op->s->db, WF_MARK_WORKED,
@@ -485,15 +486,18 @@ static bool gives_rules(const Wf__UpdateContactRequest *r)
 
 static void add_verified(struct wf_op *op, Wf__Contact *c, const char *on);
 
-// Slack has confirmed the matched member's email address, so no code is needed.
+// The service has confirmed the matched member's email address, so no code is needed.
 static void add_matched_member(struct wf_op *op, Wf__Contact *c)
 {
-    const Wf__Contact *match = wf_chat_match_of(&op->s->db, op->arena, c->user);
+    const Wf__Contact *match = wf_chat_match_of(&op->s->db, op->arena, c->channel, c->user);
+    const struct wf_channel_info *chat = wf_channel_of(c->channel);
 
     if (!match) {
         wf_refuse_field(op, WF_WHY_REQUIRED, "address", 0,
-                        "no Slack member has a verified email address of %s: enter the member ID",
-                        wf_named(op, "user", c->user));
+                        "no %s member has a verified email address of %s: %s", chat->service,
+                        wf_named(op, "user", c->user),
+                        chat->has_places ? "send the bot any message, and try again"
+                                         : "enter the member ID");
         return;
     }
     c->address = match->address;
@@ -501,7 +505,7 @@ static void add_matched_member(struct wf_op *op, Wf__Contact *c)
     if (!wf_fits(op) || !need_room(op, c))
         return;
     add_verified(op, c, NULL);
-    wf_chat_matches_drop(op, c->user);
+    wf_chat_match_drop(op, c->channel, c->user);
     WF_ANSWER(op, Wf__CreateContactResponse, wf__create_contact_response__init)->contact = c;
 }
 
@@ -528,7 +532,8 @@ void wf_contact_create(struct wf_op *op, const Wf__CreateContactCommand *cmd)
     wf_update(op, &c->base, &given->base, NULL, changeable);
     c->own_rules = c->own_rules || c->n_rules > 0;
     follow_defaults(op, c);
-    if (c->channel == WF__CHANNEL__SLACK && !*c->address && wf_has_schema(op, WF_SCHEMA_9)) {
+    if (wf_channel_of(c->channel)->matches_members && !*c->address &&
+        wf_has_schema(op, WF_SCHEMA_9)) {
         add_matched_member(op, c);
         return;
     }

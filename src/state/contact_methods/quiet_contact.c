@@ -90,7 +90,16 @@ const Wf__Contact *wf_next_quiet_contact(struct wf_op *op, const Wf__Page *faile
 
 const Wf__Contact *wf_matched_contact(struct wf_op *op, const char *user)
 {
-    const Wf__Contact *account = wf_slack_account_of(&op->s->db, op->arena, user);
+    struct wf_db *db = &op->s->db;
+    const Wf__Contact *unserved = NULL;
 
-    return account && account->matched ? account : NULL;
+    WF_EACH_CHAT (chat) {
+        const Wf__Contact *account = wf_chat_account_of(db, op->arena, chat, user);
+        if (!account || !account->matched)
+            continue;
+        if (wf_db_int(db, 0, "SELECT 1 FROM providers WHERE channel = ?", "i", (int64_t)chat))
+            return account;
+        unserved = unserved ? unserved : account;
+    }
+    return unserved;
 }

@@ -18,7 +18,8 @@ const Wf__Contact *wf_next_silent_contact(struct wf_op *op, const char *user,
 const Wf__Contact *wf_silent_contact_with_provider(struct wf_op *op, const char *user);
 // Returns the method that gets the message after that page has failed, or NULL. It is never one that would ring.
 const Wf__Contact *wf_next_quiet_contact(struct wf_op *op, const Wf__Page *failed);
-// Returns the user's matched Slack account (chat_matches.h), or NULL. It gets notices, and never a page.
+// Returns the user's matched chat account (chat_matches.h), or NULL. It gets notices, and never a page. A match outlives
+// its provider, so a service that has one comes first.
 const Wf__Contact *wf_matched_contact(struct wf_op *op, const char *user);
 
 #endif

@@ -5,6 +5,7 @@
 
 #include "base/limits/outbound.h"
 #include "domain/pager/delivery/channel.h"
+#include "state/chat/messages/chat_places.h"
 #include "state/core/queries/audience.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
@@ -271,9 +272,14 @@ static void add_channels(struct search *s)
 
     while (wf_db_next(s->db, q))
         add_channel(s, wf_db_text(q, 0), wf_db_text(q, 1), NULL);
-    if (wf_incident_channel_read(s->db, s->a, (uint64_t)s->number, &own))
-        add_channel(s, wf_channel_of(WF__CHANNEL__SLACK)->chat_prefix,
-                    *own.id ? own.id : s->inc->id, "The incident's Slack channel");
+    WF_EACH_CHAT (c) {
+        const struct wf_channel_info *chat = wf_channel_of(c);
+        if (wf_incident_channel_read(s->db, s->a, c, (uint64_t)s->number, &own))
+            add_channel(
+                s, chat->chat_prefix, *own.id ? own.id : s->inc->id,
+                wf_arena_printf(s->a, "The incident's %s %s", chat->service,
+                                chat->incident_room == WF_ROOM_THREAD ? "thread" : "channel"));
+    }
     if (s->inc->drill)
         return;
     q = wf_db_query(s->db, "SELECT name, channel FROM providers WHERE channel > 0 ORDER BY name",
@@ -284,8 +290,11 @@ static void add_channels(struct search *s)
             chat->chat_prefix
                 ? (void *)wf_thing_find(s->db, s->a, &wf_kind_provider, wf_db_text(q, 0))
                 : NULL;
-        if (p && *p->chat_channel)
-            add_channel(s, chat->chat_prefix, chat->per_webhook ? p->name : p->chat_channel, NULL);
+        if (!p || !*p->chat_channel)
+            continue;
+        const char *name = chat->per_webhook ? p->name : p->chat_channel;
+        add_channel(s, chat->chat_prefix, wf_chat_channel_id(s->db, s->a, p->channel, name),
+                    wf_arena_printf(s->a, "Chat channel %s", name));
     }
 }
 

@@ -219,6 +219,9 @@ static const struct {
     // Copied whole.
     {"alerting_services", "1"},
     {"calendars", "1"},
+    {"chat_names", "1"},
+    {"chat_places", "1"},
+    {"chat_services", "1"},
     {"clocks", "1"},
     {"conditions", "1"},
     {"contacts", "1"},

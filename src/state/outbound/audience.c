@@ -5,6 +5,7 @@
 #include "base/limits/state.h"
 #include "base/text/words.h"
 #include "domain/pager/bulletin.h"
+#include "domain/pager/delivery/channel.h"
 #include "domain/pager/match/signal.h"
 #include "state/auth/grants.h"
 #include "state/core/events/events.h"
@@ -89,9 +90,10 @@ static void add_webhooks(struct audience *to, const Wf__Incident *inc, const cha
 static void add_chat(struct audience *to, uint64_t incident, bool announced)
 {
     struct wf_incident_channel created;
-    bool own = wf_incident_channel_read(to->db, to->a, incident, &created) && *created.id;
-    bool general = false;
+    bool own = false, general = false;
 
+    WF_EACH_CHAT (chat)
+        own |= wf_incident_channel_read(to->db, to->a, chat, incident, &created) && *created.id;
     for (sqlite3_stmt *q = all_of(to->db, WF__CONFIG_CHANGED__THING_PROVIDER);
          wf_db_next(to->db, q);) {
         const Wf__Provider *p = wf_row_doc(to->db, to->a, &wf__provider__descriptor, q);

@@ -53,7 +53,8 @@ static void check_chat(struct wf_op *op, const Wf__Stakeholder *s)
                         p->name);
     else if (wf_need_line(op, "chat_channel", s->chat_channel, !channel->per_webhook,
                           WF_CHANNEL_MAX) &&
-             !channel->per_webhook && wf_contact_fault(p->channel, s->chat_channel))
+             !channel->per_webhook && !channel->has_places &&
+             wf_contact_fault(p->channel, s->chat_channel))
         wf_refuse_field(op, WF_WHY_BAD_CONTACT, "chat_channel", 0,
                         "the chat channel must look like %s", channel->example);
 }

@@ -38,11 +38,12 @@ static size_t select_webhook(struct wf_db *db, struct wf_arena *a, const Wf__Pag
 static size_t select_suitable(const Wf__Page *p, struct wf_way_provider *out, size_t all)
 {
     bool personal = !p->post || p->post->action == WF__CHAT_ACTION__PROMPT;
+    bool split = wf_channel_of(p->channel)->only_webhooks_reach_people;
     size_t n = 0;
 
     for (size_t i = 0; i < all; i++)
         if (*p->provider ? strcmp(p->provider, out[i].m->name) == 0
-                         : p->channel == WF__CHANNEL__MATTERMOST && personal == !*out[i].m->url)
+                         : split && personal == !*out[i].m->url)
             out[n++] = out[i];
     return n > 0 || *p->provider ? n : all;
 }

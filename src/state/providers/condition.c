@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "domain/pager/delivery/way.h"
+#include "state/chat/messages/chat_places.h"
 #include "state/core/db/marks.h"
 #include "state/core/due.h"
 #include "state/core/queries/reader.h"
@@ -153,6 +154,7 @@ static Wf__ProviderCondition *condition_of(struct wf_state_reader *r, const char
 
     c->provider = name;
     c->cannot_match_members = wf_chat_matches_lack_scope(r->db, name);
+    wf_chat_places_describe(r->db, &r->arena, c);
     c->no_compliance_profile = wf_mark(r->db, WF_MARK_NO_COMPLIANCE_PROFILE, name, "") != 0;
     while (wf_db_next(r->db, q)) {
         wf_unix_ms good = sqlite3_column_int64(q, 1), bad = sqlite3_column_int64(q, 2);

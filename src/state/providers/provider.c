@@ -7,9 +7,11 @@
 #include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/contact.h"
 #include "domain/pager/delivery/mail_address.h"
+#include "domain/pager/time/dates.h"
 #include "proto/names.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
+#include "state/chat/messages/chat_places.h"
 #include "state/core/near.h"
 #include "state/core/key_marks.h"
 #include "state/core/refuse.h"
@@ -71,7 +73,8 @@ static bool is_moved(const Wf__Provider *before, const Wf__Provider *p)
            strcmp(before->sip_domain, p->sip_domain) != 0 ||
            strcmp(before->dial_format, p->dial_format) != 0 ||
            strcmp(before->oauth_token_url, p->oauth_token_url) != 0 ||
-           (p->no_tls && !before->no_tls);
+           strcmp(before->tenant_id, p->tenant_id) != 0 ||
+           strcmp(before->client_id, p->client_id) != 0 || (p->no_tls && !before->no_tls);
 }
 
 static void check_accepted(struct wf_op *op, const Wf__Provider *p, const char *field, bool set)
@@ -138,6 +141,39 @@ static void check_chat_service(struct wf_op *op, const Wf__Provider *p)
     check_room(op, p, "chat_channel", p->chat_channel);
     for (size_t i = 0; i < p->n_incident_channels; i++)
         check_room(op, p, "incident_channels", p->incident_channels[i]);
+}
+
+static bool is_guid(const char *s)
+{
+    static const char shape[] = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
+
+    for (size_t i = 0; shape[i]; i++)
+        if (!s[i] || !strchr(shape[i] == '-' ? "-" : "0123456789abcdefABCDEF", s[i]))
+            return false;
+    return strlen(s) == strlen(shape);
+}
+
+static void check_guid(struct wf_op *op, const Wf__Provider *p, const char *field, const char *s,
+                       const char *label)
+{
+    check_accepted(op, p, field, *s);
+    if (wf_provider_requires(p, field) && !is_guid(s))
+        wf_refuse_field(
+            op, *s ? WF_WHY_OUT_OF_RANGE : WF_WHY_REQUIRED, field, 0,
+            "%s %s: copy the %s from the bot's app registration in Microsoft Entra", field,
+            *s ? "must look like 00001111-aaaa-2222-bbbb-3333cccc4444" : "is missing", label);
+}
+
+static void check_registration(struct wf_op *op, const Wf__Provider *p)
+{
+    int64_t day;
+
+    check_guid(op, p, "tenant_id", p->tenant_id, "Directory (tenant) ID");
+    check_guid(op, p, "client_id", p->client_id, "Application (client) ID");
+    check_accepted(op, p, "secret_expires_on", *p->secret_expires_on);
+    if (*p->secret_expires_on && !wf_date_parse(p->secret_expires_on, &day))
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "secret_expires_on", 0,
+                        "secret_expires_on must be a date such as 2027-07-01");
 }
 
 static void check_smtp(struct wf_op *op, const Wf__Provider *p)
@@ -238,6 +274,7 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     }
     if (wf_has_schema(op, WF_SCHEMA_4))
         check_named_sender(op, before, p);
+    check_registration(op, p);
     if (p->test_schedule[0] != '\0' && p->test_service[0] == '\0')
         wf_refuse_field(
             op, WF_WHY_REQUIRED, "test_service", 0,
@@ -284,6 +321,7 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     if (wf_channel_of(p->channel)->chat_prefix) // it may name other channels now
         wf_streak_forget(op, WF_STREAK_CHAT, NULL);
     wf_chat_groups_provider_changed(op, p->channel);
+    wf_chat_places_provider_changed(op, before, after);
     wf_condition_changed(op, before, after);
     if (before && (!after || is_moved(before, p)))
         wf_waiting_again(op, before);

@@ -58,10 +58,12 @@ struct wf_channel_info {
     // A chat service with commands. Rules ask for these properties, and never for a service by name.
     bool chat;
     bool (*is_member)(const char *address); // the address is a person's account
+    const char *service;                    // its name in sentences
     const char *command;                    // what people type before a command
     enum wf_incident_room incident_room;
     int edit_interval_ms, edit_burst; // the pace of all edits together, and how many may go at once
     bool matches_members;             // it confirms its members' email addresses
+    bool needs_scopes;                // its app may lack the permission to read those addresses
     bool page_buttons;                // a direct message has buttons for its recipient
     bool
         signs_requests; // it proves each press, which has an ID; otherwise the button's token is the proof

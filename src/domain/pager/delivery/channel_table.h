@@ -51,7 +51,7 @@
       .chat = true, .workplace = true, .chat_prefix = "slack:", .is_member = is_slack_member, \
       .command = "/watchfire", .incident_room = WF_ROOM_CHANNEL, .matches_members = true, .page_buttons = true, \
       .signs_requests = true, .forms = true, .message_shortcuts = true, .home_tab = true, .user_groups = true, \
-      .webhook_ignores_address = true, \
+      .service = "Slack", .needs_scopes = true, .webhook_ignores_address = true, \
       .edit_interval_ms = 1500, .edit_burst = 10 /* Slack promises 50 a minute */) \
     X(MATTERMOST, mattermost, .valid = is_name, .address = "@name or channel", \
       .low_urgency = WF_LOW_DIRECT_MESSAGE, .is_shared = is_mattermost_channel, \
@@ -59,7 +59,7 @@
       .hint = "Start the name with @.", \
       .example = "@ada, or ops", .optional = "url chat_channel incident_channels report_service", \
       .secret = "bot token or webhook URL", .chat = true, .workplace = true, .chat_prefix = "mattermost:", \
-      .is_member = is_mattermost_member, .command = "/watchfire", .only_webhooks_reach_people = true, \
+      .service = "Mattermost", .is_member = is_mattermost_member, .command = "/watchfire", .only_webhooks_reach_people = true, \
       .edit_interval_ms = 200, .edit_burst = 10 /* half of its optional rate limit */) \
     X(WEBHOOK, webhook, .valid = is_name, .address = "a name that the receiver knows", \
       .low_urgency = WF_LOW_PROGRAM, .is_shared = is_channel_name, \
@@ -110,7 +110,7 @@
       .optional = "url secret_expires_on chat_channel incident_channels report_service", \
       .chat = true, .workplace = true, .chat_prefix = "teams-bot:", .is_member = is_teams_member, \
       .command = "@Watchfire", .incident_room = WF_ROOM_THREAD, .matches_members = true, .page_buttons = true, \
-      .signs_requests = true, .forms = true, .has_places = true, .concurrency = 4, \
+      .service = "Microsoft Teams", .signs_requests = true, .forms = true, .has_places = true, .concurrency = 4, \
       .chat_pause_ms = 2000, .edit_interval_ms = 1000, .edit_burst = 4 /* a channel takes 8 in 2 seconds, 1,800 an hour */)
 
 // Further vendors of a channel: X(channel, value of enum Vendor, driver, required fields, optional fields)

@@ -7,5 +7,5 @@ bool wf_others_may_read(Wf__Channel channel, const char *address)
 {
     const struct wf_channel_info *info = wf_channel_of(channel);
 
-    return channel == WF__CHANNEL__SLACK || (info->is_shared && info->is_shared(address));
+    return info->webhook_ignores_address || (info->is_shared && info->is_shared(address));
 }

@@ -5,6 +5,8 @@
 
 #include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/chat_post.h"
+#include "state/chat/messages/chat_places.h"
+#include "state/chat/messages/incident_channel.h"
 #include "state/core/db/rows.h"
 #include "state/core/due.h"
 #include "state/chat/messages/chat_cards.h"
@@ -48,16 +50,35 @@ void wf_chat_say_in(struct wf_op *op, uint64_t incident, const char *text)
         wf_chat_offer(op, r.name[i], WF_CHAT_LINE, 0, text);
 }
 
-const char *wf_chat_members(struct wf_db *db, struct wf_arena *a, const char *users)
+const char *wf_chat_members(struct wf_db *db, struct wf_arena *a, Wf__Channel chat,
+                            const char *users)
 {
     const char *ids = "";
 
     for (char *rest = wf_arena_text(a, users), *user; (user = strsep(&rest, " "));) {
-        const Wf__Contact *c = wf_slack_account_of(db, a, user);
+        const Wf__Contact *c = wf_chat_account_of(db, a, chat, user);
         if (c)
             ids = wf_arena_printf(a, "%s%s%s", ids, *ids ? "," : "", c->address);
     }
     return ids;
+}
+
+void wf_chat_locate(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d)
+{
+    const Wf__Page *p = d->page;
+    Wf__ChatAction action = p->post ? p->post->action : WF__CHAT_ACTION__UNSPECIFIED;
+
+    if (!wf_channel_of(p->channel)->has_places || !d->provider)
+        return;
+    d->service_url = wf_chat_service_url(db, a, d->provider->name);
+    if (action == WF__CHAT_ACTION__PROMPT) {
+        const Wf__Contact *c = wf_contact_read(db, a, wf_contact_number(d->address));
+        d->address = c ? c->address : "";
+    } else if (action == WF__CHAT_ACTION__CREATE_CHANNEL) {
+        d->address = wf_chat_channel_id(db, a, p->channel, wf_incident_threads_in(d->provider));
+    } else if (p->contact == 0) {
+        d->address = wf_chat_channel_id(db, a, p->channel, d->address);
+    }
 }
 
 bool wf_chat_gives_up(const Wf__Page *p, int64_t pause_ms)
@@ -119,7 +140,8 @@ void wf_chat_over(struct wf_op *op, const Wf__Page *p, const char *provider, con
         wf_update_arrived(op, p);
     wf_chat_track_refusals(op, p, room, *provider != '\0');
     // A card keeps its first ID. Matrix, for example, gives each edit an ID that cannot be edited.
-    if (*provider && *p->post->message && !wf_is_chat(p->channel))
+    if (*provider && *p->post->message &&
+        (!wf_is_chat(p->channel) || wf_has_schema(op, WF_SCHEMA_10)))
         message = p->post->message;
     // After an edit that has failed, the next one posts a new card: somebody may have deleted it.
     if (p->post->card)

@@ -6,9 +6,12 @@
 //   alert's text, at most every 20 seconds.
 // - Each channel has a queue, and one page on its way (state/outbox/outbox.h). What does not fit into the
 //   queue is counted, and the channel is told the number.
-// - From schema 4 on, an incident's own channel in Slack or Mattermost also shows its sitreps, status
+// - From schema 4 on, an incident's own channel in a chat with commands also shows its sitreps, status
 //   updates and tasks. A channel that Slack creates for it has a pinned brief, and its responders are
 //   invited. Messages wait until it exists, and go to a prepared channel if Slack refuses.
+// - From schema 10, a service may give each incident a thread instead, which begins with the brief. Messages wait until
+//   it exists, and go to the general channel if the service refuses. No channel gets a message both in the thread and
+//   outside it.
 // - From schema 5, an open incident also moves to a prepared channel if its channel refuses a post.
 // - Only timers append events, so no page to a person waits for a chat.
 //
@@ -20,7 +23,7 @@
 #include "state/alerts/alerts.h"
 #include "state/policies/policy.h"
 
-// True for Slack and Mattermost, which have chat commands.
+// True for the services that have chat commands.
 bool wf_is_chat(Wf__Channel channel);
 // Sets s->chat by the tables.
 void wf_chat_load(struct wf_state *s);
@@ -61,7 +64,10 @@ bool wf_chat_gives_up(const Wf__Page *p, int64_t pause_ms);
 // That page is over. message is the id that the provider has given it, or "".
 void wf_chat_over(struct wf_op *op, const Wf__Page *p, const char *provider, const char *message);
 
-// Returns the ids that these users have in Slack, with commas.
-const char *wf_chat_members(struct wf_db *db, struct wf_arena *a, const char *users);
+// Returns the IDs that these users have in the chat, with commas.
+const char *wf_chat_members(struct wf_db *db, struct wf_arena *a, Wf__Channel chat,
+                            const char *users);
+// For a service with places: turns the address of a post into the ID that the driver needs, and adds the service's URL.
+void wf_chat_locate(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d);
 
 #endif

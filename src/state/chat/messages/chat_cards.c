@@ -51,6 +51,11 @@ void wf_chat_paged(struct wf_op *op, const struct wf_alert *a, const struct wf_c
         a->service ? (void *)wf_thing_find(db, op->arena, &wf_kind_team, a->service->team) : NULL;
     if (team)
         wf_rooms_add(&r, wf_room_named(op, team->chat_channel));
+    // An alert's card must not hide in a thread. A request belongs to its incident.
+    if (a->service)
+        wf_rooms_prefer_channels(&r);
+    else
+        wf_rooms_prefer_threads(&r);
     op->work += (unsigned)r.n / 2;
     wf_chat_invite(op, incident, c->user, c->n);
     for (size_t i = 0; i < r.n; i++) {

@@ -3,19 +3,13 @@
 
 #include <sys/param.h>
 
+#include "domain/pager/delivery/channel.h"
 #include "state/core/db/rows.h"
 #include "state/core/due.h"
 #include "state/chat/messages/chat.h"
 #include "state/chat/messages/chat_queue.h"
 #include "state/chat/messages/chat_rooms.h"
 #include "state/outbox/outbox.h"
-
-enum {
-    // Slack promises 50 edits a minute for a workspace. A burst and the steady rate together stay within that.
-    BURST = 10,
-    SLACK_INTERVAL_MS = 1500,
-    MATTERMOST_INTERVAL_MS = 200, // half of what its optional rate limit allows
-};
 
 bool wf_chat_has_edit_queue(const struct wf_op *op, Wf__Channel chat)
 {
@@ -105,12 +99,13 @@ void wf_chat_edits_fall_due(struct wf_op *op, const char *prefix)
 {
     struct wf_db *db = &op->s->db;
     Wf__Channel chat = wf_room_chat(op, prefix);
-    int64_t interval = chat == WF__CHANNEL__SLACK ? SLACK_INTERVAL_MS : MATTERMOST_INTERVAL_MS;
+    int64_t interval = wf_channel_of(chat)->edit_interval_ms,
+            burst = wf_channel_of(chat)->edit_burst;
     wf_unix_ms used_until = MAX(wf_mark(db, WF_MARK_CHAT_EDITS, prefix, ""), op->time);
 
-    if (used_until > op->time + BURST * interval) // time was set back
+    if (used_until > op->time + burst * interval) // time was set back
         used_until = op->time;
-    wf_unix_ms allowed_at = used_until - (BURST - 1) * interval;
+    wf_unix_ms allowed_at = used_until - (burst - 1) * interval;
     if (allowed_at > op->time) {
         wf_due_set(op, WF_DUE_CHAT_EDIT, prefix, allowed_at);
         return;

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "domain/pager/delivery/channel.h"
 #include "state/core/db/rows.h"
 #include "state/core/due.h"
 #include "state/core/queries/reader.h"
@@ -78,7 +79,7 @@ void wf_chat_groups_look(struct wf_op *op)
 
 void wf_chat_groups_provider_changed(struct wf_op *op, Wf__Channel channel)
 {
-    if (channel != WF__CHANNEL__SLACK)
+    if (!wf_channel_of(channel)->user_groups)
         return;
     wf_db_run(&op->s->db, "DELETE FROM marks WHERE kind = ? AND part = 'next'", "i",
               (int64_t)WF_MARK_CHAT_GROUP);
@@ -112,9 +113,18 @@ static const char *on_call(struct wf_op *op, const char *group)
     return users[1] ? wf_arena_copy(op->arena, users + 1, strlen(users) - 2) : "";
 }
 
+// A schedule's group has no prefix, so only one service can have groups.
+static Wf__Channel chat_of_groups(void)
+{
+    WF_EACH_CHAT (chat)
+        if (wf_channel_of(chat)->user_groups)
+            return chat;
+    return WF__CHANNEL__UNSPECIFIED;
+}
+
 static const char *room_of(struct wf_op *op, const char *group)
 {
-    return wf_room_named(op, wf_room_in(op, WF__CHANNEL__SLACK, group));
+    return wf_room_named(op, wf_room_in(op, chat_of_groups(), group));
 }
 
 // It replaces a write that is still waiting.
@@ -158,7 +168,7 @@ void wf_chat_group_fall_due(struct wf_op *op, const char *group)
     const char *users = on_call(op, group);
     if (!*users)
         return;
-    int64_t members = hash_of(wf_chat_members(db, op->arena, users));
+    int64_t members = hash_of(wf_chat_members(db, op->arena, chat_of_groups(), users));
     wf_unix_ms next = wf_mark(db, WF_MARK_CHAT_GROUP, group, "next");
     bool changed = members != wf_mark(db, WF_MARK_CHAT_GROUP, group, "members");
     bool time_set_back = next > op->time + REPAIR_MS;

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "domain/pager/delivery/channel.h"
+#include "domain/pager/delivery/chat_post.h"
 #include "state/core/db/rows.h"
 #include "state/core/private_texts.h"
 #include "state/incident/incident.h"
@@ -18,19 +20,23 @@ enum { DUPLICATES_TOLD = 100 };
 
 void wf_chat_invite(struct wf_op *op, uint64_t incident, const char *const *users, size_t n)
 {
-    const char *room = wf_room_created(op, incident, &(struct wf_incident_channel){0});
-
-    for (size_t i = 0; room && i < n && i < WF_CHAT_INVITED_AT_ONCE; i++)
-        if (*wf_chat_members(&op->s->db, op->arena, users[i]))
-            wf_chat_put_action(op, room, WF__CHAT_ACTION__INVITE, incident, 0, users[i]);
+    WF_EACH_CHAT (chat) {
+        const char *room = wf_channel_of(chat)->incident_room == WF_ROOM_CHANNEL
+                               ? wf_room_created(op, chat, incident)
+                               : NULL;
+        for (size_t i = 0; room && i < n && i < WF_CHAT_INVITED_AT_ONCE; i++)
+            if (*wf_chat_members(&op->s->db, op->arena, chat, users[i]))
+                wf_chat_put_action(op, room, WF__CHAT_ACTION__INVITE, incident, 0, users[i]);
+    }
 }
 
 void wf_chat_refresh_brief(struct wf_op *op, uint64_t incident)
 {
-    const char *room = wf_room_created(op, incident, &(struct wf_incident_channel){0});
-
-    if (room)
-        wf_chat_put_action(op, room, WF__CHAT_ACTION__BRIEF, incident, 0, "");
+    WF_EACH_CHAT (chat) {
+        const char *room = wf_room_created(op, chat, incident);
+        if (room)
+            wf_chat_put_action(op, room, WF__CHAT_ACTION__BRIEF, incident, 0, "");
+    }
     wf_team_posts_look(op, incident);
 }
 
@@ -98,7 +104,7 @@ static bool introduces_incident(const Wf__Event *e)
 }
 
 // Returns the room for an incident's sitreps, status updates and tasks, or NULL. From schema 9, the general channel
-// gets those of a real incident for which Slack has not created a channel.
+// gets those of a real incident for which the service has not created a channel or thread.
 static const char *room_for_events(struct wf_op *op, Wf__Channel chat, uint64_t incident)
 {
     const char *own = wf_room_own(op, chat, incident);
@@ -106,21 +112,29 @@ static const char *room_for_events(struct wf_op *op, Wf__Channel chat, uint64_t 
     if (own || !wf_has_schema(op, WF_SCHEMA_9) || wf_room_need(&op->s->db, (int64_t)incident) < 2)
         return own;
     const struct wf_room_hosts h = wf_room_hosts(op, chat);
-    return h.creator && h.general ? wf_room_in(op, chat, h.general->chat_channel) : NULL;
+    return h.creator ? wf_room_general(op, h.general) : NULL;
+}
+
+// Asks each service that can for a channel or a thread. False if none can.
+static bool request_rooms(struct wf_op *op, uint64_t incident)
+{
+    bool any = false;
+
+    WF_EACH_CHAT (chat) {
+        const Wf__Provider *creator = wf_room_hosts(op, chat).creator;
+        if (creator)
+            wf_incident_channel_store(&op->s->db, chat, incident,
+                                      &(struct wf_incident_channel){"", creator->name, ""});
+        any |= creator != NULL;
+    }
+    return any;
 }
 
 static void follow_incident(struct wf_op *op, uint64_t incident, const Wf__Event *e)
 {
-    static const Wf__Channel chats[] = {WF__CHANNEL__SLACK, WF__CHANNEL__MATTERMOST};
-    const Wf__Provider *creator = introduces_incident(e) && !op->s->alone
-                                      ? wf_room_hosts(op, WF__CHANNEL__SLACK).creator
-                                      : NULL;
-
     if (!changes_brief(e))
         return;
-    if (creator) {
-        wf_incident_channel_store(&op->s->db, incident,
-                                  &(struct wf_incident_channel){"", creator->name, ""});
+    if (introduces_incident(e) && !op->s->alone && request_rooms(op, incident)) {
         wf_chat_invite(op, incident, &op->actor->name, 1);
         wf_commander_invite_all_askers(op, incident);
         for (size_t i = 0; e->what_case == WF__EVENT__WHAT_ANNOUNCED && i < e->announced->n_roles;
@@ -131,41 +145,69 @@ static void follow_incident(struct wf_op *op, uint64_t incident, const Wf__Event
         wf_chat_invite(op, incident, &e->role->to, 1);
     if (e->what_case == WF__EVENT__WHAT_TASK && !e->task->closed)
         wf_chat_invite(op, incident, &e->task->owner, 1);
-    for (size_t i = 0; i < sizeof chats / sizeof *chats && is_shown(op, e); i++) {
-        const char *room = room_for_events(op, chats[i], incident);
+    bool shown = is_shown(op, e);
+    WF_EACH_CHAT (chat) {
+        const char *room = shown ? room_for_events(op, chat, incident) : NULL;
         if (room)
             wf_chat_put_action(op, room, WF__CHAT_ACTION__EVENT, incident, e->seq, "");
     }
     wf_chat_refresh_brief(op, incident);
 }
 
-// Slack has not created the channel, so the incident takes a prepared one.
+// True if the incident's thread is in the general channel, which then gets its messages only there.
+static bool is_thread_in(struct wf_op *op, Wf__Channel chat, uint64_t incident, const char *general)
+{
+    const char *parent = wf_room_of_thread(op, chat, incident);
+
+    return parent && general && strcmp(parent, general) == 0;
+}
+
+// The service has created no channel or thread, so the incident takes a prepared channel, or the general one.
 static void fall_back(struct wf_op *op, const Wf__Page *p, const char *waiting)
 {
     struct wf_db *db = &op->s->db;
+    Wf__Channel chat = p->channel;
+    const struct wf_channel_info *info = wf_channel_of(chat);
     uint64_t incident = p->post->incident;
+    const char *general = wf_room_general(op, wf_room_hosts(op, chat).general);
+    bool general_gets_all = is_thread_in(op, chat, incident, general);
 
-    wf_incident_channel_store(db, incident, NULL);
+    wf_incident_channel_store(db, chat, incident, NULL);
     wf_db_run(db, "DELETE FROM chat_queue WHERE room = ? AND kind IN (?, ?)", "sii", waiting,
               (int64_t)WF_CHAT_ACTION + WF__CHAT_ACTION__INVITE,
               (int64_t)WF_CHAT_ACTION + WF__CHAT_ACTION__BRIEF);
-    const char *room = wf_room_own(op, WF__CHANNEL__SLACK, incident);
-    const Wf__Provider *general = wf_room_hosts(op, WF__CHANNEL__SLACK).general;
+    const char *room = wf_room_own(op, chat, incident);
     const char *detail = p->n_attempts > 0 ? p->attempts[p->n_attempts - 1]->detail : "";
-    const char *text = wf_arena_printf(
-        op->arena, "%sSlack did not create a channel for %s%s%s%s%s",
-        wf_room_need(db, (int64_t)incident) == 1 ? WF_DRILL_MARK : "", p->post->address,
-        *detail ? ": " : "", detail, room ? ". Its channel is " : "",
-        room ? room + strlen(wf_room_prefix(WF__CHANNEL__SLACK)) : "");
-    const char *for_events = room ? NULL : room_for_events(op, WF__CHANNEL__SLACK, incident);
+    const char *text =
+        wf_arena_printf(op->arena, "%s%s did not create a %s for %s%s%s%s%s",
+                        wf_room_need(db, (int64_t)incident) == 1 ? WF_DRILL_MARK : "",
+                        info->service, info->incident_room == WF_ROOM_THREAD ? "thread" : "channel",
+                        p->post->address, *detail ? ": " : "", detail,
+                        room ? ". Its channel is " : "", room ? wf_room_title(op, chat, room) : "");
+    const char *for_events = room || general_gets_all ? NULL : room_for_events(op, chat, incident);
     if (for_events) // it has had the cards and the announcements
         wf_db_run(db, "UPDATE chat_queue SET room = ? WHERE room = ? AND kind = ?", "ssi",
                   for_events, waiting, (int64_t)WF_CHAT_ACTION + WF__CHAT_ACTION__EVENT);
-    wf_chat_move(op, waiting, room);
+    wf_chat_move(op, waiting, general_gets_all ? general : room);
     if (general || room)
-        wf_chat_offer(op,
-                      general ? wf_room_in(op, WF__CHANNEL__SLACK, general->chat_channel) : room,
-                      WF_CHAT_LINE, 0, text);
+        wf_chat_offer(op, general ? general : room, WF_CHAT_LINE, 0, text);
+}
+
+// The service has created the channel or thread with that ID.
+static void move_in(struct wf_op *op, const Wf__Page *p, const char *waiting,
+                    struct wf_incident_channel own)
+{
+    Wf__Channel chat = p->channel;
+    uint64_t incident = p->post->incident;
+    const char *general = wf_room_general(op, wf_room_hosts(op, chat).general);
+
+    if (wf_channel_of(chat)->incident_room == WF_ROOM_THREAD)
+        own.brief = wf_thread_root(own.id);
+    wf_incident_channel_store(&op->s->db, chat, incident, &own);
+    wf_chat_move(op, waiting, wf_room_in(op, chat, own.id));
+    wf_team_posts_look(op, incident);
+    if (general && !is_thread_in(op, chat, incident, general))
+        wf_chat_put_action(op, general, WF__CHAT_ACTION__LINK_CHANNEL, incident, 0, "");
 }
 
 void wf_chat_action_over(struct wf_op *op, const Wf__Page *p, const char *room, const char *message)
@@ -173,23 +215,17 @@ void wf_chat_action_over(struct wf_op *op, const Wf__Page *p, const char *room, 
     uint64_t incident = p->post->incident;
     struct wf_incident_channel own;
 
-    if (!wf_incident_channel_read(&op->s->db, op->arena, incident, &own))
+    if (!wf_incident_channel_read(&op->s->db, op->arena, p->channel, incident, &own))
         return;
     if (p->post->action == WF__CHAT_ACTION__CREATE_CHANNEL && !*message) {
         fall_back(op, p, room);
     } else if (p->post->action == WF__CHAT_ACTION__CREATE_CHANNEL) {
-        const Wf__Provider *general = wf_room_hosts(op, WF__CHANNEL__SLACK).general;
         own.id = message;
-        wf_incident_channel_store(&op->s->db, incident, &own);
-        wf_chat_move(op, room, wf_room_in(op, WF__CHANNEL__SLACK, message));
-        wf_team_posts_look(op, incident);
-        if (general)
-            wf_chat_put_action(op, wf_room_in(op, WF__CHANNEL__SLACK, general->chat_channel),
-                               WF__CHAT_ACTION__LINK_CHANNEL, incident, 0, "");
+        move_in(op, p, room, own);
     } else if (p->post->action == WF__CHAT_ACTION__BRIEF && strcmp(own.brief, message) != 0) {
         own.brief = message; // after a failed edit, the next change posts a new brief
-        wf_incident_channel_store(&op->s->db, incident, &own);
-        if (*message)
+        wf_incident_channel_store(&op->s->db, p->channel, incident, &own);
+        if (*message && wf_channel_of(p->channel)->incident_room == WF_ROOM_CHANNEL)
             wf_chat_put_action(op, room, WF__CHAT_ACTION__PIN, incident, 0, "");
     }
 }
@@ -197,7 +233,6 @@ void wf_chat_action_over(struct wf_op *op, const Wf__Page *p, const char *room, 
 // The channel of a duplicate hears how the incident that it was merged into has ended.
 static void tell_duplicates(struct wf_op *op, const Wf__Event *e)
 {
-    static const Wf__Channel chats[] = {WF__CHANNEL__SLACK, WF__CHANNEL__MATTERMOST};
     const Wf__StateChanged *change = e->state_changed;
     struct wf_db *db = &op->s->db;
     int64_t all[DUPLICATES_TOLD];
@@ -215,8 +250,8 @@ static void tell_duplicates(struct wf_op *op, const Wf__Event *e)
         if (!inc || inc->visibility || !*inc->duplicate_of ||
             strcmp(wf_incident_survivor(db, op->arena, inc)->id, e->incident_id) != 0)
             continue;
-        for (size_t k = 0; k < sizeof chats / sizeof *chats; k++) {
-            const char *room = wf_room_own(op, chats[k], (uint64_t)all[i]);
+        WF_EACH_CHAT (chat) {
+            const char *room = wf_room_own(op, chat, (uint64_t)all[i]);
             if (room)
                 wf_chat_offer(op, room, WF_CHAT_LINE, 0,
                               wf_arena_printf(op->arena,
@@ -253,6 +288,7 @@ void wf_chat_announce(struct wf_op *op, uint64_t incident, const Wf__Event *e)
     if (!declared && e->announcement[0] == '\0')
         return;
     struct wf_rooms r = wf_rooms_of(op, incident, true);
+    wf_rooms_prefer_threads(&r);
     const char *text =
         declared ? wf_arena_printf(op->arena, "%sNew: %s%s%s", e->drill ? WF_DRILL_MARK : "",
                                    e->text, r.own ? ". Its channel is " : "", r.own ? r.own : "")
@@ -282,10 +318,10 @@ void wf_chat_action_aim(struct wf_op *op, const char *room, Wf__Page *p)
     if (action == WF__CHAT_ACTION__INVITE)
         p->text = wf_chat_take_invited(op, room, p->text);
     if (action == WF__CHAT_ACTION__EVENT || action == WF__CHAT_ACTION__LINK_CHANNEL ||
-        !wf_incident_channel_read(&op->s->db, op->arena, p->post->incident, &own))
+        !wf_incident_channel_read(&op->s->db, op->arena, p->channel, p->post->incident, &own))
         return;
     if (wf_db_int(&op->s->db, 0, "SELECT channel FROM providers WHERE name = ?", "s",
-                  own.provider) == WF__CHANNEL__SLACK)
+                  own.provider) == p->channel)
         p->provider = own.provider;
     if (action == WF__CHAT_ACTION__BRIEF || action == WF__CHAT_ACTION__PIN)
         p->post->message = own.brief;
@@ -293,11 +329,11 @@ void wf_chat_action_aim(struct wf_op *op, const char *room, Wf__Page *p)
 
 bool wf_chat_creates_channel(struct wf_op *op, Wf__Page *p)
 {
-    uint64_t incident = p->channel == WF__CHANNEL__SLACK ? wf_incident_number(p->post->address) : 0;
+    uint64_t incident = wf_incident_number(p->post->address);
     struct wf_incident_channel own;
 
     if (incident == 0 || !wf_has_schema(op, WF_SCHEMA_4) ||
-        !wf_incident_channel_read(&op->s->db, op->arena, incident, &own) || *own.id)
+        !wf_incident_channel_read(&op->s->db, op->arena, p->channel, incident, &own) || *own.id)
         return false;
     p->post->action = WF__CHAT_ACTION__CREATE_CHANNEL;
     p->post->incident = incident;

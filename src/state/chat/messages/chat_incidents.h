@@ -6,13 +6,13 @@
 
 #include "state/core/machine.h"
 
-// Invites the users to the channel that Slack has created for the incident, if there is one.
+// Invites the users to the channels that were created for the incident. A thread has no invitations.
 void wf_chat_invite(struct wf_op *op, uint64_t incident, const char *const *users, size_t n);
 // True if the page's room waits for its channel. The page then creates it.
 bool wf_chat_creates_channel(struct wf_op *op, Wf__Page *p);
 // Completes the page of an action that was taken from the room's queue.
 void wf_chat_action_aim(struct wf_op *op, const char *room, Wf__Page *p);
-// An action's page is over. message is the ID that Slack has returned, or "".
+// An action's page is over. message is the ID that the service has returned, or "".
 void wf_chat_action_over(struct wf_op *op, const Wf__Page *p, const char *room,
                          const char *message);
 

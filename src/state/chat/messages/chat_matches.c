@@ -4,9 +4,11 @@
 #include <glib.h>
 #include <string.h>
 
+#include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/contact.h"
 #include "state/auth/grants.h"
 #include "state/auth/identifiers.h"
+#include "state/chat/messages/chat_places.h"
 #include "state/core/db/marks.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
@@ -23,41 +25,60 @@ enum { CHANGES_MAX = 50 };
 #define AMBIGUOUS     "ambiguous"
 #define MISSING_SCOPE "missing scope"
 #define RESTRICTED    "restricted"
-#define MATCHES       "SELECT doc FROM contacts c WHERE code < 0 AND "
+#define MATCHES       "SELECT doc FROM contacts c WHERE code < 0 AND channel = ? AND "
 #define COUNTS                                                                                     \
     " AND EXISTS (SELECT 1 FROM grants g JOIN grants address ON address.id = g.parent"             \
     " WHERE g.id = 'con-' || c.id AND NOT g.orphan AND NOT address.orphan AND NOT address.gone)"
 
 // --- reading ---
 
-static Wf__Contact *first(struct wf_db *db, struct wf_arena *a, const char *sql, const char *key)
+// The statement's parameters are the chat and the key.
+static Wf__Contact *first(struct wf_db *db, struct wf_arena *a, const char *sql, Wf__Channel chat,
+                          const char *key)
 {
-    return wf_rows_doc(db, a, &wf__contact__descriptor, wf_db_query(db, sql, "s", key));
+    return wf_channel_of(chat)->matches_members
+               ? wf_rows_doc(db, a, &wf__contact__descriptor,
+                             wf_db_query(db, sql, "is", (int64_t)chat, key))
+               : NULL;
 }
 
-Wf__Contact *wf_chat_match_at(struct wf_db *db, struct wf_arena *a, const char *member)
+Wf__Contact *wf_chat_match_at(struct wf_db *db, struct wf_arena *a, Wf__Channel chat,
+                              const char *member)
 {
-    return first(db, a, MATCHES "address = ?" COUNTS, member);
+    return first(db, a, MATCHES "address = ?" COUNTS, chat, member);
 }
 
-Wf__Contact *wf_chat_match_of(struct wf_db *db, struct wf_arena *a, const char *user)
+Wf__Contact *wf_chat_match_of(struct wf_db *db, struct wf_arena *a, Wf__Channel chat,
+                              const char *user)
 {
-    return first(db, a, MATCHES "user = ?" COUNTS, user);
+    return first(db, a, MATCHES "user = ?" COUNTS, chat, user);
 }
 
-static bool is_member_id(const char *address)
+static bool is_member_id(Wf__Channel chat, const char *address)
 {
-    return *address == 'U' || *address == 'W';
+    const struct wf_channel_info *info = wf_channel_of(chat);
+
+    return info->is_member && info->is_member(address);
 }
 
-const Wf__Contact *wf_slack_account_of(struct wf_db *db, struct wf_arena *a, const char *user)
+static Wf__Channel chat_of_provider(struct wf_db *db, struct wf_arena *a, const char *name)
+{
+    const Wf__Provider *p = (void *)wf_thing_find(db, a, &wf_kind_provider, name);
+
+    if (wf_schema_version(db) < WF_SCHEMA_10) // no other service had matches
+        return WF__CHANNEL__SLACK;
+    return p ? p->channel : WF__CHANNEL__UNSPECIFIED;
+}
+
+const Wf__Contact *wf_chat_account_of(struct wf_db *db, struct wf_arena *a, Wf__Channel chat,
+                                      const char *user)
 {
     Wf__Contact *all[WF_CONTACTS_MAX];
 
     for (size_t i = 0, n = wf_contacts_of(db, a, user, all); i < n; i++)
-        if (all[i]->channel == WF__CHANNEL__SLACK && is_member_id(all[i]->address))
+        if (all[i]->channel == chat && is_member_id(chat, all[i]->address))
             return all[i];
-    const Wf__Contact *match = wf_chat_match_of(db, a, user);
+    const Wf__Contact *match = wf_chat_match_of(db, a, chat, user);
     return wf_contact_usable(db, match) ? match : NULL;
 }
 
@@ -71,6 +92,8 @@ const char *wf_chat_why_unknown(struct wf_op *op, Wf__Channel chat, const char *
 {
     const Wf__Contact *c = wf_contact_at(op, chat, member);
     const char *cause = "no user has your account as a verified contact method", *or_else = "";
+    const struct wf_channel_info *info = wf_channel_of(chat);
+    size_t shown = wf_has_schema(op, WF_SCHEMA_10) ? WF_CONTACT_ADDRESS_MAX : WF_USER_NAME_MAX;
 
     if (c)
         return c->disabled
@@ -79,9 +102,12 @@ const char *wf_chat_why_unknown(struct wf_op *op, Wf__Channel chat, const char *
     if (sender && !sender->full)
         cause = "guests and people of other organisations are not matched by email address";
     else if (sender)
-        cause = "no Watchfire user has the confirmed email address of your Slack account, or more "
-                "than one has";
-    else if (chat == WF__CHANNEL__SLACK &&
+        cause = wf_arena_printf(
+            op->arena,
+            "no Watchfire user has the confirmed email address of your %s account, or more "
+            "than one has",
+            info->service);
+    else if (info->needs_scopes &&
              wf_db_int(&op->s->db, 0,
                        "SELECT 1 FROM marks JOIN providers USING(name) WHERE kind = ?"
                        " AND part = '" MISSING_SCOPE "'",
@@ -92,7 +118,7 @@ const char *wf_chat_why_unknown(struct wf_op *op, Wf__Channel chat, const char *
         op->arena,
         "%s. If you have a Watchfire account, add %s under Profile > Add contact "
         "method%s",
-        cause, wf_arena_cut(op->arena, member, WF_USER_NAME_MAX), or_else);
+        cause, wf_arena_cut(op->arena, member, shown), or_else);
 }
 
 // --- who fits ---
@@ -128,28 +154,37 @@ static struct fit owner_of(struct wf_db *db, struct wf_arena *a, const char *ema
 }
 
 // A disabled contact method counts too, because somebody has chosen that.
-static bool has_contact_method(struct wf_db *db, const char *member, const char *user)
+static bool has_contact_method(struct wf_db *db, Wf__Channel chat, const char *member,
+                               const char *user)
 {
-    return wf_db_int(db, 0,
-                     "SELECT 1 FROM contacts WHERE address = ?1 AND channel = ?3 AND code = 0"
-                     " UNION ALL SELECT 1 FROM contacts WHERE user = ?2 AND channel = ?3"
-                     " AND code = 0 AND address GLOB '[UW]*'",
-                     "ssi", member, user, (int64_t)WF__CHANNEL__SLACK);
+    bool found = false;
+    sqlite3_stmt *q =
+        wf_db_query(db,
+                    "SELECT address FROM contacts WHERE address = ?1 AND channel = ?3 AND code = 0"
+                    " UNION ALL SELECT address FROM contacts WHERE user = ?2 AND channel = ?3"
+                    " AND code = 0",
+                    "ssi", member, user, (int64_t)chat);
+
+    while (wf_db_next(db, q))
+        found |= is_member_id(chat, wf_db_text(q, 0));
+    return found;
 }
 
-static struct fit fit_of(struct wf_db *db, struct wf_arena *a, const Wf__ChatMember *m)
+static struct fit fit_of(struct wf_db *db, struct wf_arena *a, Wf__Channel chat,
+                         const Wf__ChatMember *m)
 {
-    if (!m->full || m->ambiguous || !*m->email || !is_member_id(m->id) ||
-        wf_contact_fault(WF__CHANNEL__SLACK, m->id))
+    if (!wf_channel_of(chat)->matches_members || !m->full || m->ambiguous || !*m->email ||
+        !is_member_id(chat, m->id) || wf_contact_fault(chat, m->id))
         return (struct fit){0};
     struct fit f = owner_of(db, a, m->email);
-    return f.user && !has_contact_method(db, m->id, f.user) ? f : (struct fit){0};
+    return f.user && !has_contact_method(db, chat, m->id, f.user) ? f : (struct fit){0};
 }
 
-static bool is_stored(struct wf_db *db, struct wf_arena *a, const char *member, struct fit f)
+static bool is_stored(struct wf_db *db, struct wf_arena *a, Wf__Channel chat, const char *member,
+                      struct fit f)
 {
-    const Wf__Contact *c =
-        f.user ? wf_chat_match_at(db, a, member) : first(db, a, MATCHES "address = ?", member);
+    const Wf__Contact *c = f.user ? wf_chat_match_at(db, a, chat, member)
+                                  : first(db, a, MATCHES "address = ?", chat, member);
 
     if (!f.user || !c)
         return !f.user && !c;
@@ -165,11 +200,13 @@ static void record(struct wf_op *op, int action, Wf__Contact *c)
 
     c->address = "";
     wf_thing_event(op, action, &c->base,
-                   wf_arena_printf(op->arena, "The Slack account of %s is %s", c->user,
+                   wf_arena_printf(op->arena, "The %s account of %s is %s",
+                                   wf_channel_of(c->channel)->service, c->user,
                                    action == WF__CONFIG_ACTION__CREATED ? "matched by email address"
                                                                         : "no longer matched"));
     c->address = address;
-    wf_chat_groups_look(op);
+    if (wf_channel_of(c->channel)->user_groups)
+        wf_chat_groups_look(op);
 }
 
 static void erase(struct wf_op *op, const Wf__Contact *c)
@@ -183,9 +220,9 @@ static void erase(struct wf_op *op, const Wf__Contact *c)
     wf_grant_forget(op, WF_GRANT_CHAT_MATCH, c->id);
 }
 
-static void end_match(struct wf_op *op, const char *sql, const char *key)
+static void end_match(struct wf_op *op, const char *sql, Wf__Channel chat, const char *key)
 {
-    Wf__Contact *c = first(&op->s->db, op->arena, sql, key);
+    Wf__Contact *c = first(&op->s->db, op->arena, sql, chat, key);
 
     if (!c)
         return;
@@ -193,25 +230,25 @@ static void end_match(struct wf_op *op, const char *sql, const char *key)
     erase(op, c);
 }
 
-void wf_chat_matches_drop(struct wf_op *op, const char *user)
+void wf_chat_match_drop(struct wf_op *op, Wf__Channel chat, const char *user)
 {
-    const Wf__Contact *c = first(&op->s->db, op->arena, MATCHES "user = ?", user);
+    const Wf__Contact *c = first(&op->s->db, op->arena, MATCHES "user = ?", chat, user);
 
     if (c)
         erase(op, c);
 }
 
-static void store(struct wf_op *op, const char *member, struct fit f)
+static void store(struct wf_op *op, Wf__Channel chat, const char *member, struct fit f)
 {
-    end_match(op, MATCHES "address = ?", member);
+    end_match(op, MATCHES "address = ?", chat, member);
     if (!f.user)
         return;
-    end_match(op, MATCHES "user = ?", f.user);
+    end_match(op, MATCHES "user = ?", chat, f.user);
     int64_t number = (int64_t)op->s->meta.last_seq + 1;
     Wf__Contact *c = WF_NEW(op->arena, Wf__Contact, wf__contact__init);
     c->id = wf_contact_id(op->arena, number);
     c->user = f.user;
-    c->channel = WF__CHANNEL__SLACK;
+    c->channel = chat;
     c->address = member;
     c->verified = c->matched = c->own_rules = c->no_updates = true;
     record(op, WF__CONFIG_ACTION__CREATED, c);
@@ -232,9 +269,10 @@ void wf_chat_match_sender(struct wf_op *op, const char *provider, const Wf__Chat
     if (!sender || op->spooled || op->s->alone || !wf_provider_trusted(op, provider, op->time) ||
         wf_mark(db, WF_MARK_CHAT_MATCH, sender->id, AMBIGUOUS))
         return;
-    struct fit f = fit_of(db, op->arena, sender);
-    if (f.user && !wf_chat_match_of(db, op->arena, f.user))
-        store(op, sender->id, f);
+    Wf__Channel chat = chat_of_provider(db, op->arena, provider);
+    struct fit f = fit_of(db, op->arena, chat, sender);
+    if (f.user && !wf_chat_match_of(db, op->arena, chat, f.user))
+        store(op, chat, sender->id, f);
 }
 
 void wf_chat_matches_update(struct wf_op *op, const Wf__ChatMembersCommand *c)
@@ -248,15 +286,17 @@ void wf_chat_matches_update(struct wf_op *op, const Wf__ChatMembersCommand *c)
     for (size_t i = 0; i < c->n_members; i++)
         if (!wf_need_line(op, "members.id", c->members[i]->id, 1, WF_CONTACT_ADDRESS_MAX))
             return;
-    wf_db_run(db, "DELETE FROM marks WHERE kind = ? AND part = '" MISSING_SCOPE "'", "i",
-              (int64_t)WF_MARK_CHAT_MATCH);
+    Wf__Channel chat = chat_of_provider(db, op->arena, c->provider);
+    if (wf_channel_of(chat)->needs_scopes)
+        wf_db_run(db, "DELETE FROM marks WHERE kind = ? AND part = '" MISSING_SCOPE "'", "i",
+                  (int64_t)WF_MARK_CHAT_MATCH);
     wf_mark_set(db, WF_MARK_CHAT_MATCH, c->provider, MISSING_SCOPE, c->missing_scope);
     for (size_t i = 0; i < c->n_members; i++, op->work++) {
         const Wf__ChatMember *m = c->members[i];
-        struct fit f = fit_of(db, op->arena, m);
+        struct fit f = fit_of(db, op->arena, chat, m);
         wf_mark_set(db, WF_MARK_CHAT_MATCH, m->id, AMBIGUOUS, m->ambiguous);
-        if (!is_stored(db, op->arena, m->id, f))
-            store(op, m->id, f);
+        if (!is_stored(db, op->arena, chat, m->id, f))
+            store(op, chat, m->id, f);
     }
 }
 
@@ -273,7 +313,7 @@ bool wf_state_knows_chat_member(struct wf_state_reader *r, struct wf_arena *a, c
 {
     struct wf_err err;
     bool known = wf_schema_version(r->db) < WF_SCHEMA_9 ||
-                 wf_contact_find(r->db, a, WF__CHANNEL__SLACK, member) ||
+                 wf_contact_find(r->db, a, chat_of_provider(r->db, a, provider), member) ||
                  wf_chat_matches_lack_scope(r->db, provider);
 
     return wf_reader_finish(r, WF_OK, &err) != WF_OK || known;
@@ -282,8 +322,11 @@ bool wf_state_knows_chat_member(struct wf_state_reader *r, struct wf_arena *a, c
 void wf_state_trim_chat_member(struct wf_state_reader *r, struct wf_arena *a, Wf__ChatMember *m)
 {
     struct wf_err err;
+    bool fits = false;
 
-    if (!fit_of(r->db, a, m).user)
+    WF_EACH_CHAT (chat)
+        fits |= fit_of(r->db, a, chat, m).user != NULL;
+    if (!fits)
         m->email = "";
     (void)wf_reader_finish(r, WF_OK, &err);
 }
@@ -312,21 +355,30 @@ static void add_change(struct wf_arena *a, Wf__ChatMembersCommand *out, Wf__Chat
         out->members = wf_arena_grow(a, out->members, out->n_members++, m);
 }
 
+struct listing {
+    Wf__Channel chat;
+    GHashTable *listed, *fitting; // member IDs
+    int64_t newest;
+};
+
 // Lists the stored members who no longer fit anybody.
-static void add_former(struct wf_db *db, struct wf_arena *a, GHashTable *fitting, int64_t newest,
+static void add_former(struct wf_db *db, struct wf_arena *a, const struct listing *l,
                        Wf__ChatMembersCommand *out)
 {
     sqlite3_stmt *q = wf_db_query(db,
                                   "SELECT address FROM contacts WHERE code < 0 AND id <= ?"
                                   " UNION SELECT name FROM marks WHERE kind = ?"
                                   " AND part = '" AMBIGUOUS "'",
-                                  "ii", newest, (int64_t)WF_MARK_CHAT_MATCH);
+                                  "ii", l->newest, (int64_t)WF_MARK_CHAT_MATCH);
 
     while (wf_db_next(db, q)) {
-        if (g_hash_table_contains(fitting, wf_db_text(q, 0)))
+        const char *id = wf_db_text(q, 0);
+        if (!is_member_id(l->chat, id) || g_hash_table_contains(l->fitting, id) ||
+            (!g_hash_table_contains(l->listed, id) && wf_chat_has_own_app(db, out->provider, id) &&
+             wf_chat_match_at(db, a, l->chat, id)))
             continue;
         Wf__ChatMember *m = WF_NEW(a, Wf__ChatMember, wf__chat_member__init);
-        m->id = wf_arena_text(a, wf_db_text(q, 0));
+        m->id = wf_arena_text(a, id);
         add_change(a, out, m);
     }
 }
@@ -335,23 +387,26 @@ bool wf_state_chat_match_changes(struct wf_state_reader *r, struct wf_arena *a,
                                  Wf__ChatMember *const *members, size_t n, int64_t newest,
                                  Wf__ChatMembersCommand *out)
 {
+    g_autoptr(GHashTable) listed = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) fitting = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) best_of_user = g_hash_table_new(g_str_hash, g_str_equal);
     struct candidate *all = wf_arena_calloc(a, n + 1, sizeof *all), *end = all;
     bool begun = wf_reader_begin(r);
+    Wf__Channel chat = chat_of_provider(r->db, a, out->provider);
     struct wf_err err;
 
     for (size_t i = 0; i < n; i++) {
-        *end = (struct candidate){*members[i], fit_of(r->db, a, members[i])};
+        g_hash_table_add(listed, (void *)(uintptr_t)members[i]->id);
+        *end = (struct candidate){*members[i], fit_of(r->db, a, chat, members[i])};
         end->member.name = "";
         if (end->fit.user && g_hash_table_add(fitting, (void *)(uintptr_t)end->member.id))
             settle_rivals(best_of_user, end++);
     }
-    add_former(r->db, a, fitting, newest, out);
+    add_former(r->db, a, &(struct listing){chat, listed, fitting, newest}, out);
     for (struct candidate *c = all; c < end; c++) {
         Wf__ChatMember *m = &c->member;
         if (!m->ambiguous != !wf_mark(r->db, WF_MARK_CHAT_MATCH, m->id, AMBIGUOUS) ||
-            !is_stored(r->db, a, m->id, m->ambiguous ? (struct fit){0} : c->fit))
+            !is_stored(r->db, a, chat, m->id, m->ambiguous ? (struct fit){0} : c->fit))
             add_change(a, out, m);
     }
     bool changed = out->n_members > 0 ||
@@ -379,11 +434,16 @@ bool wf_state_may_match_through(struct wf_state_reader *r, const char *provider)
 uint64_t wf_state_chat_match_inputs(struct wf_state_reader *r)
 {
     struct wf_err err;
-    int64_t sum = wf_db_int(r->db, 0,
+    int64_t channels = INT64_C(1) << WF__CHANNEL__EMAIL;
+
+    WF_EACH_CHAT (chat)
+        channels |= (int64_t)wf_channel_of(chat)->matches_members << chat;
+    int64_t sum = wf_chat_teams_hash(r->db) +
+                  wf_db_int(r->db, 0,
                             "SELECT (SELECT total(id) FROM login_emails) + (SELECT 3 * total(id)"
-                            " FROM contacts WHERE code = 0 AND channel IN (?, ?))"
+                            " FROM contacts WHERE code = 0 AND ? >> channel & 1)"
                             " + (SELECT 7 * total(n) FROM grants WHERE orphan <> 0)",
-                            "ii", (int64_t)WF__CHANNEL__EMAIL, (int64_t)WF__CHANNEL__SLACK);
+                            "i", channels);
 
     return wf_reader_finish(r, WF_OK, &err) == WF_OK ? (uint64_t)sum : 0;
 }

@@ -3,8 +3,8 @@
 // of its requests. Nodes report what the service tells them. Only for services with has_places, and from schema 10.
 //
 // - A channel can be named as "Team/Channel", in any case. "Team" alone is the team's General channel.
-// - A name stays with the first channel that had it until that channel is deleted. So a rename breaks no setting, and a
-//   second team of the same name gets no alerts.
+// - A name stays with the first channel that had it, until that is deleted or another channel of its team takes the name.
+//   So a rename breaks no setting, and a second team of the same name gets no alerts.
 // - Another tenant or client ID is another bot, which has no places yet.
 #ifndef WF_STATE_CHAT_MESSAGES_CHAT_PLACES_H
 #define WF_STATE_CHAT_MESSAGES_CHAT_PLACES_H

@@ -17,7 +17,7 @@ bool wf_chat_prompt_aim(struct wf_op *op, Wf__Page *p);
 void wf_chat_prompt_over(struct wf_op *op, const Wf__Page *p, const char *provider,
                          const char *message);
 
-// Returns the address for direct messages to the user in Slack or Mattermost, or "".
+// Returns the address for direct messages to the user in the chat, or "".
 const char *wf_chat_address_of(struct wf_db *db, struct wf_arena *a, Wf__Channel chat,
                                const char *user);
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/chat_post.h"
 #include "state/core/db/rows.h"
 #include "state/core/private_texts.h"
@@ -49,11 +50,12 @@ static void leave_lost_channel(struct wf_op *op, const Wf__Page *p, const char *
         p->post->incident ? p->post->incident : wf_room_holder(op, c, p->post->address);
     int64_t need = wf_room_need(db, (int64_t)incident);
 
-    if (need == 0)
+    // Where incidents have threads, a channel is nobody's own.
+    if (need == 0 ||
+        (wf_channel_of(c)->incident_room == WF_ROOM_THREAD && !*wf_thread_root(p->post->address)))
         return;
     const char *to = wf_room_replace(op, c, p->post->address, incident);
-    const Wf__Provider *host = wf_room_hosts(op, c).general;
-    const char *general = host ? wf_room_in(op, c, host->chat_channel) : NULL;
+    const char *general = wf_room_general(op, wf_room_hosts(op, c).general);
     bool forwards = !to && general && strcmp(general, room) != 0 &&
                     wf_has_schema(op, WF_SCHEMA_9) && !wf_incident_is_quiet(db, incident);
     if (forwards)
@@ -61,14 +63,14 @@ static void leave_lost_channel(struct wf_op *op, const Wf__Page *p, const char *
     if (!to && wf_mark(db, WF_MARK_CHAT_LOST, room, "told") >= (int64_t)incident)
         return;
     wf_mark_set(db, WF_MARK_CHAT_LOST, room, "told", (int64_t)incident);
-    const char *text =
-        wf_arena_printf(op->arena, "%sThe channel of INC-%llu refuses posts (%s). %s%s",
-                        need == 1 ? WF_DRILL_MARK : "", (unsigned long long)incident,
-                        p->attempts[p->n_attempts - 1]->detail,
-                        to         ? "The incident continues in "
-                        : forwards ? "Its posts appear here until the channel is restored."
-                                   : "Restore the channel, or follow the incident in the console.",
-                        to ? to + strlen(wf_room_prefix(c)) : "");
+    const char *text = wf_arena_printf(
+        op->arena, "%sThe %s of INC-%llu refuses posts (%s). %s%s", need == 1 ? WF_DRILL_MARK : "",
+        *wf_thread_root(p->post->address) ? "thread" : "channel", (unsigned long long)incident,
+        p->attempts[p->n_attempts - 1]->detail,
+        to         ? "The incident continues in "
+        : forwards ? "Its posts appear here until the channel is restored."
+                   : "Restore the channel, or follow the incident in the console.",
+        to ? wf_room_title(op, c, to) : "");
     if (to) {
         wf_chat_put_back(op, room, p);
         wf_db_run(db,

@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "base/text/words.h"
+#include "domain/pager/delivery/channel.h"
+#include "state/core/db/schema.h"
 #include "state/core/refuse.h"
 #include "state/core/db/rows.h"
 
@@ -12,13 +14,23 @@
 
 enum { PREFIX_MAX = 20, WORDS_MAX = 40 }; // Slack allows 80 characters in all
 
-bool wf_incident_channel_read(struct wf_db *db, struct wf_arena *a, uint64_t incident,
-                              struct wf_incident_channel *out)
+// Before schema 10, the table has no column for the service: only Slack created channels.
+static bool has_chat_column(struct wf_db *db)
 {
-    sqlite3_stmt *q =
-        wf_db_query(db, "SELECT channel, provider, brief FROM chat_incidents WHERE incident = ?",
-                    "i", (int64_t)incident);
+    return wf_schema_version(db) >= WF_SCHEMA_10;
+}
 
+bool wf_incident_channel_read(struct wf_db *db, struct wf_arena *a, Wf__Channel chat,
+                              uint64_t incident, struct wf_incident_channel *out)
+{
+    if (wf_channel_of(chat)->incident_room == WF_ROOM_PREPARED)
+        return false;
+    sqlite3_stmt *q = wf_db_query(
+        db,
+        has_chat_column(db)
+            ? "SELECT channel, provider, brief FROM chat_incidents WHERE incident = ? AND chat = ?"
+            : "SELECT channel, provider, brief FROM chat_incidents WHERE incident = ? AND 6 = ?",
+        "ii", (int64_t)incident, (int64_t)chat);
     if (!wf_db_next(db, q))
         return false;
     out->id = wf_arena_text(a, wf_db_text(q, 0));
@@ -28,14 +40,29 @@ bool wf_incident_channel_read(struct wf_db *db, struct wf_arena *a, uint64_t inc
     return true;
 }
 
-void wf_incident_channel_store(struct wf_db *db, uint64_t incident,
+void wf_incident_channel_store(struct wf_db *db, Wf__Channel chat, uint64_t incident,
                                const struct wf_incident_channel *c)
 {
-    if (c)
+    bool by_chat = has_chat_column(db);
+
+    if (c && by_chat)
+        wf_db_run(db, "REPLACE INTO chat_incidents VALUES(?, ?, ?, ?, ?)", "isssi",
+                  (int64_t)incident, c->id, c->provider, c->brief, (int64_t)chat);
+    else if (c)
         wf_db_run(db, "REPLACE INTO chat_incidents VALUES(?, ?, ?, ?)", "isss", (int64_t)incident,
                   c->id, c->provider, c->brief);
+    else if (by_chat)
+        wf_db_run(db, "DELETE FROM chat_incidents WHERE incident = ? AND chat = ?", "ii",
+                  (int64_t)incident, (int64_t)chat);
     else
         wf_db_run(db, "DELETE FROM chat_incidents WHERE incident = ?", "i", (int64_t)incident);
+}
+
+const char *wf_incident_threads_in(const Wf__Provider *p)
+{
+    if (wf_channel_of(p->channel)->incident_room != WF_ROOM_THREAD)
+        return "";
+    return p->n_incident_channels > 0 ? p->incident_channels[0] : p->chat_channel;
 }
 
 uint64_t wf_incident_of_channel(struct wf_db *db, const char *id)
@@ -77,10 +104,19 @@ const char *wf_incident_channel_name(struct wf_arena *a, const Wf__Provider *p,
 void wf_incident_channel_check(struct wf_op *op, const Wf__Provider *p)
 {
     const char *prefix = p->incident_channel_prefix;
+    const struct wf_channel_info *chat = wf_channel_of(p->channel);
+    const char *for_channels = *prefix                       ? "incident_channel_prefix"
+                               : p->create_incident_channels ? "create_incident_channels"
+                                                             : NULL;
 
-    if (p->channel != WF__CHANNEL__SLACK && (p->create_incident_channels || *prefix))
-        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE,
-                        *prefix ? "incident_channel_prefix" : "create_incident_channels", 0,
+    if (chat->incident_room == WF_ROOM_THREAD && (for_channels || p->n_incident_channels > 1))
+        wf_refuse_field(
+            op, WF_WHY_OUT_OF_RANGE, for_channels ? for_channels : "incident_channels", 0,
+            "in %s, each incident gets a thread in chat_channel: to use another channel, "
+            "name just that one in incident_channels",
+            chat->service);
+    else if (chat->incident_room != WF_ROOM_CHANNEL && for_channels)
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, for_channels, 0,
                         "only Slack providers can create incident channels: list prepared channels "
                         "in incident_channels instead");
     else if (wf_need_line(op, "incident_channel_prefix", prefix, 0, PREFIX_MAX) &&

@@ -20,8 +20,8 @@
 // A handoff within the lead time is among the first few shifts, even with short overrides.
 enum { LEAD_MS = 30 * 60000, SHIFTS_READ = 12 };
 
-// Returns the user's first contact method in Slack or Mattermost that takes updates, or else their
-// matched Slack account, or NULL.
+// Returns the user's first contact method in a chat with commands that takes updates, or else their
+// matched account, or NULL.
 static const Wf__Contact *chat_contact(struct wf_op *op, const char *user)
 {
     Wf__Contact *all[WF_CONTACTS_MAX];

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "domain/pager/delivery/channel.h"
 #include "state/core/db/rows.h"
 #include "state/core/due.h"
 #include "state/core/resources/things.h"
@@ -12,7 +13,7 @@
 #include "state/outages/cause_facts.h"
 
 enum {
-    DELAY_MS = 3000, // Slack has usually created the incident's channel by then
+    DELAY_MS = 3000, // the service has usually created the incident's channel by then
     HASH_BYTES = 8,
 };
 
@@ -53,7 +54,7 @@ static bool gets_announcements(struct wf_op *op, uint64_t incident, const char *
 {
     const struct wf_rooms all = wf_rooms_of(op, incident, true);
 
-    return wf_rooms_have(&all, room);
+    return wf_rooms_have(&all, room) || wf_rooms_have_thread_in(&all, room);
 }
 
 static void add_rooms(struct wf_op *op, uint64_t incident, const Wf__Incident *inc)
@@ -78,11 +79,12 @@ static const char *shows_of(struct wf_op *op, uint64_t incident, const Wf__Incid
     uint8_t hash[WF_HASH_SIZE];
     char hex[WF_HASH_HEX_SIZE];
     struct wf_incident_channel own;
-    const char *about = wf_arena_printf(
-        op->arena, "%d %d %s %s %s", (int)inc->state, (int)inc->severity, inc->commander,
-        inc->duplicate_of,
-        wf_incident_channel_read(&op->s->db, op->arena, incident, &own) ? own.id : "");
+    const char *about = wf_arena_printf(op->arena, "%d %d %s %s ", (int)inc->state,
+                                        (int)inc->severity, inc->commander, inc->duplicate_of);
 
+    WF_EACH_CHAT (chat)
+        if (wf_incident_channel_read(&op->s->db, op->arena, chat, incident, &own))
+            about = wf_arena_printf(op->arena, "%s%s", about, own.id);
     for (size_t i = 0; i < inc->n_services; i++)
         about = wf_arena_printf(op->arena, "%s %s", about, inc->services[i]);
     wf_hash_pair(about, strlen(about), inc->title, strlen(inc->title), hash);

@@ -762,6 +762,8 @@ wf_migration_step wf_schema_steps[WF_SCHEMA_VERSION] = {
         "CREATE INDEX chat_incidents_at ON chat_incidents(channel)",
         "INSERT INTO chat_incidents SELECT *, 6 FROM earlier_chat_incidents",
         "DROP TABLE earlier_chat_incidents",
+        // state/chat/messages/chat_prompts.h
+        "ALTER TABLE chat_prompts ADD contact INTEGER NOT NULL DEFAULT 0",
         // state/chat/messages/chat_places.h
         "CREATE TABLE chat_services(provider TEXT PRIMARY KEY, url TEXT NOT NULL,"
         " reached_at INTEGER NOT NULL) STRICT, WITHOUT ROWID",
