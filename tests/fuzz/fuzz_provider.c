@@ -65,6 +65,12 @@ static void judge(const struct wf_carrier *c, const struct wf_dispatch_end *end)
     WF_ASSERT(sent.outcome && !strpbrk(sent.receipt, "/?."));
     if (c->polled)
         c->polled(end, &polled);
+    struct wf_dispatch_end refusal = *end;
+    refusal.status = 403;
+    sent = sounded = (struct wf_fate){0};
+    wf_provider_sounded(c, false, &refusal, &sounded);
+    wf_carrier_judge(c, &refusal, &sent);
+    WF_ASSERT(sounded.outcome && sent.outcome);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

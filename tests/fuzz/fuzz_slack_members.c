@@ -2,6 +2,7 @@
 // links: wf_notify
 // The bytes as a response of Slack's auth.test, users.info and users.list. Only a full member has an email address.
 #include "base/assert.h"
+#include "delivery/notify/roster.h"
 #include "delivery/notify/slack_members.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
@@ -9,7 +10,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const struct wf_bytes body = {data, size};
-    struct wf_slack_members list = {0};
+    struct wf_roster list = {.step = 1, .workspace = "T1"}; // after auth.test
     struct wf_arena a;
     wf_arena_init_sure(&a);
 
@@ -17,9 +18,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     WF_ASSERT(!workspace || *workspace);
     const Wf__ChatMember *m = wf_slack_member_read(&a, body, "T1");
     WF_ASSERT(!m || (*m->id && (m->full || !*m->email)));
-    WF_ASSERT(wf_slack_members_read(&a, body, "T1", &list) ? list.cursor : list.error);
-    for (size_t i = 0; i < list.n; i++)
-        WF_ASSERT(list.full[i]->full && *list.full[i]->email);
+    const char *failure =
+        wf_slack_roster.read(&a, &list, &(struct wf_dispatch_end){.status = 200, .body = body});
+    WF_ASSERT(failure || list.cursor);
+    for (size_t i = 0; i < list.n_members; i++)
+        WF_ASSERT(list.members[i]->full && *list.members[i]->email);
     wf_arena_free(&a);
     return 0;
 }

@@ -90,7 +90,9 @@ class _Handler(http.server.BaseHTTPRequestHandler):
         attachment, = f["attachments"]
         assert (f["type"], attachment["contentType"]) == ("message", "application/vnd.microsoft.card.adaptive")
         assert int(self.headers["Content-Length"]) < 28000 and self.query["sig"] == SECRET
-        lines = [block.get("text") or block["inlines"][0]["text"] for block in attachment["content"]["body"]]
+        heading, *rest = attachment["content"]["body"]
+        lines = [block.get("text") or "".join(run["text"] for run in block["inlines"])
+                 for block in heading["items"] + rest]
         self.keep(re.fullmatch("POST workflows/(.*)/triggers/manual/paths/invoke", self.route)[1], "\n".join(lines))
         return 202, ""
 

@@ -17,6 +17,7 @@ extern const struct wf_api_job wf_refresh_tokens_job;
 extern const struct wf_api_job wf_sip_job;
 extern const struct wf_api_job wf_slack_job;
 extern const struct wf_api_job wf_slack_members_job;
+extern const struct wf_api_job wf_teams_members_job;
 extern const struct wf_api_job wf_telegram_job;
 extern const struct wf_api_job wf_trackers_job;
 

@@ -29,14 +29,14 @@ const char *wf_access_token_form(struct wf_arena *a, const char *client_id, cons
     return form.body;
 }
 
-void wf_access_token_id(const struct wf_dispatch *mail, uint8_t id[WF_HASH_SIZE])
+void wf_access_token_id(const struct wf_dispatch *e, uint8_t id[WF_HASH_SIZE])
 {
-    const char *form = mail->token_form, *rotating = strstr(form, "&refresh_token=");
+    const char *form = e->token_form, *rotating = strstr(form, "&refresh_token=");
     uint8_t request[WF_HASH_SIZE];
 
-    wf_hash_pair(mail->token_url, strlen(mail->token_url) + 1, form,
+    wf_hash_pair(e->token_url, strlen(e->token_url) + 1, form,
                  rotating ? (size_t)(rotating - form) : strlen(form), request);
-    wf_hash_pair(request, sizeof request, &mail->token_secret->origin, sizeof(uint64_t), id);
+    wf_hash_pair(request, sizeof request, &e->token_secret->origin, sizeof(uint64_t), id);
 }
 
 static void erase(struct wf_access_token *t)

@@ -9,12 +9,12 @@
 #include "delivery/notify/dispatch.h"
 #include "delivery/notify/refresh_tokens.h"
 
-// Returns the form that asks for an access token to a mail server (RFC 6749, sections 4.4 and 6).
+// Returns the form that asks for an access token (RFC 6749, sections 4.4 and 6).
 // First updates the secret to this node's latest refresh token.
 const char *wf_access_token_form(struct wf_arena *a, const char *client_id, const char *scope,
                                  struct wf_oauth_secret *secret);
-// Computes the ID under which a mail's access token is cached. A rotation does not change it.
-void wf_access_token_id(const struct wf_dispatch *mail, uint8_t id[WF_HASH_SIZE]);
+// Computes the ID under which a dispatch's access token is cached. A rotation does not change it.
+void wf_access_token_id(const struct wf_dispatch *e, uint8_t id[WF_HASH_SIZE]);
 
 // All zeros is an empty cache. Times are monotonic milliseconds.
 struct wf_access_tokens {

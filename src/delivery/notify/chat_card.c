@@ -13,9 +13,14 @@
 // Slack sends the whole message back with each press of a button.
 enum { VALUE_MAX = 700, SHORT_VALUE = 40, LABEL_MAX = 75 };
 
+static Wf__Channel chat_of(const struct wf_letter *l)
+{
+    return l->delivery ? l->delivery->page->channel : l->provider->channel;
+}
+
 static bool is_slack(const struct wf_letter *l)
 {
-    return (l->delivery ? l->delivery->page->channel : l->provider->channel) == WF__CHANNEL__SLACK;
+    return chat_of(l) == WF__CHANNEL__SLACK;
 }
 
 const char *wf_chat_signing_secret(const char *secret)
@@ -104,9 +109,12 @@ static json_t *mattermost_action(const struct wf_letter *l, const Wf__ChatCard *
                      b->command, "value", proof);
 }
 
+// Microsoft's keys verify the requests of Teams, and the secret's further words verify the others'. Only Slack has a
+// socket.
 bool wf_card_has_actions(const struct wf_letter *l)
 {
-    return !l->provider->one_way && strchr(l->secret, ' ') && (is_slack(l) || l->public_url);
+    bool verifiable = chat_of(l) == WF__CHANNEL__TEAMS_BOT || strchr(l->secret, ' ');
+    return !l->provider->one_way && verifiable && (is_slack(l) || l->public_url);
 }
 
 json_t *wf_card_actions(const struct wf_letter *l, const Wf__ChatCard *card)
@@ -146,15 +154,14 @@ json_t *wf_chat_attachments(const struct wf_letter *l, Wf__ChatTone tone, json_t
     return all;
 }
 
-static const char *text_of(const struct wf_letter *l, const Wf__ChatFact *fact)
+const char *wf_card_fact_text(const struct wf_letter *l, const Wf__ChatFact *fact)
 {
     WF_SCOPED_BUF(out, WF_MARKDOWN_OUTPUT_MAX(strlen(fact->value)));
     if (fact->markdown)
         wf_markdown_plain(&out, fact->value);
     const char *text = fact->markdown && !out.failed ? wf_buf_text(&out) : fact->value;
-    return wf_card_escape(l,
-                          wf_arena_printf(l->arena, "%s%s", wf_arena_cut(l->arena, text, VALUE_MAX),
-                                          strlen(text) > VALUE_MAX ? "…" : ""));
+    return wf_arena_printf(l->arena, "%s%s", wf_arena_cut(l->arena, text, VALUE_MAX),
+                           strlen(text) > VALUE_MAX ? "…" : "");
 }
 
 static const char *time_of(const struct wf_letter *l, wf_unix_ms at, struct wf_time_zone zone)
@@ -177,7 +184,7 @@ json_t *wf_card_attachments(const struct wf_letter *l, const Wf__ChatCard *card,
     json_t *fields = json_array(), *content = NULL;
     for (size_t i = 0; i < card->n_facts; i++) {
         const Wf__ChatFact *fact = card->facts[i];
-        const char *value = text_of(l, fact);
+        const char *value = wf_card_escape(l, wf_card_fact_text(l, fact));
         bool narrow = !fact->markdown && strlen(value) <= SHORT_VALUE;
         if (fact->at_ms)
             value = wf_arena_printf(l->arena, "%s%s%s", value, *value ? ", " : "",

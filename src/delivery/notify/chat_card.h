@@ -19,6 +19,8 @@ const char *wf_card_proof(struct wf_arena *a, const char *token, const char *com
 
 // Escapes users' text, so that it has no markup and mentions nobody. Its URLs become links.
 const char *wf_card_escape(const struct wf_letter *l, const char *s);
+// Returns a fact's value as plain text of limited length, without its time. It is not escaped.
+const char *wf_card_fact_text(const struct wf_letter *l, const Wf__ChatFact *fact);
 const char *wf_card_colour(Wf__ChatTone tone);
 
 // Returns a Block Kit button.

@@ -81,10 +81,7 @@ const char *wf_chat_lines(const struct wf_letter *l, unsigned without,
                            *text && *line ? "\n" : "", links_first ? text : line);
 }
 
-// --- Slack --------------------------------------------------------------------------------------
-
-// Returns the start of the first URL in s, and sets its length. Punctuation at its end is the sentence's.
-static const char *find_url(const char *s, size_t *length)
+const char *wf_chat_find_url(const char *s, size_t *length)
 {
     for (const char *p = s; (p = strstr(p, "http")); p++) {
         if (!g_str_has_prefix(p, "http://") && !g_str_has_prefix(p, "https://"))
@@ -99,13 +96,15 @@ static const char *find_url(const char *s, size_t *length)
     return NULL;
 }
 
+// --- Slack --------------------------------------------------------------------------------------
+
 // Messages have "parse": "none", with which Slack leaves a bare URL as text.
 const char *wf_slack_escape(const struct wf_letter *l, const char *s)
 {
     g_autoptr(GString) out = g_string_new("");
     size_t n;
 
-    for (const char *url; (url = find_url(s, &n)); s = url + n)
+    for (const char *url; (url = wf_chat_find_url(s, &n)); s = url + n)
         g_string_append_printf(
             out, "%s<%s>", wf_letter_xml(l, wf_arena_copy(l->arena, s, (size_t)(url - s))),
             wf_letter_xml(l, wf_letter_escape(l, wf_arena_copy(l->arena, url, n), "|",

@@ -34,6 +34,9 @@ const char *wf_chat_lines(const struct wf_letter *l, unsigned without,
                           const char *(*escape)(const struct wf_letter *, const char *),
                           enum wf_link_syntax syntax, size_t max);
 
+// Returns the start of the first URL in s, or NULL, and sets its length. Punctuation at its end is the sentence's.
+const char *wf_chat_find_url(const char *s, size_t *length);
+
 // Escapes text for Slack, and makes its URLs links, which show the address itself.
 const char *wf_slack_escape(const struct wf_letter *l, const char *s);
 // Replaces the marks that could format text, for a field in which Slack interprets markup. Links and

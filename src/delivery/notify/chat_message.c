@@ -108,7 +108,7 @@ const char *wf_chat_replied_to(const struct wf_letter *l)
 
 void wf_fate_message(struct wf_fate *f, const char *id)
 {
-    size_t n = strspn(id, WF_ID_CHARACTERS "$:.+/=");
+    size_t n = strspn(id, WF_ID_CHARACTERS "$:.+/=@;");
     if (!*id)
         wf_fate_doubt(f);
     else if (f->outcome == WF__OUTCOME__SENT && !id[n] && n < sizeof f->message)

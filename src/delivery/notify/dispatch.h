@@ -34,9 +34,14 @@ struct wf_dispatch {
     bool ordered; // must not arrive after it was given up, because later messages follow
     // A mail is abandoned if the server has not asked for its text after this time. 0: no limit.
     unsigned transmit_within_ms;
-    // For a mail, instead of a password: where to get an OAuth2 access token, and the form to post.
+    // HTTP: the courier starts its next request that has a pace this much later at the earliest. 0: no limit.
+    unsigned pace_ms;
+    // For a mail or HTTP, instead of a password: where to get an OAuth2 access token, and the form to post.
     const char *token_url, *token_form;
     const struct wf_oauth_secret *token_secret; // from which that form was made
+    // For HTTP with such a token, to a chat's direct conversation: the JSON that opens the conversation when it is posted
+    // to url. The message then goes to url, a slash, the response's "id", and this path.
+    const char *conversation, *conversation_path;
     struct wf_quote_filter filter;
 };
 

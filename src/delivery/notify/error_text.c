@@ -18,8 +18,8 @@ enum {
 
 static const char *find_message(const json_t *j)
 {
-    static const char *const names[] = {"description", "message", "detail", "title",
-                                        "error",       "errors",  "reason"};
+    static const char *const names[] = {"description",       "message", "detail", "title",
+                                        "error_description", "error",   "errors", "reason"};
     while (j && !json_is_string(j)) {
         const json_t *inner = json_array_get(j, 0);
         for (size_t i = 0; !inner && i < sizeof names / sizeof *names; i++)

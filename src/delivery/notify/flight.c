@@ -225,7 +225,6 @@ static bool set_ehlo_name(struct wf_flight *f, const struct wf_dispatch *e)
 // Left to itself, libcurl prefers mechanisms such as GSSAPI, and does not fall back when they fail.
 static bool init_mail(struct wf_flight *f, const struct wf_dispatch *e, unsigned ms)
 {
-    f->oauth = e->token_url != NULL;
     if (e->transmit_within_ms != 0)
         f->transmit_deadline = f->began + (wf_mono_ns)e->transmit_within_ms * 1000000;
     long tls =
@@ -269,6 +268,7 @@ bool wf_flight_init(struct wf_flight *f, const struct wf_dispatch *e, unsigned m
     f->stop_when_connected = e->stop_when_connected;
     f->capture = e->capture;
     f->ordered = e->ordered;
+    f->oauth = e->token_url != NULL;
     f->socket = f->dialed[0] = f->dialed[1] = CURL_SOCKET_BAD;
     f->began = wf_clock_mono_ns();
     f->deadline = f->began + (wf_mono_ns)ms * 1000000;
@@ -288,7 +288,26 @@ bool wf_flight_init(struct wf_flight *f, const struct wf_dispatch *e, unsigned m
 
 bool wf_flight_set_token(struct wf_flight *f, const char *token)
 {
-    return SET(XOAUTH2_BEARER, token);
+    if (f->kind == WF_DISPATCH_MAIL)
+        return SET(XOAUTH2_BEARER, token);
+    const char *header = wf_arena_printf(&f->arena, "Authorization: Bearer %s", token);
+    return header && add_to_list(f, header);
+}
+
+bool wf_flight_set_url(struct wf_flight *f, const char *url)
+{
+    return SET(URL, WF_HOST_ASCII(url));
+}
+
+void wf_flight_end_with(struct wf_flight *f, const struct wf_dispatch_end *response)
+{
+    f->end.failure = response->failure;
+    f->end.status = response->status;
+    f->end.retry_after_seconds = response->retry_after_seconds;
+    f->login_refused = response->status == 401;
+    if (response->body.len > 0 &&
+        wf_buf_append(&f->bytes, response->body.data, response->body.len) == WF_OK)
+        f->end.body = (struct wf_bytes){f->bytes.data, f->bytes.len};
 }
 
 void wf_flight_free(struct wf_flight *f)
@@ -388,7 +407,7 @@ void wf_flight_land(struct wf_flight *f, CURLcode code)
         f->end.body = (struct wf_bytes){f->bytes.data, f->bytes.len};
         f->end.quota_reset_seconds = seconds_until_quota_reset(f);
     }
-    f->login_refused = code == CURLE_LOGIN_DENIED;
+    f->login_refused = code == CURLE_LOGIN_DENIED || (http && status == 401);
     if (f->login_refused && status == 334) // Gmail rejects a token with a challenge
         status = 535;
     if (proxy == 407 || (http && status == 407)) {

@@ -21,8 +21,8 @@ struct wf_flight {
     atomic_bool aborted;    // end at once
     struct wf_dispatch_end end;
 
-    bool oauth;                         // a mail logs in with an access token
-    bool login_refused;                 // by the mail server
+    bool oauth;                         // it logs in with an access token
+    bool login_refused;                 // by the server
     char smtp_error[WF_SMTP_ERROR_MAX]; // the start of its last error reply
     bool smtp_error_continues;          // that reply has more lines
     bool sent_recipient;                // the last command was RCPT TO
@@ -44,8 +44,12 @@ struct wf_flight {
 bool wf_flight_init(struct wf_flight *f, const struct wf_dispatch *e, unsigned ms, const char *ca);
 void wf_flight_free(struct wf_flight *f);
 
-// Sets the access token of a mail whose dispatch has a token_url. False: out of memory.
+// Sets the access token of a flight whose dispatch has a token_url. False: out of memory.
 bool wf_flight_set_token(struct wf_flight *f, const char *token);
+// Replaces the URL before the flight starts. False: out of memory.
+bool wf_flight_set_url(struct wf_flight *f, const char *url);
+// Ends an HTTP flight that has not started with the response to a request that it depended on.
+void wf_flight_end_with(struct wf_flight *f, const struct wf_dispatch_end *response);
 // An ordered flight needs this call every second, except during wf_flight_run(). After a much longer
 // pause it is abandoned: another server may have sent it and later ones, unknown to this one.
 void wf_flight_tick(struct wf_flight *f);

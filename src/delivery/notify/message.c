@@ -402,7 +402,6 @@ void wf_message_add_console_link(struct wf_arena *a, struct wf_wording *w, const
     else if (!d->page->post && !*w->link)
         add(a, &w->text, PAGE_THE_TEAM, release_command(a, d));
     struct wf_chat_link link = wf_message_chat_link(a, d, console_url);
-    if (link.url &&
-        !wf_channel_of(d->page->channel)->chat) // Slack and Mattermost have it in an attachment
+    if (link.url && !wf_channel_of(d->page->channel)->chat) // their drivers add it to the card
         add_link(a, w, link.label, link.url);
 }

@@ -389,5 +389,7 @@ void wf_provider_sounded(const struct wf_carrier *c, bool knock, const struct wf
     }
     if (f->outcome == WF__OUTCOME__SENT && end->status != 0 && c->checked)
         c->checked(end, f);
+    if (f->outcome == WF__OUTCOME__REFUSED && c->check_refused)
+        c->check_refused(end, f);
     quote_error(end, f);
 }

@@ -69,6 +69,8 @@ struct wf_carrier {
     void (*check)(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f);
     // Reads the check's status, or an HTTP check's successful JSON answer. f is SENT. May be NULL.
     void (*checked)(const struct wf_dispatch_end *end, struct wf_fate *f);
+    // Explains a check that is REFUSED. May be NULL.
+    void (*check_refused)(const struct wf_dispatch_end *end, struct wf_fate *f);
     // Describes a second check if the first does not test the credential. False or NULL: none is needed.
     bool (*check_login)(const struct wf_letter *l, struct wf_dispatch *e);
     unsigned login_pause; // rounds without that check, while the provider is healthy

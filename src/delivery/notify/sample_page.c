@@ -92,7 +92,7 @@ static void show_chat(const struct wf_letter *l, Wf__SamplePage *out)
     out->text = wf_chat_lines(l, 0, as_read, named ? WF_LINKS_BUTTONS : WF_LINKS_PLAIN, TEXT_MAX);
     for (size_t i = 0; named && i < links.n; i++)
         add_button(l->arena, out, links.at[i].name);
-    if (channel == WF__CHANNEL__SLACK || channel == WF__CHANNEL__TELEGRAM ||
+    if (wf_channel_of(channel)->page_buttons || channel == WF__CHANNEL__TELEGRAM ||
         (channel == WF__CHANNEL__TEAMS && *l->words.link))
         add_button(l->arena, out, l->words.button);
 }

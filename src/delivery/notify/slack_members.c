@@ -6,19 +6,25 @@
 #include "base/limits/delivery.h"
 #include "base/text/words.h"
 #include "delivery/notify/provider_internal.h"
+#include "delivery/notify/roster.h"
 #include "domain/pager/match/signal.h"
 #include "proto/arena.h"
 
 enum { NAME_BYTES = 80, PAGE_BYTES = 4 << 20 }; // a member has about 2 kB
 
-static bool call(const struct wf_letter *l, const char *path, struct wf_dispatch *e)
+static bool has_bot_token(const struct wf_letter *l)
 {
     const char *token = wf_secret_first(l);
 
-    if (!*token || wf_is_web_url(token))
+    return *token && !wf_is_web_url(token);
+}
+
+static bool call(const struct wf_letter *l, const char *path, struct wf_dispatch *e)
+{
+    if (!has_bot_token(l))
         return false;
     *e = (struct wf_dispatch){.url = wf_letter_url(l, "https://slack.com", path)};
-    wf_dispatch_header(l, e, "Authorization: Bearer", token);
+    wf_dispatch_header(l, e, "Authorization: Bearer", wf_secret_first(l));
     return true;
 }
 
@@ -35,17 +41,6 @@ bool wf_slack_member_request(const struct wf_letter *l, const char *member, stru
     if (!call(l, "/api/users.info", e))
         return false;
     wf_dispatch_field(l, e, "user", member);
-    return true;
-}
-
-bool wf_slack_members_request(const struct wf_letter *l, const char *cursor, struct wf_dispatch *e)
-{
-    if (!call(l, "/api/users.list", e))
-        return false;
-    e->answer_max = PAGE_BYTES;
-    wf_dispatch_field(l, e, "limit", "200");
-    if (*cursor)
-        wf_dispatch_field(l, e, "cursor", cursor);
     return true;
 }
 
@@ -119,31 +114,73 @@ Wf__ChatMember *wf_slack_member_read(struct wf_arena *a, struct wf_bytes body,
     return is_set(j, "ok") ? member_of(a, json_object_get(j, "user"), workspace) : NULL;
 }
 
-bool wf_slack_members_read(struct wf_arena *a, struct wf_bytes body, const char *workspace,
-                           struct wf_slack_members *list)
+// --- the roster: the workspace's ID, and then those of its members who have a confirmed email address ---
+
+enum { WORKSPACE, MEMBERS, COMPLETE };
+
+static bool is_complete(const struct wf_roster *r)
+{
+    return r->step == COMPLETE;
+}
+
+static bool request(const struct wf_letter *l, const struct wf_roster *r, struct wf_dispatch *e)
+{
+    if (r->step == WORKSPACE)
+        return wf_slack_workspace_request(l, e);
+    if (!call(l, "/api/users.list", e))
+        return false;
+    e->answer_max = PAGE_BYTES;
+    wf_dispatch_field(l, e, "limit", "200");
+    if (r->cursor)
+        wf_dispatch_field(l, e, "cursor", r->cursor);
+    return true;
+}
+
+static const char *read_members(struct wf_arena *a, struct wf_roster *r, struct wf_bytes body)
 {
     json_auto_t *j = parse(body);
     const json_t *members = json_object_get(j, "members");
-    bool has_people = false, has_addresses = false;
+    const char *error = wf_provider_text(j, "error");
+    bool lacks_scope = strcmp(error, "missing_scope") == 0, has_people = false,
+         has_addresses = false;
 
-    if (!is_set(j, "ok") || !json_is_array(members)) {
-        list->error = wf_signal_line(a, wf_provider_text(j, "error"), NAME_BYTES);
-        return false;
-    }
+    if (!lacks_scope && (!is_set(j, "ok") || !json_is_array(members)))
+        return wf_signal_line(a, error, NAME_BYTES);
     for (size_t i = 0; i < json_array_size(members); i++) {
         const json_t *user = json_array_get(members, i);
-        Wf__ChatMember *m = member_of(a, user, workspace);
+        Wf__ChatMember *m = member_of(a, user, r->workspace);
         has_people |= m && m->full && strcmp(m->id, "USLACKBOT") != 0;
         has_addresses |= *wf_provider_text(json_object_get(user, "profile"), "email") != '\0';
         if (m && *m->email)
-            list->full = wf_arena_grow(a, list->full, list->n++, m);
+            r->members = wf_arena_grow(a, r->members, r->n_members++, m);
     }
     // With users:read alone, Slack answers, but leaves the addresses out.
-    if (has_people && !has_addresses && list->n == 0) {
-        list->error = "missing_scope";
-        return false;
-    }
-    list->cursor =
+    r->missing_scope = lacks_scope || (has_people && !has_addresses && r->n_members == 0);
+    if (r->missing_scope)
+        r->n_members = 0;
+    r->cursor =
         wf_arena_text(a, wf_provider_text(json_object_get(j, "response_metadata"), "next_cursor"));
-    return true;
+    r->step = *r->cursor && !r->missing_scope ? MEMBERS : COMPLETE;
+    return NULL;
 }
+
+static const char *read_response(struct wf_arena *a, struct wf_roster *r,
+                                 const struct wf_dispatch_end *end)
+{
+    enum { PAGE_PAUSE_MS = 3500 }; // Slack allows 20 pages a minute
+
+    r->pause_ms = r->step == MEMBERS ? PAGE_PAUSE_MS : 0;
+    if (end->status != 200)
+        return "Slack has answered with an HTTP error";
+    if (r->step == MEMBERS)
+        return read_members(a, r, end->body);
+    r->workspace = wf_slack_workspace_read(a, end->body);
+    r->step = MEMBERS;
+    return r->workspace ? NULL : "Slack has not accepted the bot token";
+}
+
+const struct wf_roster_service wf_slack_roster = {.chat = WF__CHANNEL__SLACK,
+                                                  .can_list = has_bot_token,
+                                                  .is_complete = is_complete,
+                                                  .request = request,
+                                                  .read = read_response};

@@ -1,32 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // Slack's methods auth.test, users.info and users.list: who is a full member of the app's workspace, and which email
-// address they have confirmed. No I/O. Results are in the arena, which must not fail.
+// address they have confirmed. delivery/notify/roster.h lists all of them. No I/O.
+// Results are in the arena, which must not fail.
 #ifndef WF_NOTIFY_SLACK_MEMBERS_H
 #define WF_NOTIFY_SLACK_MEMBERS_H
 
 #include "delivery/notify/provider.h"
 #include "watchfire/internal/v1/chat_member.pb-c.h"
 
-// Describe a request. False if the letter's provider has no bot token. The cursor of the first page is "".
+// Describe a request. False if the letter's provider has no bot token.
 bool wf_slack_workspace_request(const struct wf_letter *l, struct wf_dispatch *e);
 bool wf_slack_member_request(const struct wf_letter *l, const char *member, struct wf_dispatch *e);
-bool wf_slack_members_request(const struct wf_letter *l, const char *cursor, struct wf_dispatch *e);
 
 // Returns the ID of the token's workspace, or NULL.
 const char *wf_slack_workspace_read(struct wf_arena *a, struct wf_bytes body);
 // Returns NULL if the response has no member.
 Wf__ChatMember *wf_slack_member_read(struct wf_arena *a, struct wf_bytes body,
                                      const char *workspace);
-
-struct wf_slack_members {
-    Wf__ChatMember **full; // those with a confirmed email address
-    size_t n;
-    const char *cursor; // of the next page; "" after the last
-    const char *error;  // Slack's code, after a failure
-};
-
-// Adds a page of users.list to the list. False if the response is none.
-bool wf_slack_members_read(struct wf_arena *a, struct wf_bytes body, const char *workspace,
-                           struct wf_slack_members *list);
 
 #endif

@@ -161,7 +161,7 @@ static void a_sitrep_that_is_sent_after_the_resolution_promises_no_next_one(void
         struct wf_dispatch request = {0};
         struct wf_fate fate = {0};
         inc.state = resolved ? WF__INCIDENT_STATE__RESOLVED : WF__INCIDENT_STATE__CONFIRMED;
-        wf_stakeholder_request(letter, &job, &request, &fate);
+        wf_stakeholder_request(letter, &job, &(Wf__Delivery)WF__DELIVERY__INIT, &request, &fate);
         assert_has(request.body, resolved ? "State: Resolved" : "State: Confirmed");
         assert_int_equal(strstr(request.body, "Next sitrep by") == NULL, resolved);
     }

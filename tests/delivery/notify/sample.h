@@ -21,7 +21,9 @@ static inline void sample_init(struct sample *s, Wf__Channel channel)
     s->d.page = &s->page;
     s->d.provider = &s->provider;
     s->d.alert = &s->alert;
-    s->d.address = channel == WF__CHANNEL__EMAIL ? "ada@example.org" : "+15551230100";
+    s->d.address = channel == WF__CHANNEL__EMAIL       ? "ada@example.org"
+                   : channel == WF__CHANNEL__TEAMS_BOT ? "29:ada"
+                                                       : "+15551230100";
     s->page.key = "k7";
     s->page.kind = WF__PAGE_KIND__ALERT;
     s->page.channel = s->provider.channel = channel;
@@ -36,6 +38,8 @@ static inline void sample_init(struct sample *s, Wf__Channel channel)
     s->provider.account = "AC1";
     s->provider.sender = "pager@example.org";
     s->provider.program = "ring";
+    s->provider.tenant_id = "tenant";
+    s->provider.client_id = "client";
     s->alert.id = "ALT-4";
     s->alert.service = "runtime";
     s->alert.signal = &s->signal;

@@ -138,6 +138,11 @@ static void an_error_text_has_no_part_of_the_secret(void **state)
                                "https://h/run?sig=opensesame%3D"),
         "bad sig **********=");
     assert_string_equal(wf_provider_error_text(&a, json_bytes("<html>"), ""), "");
+    assert_string_equal(
+        wf_provider_error_text(
+            &a, json_bytes("{'error':'invalid_client','error_description':'bad opensesame'}"),
+            "opensesame"),
+        "bad **********");
 }
 
 static void telnyx_gets_the_messaging_profile(void **state)

@@ -294,6 +294,85 @@ static void a_slow_access_token_is_not_a_freeze(void **state)
     close(fd);
 }
 
+// Answers the next request, which must have that start and that text.
+static void expect(const char *start, const char *text, int status, const char *body)
+{
+    char heard[4096] = "", reply[256];
+    int fd = accept(readable(server), NULL, NULL);
+    assert_true(read(readable(fd), heard, sizeof heard - 1) > 0);
+    assert_memory_equal(heard, start, strlen(start));
+    assert_non_null(strstr(heard, text));
+    int n = snprintf(reply, sizeof reply, "HTTP/1.1 %d X\r\nContent-Length: %zu\r\n\r\n%s", status,
+                     strlen(body), body);
+    assert_int_equal(write(fd, reply, (size_t)n), n);
+    close(fd);
+}
+
+static void start_direct_message(void)
+{
+    char url[sizeof http + 8];
+    snprintf(url, sizeof url, "%schats", http);
+    start((struct wf_dispatch){.url = url,
+                               .body = "page",
+                               .token_url = http,
+                               .token_form = "form",
+                               .token_secret = &(struct wf_oauth_secret){0},
+                               .conversation = "member",
+                               .conversation_path = "/posts"},
+          LONG_MS);
+}
+
+static void a_token_and_a_conversation_are_cached_until_they_are_refused(void **state)
+{
+    static const char post[] = "POST /chats/a%3A1/posts ", chat[] = "{\"id\":\"a:1\"}";
+    (void)state;
+    start_direct_message();
+    expect("POST / ", "form", 200, "{\"access_token\":\"t1\",\"expires_in\":3600}");
+    expect("POST /chats ", "Authorization: Bearer t1\r\n", 201, chat);
+    expect(post, "Authorization: Bearer t1\r\n", 201, "{}");
+    finish();
+    assert_true(last.left && last.status == 201);
+
+    start_direct_message();
+    expect(post, "Bearer t1", 401, "");
+    finish();
+    assert_true(!last.left && last.failure); // it is sent again, and is no repeat
+
+    start_direct_message();
+    expect("POST / ", "form", 200, "{\"access_token\":\"t2\",\"expires_in\":3600}");
+    expect(post, "Bearer t2", 404, "");
+    finish();
+    assert_int_equal(last.status, 404);
+
+    start_direct_message();
+    expect("POST /chats ", "member", 403, "blocked");
+    finish();
+    assert_true(!last.left && !last.failure && last.status == 403);
+    assert_int_equal(last.body.len, strlen("blocked"));
+
+    start_direct_message();
+    expect("POST /chats ", "member", 200, "<html>");
+    finish();
+    assert_true(!last.left && last.failure);
+
+    start_direct_message(); // closing ends it while the conversation is being opened
+    readable(server);
+}
+
+static void paced_requests_start_in_order_and_apart(void **state)
+{
+    enum { PACE_MS = 50 };
+    static const char *const bodies[] = {"first", "second", "third"};
+    (void)state;
+    uint64_t began = uv_now(&loop);
+    for (size_t i = 0; i < 3; i++)
+        start((struct wf_dispatch){.url = http, .body = bodies[i], .pace_ms = PACE_MS}, LONG_MS);
+    for (size_t i = 0; i < 3; i++) {
+        expect("POST / ", bodies[i], 200, "");
+        assert_true(uv_now(&loop) >= began + (i * PACE_MS));
+    }
+}
+
 enum { LONG_TEXT = 10000 }; // fits into the sender's kernel, but not into the receiver's
 
 // Returns the receiver's end of a connection, as soon as a long message begins to arrive.
@@ -421,6 +500,9 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_frozen_sender_abandons_only_ordered_mails, begin, end),
         cmocka_unit_test_setup_teardown(a_freeze_before_connecting_abandons_only_ordered_messages,
                                         begin, end),
+        cmocka_unit_test_setup_teardown(
+            a_token_and_a_conversation_are_cached_until_they_are_refused, begin, end),
+        cmocka_unit_test_setup_teardown(paced_requests_start_in_order_and_apart, begin, end),
         cmocka_unit_test_setup_teardown(a_slow_access_token_is_not_a_freeze, begin, end),
         cmocka_unit_test_setup_teardown(an_ordered_message_does_not_arrive_after_it_was_given_up,
                                         begin, end),

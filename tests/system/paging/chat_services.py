@@ -29,6 +29,11 @@ def pages():
     c.call("AlertService/ResolveAlert", alertId=alert)
 
 
+def check_teams_card(m, state, style):
+    check(m.text.startswith(state + ": replica lags"), m.text)
+    check(m.fields["attachments"][0]["content"]["body"][0]["style"] == style, str(m))
+
+
 def posts():
     step("each channel gets an alert's card, and a team's channel selects its own webhook")
     for channel, room in ROOMS.items():
@@ -50,12 +55,14 @@ def posts():
     keys = buttons(cards["telegram"].fields)
     c.press("2002", keys["Acknowledge"])
     check(not c.acknowledged_by(alert), "an unknown Telegram user has acknowledged")
-    for label in "Acknowledge", "Resolve":
+    check_teams_card(cards["teams"], "Triggered", "attention")
+    for label, style in ("Acknowledge", "warning"), ("Resolve", "good"):
         c.press("1001", keys[label])
         for channel in "discord", "telegram", "matrix":
             m = c.take(ROOMS[channel])
             check(label + "d by" in m.text and m.fields["edits"] == cards[channel].fields["number"], str(m))
         check(c.take(ROOMS["google_chat"]).fields["thread"] == dict(threadKey=alert), "the thread")
+        check_teams_card(c.take(ROOMS["teams"]), label + "d", style)
 
     step("an announcement notifies the whole channel, and an incident gets its own")
     cli.ok("provider", "update", "discord", "--incident-chat", "team-3")

@@ -2,24 +2,18 @@
 // Slack and Mattermost. An alert's text must mention nobody, and hide no link behind other words.
 #include <string.h>
 
+#include "delivery/notify/chat_alert.h"
 #include "delivery/notify/chat_buttons.h"
 #include "delivery/notify/chat_card.h"
 #include "delivery/notify/chat_message.h"
 #include "domain/pager/alert_kind.h"
 #include "domain/pager/match/signal.h"
-#include "domain/pager/outage_text.h"
 
 static const char slack_url[] = "https://slack.com";
 
 static bool is_slack(const struct wf_letter *l)
 {
     return l->delivery->page->channel == WF__CHANNEL__SLACK;
-}
-
-static Wf__ChatAction action_of(const struct wf_letter *l)
-{
-    const Wf__ChatPost *post = l->delivery->page->post;
-    return post ? post->action : WF__CHAT_ACTION__UNSPECIFIED;
 }
 
 enum {
@@ -40,41 +34,20 @@ static enum wf_link_syntax link_syntax(const struct wf_letter *l)
 
 static const char *action_text(const struct wf_letter *l)
 {
-    const Wf__Delivery *d = l->delivery;
-    const Wf__ChatPost *post = d->page->post;
-    const char *title = escape(l, l->words.title);
-    unsigned long long incident = post->incident;
+    const char *text = escape(l, wf_chat_action_text(l)), *channel = l->delivery->incident_channel;
 
-    switch (post->action) {
-    case WF__CHAT_ACTION__LINK_CHANNEL:
-        return wf_arena_printf(l->arena, "<#%s> %s", d->incident_channel, d->page->text);
-    case WF__CHAT_ACTION__TEAM_POST:
-        return *d->incident_channel
-                   ? wf_arena_printf(l->arena, "%s · <#%s>", title, d->incident_channel)
-                   : title;
-    case WF__CHAT_ACTION__SYMPTOMS:
-        return *l->words.text && !wf_card_has_actions(l)
-                   ? wf_arena_printf(l->arena, "%s\n%s", title, escape(l, l->words.text))
-                   : title;
-    case WF__CHAT_ACTION__PROMPT:
-        return wf_card_has_actions(l) || *post->message
-                   ? title
-                   : wf_arena_printf(
-                         l->arena,
-                         "%s\n/watchfire answer INC-%llu TEXT, or /watchfire later INC-%llu", title,
-                         incident, incident);
-    case WF__CHAT_ACTION__BRIEF: // it is edited, so it is no repeat
-        return escape(l, d->page->text);
-    default:
-        return title;
-    }
+    if (wf_chat_action(l) == WF__CHAT_ACTION__LINK_CHANNEL)
+        return wf_arena_printf(l->arena, "<#%s> %s", channel, text);
+    return wf_chat_action(l) == WF__CHAT_ACTION__TEAM_POST && *channel
+               ? wf_arena_printf(l->arena, "%s · <#%s>", text, channel)
+               : text;
 }
 
 // A card has the rest in its attachment.
 static const char *text_of(const struct wf_letter *l, bool has_buttons)
 {
     const Wf__Delivery *d = l->delivery;
-    if (action_of(l))
+    if (wf_chat_action(l))
         return action_text(l);
     const char *all = !wf_chat_is_announcement(l) ? "" : is_slack(l) ? "<!channel>: " : "@all: ";
     const char *title = escape(l, wf_chat_title(l));
@@ -89,27 +62,10 @@ static const char *text_of(const struct wf_letter *l, bool has_buttons)
     return wf_arena_printf(l->arena, "%s%s%s%s", all, title, *lines ? "\n" : "", lines);
 }
 
-// Only what is urgent is red or amber.
-static Wf__ChatTone tone_of(const Wf__Delivery *d)
-{
-    Wf__ChatTone tone = d->edit                                         ? d->edit->tone
-                        : wf_alert_end_is_in_doubt(d->alert)            ? WF__CHAT_TONE__UNSPECIFIED
-                        : d->alert->state == WF__ALERT_STATE__RESOLVED  ? WF__CHAT_TONE__HEALTHY
-                        : d->alert->state != WF__ALERT_STATE__TRIGGERED ? WF__CHAT_TONE__AT_RISK
-                                                                        : WF__CHAT_TONE__URGENT;
-
-    return d->alert->urgency == WF__URGENCY__LOW && tone != WF__CHAT_TONE__HEALTHY
-               ? WF__CHAT_TONE__UNSPECIFIED
-               : tone;
-}
-
-// Returns what stands between the text of a person's page and its buttons, or NULL.
 static json_t *page_status(const struct wf_letter *l)
 {
     const Wf__Delivery *d = l->delivery;
-    const char *status = d->edit           ? wf_card_escape(l, d->edit->status)
-                         : l->words.urgent ? NULL
-                                           : "Low urgency";
+    const char *line = wf_page_status_line(l), *status = line ? wf_card_escape(l, line) : NULL;
     bool has_link = d->edit && d->edit->answered && *l->words.link; // it has left the text
 
     return status ? json_pack("{ss ss ss* ss*}", "fallback", status, "text", status, "title",
@@ -124,7 +80,7 @@ static json_t *content_of(const struct wf_letter *l, bool heard)
     const Wf__Delivery *d = l->delivery;
     const Wf__Alert *a = d->alert;
     bool card = wf_page_is_card(d);
-    if (d->card && (action_of(l) || !a))
+    if (wf_chat_shows_card(l))
         return wf_card_attachments(l, d->card, (struct wf_time_zone){0});
     if (!card && !l->words.button)
         return NULL;
@@ -132,7 +88,7 @@ static json_t *content_of(const struct wf_letter *l, bool heard)
         card ? json_pack("{ss ss}", "fallback", wf_alert_asks(a) ? a->kind_label : a->id, "text",
                          wf_chat_lines(l, 0, wf_card_escape, link_syntax(l), TEXT_MAX))
              : page_status(l);
-    json_t *all = wf_chat_attachments(l, tone_of(d), content, wf_alert_buttons(l, heard));
+    json_t *all = wf_chat_attachments(l, wf_alert_tone(d), content, wf_alert_buttons(l, heard));
     if (json_array_size(all) > 0)
         return all;
     json_decref(all);
@@ -157,25 +113,10 @@ static json_t *attachments(const struct wf_letter *l, bool heard)
     return all;
 }
 
-// Returns the id of the message that the page edits or answers, or NULL.
-static char *earlier(const struct wf_letter *l)
-{
-    const Wf__ChatPost *post = l->delivery->page->post;
-    const char *id = l->delivery->edit ? l->delivery->edit->message : post ? post->message : "";
-    return *id ? wf_arena_text(l->arena, id) : NULL;
-}
-
-static bool is_edit(const struct wf_letter *l)
-{
-    return l->delivery->edit || wf_post_is_edit(l->delivery->page->post);
-}
-
-// False if nothing can be sent, which f then says. query/wording/page_edit.h has replaced any other EDIT_PAGE.
+// False if nothing can be sent, which f then says.
 static bool can_send(const struct wf_letter *l, const char *secret, struct wf_fate *f)
 {
-    if (action_of(l) == WF__CHAT_ACTION__EDIT_PAGE)
-        wf_fate_set(f, WF__OUTCOME__REFUSED, "the page is no longer stored");
-    else if (l->delivery->edit && wf_is_web_url(secret))
+    if (!wf_chat_edit_is_lost(l, f) && l->delivery->edit && wf_is_web_url(secret))
         wf_fate_set(f, WF__OUTCOME__REFUSED, "editing a message needs a bot token");
     return !f->outcome;
 }
@@ -189,7 +130,7 @@ static json_t *slack_chore(const struct wf_letter *l, const char *channel, const
         *method = "/api/usergroups.users.update";
         return json_pack("{ss ss}", "usergroup", channel, "users", d->members);
     }
-    switch (action_of(l)) {
+    switch (wf_chat_action(l)) {
     case WF__CHAT_ACTION__CREATE_CHANNEL:
         *method = "/api/conversations.create";
         return json_pack("{ss}", "name", d->incident_channel);
@@ -231,9 +172,9 @@ static void slack_send(const struct wf_letter *l, struct wf_dispatch *e, struct 
     const Wf__Delivery *d = l->delivery;
     const char *secret = wf_arena_copy(l->arena, l->secret, strcspn(l->secret, " "));
     bool hook = wf_is_web_url(secret), group = d->page->post && d->page->post->group;
-    char *ts = hook ? NULL : earlier(l);
+    char *ts = hook || !wf_chat_earlier(l) ? NULL : wf_arena_text(l->arena, wf_chat_earlier(l));
     const char *channel = ts ? strsep(&ts, " ") : d->address, *method = NULL;
-    bool edits = ts && is_edit(l);
+    bool edits = ts && wf_chat_is_edit(l);
     if (!wf_provider_has(secret, "secret", f) || !can_send(l, secret, f))
         return;
     json_t *arguments = slack_chore(l, channel, ts, &method);
@@ -258,9 +199,9 @@ static void slack_send(const struct wf_letter *l, struct wf_dispatch *e, struct 
 // A secret's second word is the token of its slash command.
 static void mattermost_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
 {
-    const char *id = earlier(l), *path = "/api/v4/posts", *to = l->delivery->address;
+    const char *id = wf_chat_earlier(l), *path = "/api/v4/posts", *to = l->delivery->address;
     const char *secret = wf_arena_copy(l->arena, l->secret, strcspn(l->secret, " "));
-    bool hook = wf_is_web_url(secret), edits = is_edit(l);
+    bool hook = wf_is_web_url(secret), edits = wf_chat_is_edit(l);
     if (!wf_provider_has(secret, "secret", f) || !can_send(l, secret, f) ||
         (!hook && !wf_provider_has(l->provider->url, "url", f)))
         return;

@@ -3,60 +3,30 @@
 #include <string.h>
 
 #include "delivery/notify/chat_message.h"
+#include "delivery/notify/teams/card_parts.h"
+#include "delivery/notify/teams/page_card.h"
 
-enum { TEXT_MAX = 6000, LINES_MAX = 30 }; // a message has about 28 KB
-
-// Unlike a TextBlock, a TextRun is not Markdown. Teams still reads <at> and {{DATE()}} in it.
-static const char *escape(const struct wf_letter *l, const char *s)
+static void mention(const struct wf_letter *l, json_t *card, const char *user)
 {
-    return wf_chat_escape(l, s, "<{", (const char *const[]){"<\u200b", "{\u200b"});
-}
+    const char *tag = wf_arena_printf(l->arena, "<at>%s</at>", user);
 
-static json_t *paragraphs(const struct wf_letter *l)
-{
-    json_t *body = json_array();
-    char *rest = wf_arena_text(l->arena, wf_chat_text(l, "", escape, WF_LINKS_BUTTONS, TEXT_MAX));
-    for (int i = 0; rest && i < LINES_MAX; i++) {
-        const char *line = strsep(&rest, "\n");
-        if (*line)
-            json_array_append_new(body,
-                                  json_pack("{ss ss s[{ss ss ss}]}", "type", "RichTextBlock",
-                                            "spacing", "small", "inlines", "type", "TextRun",
-                                            "text", line, "weight", i == 0 ? "bolder" : "default"));
-    }
-    return body;
+    json_array_append_new(json_object_get(card, "body"),
+                          json_pack("{ss ss}", "type", "TextBlock", "text", tag));
+    json_object_set_new(json_object_get(card, "msteams"), "entities",
+                        json_pack("[{ss ss s{ss ss}}]", "type", "mention", "text", tag, "mentioned",
+                                  "id", user, "name", user));
 }
 
 static void teams_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
 {
-    json_t *body = paragraphs(l), *mentions = NULL, *actions = NULL;
-    const char *user = wf_chat_user(l);
-    if (strchr(user, '@')) {
-        const char *tag = wf_arena_printf(l->arena, "<at>%s</at>", user);
-        json_array_append_new(body, json_pack("{ss ss}", "type", "TextBlock", "text", tag));
-        mentions = json_pack("[{ss ss s{ss ss}}]", "type", "mention", "text", tag, "mentioned",
-                             "id", user, "name", user);
-    }
-    if (*l->words.link)
-        actions = json_pack("[{ss ss ss}]", "type", "Action.OpenUrl", "title",
-                            l->words.duty     ? l->words.duty
-                            : l->words.button ? l->words.button
-                                              : "Open",
-                            "url", l->words.link);
-    struct wf_named_links links = wf_chat_links(l);
-    if (!actions && links.n > 0)
-        actions = json_array();
-    for (size_t i = 0; i < links.n; i++)
-        json_array_append_new(actions, json_pack("{ss ss ss}", "type", "Action.OpenUrl", "title",
-                                                 links.at[i].name, "url", links.at[i].url));
-    json_t *card =
-        json_pack("{ss ss so so* s{ss so*}}", "type", "AdaptiveCard", "version", "1.2", "body",
-                  body, "actions", actions, "msteams", "width", "Full", "entities", mentions);
+    json_t *card = wf_teams_one_way_card(l);
+
+    if (strchr(wf_chat_user(l), '@'))
+        mention(l, card, wf_chat_user(l));
     e->url = wf_chat_webhook(l, "", "", f);
     wf_dispatch_json(l, e,
                      json_pack("{ss s[{ss sn so}]}", "type", "message", "attachments",
-                               "contentType", "application/vnd.microsoft.card.adaptive",
-                               "contentUrl", "content", card),
+                               "contentType", WF_TEAMS_CARD_TYPE, "contentUrl", "content", card),
                      f);
 }
 

@@ -9,7 +9,9 @@
 #include "delivery/notify/outbound/update_token.h"
 #include "delivery/notify/page_work.h"
 #include "cluster/port/settings.h"
+#include "domain/pager/delivery/channel.h"
 #include "domain/pager/event_type.h"
+#include "state/chat/messages/chat_places.h"
 #include "state/degraded/page_origin.h"
 
 const struct wf_work wf_outbound_reading = {.kind = WF_WORK_JOB, .name = "update-queue"};
@@ -73,6 +75,22 @@ static const char *update_link(const struct wf_sender_options *o, struct wf_aren
                                            job->row.address, job->about.event));
 }
 
+static void send_to_stakeholder(const struct wf_sender_options *o, struct wf_letter l,
+                                const struct wf_outbound_job *job, struct wf_dispatch *e,
+                                struct wf_fate *f)
+{
+    Wf__Delivery route = WF__DELIVERY__INIT;
+
+    route.address = job->row.address;
+    if (wf_channel_of(job->provider->channel)->has_places) {
+        route.address =
+            wf_state_chat_address(o->reader, l.arena, job->provider->channel, route.address);
+        route.service_url = wf_state_chat_service_url(o->reader, l.arena, job->provider->name);
+    }
+    l.public_url = wf_settings_now()->public_url;
+    wf_stakeholder_request(l, job, &route, e, f);
+}
+
 void wf_outbound_request(const struct wf_sender_options *o, struct wf_arena *a,
                          struct wf_outbound_job *job, char secret[WF_SECRET_MAX + 1],
                          struct wf_dispatch *e, struct wf_fate *f)
@@ -107,7 +125,7 @@ void wf_outbound_request(const struct wf_sender_options *o, struct wf_arena *a,
                                  &err) != WF_OK)
         wf_fate_set(f, WF__OUTCOME__UNREACHABLE, "%s", err.msg);
     else
-        wf_stakeholder_request(l, job, e, f);
+        send_to_stakeholder(o, l, job, e, f);
     if (job->row.of.kind == WF_STAKEHOLDER && job->provider && !f->outcome)
         wf_dispatch_quote_errors(&l, job->row.address, e);
 }

@@ -9,9 +9,9 @@
 // Both fill e, or give f an outcome if nothing can be sent. The letter has arena, key and now.
 void wf_webhook_request(struct wf_letter l, const struct wf_outbound_job *job,
                         struct wf_dispatch *e, struct wf_fate *f);
-// The letter also has the job's provider and its secret.
+// The letter also has the job's provider and its secret. route has the address and the service URL, as in a page's delivery.
 void wf_stakeholder_request(struct wf_letter l, const struct wf_outbound_job *job,
-                            struct wf_dispatch *e, struct wf_fate *f);
+                            const Wf__Delivery *route, struct wf_dispatch *e, struct wf_fate *f);
 
 // Reads a webhook's response. REFUSED means that a retry cannot help.
 void wf_webhook_response(const struct wf_dispatch_end *end, struct wf_fate *f);

@@ -278,9 +278,9 @@ static struct wf_wording chat_words(const struct update *u)
 }
 
 void wf_stakeholder_request(struct wf_letter l, const struct wf_outbound_job *job,
-                            struct wf_dispatch *e, struct wf_fate *f)
+                            const Wf__Delivery *route, struct wf_dispatch *e, struct wf_fate *f)
 {
-    Wf__Delivery delivery = WF__DELIVERY__INIT;
+    Wf__Delivery delivery = *route;
     Wf__Page page = WF__PAGE__INIT;
     Wf__ChatPost post = WF__CHAT_POST__INIT;
     struct update u = {.l = &l, .job = job, .to = {.arena = l.arena}};
@@ -291,7 +291,6 @@ void wf_stakeholder_request(struct wf_letter l, const struct wf_outbound_job *jo
     if (wf_channel_of(page.channel)->per_webhook) // otherwise the address is a person to mention
         page.post = &post;
     delivery.page = &page;
-    delivery.address = job->row.address;
     compose(&u);
     l.delivery = &delivery;
     l.email = &u.email;
