@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What Slack and Mattermost send when somebody types a command, presses a button, uses a shortcut or
+// What a chat service sends when somebody types a command, presses a button, uses a shortcut or
 // submits a form. All but an alert's buttons become a ChatCommand. Pure functions, any thread; the
 // arena must be one that does not fail.
 #ifndef WF_REPLIES_CHAT_INPUT_H
@@ -17,22 +17,28 @@ enum wf_chat_source {
     WF_CHAT_FORM,
     WF_CHAT_ALERT_BUTTON,
     WF_CHAT_HOME,  // the Home tab is to be published
-    WF_CHAT_EVENT, // any other event of Slack, which is no command
+    WF_CHAT_EVENT, // any other event, which is no command
 };
 
 // No string is NULL.
 struct wf_chat_input {
     enum wf_chat_source source;
-    Wf__ChatCommand command; // without provider and findings. Of an alert's button: member and id
-    const char *trigger;     // opens a form in Slack
-    const char *response_url;
-    bool ignores_response;        // Slack shows only what is posted to response_url
-    Wf__Answer answer;            // of an alert's button
-    const char *token;            // the same: its page's token. Of a Mattermost button: its proof
+    Wf__ChatCommand command;  // without provider and findings. Of an alert's button: member and id
+    const char *trigger;      // opens a form in Slack
+    const char *response_url; // where replies go: Slack's response_url, or Teams' serviceUrl
+    bool ignores_response;    // Slack shows only what is posted to response_url
+    Wf__Answer answer;        // of an alert's button
+    const char *token;        // the same: its page's token. Of a Mattermost button: its proof
     const char *command_in_proof; // the command without a menu's choice
     bool from_home;               // a button of the Home tab, or a form that one has opened
     const char *notice;           // for HOME: the reply to such a button
     const char *challenge;        // for EVENT: what Slack wants back when it checks the request URL
+    bool in_direct_chat;          // nobody but the sender sees what the bot posts there
+    // The values of a form that are still local times in that zone, such as "2027-01-10T14:30". They are among the
+    // command's values.
+    Wf__ChatValue **local_times;
+    size_t n_local_times;
+    const char *time_zone;
 };
 
 // The type of the payload with which an API worker asks itself to publish the Home tab again. It has the members

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "domain/pager/delivery/chat_command.h"
+#include "inbound/replies/form_fields.h"
 
 enum { OPTION_TEXT_MAX = 75, ERROR_MAX = 1000 };
 
@@ -20,26 +21,14 @@ static json_t *section(struct wf_arena *a, const char *text)
                      plain(wf_arena_cut(a, text, WF_CHAT_FIELD_MAX)));
 }
 
-static bool is_chosen(const Wf__ChatForm *form, const struct wf_chat_field *f, const char *value)
-{
-    for (size_t i = 0; i < form->n_values; i++)
-        if (strcmp(form->values[i]->name, f->name) == 0 &&
-            strcmp(form->values[i]->value, value) == 0)
-            return true;
-    return false;
-}
-
-// NULL if there is nothing to choose from.
 static json_t *menu(struct wf_arena *a, const Wf__ChatForm *form, const struct wf_chat_field *f)
 {
-    json_t *options = json_array(), *chosen = json_array(), *element = NULL;
-    for (size_t i = 0; f->options ? f->options[i].value != NULL : i < form->n_choices; i++) {
-        struct wf_chat_option o =
-            f->options ? f->options[i]
-                       : (struct wf_chat_option){form->choices[i]->value, form->choices[i]->label};
+    json_t *options = json_array(), *chosen = json_array();
+    struct wf_chat_option o;
+    for (size_t i = 0; wf_field_option(form, f, i, &o); i++) {
         json_t *option = json_pack(
             "{so ss}", "text", plain(wf_arena_cut(a, o.label, OPTION_TEXT_MAX)), "value", o.value);
-        if (is_chosen(form, f, o.value))
+        if (wf_field_is_chosen(form, f, o.value))
             json_array_append(chosen, option);
         json_array_append_new(options, option);
     }
@@ -47,11 +36,10 @@ static json_t *menu(struct wf_arena *a, const Wf__ChatForm *form, const struct w
                        : f->widget == WF_CHAT_SEVERAL ? "multi_static_select"
                                                       : "checkboxes";
     json_t *first = json_array_get(chosen, 0);
-    if (json_array_size(options) > 0)
-        element =
-            json_pack("{ss ss sO sO*}", "type", type, "action_id", "value", "options", options,
-                      f->widget == WF_CHAT_ONE ? "initial_option" : "initial_options",
-                      f->widget == WF_CHAT_ONE || !first ? first : chosen);
+    json_t *element =
+        json_pack("{ss ss sO sO*}", "type", type, "action_id", "value", "options", options,
+                  f->widget == WF_CHAT_ONE ? "initial_option" : "initial_options",
+                  f->widget == WF_CHAT_ONE || !first ? first : chosen);
     json_decref(options);
     json_decref(chosen);
     return element;
@@ -78,7 +66,6 @@ static json_t *time_picker(const char *seconds)
                      *seconds ? json_integer(strtoll(seconds, NULL, 10)) : NULL);
 }
 
-// A required menu has no choices if there are more than Slack can show. Its value is typed then.
 static json_t *element_of(struct wf_arena *a, const Wf__ChatForm *form,
                           const struct wf_chat_field *f)
 {
@@ -87,8 +74,7 @@ static json_t *element_of(struct wf_arena *a, const Wf__ChatForm *form,
         return person_picker(a, value);
     if (f->widget == WF_CHAT_TIME)
         return time_picker(value);
-    json_t *choices = f->widget > WF_CHAT_TEXT ? menu(a, form, f) : NULL;
-    return choices || (f->widget > WF_CHAT_TEXT && f->optional) ? choices : text_box(a, form, f);
+    return wf_field_has_options(form, f) ? menu(a, form, f) : text_box(a, form, f);
 }
 
 json_t *wf_slack_form(struct wf_arena *a, const struct wf_chat_form *layout,
@@ -96,13 +82,12 @@ json_t *wf_slack_form(struct wf_arena *a, const struct wf_chat_form *layout,
 {
     json_t *blocks = json_array();
     if (*form->subject_title)
-        json_array_append_new(
-            blocks, section(a, wf_arena_printf(a, "%s: %s", form->subject, form->subject_title)));
+        json_array_append_new(blocks, section(a, wf_form_subject_line(a, form)));
     if (*form->text)
         json_array_append_new(blocks, section(a, form->text));
     for (size_t i = 0; i < WF_CHAT_FIELDS; i++) {
         const struct wf_chat_field *f = &layout->fields[i];
-        json_t *element = f->label ? element_of(a, form, f) : NULL;
+        json_t *element = wf_field_is_shown(form, f) ? element_of(a, form, f) : NULL;
         if (element)
             json_array_append_new(blocks, json_pack("{ss ss so so sb so*}", "type", "input",
                                                     "block_id", f->name, "label", plain(f->label),

@@ -4,6 +4,7 @@
 #include <openssl/crypto.h>
 #include <string.h>
 
+#include "base/assert.h"
 #include "base/hash.h"
 #include "base/text/utf8.h"
 #include "net/http/url.h"
@@ -66,7 +67,14 @@ const char *wf_slack_text(struct wf_arena *a, const char *text)
         size_t n = *text == '<' ? strcspn(text + 1, "<>") : 0;
         if (n > 0 && text[n + 1] == '>') {
             to = stpcpy(to, without_brackets(a, wf_arena_copy(a, text + 1, n)));
+            bool mention = text[1] == '@';
             text += n + 2;
+            // A mention is one word, also before another mention or a no-break space.
+            bool no_break = strncmp(text, "\u00a0", strlen("\u00a0")) == 0;
+            if (mention && (no_break || strncmp(text, "<@", 2) == 0)) {
+                *to++ = ' ';
+                text += no_break ? strlen("\u00a0") : 0;
+            }
         } else {
             *to++ = *text++;
         }
@@ -74,21 +82,43 @@ const char *wf_slack_text(struct wf_arena *a, const char *text)
     return unescaped(a, out);
 }
 
+// How a service with slash commands differs from the others.
+struct dialect {
+    Wf__Channel chat;
+    const char *member_field, *member_prefix;
+    bool has_markup;                       // in a command's text, and for &, < and > in an answer
+    const char *typed_head, *pressed_head; // of an answer, up to the name of its text
+};
+
+static const struct dialect *dialect_of(Wf__Channel chat)
+{
+    static const struct dialect all[] = {{WF__CHANNEL__SLACK, "user_id", "", true, "\"text\"",
+                                          "\"replace_original\":false,\"text\""},
+                                         {WF__CHANNEL__MATTERMOST, "user_name", "@", false,
+                                          "\"skip_slack_parsing\":true,\"text\"",
+                                          "\"skip_slack_parsing\":true,\"ephemeral_text\""}};
+    size_t i = 0;
+    while (i < sizeof all / sizeof *all && all[i].chat != chat)
+        i++;
+    WF_ASSERT(i < sizeof all / sizeof *all);
+    return &all[i];
+}
+
 int wf_slash_read(Wf__ChatCommand *c, struct wf_arena *a, Wf__Channel chat, const char *body,
                   struct wf_err *err)
 {
-    bool slack = chat == WF__CHANNEL__SLACK;
-    const char *who = wf_slash_field(a, body, slack ? "user_id" : "user_name");
+    const struct dialect *d = dialect_of(chat);
+    const char *who = wf_slash_field(a, body, d->member_field),
+               *text = wf_slash_field(a, body, "text");
     const char *trigger =
         wf_slash_field(a, body, "trigger_id"); // both chats make one for each command
     if (!*who || !*trigger)
         return wf_fail(err, WF_INVALID_ARGUMENT, "this is no slash command");
     c->id = wf_slash_id(a, trigger);
-    c->member = slack ? who : wf_arena_printf(a, "@%s", who);
+    c->member = wf_arena_printf(a, "%s%s", d->member_prefix, who);
     c->channel_id = wf_slash_field(a, body, "channel_id");
     c->channel_name = wf_slash_field(a, body, "channel_name");
-    c->text =
-        slack ? wf_slack_text(a, wf_slash_field(a, body, "text")) : wf_slash_field(a, body, "text");
+    c->text = d->has_markup ? wf_slack_text(a, text) : text;
     return WF_OK;
 }
 
@@ -113,20 +143,17 @@ void wf_chat_put_json(struct wf_buf *out, const json_t *value)
 void wf_slash_answer(struct wf_buf *out, Wf__Channel chat, const char *text, bool pressed,
                      const json_t *attachments)
 {
-    bool slack = chat == WF__CHANNEL__SLACK;
+    const struct dialect *d = dialect_of(chat);
     uint32_t c;
-    wf_buf_printf(out, "{\"response_type\":\"ephemeral\",%s\"%s\":\"```\\n",
-                  !slack    ? "\"skip_slack_parsing\":true,"
-                  : pressed ? "\"replace_original\":false,"
-                            : "",
-                  pressed && !slack ? "ephemeral_text" : "text");
+    wf_buf_printf(out, "{\"response_type\":\"ephemeral\",%s:\"```\\n",
+                  pressed ? d->pressed_head : d->typed_head);
     for (size_t n, left = strlen(text); left > 0; text += n, left -= n) {
         n = wf_utf8_next(text, left, &c);
         if (c == '\n')
             wf_buf_puts(out, "\\n");
         else if (c == '"' || c == '\\')
             wf_buf_printf(out, "\\%c", *text);
-        else if (slack && (c == '&' || c == '<' || c == '>'))
+        else if (d->has_markup && (c == '&' || c == '<' || c == '>'))
             wf_buf_puts(out, c == '&' ? "&amp;" : c == '<' ? "&lt;" : "&gt;");
         else if (c == '`' || c == 0xfffd || wf_utf8_is_control(c))
             wf_buf_putc(out, c == '`' ? '\'' : ' ');

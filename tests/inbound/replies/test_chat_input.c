@@ -163,6 +163,14 @@ static void only_the_home_tab_is_a_command_among_events(void **state)
     assert_int_equal(in.source, WF_CHAT_EVENT);
 }
 
+static void several_mentions_stay_separate_words(void **state)
+{
+    (void)state;
+    typed("page <@U2|cy><@U3|di>\u00a0<@U4> <@U5|ed>, the replica is gone");
+    assert_string_equal(in.command.text,
+                        "page <@U2|cy> <@U3|di> <@U4> <@U5|ed>, the replica is gone");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -170,6 +178,7 @@ int main(void)
         cmocka_unit_test(only_the_home_tab_is_a_command_among_events),
         cmocka_unit_test(a_status_update_needs_its_kind_and_a_colon),
         cmocka_unit_test(slacks_markup_becomes_text),
+        cmocka_unit_test(several_mentions_stay_separate_words),
         cmocka_unit_test(a_form_that_is_submitted_again_has_the_same_id),
         cmocka_unit_test(buttons_are_answers_or_commands),
         cmocka_unit_test(a_post_is_quoted_only_in_its_own_channel),
