@@ -207,7 +207,7 @@ target_link_libraries(wf_state PUBLIC PkgConfig::ZSTD) # the event archive
 wf_module(inbound/intake wf_rpc wf_pager PkgConfig::GLIB PkgConfig::ZLIB)
 wf_module(inbound/scim wf_rpc)
 wf_module(html/standalone wf_markdown wf_style wf_pager wf_wording)
-wf_module(inbound/replies wf_markdown wf_standalone wf_rpc wf_pager PkgConfig::GLIB)
+wf_module(inbound/replies wf_markdown wf_standalone wf_login wf_rpc wf_pager PkgConfig::GLIB)
 wf_module(html/login wf_standalone wf_proto PkgConfig::CJOSE PkgConfig::JANSSON PkgConfig::GLIB)
 wf_module(documents/holidays wf_pager PkgConfig::GLIB)
 if(WF_STATIC_ICAL) # libical needs ICU. ICU and uchardet need libstdc++, whose shared library needs glibc 2.36
@@ -221,6 +221,16 @@ wf_module(html/site wf_markdown wf_style wf_pager PkgConfig::JANSSON)
 wf_module(delivery/degraded wf_notify)
 wf_module(api wf_pki wf_degraded wf_site wf_intake wf_scim wf_replies wf_login wf_postmortem wf_gossip wf_imap wf_probe wf_notify wf_rpc wf_query wf_replication PkgConfig::GLIB)
 target_link_libraries(wf_api INTERFACE wf_web) # compiling the API need not wait for the console
+block() # the icons of the app package for Microsoft Teams
+  set(out ${PROJECT_BINARY_DIR}/generated/teams_app)
+  configure_file(src/web/style/icon.png ${out}/color.png COPYONLY)
+  configure_file(src/api/services/teams_app/outline.png ${out}/outline.png COPYONLY)
+  foreach(icon color outline)
+    wf_embed(${out}/${icon}.png wf_teams_${icon}_icon)
+    target_sources(wf_api PRIVATE ${out}/${icon}.png.c)
+    set_source_files_properties(${out}/${icon}.png.c PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
+  endforeach()
+endblock()
 wf_module(client wf_rpc PkgConfig::CYAML)
 target_compile_options(wf_client PRIVATE $<$<CONFIG:RelWithDebInfo>:-g2>) # baseline.abi reads the library's types
 wf_module(config/code wf_parser wf_rpc wf_pager PkgConfig::CYAML PkgConfig::YAML PkgConfig::GLIB)

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "api/chat/teams_keys.h"
 #include "api/core/authorize.h"
 #include "api/core/fetches.h"
 #include "api/core/read.h"
@@ -27,10 +28,11 @@
 enum { SCRATCH_MAX = 64 * 1024 * 1024, SCRATCH_KEEP = 1024 * 1024 };
 
 static const struct wf_api_job *const jobs[] = {
-    &wf_mailbox_job,   &wf_mailing_job,       &wf_modem_job,         &wf_telegram_job,
-    &wf_slack_job,     &wf_rounds_job,        &wf_sip_job,           &wf_plans_job,
-    &wf_clocks_job,    &wf_crash_alerts_job,  &wf_problem_watch_job, &wf_refresh_tokens_job,
-    &wf_alert_log_job, &wf_slack_members_job, &wf_oidc_checks_job,   &wf_trackers_job,
+    &wf_mailbox_job,       &wf_mailing_job,       &wf_modem_job,         &wf_telegram_job,
+    &wf_slack_job,         &wf_rounds_job,        &wf_sip_job,           &wf_plans_job,
+    &wf_clocks_job,        &wf_crash_alerts_job,  &wf_problem_watch_job, &wf_refresh_tokens_job,
+    &wf_alert_log_job,     &wf_slack_members_job, &wf_oidc_checks_job,   &wf_trackers_job,
+    &wf_teams_members_job,
 };
 enum { N_JOBS = sizeof jobs / sizeof jobs[0] };
 
@@ -115,6 +117,7 @@ static void discard(struct wf_api *api)
     wf_turns_free(api->turns);
     wf_visits_free(api->visits);
     free(api->intakes);
+    wf_teams_keys_free(api->teams_keys);
     wf_turns_free(api->local);
     for (size_t i = 0; i < N_JOBS; i++)
         free(job_states(api)[i]);

@@ -63,13 +63,14 @@ static void on_next_turn(uv_timer_t *timer)
     struct wf_err err;
 
     if (wf_state_provider(r->api->reader, r->provider, &provider, &sealed, &err) == WF_OK)
-        wf_slack_payload(r->api, r->provider, sealed,
-                         (struct wf_bytes){(const uint8_t *)r->payload, strlen(r->payload)},
-                         ignore_response, NULL);
+        wf_chat_relay(r->api,
+                      &(struct wf_chat_relay){WF__CHANNEL__SLACK, r->provider, sealed,
+                                              .done = ignore_response},
+                      (struct wf_bytes){(const uint8_t *)r->payload, strlen(r->payload)});
     uv_close((uv_handle_t *)timer, free_refresh);
 }
 
-void wf_chat_home_refresh(struct wf_visit *v, const char *provider, const char *member,
+void wf_chat_home_refresh(struct wf_api *api, const char *provider, const char *member,
                           const char *notice)
 {
     json_t *payload =
@@ -78,12 +79,12 @@ void wf_chat_home_refresh(struct wf_visit *v, const char *provider, const char *
     struct refresh *r = len > 0 ? calloc(1, sizeof *r + strlen(provider) + 1 + len + 1) : NULL;
 
     if (r) {
-        r->api = v->api;
+        r->api = api;
         r->payload = stpcpy(r->provider, provider) + 1;
         (void)json_dumpb(payload, r->payload, len, JSON_COMPACT);
         r->timer.data = r;
-        v->api->jobs++;
-        uv_timer_init(v->api->o.loop, &r->timer);
+        api->jobs++;
+        uv_timer_init(api->o.loop, &r->timer);
         uv_timer_start(&r->timer, on_next_turn, 0, 0);
     }
     json_decref(payload);

@@ -10,8 +10,8 @@
 // Publishes the user's tab to the member, with the notice at its top. If user is NULL, the tab has only the notice.
 void wf_chat_home_publish(struct wf_visit *v, const struct wf_letter *l, const char *member,
                           const char *user, const char *notice);
-// Runs "home" for the member after this visit has ended. A failure is not reported: the member can open the tab again.
-void wf_chat_home_refresh(struct wf_visit *v, const char *provider, const char *member,
+// Runs "home" for the member in the loop's next turn. A failure is not reported: the member can open the tab again.
+void wf_chat_home_refresh(struct wf_api *api, const char *provider, const char *member,
                           const char *notice);
 
 #endif

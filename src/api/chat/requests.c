@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A visit's sender says which chat the request came from, and its note through which provider. Both
-// are set only once the request is known to come from there.
+// are set only once the request is known to come from there. Its `kept` is a relayed request's wf_chat_relay.
 #include "api/chat/requests.h"
 
 #include <openssl/crypto.h>
@@ -8,14 +8,12 @@
 
 #include "api/chat/responses.h"
 #include "api/chat/sender.h"
-#include "api/core/fetches.h"
+#include "api/chat/service.h"
+#include "api/core/zones.h"
 #include "base/limits/intake.h"
-#include "delivery/notify/chat_card.h"
-#include "delivery/notify/chat_message.h"
+#include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/chat_command.h"
-#include "domain/pager/match/signal.h"
-#include "inbound/replies/button.h"
-#include "inbound/replies/slash.h"
+#include "domain/pager/time/zone.h"
 #include "html/site/draft.h"
 #include "inbound/replies/chat_options.h"
 #include "state/paging.h"
@@ -23,38 +21,7 @@
 #include "query/notifications/provider_reads.h"
 #include "query/chat/chat_merge_effects.h"
 
-// The origin of a payload that came over Socket Mode. It is the visit's `kept`.
-struct socket {
-    const char *provider;
-    struct wf_bytes sealed;
-    wf_slack_done *done;
-    void *ctx;
-};
-
 // --- the sender ---
-
-static bool is_proof(const char *shown, const char *right)
-{
-    return *right && strlen(shown) == strlen(right) &&
-           CRYPTO_memcmp(shown, right, strlen(right)) == 0;
-}
-
-static bool is_signed(struct wf_visit *v, const Wf__Provider *p, const char *secret,
-                      const char *body)
-{
-    const char *proof = wf_chat_signing_secret(secret);
-    const char *stamp = wf_request_header(v->http, "x-slack-request-timestamp");
-    const char *signature = wf_request_header(v->http, "x-slack-signature");
-    struct wf_chat_input in;
-    if (p->channel == WF__CHANNEL__SLACK)
-        return wf_button_signed(v->arena, body, proof, stamp, signature, wf_api_time(v->api)) ||
-               wf_button_signed(v->arena, body, proof, stamp, signature, wf_api_other_time(v->api));
-    if (*body != '{')
-        return wf_slash_has_token(v->arena, body, proof);
-    return wf_chat_input_read(&in, v->arena, p->channel, body, NULL) == WF_OK &&
-           in.source == WF_CHAT_BUTTON &&
-           is_proof(in.token, wf_card_proof(v->arena, proof, in.command_in_proof));
-}
 
 // sealed is empty if the proof was no secret of the provider.
 static int admit(struct wf_visit *v, const Wf__Provider *p, struct wf_bytes sealed,
@@ -71,7 +38,7 @@ static int admit(struct wf_visit *v, const Wf__Provider *p, struct wf_bytes seal
 static int check_sender(struct wf_visit *v, const char *provider, const char *body,
                         struct wf_err *err)
 {
-    const struct socket *socket = v->kept;
+    const struct wf_chat_relay *relay = v->kept;
     char secret[WF_SECRET_MAX + 1];
     const Wf__Provider *p = NULL;
     struct wf_bytes sealed;
@@ -82,24 +49,28 @@ static int check_sender(struct wf_visit *v, const char *provider, const char *bo
         return wf_fail(err, WF_NOT_FOUND, "this provider takes no commands");
     if (wf_pager_key_unseal(v->api->o.pager_key, p->name, sealed, secret, err) != WF_OK)
         return WF_UNAVAILABLE;
-    bool good = socket ? p->channel == WF__CHANNEL__SLACK && socket->sealed.len == sealed.len &&
-                             memcmp(socket->sealed.data, sealed.data, sealed.len) == 0
-                       : is_signed(v, p, secret, body);
+    const struct wf_chat_service *service = wf_chat_service_of(p->channel);
+    bool good = relay ? p->channel == relay->chat && relay->sealed.len == sealed.len &&
+                            memcmp(relay->sealed.data, sealed.data, sealed.len) == 0
+                      : service->is_authentic && service->is_authentic(v, secret, body);
     OPENSSL_cleanse(secret, sizeof secret);
     return good ? admit(v, p, sealed, err)
                 : wf_fail(err, WF_UNAUTHENTICATED, "the chat has not signed this");
 }
 
-// A Slack app has one URL for all interactions, and it names no provider.
+// Tries each provider whose app sends all interactions to one URL, which names no provider.
 static int find_signer(struct wf_visit *v, const char *body, struct wf_err *err)
 {
-    const char *name = "", *node = v->api->o.node;
+    const char *node = v->api->o.node;
     int rc = wf_fail(err, WF_NOT_FOUND, "no provider takes commands");
     struct wf_polled_provider next;
-    while (rc != WF_OK &&
-           wf_state_next_polled(v->api->reader, WF__CHANNEL__SLACK, name, node, node, &next)) {
-        name = wf_arena_text(v->arena, next.provider->name);
-        rc = check_sender(v, name, body, err);
+    WF_EACH_CHAT (chat) {
+        const char *name = "";
+        while (rc != WF_OK && wf_chat_service_of(chat)->shared_urls &&
+               wf_state_next_polled(v->api->reader, chat, name, node, node, &next)) {
+            name = wf_arena_text(v->arena, next.provider->name);
+            rc = check_sender(v, name, body, err);
+        }
     }
     return rc;
 }
@@ -109,18 +80,35 @@ static Wf__Channel chat_of(const struct wf_visit *v)
     return (Wf__Channel)(UINT64_MAX - v->sender);
 }
 
-// At /chat/button, Mattermost posts JSON and Slack a form.
-static Wf__Channel chat_of_button(const char *body, bool socket)
+// Returns the service that a press claims to come from. /chat/button serves one for each kind of body.
+static Wf__Channel chat_of_button(const struct wf_chat_relay *relay, const char *body)
 {
-    return socket || *body != '{' ? WF__CHANNEL__SLACK : WF__CHANNEL__MATTERMOST;
+    enum wf_chat_body kind = body && *body == '{' ? WF_BODY_JSON : WF_BODY_FORM;
+    Wf__Channel chat = wf_chat_after(WF__CHANNEL__UNSPECIFIED);
+    if (relay)
+        return relay->chat;
+    while (wf_chat_service_of(chat)->button_body != kind)
+        chat = wf_chat_after(chat);
+    return chat;
+}
+
+static int wait_for_chat(struct wf_err *err)
+{
+    return wf_fail(err, WF_UNAVAILABLE, "the request waits for the chat service");
+}
+
+bool wf_chat_is_too_late(const struct wf_visit *v)
+{
+    const struct wf_chat_relay *relay = v->kept;
+    return relay && relay->client && relay->client->over;
 }
 
 static void reply(struct wf_visit *v, int status)
 {
-    const struct socket *socket = v->kept;
+    const struct wf_chat_relay *relay = v->kept;
     const struct wf_buf *b = &v->api->scratch;
-    if (socket)
-        socket->done(socket->ctx, (struct wf_bytes){b->data, b->failed ? 0 : b->len});
+    if (relay)
+        relay->done(relay->ctx, (struct wf_bytes){b->data, b->failed ? 0 : b->len});
     else
         wf_visit_reply(v->api, v->http, status, "application/json");
 }
@@ -130,10 +118,17 @@ static void reply(struct wf_visit *v, int status)
 static bool has_button(const struct wf_visit *v, const Wf__Delivery *d, Wf__Channel chat,
                        const char *token)
 {
-    bool personal = chat == WF__CHANNEL__SLACK && d->page->kind == WF__PAGE_KIND__ALERT;
+    bool personal = wf_channel_of(chat)->page_buttons && d->page->kind == WF__PAGE_KIND__ALERT;
     return wf_page_token_ok(v->api->o.pager_key, token, d->page->key) &&
            (d->page->post || personal) && d->page->channel == chat && d->provider &&
            !d->provider->disabled && !d->provider->one_way;
+}
+
+static const char *id_of_press(const struct wf_visit *v, const struct wf_chat_input *in)
+{
+    const char *header = wf_chat_service_of(chat_of(v))->signature_header;
+    const char *signature = header ? wf_request_header(v->http, header) : NULL;
+    return *in->command.id || !signature ? in->command.id : signature;
 }
 
 // A card's button acts for whoever pressed it, and a page's button for the page's recipient.
@@ -153,30 +148,28 @@ static int add_answer(struct wf_visit *v, const struct wf_chat_input *in, const 
     if (!d->alert || d->alert->state == WF__ALERT_STATE__RESOLVED)
         return WF_OK;
     button.member = in->command.member;
-    if (d->page->channel == WF__CHANNEL__SLACK &&
-        !wf_slack_identify(v, d->provider->name, button.member, &button.sender))
-        return wf_fail(err, WF_UNAVAILABLE, "the request waits for Slack");
-    if (d->page->channel == WF__CHANNEL__SLACK)
-        button.id = v->kept || *in->command.id ? in->command.id
-                                               : wf_request_header(v->http, "x-slack-signature");
+    if (!wf_chat_identify(v, chat_of(v), v->note, in, &button.sender))
+        return wait_for_chat(err);
+    if (wf_channel_of(chat_of(v))->signs_requests)
+        button.id = id_of_press(v, in);
     return wf_visit_add(v, WF__COMMAND__REQUEST_BUTTON, &button, 1, err);
 }
 
-// Mattermost keeps a button's token from its users, so that is the proof. Slack shows it, and signs.
+// A service that does not sign its requests keeps a button's token from its users, so that is the proof.
 static int begin_button(struct wf_visit *v, struct wf_err *err)
 {
-    const struct socket *socket = v->kept;
+    const struct wf_chat_relay *relay = v->kept;
     const char *body = wf_buf_cstr(&v->http->body);
     const Wf__Delivery *d = NULL;
     struct wf_chat_input in;
     if (!body || !v->api->o.pager_key)
         return wf_fail(err, WF_UNAVAILABLE, "this server lacks memory, or the encryption key");
-    Wf__Channel chat = chat_of_button(body, socket != NULL);
+    Wf__Channel chat = chat_of_button(relay, body);
     int rc = wf_chat_input_read(&in, v->arena, chat, body, err);
     if (rc == WF_OK && in.source != WF_CHAT_ALERT_BUTTON)
         rc = wf_fail(err, WF_INVALID_ARGUMENT, "this is no button of an alert");
-    if (rc == WF_OK && socket)
-        rc = check_sender(v, socket->provider, body, err);
+    if (rc == WF_OK && relay)
+        rc = check_sender(v, relay->provider, body, err);
     if (rc == WF_OK)
         rc = wf_state_delivery(v->api->reader, wf_page_token_number(in.token), &d, err);
     if (rc != WF_OK)
@@ -184,9 +177,9 @@ static int begin_button(struct wf_visit *v, struct wf_err *err)
     if (!has_button(v, d, chat, in.token))
         return wf_fail(err, WF_NOT_FOUND, "no message has this button");
     d = wf_arena_clone(v->arena, &d->base); // the next read frees the original
-    if (chat != WF__CHANNEL__SLACK)
+    if (!wf_channel_of(chat)->signs_requests)
         rc = admit(v, d->provider, (struct wf_bytes){NULL, 0}, err);
-    else if (!socket)
+    else if (!relay)
         rc = check_sender(v, d->provider->name, body, err);
     return rc == WF_OK ? add_answer(v, &in, d, err) : rc;
 }
@@ -200,51 +193,37 @@ static void end_button(struct wf_visit *v, const struct wf_err *err)
                        : err ? wf_describe_reply(&(struct wf_audience){.arena = v->arena}, err->msg)
                        : v->response.len == 0 ? "This alert is already resolved"
                                               : wf_visit_said(v);
-    wf_button_answer(&v->api->scratch, text);
-    if (v->note && chat_of(v) == WF__CHANNEL__SLACK)
-        shown |= wf_chat_respond_to_press(v, v->note);
+    shown |= wf_chat_respond_to_press(v, v->note,
+                                      chat_of_button(v->kept, wf_buf_cstr(&v->http->body)), text);
     reply(v, shown ? 200 : forged ? 403 : wf_http_status((int)err->code));
 }
 
 // --- commands ---
 
-static struct wf_fetched get_from_mattermost(struct wf_visit *v, const struct wf_letter *l,
-                                             const char *collection, const char *id)
+// The state machine knows no time zones, so it gets a form's times in seconds since 1970.
+static int convert_times(const struct wf_chat_input *in, struct wf_arena *a, struct wf_err *err)
 {
-    struct wf_dispatch get = {
-        .url = wf_letter_url(l, "", wf_arena_printf(l->arena, "/api/v4/%s/%s", collection, id))};
-    wf_dispatch_header(l, &get, "Authorization: Bearer", wf_secret_first(l));
-    struct wf_fetched got = wf_fetch_for_chat(v, &get);
-    got.body.len = got.status == 200 ? got.body.len : 0;
-    got.body.data =
-        wf_arena_copy(l->arena, got.body.len ? got.body.data : (const uint8_t *)"", got.body.len);
-    return got;
-}
-
-// Mattermost has no message shortcuts, so a note that is only a link to a post quotes the post. If the
-// bot cannot read it, the note is the link. False while the visit waits for Mattermost.
-static bool quote_linked_post(struct wf_visit *v, Wf__ChatCommand *c)
-{
-    const char *link, *id = wf_linked_post(v->arena, c, &link);
-    struct wf_letter l;
-    if (!id || !wf_chat_letter(v, c->provider, &l))
-        return true;
-    if (*l.provider->url && !wf_is_web_url(wf_secret_first(&l))) {
-        struct wf_fetched post = get_from_mattermost(v, &l, "posts", id);
-        const char *author = wf_post_author(v->arena, c, post.body);
-        if (author)
-            wf_quote_post(v->arena, c, link, post.body,
-                          get_from_mattermost(v, &l, "users", author).body);
+    enum { DAY_MS = 24 * 3600 * 1000 };
+    for (size_t i = 0; i < in->n_local_times; i++) {
+        Wf__ChatValue *time = in->local_times[i];
+        struct wf_zone zone;
+        wf_local_ms local;
+        if (wf_local_parse(time->value, &local) != WF_OK)
+            return wf_fail(err, WF_INVALID_ARGUMENT, "\"%s\" needs a valid date and time",
+                           time->name);
+        int rc = wf_zone_read(in->time_zone, local - DAY_MS, local + DAY_MS, &zone, err);
+        if (rc != WF_OK)
+            return rc;
+        time->value = wf_arena_printf(a, "%lld", (long long)(wf_zone_when(&zone, local) / 1000));
     }
-    wf_chat_letter_wipe(&l);
-    return !v->waits;
+    return WF_OK;
 }
 
 static int begin_command(struct wf_visit *v, struct wf_err *err)
 {
-    const struct socket *socket = v->kept;
+    const struct wf_chat_relay *relay = v->kept;
     const char *body = wf_buf_cstr(&v->http->body);
-    const char *provider = socket ? socket->provider : v->parts ? v->parts[0] : NULL;
+    const char *provider = relay ? relay->provider : v->parts ? v->parts[0] : NULL;
     struct wf_chat_input in;
     Wf__ChatCommand *c = &in.command;
     if (!body || !v->api->o.pager_key)
@@ -263,15 +242,16 @@ static int begin_command(struct wf_visit *v, struct wf_err *err)
         return wf_fail(err, WF_INVALID_ARGUMENT,
                        "the command has %zu bytes, and the limit is %d: shorten it",
                        strlen(c->text), WF_BODY_MAX);
-    if ((rc = wf_chat_check_options(&in, v->arena, err)) != WF_OK)
+    if ((rc = wf_chat_check_options(&in, v->arena, err)) != WF_OK ||
+        (rc = convert_times(&in, v->arena, err)) != WF_OK)
         return rc;
     c->provider = v->note;
     wf_state_add_merge_effects(v->api->reader, v->arena, c);
-    if (chat_of(v) == WF__CHANNEL__MATTERMOST && !quote_linked_post(v, c))
-        return wf_fail(err, WF_UNAVAILABLE, "the request waits for Mattermost");
-    if (chat_of(v) == WF__CHANNEL__SLACK &&
-        !wf_slack_identify(v, c->provider, c->member, &c->sender))
-        return wf_fail(err, WF_UNAVAILABLE, "the request waits for Slack");
+    const struct wf_chat_service *service = wf_chat_service_of(chat_of(v));
+    if (service->complete_command)
+        service->complete_command(v, c);
+    if (v->waits || !wf_chat_identify(v, chat_of(v), c->provider, &in, &c->sender))
+        return wait_for_chat(err);
     struct wf_draft_findings *found = wf_arena_alloc(v->arena, sizeof *found);
     wf_draft_findings(found, wf_chat_value(c->values, c->n_values, "body"));
     c->findings = found->list;
@@ -298,13 +278,13 @@ static void end_command(struct wf_visit *v, const struct wf_err *err)
 // --- the ways in ---
 
 // The buttons of alerts are spooled by other rules than commands, so they are another kind of visit.
-static bool is_slack_command(const char *body, bool socket)
+static bool is_command(Wf__Channel chat, const char *body)
 {
     struct wf_chat_input in;
     struct wf_arena arena;
-    if (!body || chat_of_button(body, socket) != WF__CHANNEL__SLACK || !wf_arena_try_sure(&arena))
+    if (!body || !wf_arena_try_sure(&arena))
         return false;
-    bool command = wf_chat_input_read(&in, &arena, WF__CHANNEL__SLACK, body, NULL) == WF_OK &&
+    bool command = wf_chat_input_read(&in, &arena, chat, body, NULL) == WF_OK &&
                    in.source != WF_CHAT_ALERT_BUTTON;
     wf_arena_free(&arena);
     return command;
@@ -316,7 +296,9 @@ static const struct wf_visit_kind http_command = {
 void wf_on_chat_button(void *api, struct wf_request *r, const char *const *parts)
 {
     static const struct wf_visit_kind button = {begin_button, end_button, .person = true};
-    if (is_slack_command(wf_buf_cstr(&r->body), false))
+    const char *body = wf_buf_cstr(&r->body);
+    Wf__Channel chat = chat_of_button(NULL, body);
+    if (wf_chat_service_of(chat)->shared_urls && is_command(chat, body))
         wf_visit_run(api, r, NULL, &http_command);
     else
         wf_visit_run(api, r, parts, &button);
@@ -333,24 +315,23 @@ void wf_on_chat_event(void *api, struct wf_request *r, const char *const *parts)
     wf_visit_run(api, r, NULL, &http_command);
 }
 
-void wf_slack_payload(struct wf_api *api, const char *provider, struct wf_bytes sealed,
-                      struct wf_bytes payload, wf_slack_done *done, void *ctx)
+void wf_chat_relay(struct wf_api *api, const struct wf_chat_relay *from, struct wf_bytes payload)
 {
     static const struct wf_visit_kind button = {begin_button, end_button, .person = true,
                                                 .outlives_sender = true};
     static const struct wf_visit_kind command = {begin_command, end_command, .chat = true,
                                                  .shows = true, .outlives_sender = true};
-    struct wf_request *r = sealed.len > 0 ? wf_request_detached(payload) : NULL;
-    struct socket *socket = r ? wf_arena_alloc(&r->arena, sizeof *socket) : NULL;
-    if (socket)
-        *socket = (struct socket){wf_arena_text(&r->arena, provider),
-                                  {wf_arena_copy(&r->arena, sealed.data, sealed.len), sealed.len},
-                                  done,
-                                  ctx};
-    if (!socket || !socket->provider || !socket->sealed.data ||
-        !wf_visit_run_detached(api, r, socket,
-                               is_slack_command(wf_buf_cstr(&r->body), true) ? &command : &button))
-        done(ctx, (struct wf_bytes){NULL, 0});
+    struct wf_request *r = from->sealed.len > 0 ? wf_request_detached(payload) : NULL;
+    struct wf_chat_relay *relay = r ? wf_arena_alloc(&r->arena, sizeof *relay) : NULL;
+    if (relay) {
+        *relay = *from;
+        relay->provider = wf_arena_text(&r->arena, from->provider);
+        relay->sealed.data = wf_arena_copy(&r->arena, from->sealed.data, from->sealed.len);
+    }
+    if (!relay || !relay->provider || !relay->sealed.data ||
+        !wf_visit_run_detached(api, r, relay,
+                               is_command(from->chat, wf_buf_cstr(&r->body)) ? &command : &button))
+        from->done(from->ctx, (struct wf_bytes){NULL, 0});
     if (r)
         wf_request_unref(r);
 }

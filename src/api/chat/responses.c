@@ -6,8 +6,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "api/chat/home.h"
-#include "api/chat/slack_calls.h"
+#include "api/chat/requests.h"
+#include "api/chat/service.h"
 #include "api/core/pending_posts.h"
 #include "api/core/spooled_brief.h"
 #include "api/core/spooling.h"
@@ -16,11 +16,8 @@
 #include "base/limits.h"
 #include "base/text/span.h"
 #include "documents/markdown/markdown.h"
-#include "delivery/notify/chat_card.h"
 #include "cluster/port/settings.h"
 #include "proto/names.h"
-#include "inbound/replies/slack_form.h"
-#include "inbound/replies/slash.h"
 #include "query/chat/outage_cards.h"
 #include "state/chat/commands/chat_brief.h"
 #include "query/chat/chat_responders.h"
@@ -31,32 +28,19 @@
 #include "query/wording/filtered.h"
 #include "state/paging.h"
 
-// What there is to say about one command.
-struct answer {
-    struct wf_visit *v;
-    struct wf_chat_input in;
-    Wf__Channel chat;
-    struct wf_time_zone zone;
-    const struct wf_letter *letter; // NULL: the provider is gone
-    const char *text;
-    const Wf__ChatCard *card;
-    const Wf__ChatForm *form;
-    const char *home; // the user whose Home tab is to be published, or NULL
-    bool failed;
-};
-
-bool wf_chat_letter(struct wf_visit *v, const char *provider, struct wf_letter *l)
+bool wf_chat_letter(struct wf_api *api, struct wf_arena *a, const char *provider,
+                    struct wf_letter *l)
 {
     const struct wf_settings *settings = wf_settings_now();
-    char *secret = wf_arena_alloc(v->arena, WF_SECRET_MAX + 1);
+    char *secret = wf_arena_alloc(a, WF_SECRET_MAX + 1);
     const Wf__Provider *p = NULL;
     struct wf_bytes sealed;
     struct wf_err err;
-    if (wf_state_provider(v->api->reader, provider, &p, &sealed, &err) != WF_OK ||
-        wf_pager_key_unseal(v->api->o.pager_key, provider, sealed, secret, &err) != WF_OK)
+    if (wf_state_provider(api->reader, provider, &p, &sealed, &err) != WF_OK ||
+        wf_pager_key_unseal(api->o.pager_key, provider, sealed, secret, &err) != WF_OK)
         return false;
-    *l = (struct wf_letter){.arena = v->arena,
-                            .provider = wf_arena_clone(v->arena, &p->base),
+    *l = (struct wf_letter){.arena = a,
+                            .provider = wf_arena_clone(a, &p->base),
                             .secret = secret,
                             .public_url = settings->public_url,
                             .console_url = settings->console_url};
@@ -66,24 +50,6 @@ bool wf_chat_letter(struct wf_visit *v, const char *provider, struct wf_letter *
 void wf_chat_letter_wipe(struct wf_letter *l)
 {
     OPENSSL_cleanse((char *)(uintptr_t)l->secret, WF_SECRET_MAX + 1);
-}
-
-static bool read_input(struct wf_visit *v, Wf__Channel chat, struct wf_chat_input *in)
-{
-    const char *body = wf_buf_cstr(&v->http->body);
-    return wf_chat_input_read(in, v->arena, chat, body ? body : "", NULL) == WF_OK;
-}
-
-bool wf_chat_respond_to_press(struct wf_visit *v, const char *provider)
-{
-    struct wf_chat_input in;
-    struct wf_letter l;
-    if (!read_input(v, WF__CHANNEL__SLACK, &in) || !in.ignores_response ||
-        !wf_chat_letter(v, provider, &l))
-        return false;
-    wf_slack_respond(v->api, &l, in.response_url, wf_buf_text(&v->api->scratch));
-    wf_chat_letter_wipe(&l);
-    return true;
 }
 
 // --- the text ---
@@ -130,7 +96,7 @@ static const char *with_health(struct wf_visit *v, const char *text)
     return text;
 }
 
-static const char *worded(const struct answer *a, const char *text)
+static const char *worded(const struct wf_chat_answer *a, const char *text)
 {
     return wf_state_word_chat_reply(a->v->api->reader, a->v->arena, a->zone, text);
 }
@@ -147,7 +113,7 @@ static const char *unavailable_text(const struct wf_err *err)
 }
 
 // Every reply passes here. Without a quorum, its alerts may exist only in the private copy.
-static void filter_answer(struct answer *a)
+static void filter_answer(struct wf_chat_answer *a)
 {
     struct wf_visit *v = a->v;
     Wf__AnswerResult all = WF__ANSWER_RESULT__INIT;
@@ -163,7 +129,7 @@ static void filter_answer(struct answer *a)
 }
 
 // A form keeps its text, but the chat has discarded a typed command, so that is repeated unfiltered.
-static void read_failure(struct answer *a, const struct wf_err *err)
+static void read_failure(struct wf_chat_answer *a, const struct wf_err *err)
 {
     a->failed = true;
     a->text = err->code == WF_UNAVAILABLE
@@ -189,7 +155,7 @@ static const char *with_quorum_warning(struct wf_visit *v, const char *text, boo
         age < 0 ? "" : " ago");
 }
 
-static const Wf__ChatCard *brief_card(const struct answer *a, uint64_t incident)
+static const Wf__ChatCard *brief_card(const struct wf_chat_answer *a, uint64_t incident)
 {
     struct wf_visit *v = a->v;
     Wf__GetBriefRequest request = WF__GET_BRIEF_REQUEST__INIT;
@@ -217,7 +183,7 @@ static const Wf__ChatCard *brief_card(const struct answer *a, uint64_t incident)
     return wf_state_chat_card_for(v->api->reader, v->arena, card, a->chat, a->in.command.member);
 }
 
-static void read_result(struct answer *a)
+static void read_result(struct wf_chat_answer *a)
 {
     struct wf_visit *v = a->v;
     const char *typed = a->in.command.text;
@@ -241,109 +207,31 @@ static void read_result(struct answer *a)
 
 // --- the ways out ---
 
-static void write_message(const struct answer *a, struct wf_buf *out, const char *text)
+// Returns the fields of the form that the answer opens, or else of the submitted one. NULL if there is none.
+static const struct wf_chat_form *layout_of(const struct wf_chat_answer *a)
 {
-    json_t *attachments =
-        a->card && a->letter ? wf_card_attachments(a->letter, a->card, a->zone) : NULL;
-    wf_slash_answer(out, a->chat, text, a->in.source != WF_CHAT_TYPED, attachments);
-    json_decref(attachments);
-}
-
-// Returns the fields of a command such as "snooze ALT-7", or NULL.
-static const struct wf_chat_form *layout_of(const char *command)
-{
+    const char *command =
+        a->form ? wf_arena_printf(a->v->arena, "%s %s", a->form->name, a->form->subject)
+                : a->in.command.text;
     const struct wf_verb *verb = wf_verb_find(command, WF_SCHEMA_VERSION);
     return verb ? verb->form : NULL;
 }
 
-// An empty response closes the form.
-static void answer_submission(const struct answer *a, struct wf_buf *out)
+static bool begin_answer(struct wf_chat_answer *a, struct wf_visit *v, Wf__Channel chat,
+                         const char *text)
 {
-    struct wf_arena *arena = a->v->arena;
-    const struct wf_chat_form *layout = layout_of(a->in.command.text);
-    json_t *response = NULL;
-    if (a->failed)
-        response = wf_slack_form_error(arena, layout, a->text);
-    else if (layout && layout->shows_reply)
-        response = json_pack("{ss so}", "response_action", "update", "view",
-                             wf_slack_notice(arena, a->text));
-    if (response)
-        wf_chat_put_json(out, response);
-    json_decref(response);
-}
-
-// A shortcut outside a channel has no response_url, so only a modal can tell its user anything.
-static void open_view(const struct answer *a)
-{
-    struct wf_arena *arena = a->v->arena;
-    WF_SCOPED_BUF(fallback, WF_BUTTON_BYTES_MAX);
-    write_message(a, &fallback,
-                  a->form ? wf_arena_printf(arena, "Slack did not open the form. %s", a->text)
-                          : a->text);
-    const struct wf_chat_form *layout =
-        a->form ? layout_of(wf_arena_printf(arena, "%s %s", a->form->name, a->form->subject))
-                : NULL;
-    wf_slack_open_view(a->v->api, a->letter, a->in.trigger,
-                       layout ? wf_slack_form(arena, layout, a->form, a->in.from_home)
-                              : wf_slack_notice(arena, a->text),
-                       a->in.response_url, wf_buf_text(&fallback));
-}
-
-// Whoever opens the Home tab has asked for no change.
-static const char *as_reason(const struct answer *a)
-{
-    static const char refusal[] = "Nothing was done: ";
-    return strncmp(a->text, refusal, strlen(refusal)) == 0
-               ? wf_arena_printf(a->v->arena, "This tab is empty: %s", a->text + strlen(refusal))
-               : a->text;
-}
-
-// The Home tab has no place for a message, so it shows the reply at its top.
-static void update_home(const struct answer *a)
-{
-    const char *member = a->in.command.member;
-    if (a->home)
-        wf_chat_home_publish(a->v, a->letter, member, a->home, a->in.notice);
-    else if (a->in.source == WF_CHAT_HOME)
-        wf_chat_home_publish(a->v, a->letter, member, NULL, as_reason(a));
-    else if (a->in.from_home && !a->form && !(a->failed && a->in.source == WF_CHAT_FORM))
-        wf_chat_home_refresh(a->v, a->letter->provider->name, member, a->text);
-}
-
-static void answer_event(const struct answer *a, struct wf_buf *out)
-{
-    json_t *response = *a->in.challenge ? json_pack("{ss}", "challenge", a->in.challenge) : NULL;
-    if (response)
-        wf_chat_put_json(out, response);
-    json_decref(response);
-}
-
-static void deliver(const struct answer *a)
-{
-    struct wf_buf *out = &a->v->api->scratch;
-    if (a->letter)
-        update_home(a);
-    if (a->in.source == WF_CHAT_EVENT || a->in.source == WF_CHAT_HOME) {
-        answer_event(a, out);
-    } else if (a->in.source == WF_CHAT_FORM) {
-        answer_submission(a, out);
-    } else if (a->letter && (a->form || a->in.source == WF_CHAT_SHORTCUT)) {
-        open_view(a);
-    } else {
-        write_message(a, out, a->text);
-        if (a->letter && a->in.ignores_response) {
-            wf_slack_respond(a->v->api, a->letter, a->in.response_url, wf_buf_text(out));
-            wf_buf_reset(out);
-        }
-    }
+    const char *body = wf_buf_cstr(&v->http->body);
+    *a = (struct wf_chat_answer){
+        .v = v, .chat = chat, .text = text, .too_late = wf_chat_is_too_late(v)};
+    return wf_chat_input_read(&a->in, v->arena, chat, body ? body : "", NULL) == WF_OK;
 }
 
 bool wf_chat_respond(struct wf_visit *v, const char *provider, Wf__Channel chat,
                      const struct wf_err *err)
 {
-    struct answer a = {.v = v, .chat = chat, .text = "Done."};
+    struct wf_chat_answer a;
     struct wf_letter letter;
-    if (!read_input(v, chat, &a.in))
+    if (!begin_answer(&a, v, chat, "Done."))
         a.in.source = WF_CHAT_TYPED;
     const char *zone = wf_state_chat_zone(v->api->reader, v->arena, chat, a.in.command.member);
     if (zone)
@@ -357,9 +245,24 @@ bool wf_chat_respond(struct wf_visit *v, const char *provider, Wf__Channel chat,
             wf_markdown_request(a.card->facts[i]->value);
     if (wf_markdown_postpone())
         return false;
-    a.letter = wf_chat_letter(v, provider, &letter) ? &letter : NULL;
-    deliver(&a);
+    a.layout = layout_of(&a);
+    a.letter = wf_chat_letter(v->api, v->arena, provider, &letter) ? &letter : NULL;
+    wf_chat_service_of(chat)->answer_command(&a);
     if (a.letter)
         wf_chat_letter_wipe(&letter);
     return true;
+}
+
+bool wf_chat_respond_to_press(struct wf_visit *v, const char *provider, Wf__Channel chat,
+                              const char *text)
+{
+    struct wf_chat_answer a;
+    struct wf_letter letter;
+    if (begin_answer(&a, v, chat, text) && provider &&
+        wf_chat_letter(v->api, v->arena, provider, &letter))
+        a.letter = &letter;
+    bool shown = wf_chat_service_of(chat)->answer_press(&a);
+    if (a.letter)
+        wf_chat_letter_wipe(&letter);
+    return shown;
 }

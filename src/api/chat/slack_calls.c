@@ -4,22 +4,17 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "api/chat/home.h"
+#include "api/chat/responses.h"
 #include "api/core/fetches.h"
 #include "base/telemetry/log.h"
 #include "delivery/notify/chat_message.h"
 #include "delivery/notify/courier.h"
+#include "domain/pager/delivery/chat_command.h"
 #include "domain/pager/match/signal.h"
 #include "domain/pager/origin.h"
 
 enum { REQUEST_MS = 5000 };
-
-// A views.open request that is under way.
-struct opening {
-    struct wf_api *api;
-    char *response_url; // "": there is none
-    char *fallback;
-    char texts[];
-};
 
 static bool start(struct wf_api *api, const struct wf_dispatch *e, wf_trip_fn *done, void *ctx)
 {
@@ -63,61 +58,115 @@ void wf_slack_respond(struct wf_api *api, const struct wf_letter *l, const char 
         respond(api, response_url, message);
 }
 
-static void on_opened(void *ctx, const struct wf_dispatch_end *end)
+// Calls a method of the Web API, and frees its arguments. False if the call has not started.
+static bool call(struct wf_api *api, const struct wf_letter *l, const char *path, json_t *arguments,
+                 wf_trip_fn *done, void *ctx)
 {
-    struct opening *o = ctx;
+    const char *token = wf_secret_first(l);
+    struct wf_dispatch e = {.url = wf_letter_url(l, "https://slack.com", path)};
+    struct wf_fate f = {0};
+    wf_dispatch_header(l, &e, "Authorization: Bearer", token);
+    wf_dispatch_json(l, &e, arguments, &f);
+    return !f.outcome && !wf_is_web_url(token) && start(api, &e, done, ctx);
+}
+
+static bool has_succeeded(const struct wf_dispatch_end *end, const char *warning)
+{
     struct wf_fate f = {0};
     wf_carrier_judge(wf_carrier_of(WF__CHANNEL__SLACK), end, &f);
-    if (f.outcome != WF__OUTCOME__SENT) {
-        wf_log(WF_LOG_WARN, "cannot open a form in Slack", "why", f.detail, NULL);
-        respond(o->api, o->response_url, o->fallback);
-    }
-    o->api->jobs--;
+    if (f.outcome != WF__OUTCOME__SENT)
+        wf_log(WF_LOG_WARN, warning, "why", f.detail, NULL);
+    return f.outcome == WF__OUTCOME__SENT;
+}
+
+static void on_told(void *ctx, const struct wf_dispatch_end *end)
+{
+    struct wf_api *api = ctx;
+    has_succeeded(end, "cannot respond to a person in Slack");
+    api->jobs--;
+}
+
+static void fall_back(struct wf_api *api, const struct wf_letter *l,
+                      const struct wf_slack_fallback *f)
+{
+    if (may_respond_to(l->provider, f->response_url))
+        respond(api, f->response_url, f->message);
+    else if (f->from_home)
+        wf_chat_home_refresh(api, l->provider->name, f->member, f->text);
+    else
+        call(api, l, "/api/chat.postMessage",
+             json_pack("{ss ss s[{ss s{ss ss}}]}", "channel", f->member, "text",
+                       "Watchfire's reply", "blocks", "type", "section", "text", "type",
+                       "plain_text", "text", wf_arena_cut(l->arena, f->text, WF_CHAT_FIELD_MAX)),
+             on_told, api);
+}
+
+// A views.open request that is under way.
+struct opening {
+    struct wf_api *api;
+    const char *provider;
+    struct wf_slack_fallback fallback;
+    struct wf_arena arena;
+};
+
+static void free_opening(struct opening *o)
+{
+    if (o)
+        wf_arena_free(&o->arena);
     free(o);
 }
 
-void wf_slack_open_view(struct wf_api *api, const struct wf_letter *l, const char *trigger,
-                        json_t *view, const char *response_url, const char *fallback)
+static struct opening *new_opening(struct wf_api *api, const char *provider,
+                                   const struct wf_slack_fallback *f)
 {
-    const char *url = may_respond_to(l->provider, response_url) ? response_url : "";
-    const char *token = wf_secret_first(l);
-    struct wf_dispatch e = {.url = wf_letter_url(l, "https://slack.com", "/api/views.open")};
-    struct wf_fate f = {0};
-    wf_dispatch_header(l, &e, "Authorization: Bearer", token);
-    wf_dispatch_json(l, &e, json_pack("{ss so}", "trigger_id", trigger, "view", view), &f);
-    struct opening *o = f.outcome || wf_is_web_url(token)
-                            ? NULL
-                            : malloc(sizeof *o + strlen(url) + strlen(fallback) + 2);
-    if (o) {
-        o->api = api;
-        o->response_url = o->texts;
-        o->fallback = stpcpy(o->texts, url) + 1;
-        memcpy(o->fallback, fallback, strlen(fallback) + 1);
-    }
-    if (!o || !start(api, &e, on_opened, o)) {
+    struct opening *o = malloc(sizeof *o);
+    if (!o || !wf_arena_try_sure(&o->arena)) {
         free(o);
-        respond(api, url, fallback);
+        return NULL;
+    }
+    struct wf_arena *a = &o->arena;
+    o->api = api;
+    o->provider = wf_arena_text(a, provider);
+    o->fallback = (struct wf_slack_fallback){
+        wf_arena_text(a, f->response_url), wf_arena_text(a, f->message),
+        wf_arena_text(a, f->member), wf_arena_text(a, f->text), f->from_home};
+    return o;
+}
+
+static void on_opened(void *ctx, const struct wf_dispatch_end *end)
+{
+    struct opening *o = ctx;
+    struct wf_letter l;
+    if (!has_succeeded(end, "cannot open a form in Slack") &&
+        wf_chat_letter(o->api, &o->arena, o->provider, &l)) {
+        fall_back(o->api, &l, &o->fallback);
+        wf_chat_letter_wipe(&l);
+    }
+    o->api->jobs--;
+    free_opening(o);
+}
+
+void wf_slack_open_view(struct wf_api *api, const struct wf_letter *l, const char *trigger,
+                        json_t *view, const struct wf_slack_fallback *fallback)
+{
+    json_auto_t *arguments = json_pack("{ss so}", "trigger_id", trigger, "view", view);
+    struct opening *o = new_opening(api, l->provider->name, fallback);
+    if (!o || !call(api, l, "/api/views.open", json_incref(arguments), on_opened, o)) {
+        free_opening(o);
+        fall_back(api, l, fallback);
     }
 }
 
 static void on_published(void *ctx, const struct wf_dispatch_end *end)
 {
     struct wf_api *api = ctx;
-    struct wf_fate f = {0};
-    wf_carrier_judge(wf_carrier_of(WF__CHANNEL__SLACK), end, &f);
-    if (f.outcome != WF__OUTCOME__SENT)
-        wf_log(WF_LOG_WARN, "cannot publish a Home tab in Slack", "why", f.detail, NULL);
+    has_succeeded(end, "cannot publish a Home tab in Slack");
     api->jobs--;
 }
 
 void wf_slack_publish_home(struct wf_api *api, const struct wf_letter *l, const char *member,
                            json_t *view)
 {
-    const char *token = wf_secret_first(l);
-    struct wf_dispatch e = {.url = wf_letter_url(l, "https://slack.com", "/api/views.publish")};
-    struct wf_fate f = {0};
-    wf_dispatch_header(l, &e, "Authorization: Bearer", token);
-    wf_dispatch_json(l, &e, json_pack("{ss so}", "user_id", member, "view", view), &f);
-    if (!f.outcome && !wf_is_web_url(token))
-        start(api, &e, on_published, api);
+    call(api, l, "/api/views.publish", json_pack("{ss so}", "user_id", member, "view", view),
+         on_published, api);
 }

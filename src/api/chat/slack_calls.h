@@ -14,9 +14,17 @@
 void wf_slack_respond(struct wf_api *api, const struct wf_letter *l, const char *response_url,
                       const char *message);
 
-// Opens a modal, and frees the view, which may be NULL. If that fails, responds with the fallback.
+// What a person is told if a modal does not open.
+struct wf_slack_fallback {
+    const char *response_url, *message; // a JSON message for that URL, which may be ""
+    // Without the URL, the text goes to the top of the member's Home tab, or else into a direct message.
+    const char *member, *text;
+    bool from_home;
+};
+
+// Opens a modal, and frees the view, which may be NULL.
 void wf_slack_open_view(struct wf_api *api, const struct wf_letter *l, const char *trigger,
-                        json_t *view, const char *response_url, const char *fallback);
+                        json_t *view, const struct wf_slack_fallback *fallback);
 // Replaces a member's Home tab, and frees the view, which may be NULL.
 void wf_slack_publish_home(struct wf_api *api, const struct wf_letter *l, const char *member,
                            json_t *view);

@@ -27,6 +27,7 @@ struct wf_api {
     struct wf_watches *watches;       // watch.c
     struct wf_indexer *indexer;       // search.c
     struct wf_fetches *fetches;       // fetches.c; NULL until the first one
+    struct wf_teams_keys *teams_keys; // chat/teams_keys.c; NULL until the first activity
     unsigned provider_tests;          // under way; provider_test.c
     struct wf_turns *turns;           // turns.c
     struct wf_visits *visits;         // visit.c

@@ -86,7 +86,7 @@ struct wf_courier *wf_api_courier(struct wf_api *api)
 
 static void key_of(const struct wf_dispatch *d, uint8_t out[WF_HASH_SIZE])
 {
-    const char *const parts[] = {d->url, d->body, d->headers[0]};
+    const char *const parts[] = {d->url, d->body, d->headers[0], d->token_form};
     struct wf_hash h;
     wf_hash_init(&h);
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)

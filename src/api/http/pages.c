@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "api/chat/requests.h"
+#include "api/chat/teams_endpoint.h"
 #include "api/core/authorize.h"
 #include "api/core/context.h"
 #include "api/core/refusals.h"
@@ -242,6 +243,7 @@ static const struct wf_http_route rows[] = {
     {"POST", "/chat/button", 0, WF_BUTTON_BYTES_MAX, wf_on_chat_button, NULL, EVERYWHERE},
     {"POST", "/chat/event", 0, WF_BUTTON_BYTES_MAX, wf_on_chat_event, NULL, EVERYWHERE},
     {"POST", "/chat/command/*", 0, WF_BUTTON_BYTES_MAX / 2, wf_on_chat_command, NULL, EVERYWHERE},
+    {"POST", "/chat/teams/*", 0, 4 * WF_BUTTON_BYTES_MAX, wf_on_teams_activity, NULL, EVERYWHERE},
     {"GET", "/calendar/*", 0, 0, wf_on_calendar, NULL, EVERYWHERE},
     {"POST", "/twilio/status/*/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_status, NULL, EVERYWHERE},
     {"POST", "/twilio/key/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_key, NULL, EVERYWHERE},

@@ -99,9 +99,10 @@ static void handle(struct wf_slack_link *link, struct wf_slack_envelope *e)
     } else if (strlen(payload) <= WF_BUTTON_BYTES_MAX &&
                owner->secret(owner->ctx, &e->arena, &sealed)) {
         wf_metric_add(owner->requests, 1);
-        wf_slack_payload(e->api, e->provider, sealed,
-                         (struct wf_bytes){(const uint8_t *)payload, strlen(payload)}, on_handled,
-                         e);
+        wf_chat_relay(e->api,
+                      &(struct wf_chat_relay){WF__CHANNEL__SLACK, e->provider, sealed,
+                                              .done = on_handled, .ctx = e},
+                      (struct wf_bytes){(const uint8_t *)payload, strlen(payload)});
     } else {
         detach(e); // without an acknowledgement, Slack tells the person that it failed
         uv_close((uv_handle_t *)&e->timer, free_envelope);

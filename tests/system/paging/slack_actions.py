@@ -109,6 +109,13 @@ def home_tab():
     check([a["user_id"] for method, a in slack.calls if method == "views.publish"].count(stranger) == 1,
           "the tab Messages")
 
+    step("a form that does not open says so, also where Slack gives no response URL")
+    home = slack.home(ada)
+    slack.fail("views.open", "expired_trigger_id", times=2)
+    shows(slack.home(ada, lambda: slack.press(ada, home, "Declare an incident")).content, "did not open the form")
+    slack.shortcut(ada, "declare")
+    slack.message(ada, "did not open the form. Instead, give a title")
+
     step("a full tab of awkward texts still fits into the request of a press")
     c.wf("service create cache --policy web")
     awkward = '"/" <!channel> ' + '"/' * 50
