@@ -234,8 +234,8 @@ bool wf_chat_respond(struct wf_visit *v, const char *provider, Wf__Channel chat,
     if (!begin_answer(&a, v, chat, "Done."))
         a.in.source = WF_CHAT_TYPED;
     const char *zone = wf_state_chat_zone(v->api->reader, v->arena, chat, a.in.command.member);
-    if (zone)
-        a.zone = wf_zone_named(zone);
+    if ((zone && *zone) || *a.in.time_zone)
+        a.zone = wf_zone_named(zone && *zone ? zone : a.in.time_zone);
     if (err)
         read_failure(&a, err);
     else if (a.in.source != WF_CHAT_EVENT)

@@ -155,6 +155,8 @@ static int begin_check(struct wf_visit *v, struct wf_err *err)
     if (rc != WF_OK || (rc = wf_teams_envelope_read(&envelope, v->arena, body, err)) != WF_OK ||
         (rc = check_origin(&envelope, p, signed_url, err)) != WF_OK)
         return rc;
+    v->sender =
+        UINT64_MAX - p->channel; // as in requests.c, so that strangers cannot use up its share
     check->kind = envelope.kind;
     if (sealed.len > 0 && (check->sealed.data = wf_arena_copy(kept, sealed.data, sealed.len)))
         check->sealed.len = sealed.len;

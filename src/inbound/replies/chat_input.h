@@ -34,11 +34,10 @@ struct wf_chat_input {
     const char *notice;           // for HOME: the reply to such a button
     const char *challenge;        // for EVENT: what Slack wants back when it checks the request URL
     bool in_direct_chat;          // nobody but the sender sees what the bot posts there
-    // The values of a form that are still local times in that zone, such as "2027-01-10T14:30". They are among the
-    // command's values.
+    const char *time_zone;        // of a form's times, or else of the sender's device; or ""
+    // Those of the command's values that are still local times, such as "2027-01-10T14:30".
     Wf__ChatValue **local_times;
     size_t n_local_times;
-    const char *time_zone;
 };
 
 // The type of the payload with which an API worker asks itself to publish the Home tab again. It has the members

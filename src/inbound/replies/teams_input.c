@@ -192,6 +192,7 @@ static bool read_activity(struct wf_chat_input *in, struct wf_arena *a, const js
 
     in->response_url = wf_payload_text(a, activity, "serviceUrl");
     in->in_direct_chat = is_personal(activity);
+    in->time_zone = wf_payload_name(a, activity, "localTimezone");
     c->member = id_of(a, activity, "from");
     c->channel_id = id_of(a, activity, "conversation");
     c->id = wf_slash_id(a, wf_arena_printf(a, "%s %s", c->channel_id, id));

@@ -74,7 +74,9 @@ static void a_channel_is_heard_only_with_a_mention_of_the_bot(void **state)
     typed("<at>Watchfire</at> ack 4", MENTION("Watchfire", "29:namesake"));
     assert_int_equal(in.source, WF_CHAT_EVENT);
 
-    read_activity("message", PERSONAL ",'text':'note a &lt; b &amp;amp; c'");
+    read_activity("message",
+                  PERSONAL ",'text':'note a &lt; b &amp;amp; c','localTimezone':'Asia/Tokyo'");
+    assert_string_equal(in.time_zone, "Asia/Tokyo");
     assert_string_equal(in.command.text, "note a < b &amp; c");
     assert_true(in.in_direct_chat);
 }
