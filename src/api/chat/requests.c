@@ -6,14 +6,13 @@
 #include <openssl/crypto.h>
 #include <string.h>
 
+#include "api/chat/periods.h"
 #include "api/chat/responses.h"
 #include "api/chat/sender.h"
 #include "api/chat/service.h"
-#include "api/core/zones.h"
 #include "base/limits/intake.h"
 #include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/chat_command.h"
-#include "domain/pager/time/zone.h"
 #include "html/site/draft.h"
 #include "inbound/replies/chat_options.h"
 #include "state/paging.h"
@@ -200,25 +199,6 @@ static void end_button(struct wf_visit *v, const struct wf_err *err)
 
 // --- commands ---
 
-// The state machine knows no time zones, so it gets a form's times in seconds since 1970.
-static int convert_times(const struct wf_chat_input *in, struct wf_arena *a, struct wf_err *err)
-{
-    enum { DAY_MS = 24 * 3600 * 1000 };
-    for (size_t i = 0; i < in->n_local_times; i++) {
-        Wf__ChatValue *time = in->local_times[i];
-        struct wf_zone zone;
-        wf_local_ms local;
-        if (wf_local_parse(time->value, &local) != WF_OK)
-            return wf_fail(err, WF_INVALID_ARGUMENT, "\"%s\" needs a valid date and time",
-                           time->name);
-        int rc = wf_zone_read(in->time_zone, local - DAY_MS, local + DAY_MS, &zone, err);
-        if (rc != WF_OK)
-            return rc;
-        time->value = wf_arena_printf(a, "%lld", (long long)(wf_zone_when(&zone, local) / 1000));
-    }
-    return WF_OK;
-}
-
 static int begin_command(struct wf_visit *v, struct wf_err *err)
 {
     const struct wf_chat_relay *relay = v->kept;
@@ -243,10 +223,11 @@ static int begin_command(struct wf_visit *v, struct wf_err *err)
                        "the command has %zu bytes, and the limit is %d: shorten it",
                        strlen(c->text), WF_BODY_MAX);
     if ((rc = wf_chat_check_options(&in, v->arena, err)) != WF_OK ||
-        (rc = convert_times(&in, v->arena, err)) != WF_OK)
+        (rc = wf_chat_convert_times(&in, v->arena, err)) != WF_OK)
         return rc;
     c->provider = v->note;
     wf_state_add_merge_effects(v->api->reader, v->arena, c);
+    wf_chat_add_periods(v, chat_of(v), &in);
     const struct wf_chat_service *service = wf_chat_service_of(chat_of(v));
     if (service->complete_command)
         service->complete_command(v, c);

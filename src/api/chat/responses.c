@@ -6,6 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "api/chat/periods.h"
 #include "api/chat/requests.h"
 #include "api/chat/service.h"
 #include "api/core/pending_posts.h"
@@ -233,9 +234,9 @@ bool wf_chat_respond(struct wf_visit *v, const char *provider, Wf__Channel chat,
     struct wf_letter letter;
     if (!begin_answer(&a, v, chat, "Done."))
         a.in.source = WF_CHAT_TYPED;
-    const char *zone = wf_state_chat_zone(v->api->reader, v->arena, chat, a.in.command.member);
-    if ((zone && *zone) || *a.in.time_zone)
-        a.zone = wf_zone_named(zone && *zone ? zone : a.in.time_zone);
+    const char *zone = wf_chat_zone_of(v, chat, &a.in);
+    if (zone)
+        a.zone = wf_zone_named(zone);
     if (err)
         read_failure(&a, err);
     else if (a.in.source != WF_CHAT_EVENT)
