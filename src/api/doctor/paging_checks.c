@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "api/doctor/diagnosis.h"
+#include "api/services/teams_app/checks.h"
 #include "base/limits/schedules.h"
+#include "cluster/port/settings.h"
 #include "domain/pager/finding_groups.h"
 #include "domain/pager/silenced_text.h"
 #include "domain/pager/time/dates.h"
@@ -199,6 +201,36 @@ static void check_slack_apps(struct wf_diagnosis *d, const Wf__ListProvidersResp
                              wf_problems[WF_PROBLEM_SLACK_APP_OUTDATED].step);
 }
 
+static void check_secret_expiry(struct wf_diagnosis *d, const Wf__Provider *p)
+{
+    enum { WARNING_DAYS = 14 };
+    int64_t day, today = d->now / WF_DAY_MS;
+    if (!wf_date_parse(p->secret_expires_on, &day) || day - today > WARNING_DAYS)
+        return;
+    wf_doctor_report(d, WF_PROBLEM_PROVIDER_SECRET_EXPIRING,
+                     WF_DOCTOR_TEXT(d, "provider %s", p->name),
+                     WF_FACTS(.text = p->secret_expires_on, .number = day < today),
+                     WF_DOCTOR_TEXT(d,
+                                    "create a new secret, store it with `watchfire provider secret "
+                                    "%s`, and enter its date with `watchfire provider update %s "
+                                    "--secret-expires-on DATE`",
+                                    p->name, p->name));
+}
+
+static void check_teams_bot(struct wf_diagnosis *d, const Wf__Provider *p,
+                            const Wf__ProviderCondition *condition)
+{
+    if (p->channel != WF__CHANNEL__TEAMS_BOT)
+        return;
+    const Wf__SetupCheck *missing =
+        wf_teams_missing_step(&d->arena, p, condition, wf_settings_now()->public_url);
+    if (missing)
+        wf_doctor_report(d, WF_PROBLEM_TEAMS_BOT_INCOMPLETE,
+                         WF_DOCTOR_TEXT(d, "provider %s", p->name),
+                         WF_FACTS(.text = missing->summary),
+                         WF_DOCTOR_TEXT(d, "run `watchfire provider setup %s`", p->name));
+}
+
 int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct wf_err *err)
 {
     Wf__ListProvidersRequest request = WF__LIST_PROVIDERS_REQUEST__INIT;
@@ -227,6 +259,10 @@ int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct
         if (health[i].failure.other_id)
             add_failing(d, p->name, &health[i], !(working >> p->channel & 1));
         check_buttons(d, r, p);
+        if (p->disabled)
+            continue;
+        check_secret_expiry(d, p);
+        check_teams_bot(d, p, r->conditions[i]);
     }
     for (size_t i = 0; i < r->n_providers; i++)
         if (health[i].failing_nodes)

@@ -15,7 +15,7 @@
 #define NO_UPDATES_FLAG                                                                            \
     FLAG("no-updates", 0, "contact.no_updates", BOOL, "send no acknowledged or resolved notices")
 
-// A Slack account that was matched by email address needs no code.
+// A chat account that was matched by email address needs no code.
 static int show_added(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__Contact *c = ((const Wf__CreateContactResponse *)response)->contact;
@@ -33,12 +33,13 @@ static const struct wf_cli_command commands[] = {
      .alias = "create new",
      .summary = "Add a contact method and send it a verification code",
      CONTACT_CALL("CreateContact"),
-     .params = PARAMS(ARG("CHANNEL", "contact.channel", ENUM, "how"),
-                      OPT_ARG("ADDRESS", "contact.address", STRING,
-                              "+15551230100, an email address, a topic, a user key; slack needs "
-                              "none if your email address is known there"),
-                      FLAG("user", 'u', "contact.user", STRING, "its owner (you)"),
-                      FLAG("rule", 0, "contact.rules", FORM, RULE_HELP), NO_UPDATES_FLAG),
+     .params =
+         PARAMS(ARG("CHANNEL", "contact.channel", ENUM, "how"),
+                OPT_ARG("ADDRESS", "contact.address", STRING,
+                        "+15551230100, an email address, a topic, a user key; slack and teams-bot "
+                        "need none if your email address is known there"),
+                FLAG("user", 'u', "contact.user", STRING, "its owner (you)"),
+                FLAG("rule", 0, "contact.rules", FORM, RULE_HELP), NO_UPDATES_FLAG),
      VIEW("contact", "id"),
      .done = "{contact.id} is created; sending a code to {contact.address}",
      .next = "within an hour: watchfire contact verify {contact.id} CODE\n"

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: providers.
+#include "base/file_write.h"
 #include "cli/core/cli.h"
 #include "cli/core/commands/command_params.h"
 #include "cli/paging/runs.h"
 #include "watchfire/v1/provider.pb-c.h"
 
+#define CREATED          "{provider.name} is created for {provider.channel}"
 #define PROVIDER_CALL(m) .service = &wf__provider_service__descriptor, .method = m
 #define PROVIDER_FLAGS                                                                             \
     FLAG("url", 0, "provider.url", STRING,                                                         \
@@ -37,7 +39,7 @@
         CLEARABLE_FLAG("incident-channel-prefix", "provider.incident_channel_prefix", STRING,      \
                        "default", "slack: how the names of those channels begin (inc)"),           \
         CLEARABLE_FLAG("report-service", "provider.report_service", STRING, "none",                \
-                       "the service that is alerted when somebody types /watchfire report"),       \
+                       "the service that is alerted when somebody types report in chat"),          \
         CLEARABLE_FLAG("test-schedule", "provider.test_schedule", STRING, "none",                  \
                        "send a test page to whoever starts a shift in this schedule; or none"),    \
         CLEARABLE_FLAG("test-service", "provider.test_service", STRING, "none",                    \
@@ -66,6 +68,11 @@
                        "email: the OAuth2 client ID, or none"),                                    \
         CLEARABLE_FLAG("oauth-scope", "provider.oauth_scope", STRING, "default",                   \
                        "email: the OAuth2 scope, or default"),                                     \
+        FLAG("tenant-id", 0, "provider.tenant_id", STRING,                                         \
+             "teams-bot: your Microsoft Entra tenant's ID"),                                       \
+        FLAG("client-id", 0, "provider.client_id", STRING, "teams-bot: the bot's client ID"),      \
+        CLEARABLE_FLAG("secret-expires-on", "provider.secret_expires_on", STRING, "none",          \
+                       "teams-bot: when the client secret expires, such as 2027-07-01; or none"),  \
         FLAG("display", 'd', "provider.display_name", STRING, "display name")
 
 static int show_test(struct wf_cli *cli, const ProtobufCMessage *response)
@@ -116,6 +123,48 @@ static int show_manifest(struct wf_cli *cli, const ProtobufCMessage *response)
     return WF_CLI_EXIT_OK;
 }
 
+static int show_created(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__Provider *p = ((const Wf__CreateProviderResponse *)response)->provider;
+    if (!p || p->channel != WF__CHANNEL__TEAMS_BOT || !wf_cli_for_people(cli))
+        return wf_cli_show(cli, response);
+    wf_cli_line(cli, CREATED, response);
+    wf_cli_hint(cli,
+                "store the client secret: watchfire provider secret {provider.name}\n"
+                "then see what is missing: watchfire provider setup {provider.name}",
+                response);
+    return WF_CLI_EXIT_OK;
+}
+
+static int show_setup(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__GetProviderSetupResponse *r = (const void *)response;
+    if (!wf_cli_for_people(cli))
+        return wf_cli_show(cli, response);
+    if (*r->messaging_endpoint)
+        wf_cli_line(cli, "Messaging endpoint: {messaging_endpoint}", response);
+    wf_cli_line(cli, "App package: watchfire provider teams-package {PROVIDER} watchfire.zip",
+                response);
+    fputc('\n', cli->out);
+    for (size_t i = 0; i < r->n_checks; i++) {
+        const Wf__SetupCheck *c = r->checks[i];
+        wf_cli_line(cli, c->passed ? "ok       {summary}" : "MISSING  {summary}", &c->base);
+        if (*c->detail)
+            wf_cli_line(cli, "         {detail}", &c->base);
+    }
+    return WF_CLI_EXIT_OK;
+}
+
+static int save_package(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    ProtobufCBinaryData zip = ((const Wf__GetProviderSetupResponse *)response)->app_package;
+    struct wf_err err;
+    if (wf_file_write(wf_cli_args_get(&cli->args, "FILE"), zip.data, zip.len, 0644,
+                      wf_cli_args_get(&cli->args, "force") != NULL, &err) != WF_OK)
+        return wf_cli_report_local(cli, &err);
+    return wf_cli_show(cli, response);
+}
+
 static const struct wf_cli_command commands[] = {
     {.noun = "provider",
      LIST_VERB("providers", "name"),
@@ -143,7 +192,8 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(ARG("PROVIDER", "provider.name", STRING, "permanent name: \"twilio-us\""),
                       ARG("CHANNEL", "provider.channel", ENUM, "the notification channel"),
                       PROVIDER_FLAGS),
-     .done = "{provider.name} is created for {provider.channel}",
+     .done = CREATED,
+     .show = show_created,
      .next = "if it needs a token or password: watchfire provider secret "
              "{provider.name}\nwatchfire contact add {provider.channel} ADDRESS"},
     {.noun = "provider",
@@ -193,6 +243,22 @@ static const struct wf_cli_command commands[] = {
      PROVIDER_CALL("ListProviderKinds"),
      .params = (const struct wf_cli_param[]){{0}},
      .show = show_manifest},
+    {.noun = "provider",
+     .verb = "setup",
+     .summary = "Show what works and what is missing in the setup of a Microsoft Teams bot",
+     PROVIDER_CALL("GetProviderSetup"),
+     .params = PARAMS(ARG("PROVIDER", "name", STRING, "the provider's name"), STALE_FLAG),
+     .show = show_setup},
+    {.noun = "provider",
+     .verb = "teams-package",
+     .summary = "Write the app package to upload to Microsoft Teams",
+     PROVIDER_CALL("GetProviderSetup"),
+     .params = PARAMS(ARG("PROVIDER", "name", STRING, "the provider's name"),
+                      ARG("FILE", NULL, STRING, "where to write it: \"watchfire.zip\""),
+                      FLAG("force", 0, NULL, BOOL, "replace the file")),
+     .done = "The app package is in {FILE}",
+     .next = "upload it at https://admin.teams.microsoft.com, under Teams apps > Manage apps",
+     .show = save_package},
     {.noun = "provider",
      .verb = "disable",
      .summary = "Disable a provider",

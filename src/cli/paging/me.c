@@ -35,6 +35,11 @@ static int put_contacts(struct wf_cli *cli, const Wf__ReadInfo *read)
                     "Slack's commands and buttons know you as {matched_slack_member}. To be paged "
                     "there too: watchfire contact add slack",
                     found);
+    for (size_t i = 0; r && i < r->n_matched_channels; i++)
+        if (r->matched_channels[i] == WF__CHANNEL__TEAMS_BOT)
+            fputs("The Microsoft Teams bot knows you by your email address. To be paged there too: "
+                  "watchfire contact add teams-bot\n",
+                  cli->out);
     for (size_t i = 0; r && i < r->n_contacts; i++)
         if (r->contacts[i]->test_at)
             wf_cli_line(cli, "{id} gets a test: {test_at}", &r->contacts[i]->base);

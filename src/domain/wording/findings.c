@@ -99,6 +99,10 @@ static const struct {
     {WF_PROBLEM_SLACK_APP_OUTDATED,
      "{its} app works, but is outdated. After a reinstall, nobody would have to enter a member ID, "
      "and Slack would show the Home tab"},
+    {WF_PROBLEM_PROVIDER_SECRET_EXPIRING,
+     "{its} secret <{?number}expired><{!number}expires> on {text}<{!number}, and its messages "
+     "then fail>"},
+    {WF_PROBLEM_TEAMS_BOT_INCOMPLETE, "{its} setup is not finished. {text}"},
     {WF_PROBLEM_BUTTONS_FAILING, "{its} {detail} (on {text})"},
     {WF_PROBLEM_IN_MAINTENANCE, "{it} is in maintenance and pages nobody"},
     {WF_PROBLEM_MONITORS_SILENCED,

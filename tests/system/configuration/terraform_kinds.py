@@ -76,6 +76,9 @@ ROWS = {
 EXTRAS = {
     "provider.voice": (dict(name="voice", channel="voice", url=URL, account="AC1", sender="+12025550101",
                             unprobed=True), {}),
+    "provider.teams": (dict(name="teams", channel="teams_bot", url=URL, unprobed=True, secret_expires_on="2099-01-01",
+                            tenant_id="7e4a4700-0000-4000-8000-00000000ac3e",
+                            client_id="c11e4700-0000-4000-8000-000000000b07"), dict(secret_expires_on="2099-07-01")),
     "service.db": (dict(name="db"), {}),
     "team.same_label": (dict(name="1st_line"), {}),
     "user.leaver": (dict(name="bo", role="admin", successor="root"), dict(role="responder")),

@@ -82,6 +82,31 @@ static void slack_app_outdated(bool broken)
             "{'provider':'slack','missingScope':%s}", broken ? "true" : "false");
 }
 
+static void teams_bot_incomplete(bool broken)
+{
+    command(cluster.node.status.members[0].member.name, "chat_places",
+            "{'provider':'teams','serviceUrl':'https://smba.trafficmanager.net/teams/','places':"
+            "[{'kind':'CHAT_PLACE_KIND_TEAM','id':'19:a@thread.tacv2','name':'Ops','removed':%s}]}",
+            json_bool(broken));
+}
+
+static void add_teams_bot(void)
+{
+    call("ProviderService/CreateProvider",
+         "{'provider':{'name':'teams','channel':'CHANNEL_TEAMS_BOT','secretExpiresOn':'%.10s',"
+         "'tenantId':'7e4a4700-0000-4000-8000-00000000ac3e',"
+         "'clientId':'c11e4700-0000-4000-8000-000000000b07'}}",
+         time_in(16 * DAY_MS));
+    teams_bot_incomplete(false);
+}
+
+static void provider_secret_expiring(bool broken)
+{
+    call("ProviderService/UpdateProvider",
+         "{'provider':{'name':'teams','secretExpiresOn':'%.10s'}}",
+         time_in((broken ? 14 : 365) * DAY_MS));
+}
+
 static void chat_channel_failing(bool broken)
 {
     cluster.refuses_posts = broken;
@@ -236,6 +261,9 @@ const struct problem_case sending_cases[] = {
          schedule_provider_tests, .only_alert = true),
     CASE(NO_COMPLIANCE_PROFILE, ADVICE, no_compliance_profile, "only verified numbers"),
     CASE(SLACK_APP_OUTDATED, ADVICE, slack_app_outdated, "member ID", add_slack),
+    CASE(PROVIDER_SECRET_EXPIRING, LOW, provider_secret_expiring, "secret expires on",
+         add_teams_bot),
+    CASE(TEAMS_BOT_INCOMPLETE, ADVICE, teams_bot_incomplete, "in no team", add_teams_bot),
     CASE(BUTTONS_FAILING, LOW, buttons_failing, "invalid_auth", add_slack),
     CASE(CHAT_CHANNEL_FAILING, LOW, chat_channel_failing, "is_archived", add_slack),
     CASE(CHAT_GROUP_FAILING, LOW, chat_group_failing, "S1 does not follow who is on call in rota",
