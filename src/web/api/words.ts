@@ -23,9 +23,9 @@ export const changes = (...kinds: string[]) => ({ what }: Event) =>
 export const changesRoles = ({ what }: Event) => what.case === 'access' &&
   !(what.value.action === AccessAction.CREATED && [AccessObject.SESSION, AccessObject.ROUTING_KEY].includes(what.value.object));
 
-// Hands a text to the browser as a file.
-export function download(name: string, type: string, text: string) {
-  const href = URL.createObjectURL(new Blob([text], { type }));
+// Hands a text or bytes to the browser as a file.
+export function download(name: string, type: string, content: BlobPart) {
+  const href = URL.createObjectURL(new Blob([content], { type }));
   Object.assign(document.createElement('a'), { href, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }

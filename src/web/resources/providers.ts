@@ -17,10 +17,12 @@ import { screen } from '../forms/screen';
 import { schedules, services } from '../forms/sources';
 import { setAt } from '../forms/values';
 import { kindOf, listWithHealth, loadKinds, providers, statusOf } from '../screens/providers/providers';
+import { knownChannels } from '../screens/providers/knownChannels.svelte';
 import Test from '../screens/providers/Test.svelte';
 import TypeChoice from '../screens/providers/TypeChoice.svelte';
 import { me } from '../shell/who.svelte';
 
+const EXPIRY = 'secretExpiresOn';
 const descriptorOf = ({ name }: ProviderField) => ProviderSchema.fields.find((field) => field.name === name);
 const secretKey = (kind: ProviderKind, i: number) => `${kind.id}-secret-${i}`;
 const only = (kind: ProviderKind) => (provider: Provider) => kindOf(provider) === kind;
@@ -46,6 +48,8 @@ function settings(kind: ProviderKind, advanced: boolean) {
         hint,
         required,
         placeholder: field.defaultValue || field.example || undefined,
+        type: key === EXPIRY ? 'date' : undefined,
+        suggest: key === 'chatChannel' ? () => knownChannels(kind) : undefined,
         when: only(kind),
       } as Field<Provider>;
     });
@@ -66,6 +70,14 @@ const secretFields = (kind: ProviderKind, saved: boolean) =>
     placeholder: saved ? 'Unchanged' : example,
     when: only(kind),
   }));
+
+// The secrets come last, or before their expiry date.
+function mainFields(kind: ProviderKind, saved: boolean): Field<Provider>[] {
+  const list = settings(kind, false),
+    expiry = list.findIndex(({ key }) => key === EXPIRY);
+  list.splice(expiry < 0 ? list.length : expiry, 0, ...secretFields(kind, saved));
+  return list;
+}
 
 // The parts of a secret are stored as one, so they can only be replaced together.
 async function saveSecret(provider: Provider, { secrets }: Change) {
@@ -110,7 +122,7 @@ async function fields(saved?: Provider): Promise<Field<Provider>[]> {
         ),
     },
     ...nameFields('Twilio US'),
-    ...kinds.flatMap((kind) => [...settings(kind, false), ...secretFields(kind, !!saved)]),
+    ...kinds.flatMap((kind) => mainFields(kind, !!saved)),
     { kind: 'toggle', key: 'disabled', inverted: true, label: 'Enabled' },
     {
       kind: 'section',

@@ -86,7 +86,7 @@ export default screen<Stakeholder>({
       label: 'Chat channel',
       placeholder: '#incidents',
       half: true,
-      hint: 'The channel, room or chat ID. Not needed for Teams, Discord and Google Chat.',
+      hint: 'The channel, room or chat ID, or Team/Channel for a Teams bot. Not needed for a webhook of Teams, Discord or Google Chat.',
     },
     { ...timeZoneField, placeholder: 'UTC', hint: 'For the times in their updates.' },
     severityField,

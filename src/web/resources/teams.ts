@@ -43,7 +43,7 @@ export default screen<Team>({
       key: 'chatChannel',
       label: 'Chat channel',
       placeholder: '#platform',
-      hint: "Receives the alerts of the team's services.",
+      hint: "Receives the alerts of the team's services. In Microsoft Teams, write Team/Channel.",
     },
     {
       kind: 'toggle',

@@ -25,7 +25,7 @@ const NAMES: Record<string, string[] | undefined> = {
   '/reports/trends': ['Reports', 'Analytics', 'Charts', 'MTTA', 'MTTR', 'Noisiest alerts'],
   '/reports/reliability': ['Reports', 'Quarterly review', 'Monthly review', 'Uptime', 'Incident hours'],
   '/reports/hours': ['Reports', 'Payroll', 'Compensation'],
-  '/providers': ['Settings', 'Notifications', 'SMS', 'Voice', 'Email', 'Push', 'Slack'],
+  '/providers': ['Settings', 'Notifications', 'SMS', 'Voice', 'Email', 'Push', 'Slack', 'Microsoft Teams'],
   '/backup-pager': ['Primary pagers'],
   '/settings/sso': ['Access', 'SSO', 'OIDC', 'SCIM'],
   '/settings/audit': ['Access', 'Event log'],

@@ -160,25 +160,25 @@
       {:else}
         {#if served.length}<li class="dim">No contact method yet.</li>{/if}
       {/each}
-      {#if $found.data.matchedSlackMember}
+      {#each $found.data.matchedChannels as channel (channel)}
         <li>
-          <span class="tile"><Icon name={channelIcon(Channel.SLACK)} /></span>
+          <span class="tile"><Icon name={channelIcon(channel)} /></span>
           <div class="grow">
-            <p><b>Slack</b> {$found.data.matchedSlackMember}</p>
+            <p><b>{channelName(channel)}</b> {channel === Channel.SLACK ? $found.data.matchedSlackMember : ''}</p>
             <small>Matched by email address. Commands and buttons work, but no pages go there.</small>
             {#if own}
               <div class="actions">
                 <button
                   class="compact"
-                  onclick={() => sending.run(() => contacts.createContact({ contact: { channel: Channel.SLACK } }))}
+                  onclick={() => sending.run(() => contacts.createContact({ contact: { channel } }))}
                 >
-                  Page me in Slack too
+                  Page me in {channelName(channel)} too
                 </button>
               </div>
             {/if}
           </div>
         </li>
-      {/if}
+      {/each}
       {#if own && $card.data && served.includes(Channel.WEB_PUSH)}<Device
           {list}
           pushKey={$card.data.webPushKey}

@@ -11,7 +11,14 @@ import type { IconName } from '../../parts/icons';
 
 export const contacts = client(ContactService);
 
-const names: Record<string, string> = { SMS: 'SMS', NTFY: 'ntfy', EXEC: 'Script', GOOGLE_CHAT: 'Google Chat' };
+const names: Record<string, string> = {
+  SMS: 'SMS',
+  NTFY: 'ntfy',
+  EXEC: 'Script',
+  GOOGLE_CHAT: 'Google Chat',
+  TEAMS: 'Teams workflow',
+  TEAMS_BOT: 'Teams',
+};
 const icons: Record<string, IconName> = {
   EMAIL: 'mail',
   VOICE: 'voice',

@@ -158,7 +158,7 @@ const fields: Field<Schedule>[] = [
         key: 'chatChannel',
         label: 'Chat channel',
         placeholder: '#platform',
-        hint: 'Gets handoffs and cover requests.',
+        hint: 'Gets handoffs and cover requests. In Microsoft Teams, write Team/Channel.',
       },
       {
         kind: 'text',

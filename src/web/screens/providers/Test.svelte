@@ -1,5 +1,6 @@
 <!-- Beside the provider form: a test message through the saved provider, setup instructions and a sample page. -->
 <script lang="ts">
+  import { Channel } from '$proto/contact_pb';
   import { ProviderService, Vendor, type Provider, type TestProviderResponse } from '$proto/provider_pb';
   import Consequences from '../../forms/Consequences.svelte';
   import type { Form } from '../../forms/form.svelte';
@@ -12,10 +13,12 @@
   import { channelOf, kindOf, providers } from './providers';
   import Sample from './Sample.svelte';
   import SlackApp from './SlackApp.svelte';
+  import TeamsBot from './TeamsBot.svelte';
 
   const { form }: { form: Form<Provider> } = $props();
   const kind = $derived(kindOf(form.value)),
     channel = $derived(channelOf(form.value));
+  const teamsBot = $derived(form.value.channel === Channel.TEAMS_BOT);
   const sending = new Sending();
   let address = $state(''),
     clearing = $state(false),
@@ -35,6 +38,7 @@
   }
 </script>
 
+{#if teamsBot && me.admin}<TeamsBot {form} />{/if}
 {#if !form.creating && me.admin}
   <section class="card">
     <header><h2>Test this provider</h2></header>
@@ -81,7 +85,7 @@
     <Consequences calls={[[ProviderService.method.setProviderSecret, { name: form.base.name }]]} />
   </Dialog>
 {/if}
-{#if kind?.hint}<section class="card">
+{#if kind?.hint && !teamsBot}<section class="card">
     <header><h2>Setting up {kind.label}</h2></header>
     {#if kind.appManifest}
       <SlackApp manifest={kind.appManifest} />
