@@ -6,7 +6,7 @@
 #include "api/core/visit.h"
 #include "inbound/replies/chat_input.h"
 
-// Returns the name of the zone in the sender's profile, or else of their device. NULL: there is none.
+// Returns the name of the zone in the sender's profile or schedule, or else of their device. NULL: there is none.
 const char *wf_chat_zone_of(struct wf_visit *v, Wf__Channel chat, const struct wf_chat_input *in);
 
 // Turns the local times of a form into seconds since 1970.

@@ -6,6 +6,7 @@
 
 #include "base/text/words.h"
 #include "domain/pager/alert_kind.h"
+#include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/chat_command.h"
 #include "domain/pager/waiting.h"
 #include "domain/wording/alerts.h"
@@ -15,9 +16,11 @@
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/chat/commands/chat_brief.h"
+#include "state/chat/commands/chat_verbs.h"
 #include "state/chat/forms/chat_menus.h"
 #include "state/core/actors.h"
 #include "state/core/db/rows.h"
+#include "state/core/db/schema.h"
 #include "state/core/methods.h"
 #include "state/core/private_texts.h"
 #include "state/core/queries/audience.h"
@@ -312,6 +315,12 @@ static void add_tasks(struct home *h)
     end_section(h, NULL);
 }
 
+// The commands for swaps and time off came with schema 10.
+static bool has_swaps(const struct home *h)
+{
+    return wf_verb_find("swap", wf_schema_version(h->db)) != NULL;
+}
+
 static void add_shifts(struct home *h)
 {
     Wf__ListUserShiftsRequest q = WF__LIST_USER_SHIFTS_REQUEST__INIT;
@@ -334,6 +343,9 @@ static void add_shifts(struct home *h)
             break;
         wf_chat_button(h->a, card, "Ask for cover", "cover %s shift %lld", s->schedule,
                        (long long)(wf_timestamp_ms(s->starts_at) / 1000));
+        if (has_swaps(h))
+            wf_chat_button(h->a, card, "Swap", "swap %s shift %lld", s->schedule,
+                           (long long)(wf_timestamp_ms(s->starts_at) / 1000));
         if (current)
             wf_chat_note_button(h->a, card, s->schedule);
     }
@@ -352,8 +364,10 @@ static void add_incident(struct home *h, const Wf__Incident *inc)
 
     if (!card)
         return;
-    if (wf_incident_channel_read(h->db, h->a, wf_incident_number(inc->id), &channel))
-        h->section->items[h->section->n_items - 1]->channel = channel.id;
+    WF_EACH_CHAT (chat)
+        if (wf_channel_of(chat)->home_tab &&
+            wf_incident_channel_read(h->db, h->a, chat, wf_incident_number(inc->id), &channel))
+            h->section->items[h->section->n_items - 1]->channel = channel.id;
     const Wf__ObjectActions *actions = wf_allowed_actions(
         h->reader, &h->who, wf_arena_printf(h->a, "incident/%s", inc->id), false);
     if (wf_action_possible(actions, "add_note"))
@@ -407,6 +421,8 @@ const Wf__ChatHome *wf_state_chat_home(struct wf_state_reader *r, struct wf_aren
     if (wf_role_suffices(h.who.role, WF__ROLE__RESPONDER)) { // a viewer gets no buttons
         wf_chat_button(a, h.tab->card, "Declare an incident", "declare");
         wf_chat_button(a, h.tab->card, "Take over on-call", "takeover");
+        if (has_swaps(&h))
+            wf_chat_button(a, h.tab->card, "Add time off", "away");
         add_alerts(&h);
         add_waiting(&h);
         add_requests(&h);

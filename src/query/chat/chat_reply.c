@@ -84,6 +84,10 @@ void wf_state_complete_chat_reply(struct wf_state_reader *r, struct wf_arena *a,
         if (*w->near_limit)
             g_string_append_printf(text, "\nWarning: %s", w->near_limit);
     }
+    for (size_t i = 0; reply->form && i < reply->form->n_choices; i++) {
+        Wf__ChatChoice *choice = reply->form->choices[i];
+        choice->label = wf_chat_times_replace(a, choice->label, word_time, to);
+    }
     if (*reply->handoff) {
         const char *loose_ends = wf_word_loose_ends(r->db, to, now, reply->handoff);
         if (reply->form)

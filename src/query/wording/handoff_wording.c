@@ -6,6 +6,7 @@
 #include <sys/param.h>
 
 #include "base/text/date.h"
+#include "domain/pager/delivery/channel.h"
 #include "domain/pager/time/dates.h"
 #include "base/text/words.h"
 #include "proto/names.h"
@@ -326,9 +327,10 @@ static void word_ending(const struct wording *w, const Wf__MessageFacts *f)
     for (size_t i = 0; i < h->n_outgoing_notes; i++)
         if (strcmp(h->outgoing_notes[i]->author, w->page->user) == 0)
             add_section(w, "Your note", h->outgoing_notes[i]->text);
-    if (w->page->channel != WF__CHANNEL__SLACK) // which has a button
+    const struct wf_channel_info *chat = wf_channel_of(w->page->channel);
+    if (chat->chat && !chat->page_buttons)
         add_section(w, "To leave a note",
-                    wf_arena_printf(w->a, "/watchfire handoff %s note TEXT", f->id));
+                    wf_arena_printf(w->a, "%s handoff %s note TEXT", chat->command, f->id));
 }
 
 // A channel gets the stored sentence of a cover request. This turns its "2027-01-05 18:02" into "Tue 5 Jan, 18:02",
@@ -364,10 +366,12 @@ static void word_cover_request(const struct wording *w, const Wf__ChatCard *card
                                         end + strlen(last_words));
     if (!end || !card || card->n_buttons < 2)
         return;
-    const char *how = w->page->channel == WF__CHANNEL__SLACK || w->page->post
-                          ? "Accept or decline here, or"
-                          : wf_arena_printf(w->a, "Type /watchfire %s or /watchfire %s, or answer",
-                                            card->buttons[0]->command, card->buttons[1]->command);
+    const struct wf_channel_info *chat = wf_channel_of(w->page->channel);
+    const char *how =
+        chat->page_buttons || w->page->post
+            ? "Accept or decline here, or"
+            : wf_arena_printf(w->a, "Type %s %s or %s %s, or answer", chat->command,
+                              card->buttons[0]->command, chat->command, card->buttons[1]->command);
     w->page->text = wf_arena_printf(w->a, "%.*s%s %s", (int)(start - text), text, how, end);
 }
 

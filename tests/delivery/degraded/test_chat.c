@@ -62,6 +62,24 @@ static void snoozing_works_without_a_quorum_and_cover_does_not(void **state)
     assert_int_equal(alert(2)->state, WF__ALERT_STATE__TRIGGERED);
 }
 
+static void a_report_is_spooled_only_after_its_confirmation(void **state)
+{
+    (void)state;
+    ok("ada", "create_provider",
+       "'provider':{'name':'help','channel':'CHANNEL_SLACK','report_service':'web'}");
+    sam_is_paged_and_the_quorum_is_lost();
+    AT(SYD);
+    ok(NULL, "chat", "'provider':'help','member':'Us','id':'1','text':'report reliability'");
+    AT(SYD);
+    ok(NULL, "chat", "'provider':'help','member':'Us','id':'2','text':'report now: nothing loads'");
+    heal();
+    run(10);
+    assert_string_equal(alert(2)->signal->summary, "sam reports: nothing loads");
+    assert_int_equal(recorded("reliability"), 0);
+    while (next_message())
+        continue;
+}
+
 // Gossip still reaches a majority.
 static void an_election_is_no_loss_of_the_quorum(void **state)
 {
@@ -95,6 +113,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         CASE(an_election_is_no_loss_of_the_quorum),
         CASE(snoozing_works_without_a_quorum_and_cover_does_not),
+        CASE(a_report_is_spooled_only_after_its_confirmation),
         CASE(ack_keeps_its_alert_when_the_cluster_has_another),
         cmocka_unit_test_setup_teardown(nothing_is_spooled_before_the_migration, set_up_schema_4,
                                         tear_down),

@@ -150,10 +150,13 @@ with SlackCluster() as c:
     c.wf("service create help --policy help")
     c.wf("provider update slack --report-service help")
     says(guest, "report the shop is down", "Nothing was done")
-    first = says(support, "report the shop is down", "is being paged")
-    check(first == says(support, "report the shop is down", "ALT"), "the repeated report is another alert")
+    question = slack.command(support, "report the shop is down", via=c.leader().name)
+    check("Nothing was sent yet" in question.text, question.text)
+    first = slack.press(support, question.message, "Page on-call", via=c.leader().name).text
+    check("is being paged" in first, first)
+    check(first == says(support, "report now: the shop is down", "ALT"), "the repeated report is another alert")
     slack.message(bo, "Member U0SUPPORT reports: the shop is down")
-    says(cto, "report the app is slow", "is being paged")
+    says(cto, "report now: the app is slow", "is being paged")
 
     step("a match ends with the user's address at once, and with the Slack account at the next listing")
     slack.people[cto]["deleted"] = True
@@ -167,7 +170,10 @@ with SlackCluster() as c:
         node.stop()
     wait_for("an answer without a quorum",
              lambda: "INC-2" in slack.command(support, "status", "#support", via=survivor.name).text, 90)
-    check("is being paged" in slack.command(support, "report nothing loads", via=survivor.name).text, "the report")
+    question = slack.command(support, "report nothing loads", via=survivor.name)
+    check("Nothing was sent yet" in question.text, question.text)
+    check("is being paged" in slack.press(support, question.message, "Page on-call", via=survivor.name).text,
+          "the report")
     slack.message(bo, "nothing loads")
     for node in c.nodes[1:]:
         c.start_node(node)

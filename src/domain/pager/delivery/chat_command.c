@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "domain/pager/delivery/chat_command.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -104,4 +105,32 @@ const char *wf_chat_times_replace(struct wf_arena *a, const char *text,
         rest = minutes + n + strlen(TIME_CLOSE);
     }
     return wf_arena_printf(a, "%s%s", done, rest);
+}
+
+// The value's name has the length of the rest, which marks the place.
+#define PERIOD_NAME "period %zu"
+
+void wf_chat_period_add(struct wf_arena *a, Wf__ChatValue ***values, size_t *n, const char *rest,
+                        size_t length, struct wf_chat_period period)
+{
+    wf_chat_value_add(a, values, n, wf_arena_printf(a, PERIOD_NAME, strlen(rest)),
+                      wf_arena_printf(a, "%zu %lld %lld %d", length, (long long)period.from,
+                                      (long long)period.until, period.has_end));
+}
+
+size_t wf_chat_period_at(Wf__ChatValue *const *values, size_t n, const char *rest,
+                         struct wf_chat_period *out)
+{
+    const wf_unix_ms year_10000 = 253402300800000;
+    char name[sizeof PERIOD_NAME + 20], *p;
+
+    (void)snprintf(name, sizeof name, PERIOD_NAME, strlen(rest));
+    size_t length = strtoull(wf_chat_value(values, n, name), &p, 10);
+    wf_unix_ms from = strtoll(p, &p, 10), until = strtoll(p, &p, 10);
+    if (length == 0 || length > strlen(rest) ||
+        (rest[length] && !strchr(", \t\r\n", rest[length - 1])) || from <= 0 ||
+        from >= year_10000 || until <= 0 || until >= year_10000)
+        return 0;
+    *out = (struct wf_chat_period){from, until, strtoll(p, NULL, 10) != 0};
+    return length;
 }

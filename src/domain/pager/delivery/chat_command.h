@@ -42,6 +42,19 @@ const char *wf_chat_time(struct wf_arena *a, wf_unix_ms at);
 const char *wf_chat_times_replace(struct wf_arena *a, const char *text,
                                   const char *(*word)(void *ctx, wf_unix_ms at), void *ctx);
 
+// A period in a command's text, which the API worker has read in the sender's time zone.
+struct wf_chat_period {
+    wf_unix_ms from, until;
+    bool has_end; // otherwise the text names only a day or a time, and until is the end of that day
+};
+
+// Appends a value which says that the first length bytes of rest, the end of the command, are that period.
+void wf_chat_period_add(struct wf_arena *a, Wf__ChatValue ***values, size_t *n, const char *rest,
+                        size_t length, struct wf_chat_period period);
+// Returns the length of the period with which rest begins, or 0.
+size_t wf_chat_period_at(Wf__ChatValue *const *values, size_t n, const char *rest,
+                         struct wf_chat_period *out);
+
 // Typed before a command, it lets a server without a quorum send the post.
 #define WF_CHAT_CONFIRM "without-quorum"
 

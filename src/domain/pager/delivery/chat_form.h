@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The fields of a chat command. Slack shows them as a form, and a typed command has them as its words.
+// The fields of a chat command. A chat may show them as a form, and a typed command has them as its words.
 #ifndef WF_PAGER_CHAT_FORM_H
 #define WF_PAGER_CHAT_FORM_H
 
@@ -13,7 +13,7 @@ enum wf_chat_widget {
     WF_CHAT_ONE,
     WF_CHAT_SEVERAL,
     WF_CHAT_CHECKBOX,
-    WF_CHAT_PERSON, // its value is a mention
+    WF_CHAT_PERSON, // its value is a mention, or a name where the chat has no picker
     WF_CHAT_TIME,   // its value is in seconds since 1970
 };
 
@@ -21,7 +21,9 @@ enum wf_chat_widget {
 enum wf_chat_syntax {
     WF_TYPED_NEVER,
     WF_TYPED_WORD,
-    WF_TYPED_MENTION,  // "@ada"
+    WF_TYPED_MENTION,  // "@ada", or a person's name
+    WF_TYPED_SERVICE,  // its ID or display name
+    WF_TYPED_SCHEDULE, // likewise
     WF_TYPED_DURATION, // "30m", "1h30m", "2 hours"
     WF_TYPED_REST,
 };

@@ -16,6 +16,8 @@
 #include "proto/time.h"
 #include "state/chat/commands/chat_alerts.h"
 #include "state/chat/commands/chat_brief.h"
+#include "state/chat/commands/chat_names.h"
+#include "state/chat/commands/chat_targets.h"
 #include "state/chat/forms/chat_fields.h"
 #include "state/chat/commands/chat_incident.h"
 #include "state/chat/commands/chat_merge.h"
@@ -251,20 +253,42 @@ void wf_verb_escalate(struct wf_typed *t)
     say_paged(t, done->alert, wf_when(t->op));
 }
 
-// A mention means a person, even if a team has the same name. Returns NULL after refusing.
-static const char *target_of(struct wf_typed *t, const char *word)
+// For logs of schema 9, in which each word is a target. False after refusing.
+static bool read_assignees_v9(struct wf_typed *t, struct wf_targets *targets)
 {
-    const char *name = wf_typed_need_user(t, word);
+    struct wf_arena *a = t->op->arena;
+    char *list =
+        wf_arena_printf(a, "%s %s", wf_typed_value(t, "person"), wf_typed_value(t, "target"));
 
-    return name && wf_mention_member(t->op->arena, word)
-               ? wf_arena_printf(t->op->arena, "user:%s", name)
-               : name;
+    for (char *one; targets->n <= WF_TARGETS_MAX && (one = strsep(&list, "," WF_BLANKS));) {
+        const char *name = *one ? wf_typed_need_user(t, one) : "";
+        if (!name)
+            return false;
+        if (*one)
+            targets->all[targets->n++] =
+                wf_mention_member(a, one) ? wf_arena_printf(a, "user:%s", name) : name;
+    }
+    return true;
+}
+
+// False after refusing or asking.
+static bool read_assignees(struct wf_typed *t, struct wf_targets *targets)
+{
+    const char *person = wf_typed_value(t, "person");
+
+    if (!wf_has_schema(t->op, WF_SCHEMA_10))
+        return read_assignees_v9(t, targets);
+    if (*person && !(person = wf_typed_need_person(t, person)))
+        return false;
+    if (*person)
+        wf_targets_add(targets, wf_arena_printf(t->op->arena, "user:%s", person));
+    return wf_typed_read_targets(t, wf_typed_value(t, "target"), targets);
 }
 
 void wf_verb_reassign(struct wf_typed *t)
 {
     Wf__ReassignAlertRequest r = WF__REASSIGN_ALERT_REQUEST__INIT;
-    const char *targets[WF_TARGETS_MAX + 1];
+    struct wf_targets targets = {};
     const Wf__Alert *m = take_alert(t, false);
 
     if (!m)
@@ -272,12 +296,11 @@ void wf_verb_reassign(struct wf_typed *t)
     bool to_self = wf_word_among(wf_typed_prose(t, t->rest), "me") ||
                    strcasecmp(wf_typed_prose(t, t->rest), "to me") == 0;
     bool filled = wf_typed_fill(t);
-    char *list = to_self ? wf_arena_printf(t->op->arena, "user:%s", t->op->actor->name)
-                         : wf_arena_printf(t->op->arena, "%s %s", wf_typed_value(t, "person"),
-                                           wf_typed_value(t, "target"));
-    for (char *one; r.n_targets <= WF_TARGETS_MAX && (one = strsep(&list, "," WF_BLANKS));)
-        if (*one && !(targets[r.n_targets++] = target_of(t, one)))
-            return;
+    if (to_self)
+        wf_targets_add(&targets, wf_arena_printf(t->op->arena, "user:%s", t->op->actor->name));
+    else if (!read_assignees(t, &targets))
+        return;
+    r.n_targets = targets.n;
     if (r.n_targets == 0 && t->command->from_form) {
         wf_typed_refuse(t, "choose a person, a team or a schedule");
         return;
@@ -290,7 +313,7 @@ void wf_verb_reassign(struct wf_typed *t)
         return;
     }
     r.alert_id = m->id;
-    r.targets = targets;
+    r.targets = targets.all;
     const Wf__ReassignAlertResponse *done =
         wf_typed_ask(t, WF__COMMAND__REQUEST_REASSIGN_ALERT, &r);
     if (!done)
@@ -333,7 +356,10 @@ void wf_verb_move(struct wf_typed *t)
         return;
     }
     r.alert_id = m->id;
-    r.service = wf_typed_prose(t, wf_typed_value(t, "service"));
+    r.service =
+        wf_typed_need_id(t, wf_typed_prose(t, wf_typed_value(t, "service")), WF_FIND_SERVICES);
+    if (!r.service)
+        return;
     const char *before = wf_arena_text(t->op->arena, m->service);
     const Wf__MoveAlertResponse *done = wf_typed_ask(t, WF__COMMAND__REQUEST_MOVE_ALERT, &r);
     if (!done)

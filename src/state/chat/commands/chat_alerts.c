@@ -8,7 +8,9 @@
 #include "domain/wording/team_pages.h"
 #include "proto/time.h"
 #include "state/auth/access.h"
+#include "state/chat/commands/chat_names.h"
 #include "state/chat/commands/chat_overview.h"
+#include "state/chat/commands/chat_targets.h"
 #include "state/chat/commands/chat_verbs.h"
 #include "state/core/db/rows.h"
 #include "state/core/queries/audience.h"
@@ -35,24 +37,62 @@ static void say_who_is_paged(struct wf_typed *t, const Wf__Alert *m)
     }
 }
 
+static void warn_unless_paged(struct wf_typed *t, const Wf__CallPeopleResponse *done,
+                              const char *user)
+{
+    if (!wf_is(t->op, user) && !wf_alert_person(done->alert, user) &&
+        !(done->commander_request && wf_alert_person(done->commander_request, user)))
+        wf_typed_say(t,
+                     "Warning: %s is NOT paged. To page several people, begin with all their "
+                     "names, with commas.",
+                     wf_display_name(t->op, user));
+}
+
+// Whoever types "page ada bo help" or "page @ada help @bo" may believe that both are paged.
+static void warn_of_people_in_reason(struct wf_typed *t, const Wf__CallPeopleResponse *done)
+{
+    const struct wf_meanings first = wf_typed_meanings(t, t->rest, WF_FIND_PEOPLE);
+    int left = WF_TARGETS_MAX;
+
+    if (first.n == 1 && *t->rest != '@')
+        warn_unless_paged(t, done, first.all[0].id);
+    for (const char *p = t->rest; left > 0 && (p = strpbrk(p, "<@")); left--) {
+        size_t n = wf_typed_mention_length(t, p);
+        if (n > 0)
+            warn_unless_paged(t, done, wf_typed_user(t, wf_arena_copy(t->op->arena, p, n)));
+        p += n > 0 ? n : 1;
+    }
+}
+
+// For logs of schema 9 and earlier, in which the list is one word.
+static void take_targets_v9(struct wf_typed *t, struct wf_targets *targets)
+{
+    char *list = wf_typed_word(t);
+
+    for (char *one; targets->n <= WF_TARGETS_MAX && (one = strsep(&list, ","));)
+        targets->all[targets->n++] = wf_typed_user(t, one);
+}
+
 void wf_verb_page(struct wf_typed *t)
 {
     Wf__CallPeopleRequest r = WF__CALL_PEOPLE_REQUEST__INIT;
-    const char *targets[WF_TARGETS_MAX + 1];
+    struct wf_targets targets = {};
     bool named = wf_typed_names_incident(t);
     const Wf__Incident *inc = named ? wf_typed_incident(t) : wf_typed_incident_here(t);
-    char *list = wf_typed_word(t);
 
     if (named && !inc)
+        return;
+    if (!wf_has_schema(t->op, WF_SCHEMA_10))
+        take_targets_v9(t, &targets);
+    else if (!wf_typed_take_targets(t, &targets))
         return;
     if (!*t->rest) {
         wf_refuse(t->op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
                   "say whom and why: page ada,db the primary is gone");
         return;
     }
-    for (char *one; r.n_targets <= WF_TARGETS_MAX && (one = strsep(&list, ","));)
-        targets[r.n_targets++] = wf_typed_user(t, one);
-    r.targets = targets;
+    r.targets = targets.all;
+    r.n_targets = targets.n;
     r.why = wf_typed_prose(t, t->rest);
     r.incident_id = inc ? inc->id : "";
     const Wf__CallPeopleResponse *done = wf_typed_ask(t, WF__COMMAND__REQUEST_CALL_PEOPLE, &r);
@@ -66,6 +106,8 @@ void wf_verb_page(struct wf_typed *t)
     say_who_is_paged(t, done->alert);
     if (done->commander_request)
         say_who_is_paged(t, done->commander_request);
+    if (wf_has_schema(t->op, WF_SCHEMA_10))
+        warn_of_people_in_reason(t, done);
 }
 
 const char *wf_typed_only_alert(struct wf_typed *t)

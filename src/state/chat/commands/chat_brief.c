@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/chat_command.h"
 #include "domain/pager/suggested_severity.h"
 #include "proto/post_label.h"
@@ -199,7 +200,7 @@ static void add_unreached(struct draft *d)
 
 // --- buttons ------------------------------------------------------------------------------------
 
-// Mattermost has neither forms nor confirmations, and cannot answer a button with a menu.
+// A chat without forms has no confirmations either, and cannot answer a button with a menu.
 static void add_brief_buttons(struct draft *d)
 {
     const char *id = d->inc->id;
@@ -271,7 +272,7 @@ static void write_brief(struct draft *d, Wf__Channel chat, const Wf__Sitrep *s,
         add_sitrep(d, s);
     }
     add(d, "Open tasks", wf_chat_tasks(d->db, d->a, inc, TASKS_SHOWN), NULL);
-    if (chat == WF__CHANNEL__SLACK)
+    if (wf_channel_of(chat)->forms)
         add_brief_buttons(d);
 }
 
@@ -333,21 +334,24 @@ static const char *complete_action(struct draft *d, Wf__Delivery *delivery)
     const Wf__Page *p = delivery->page;
     struct wf_incident_channel channel;
     Wf__Event *e;
+    bool in_thread = wf_channel_of(p->channel)->incident_room == WF_ROOM_THREAD;
+    bool starts_thread = in_thread && p->post->action == WF__CHAT_ACTION__CREATE_CHANNEL;
 
-    switch (p->post->action) {
+    switch (starts_thread ? WF__CHAT_ACTION__BRIEF : p->post->action) {
     case WF__CHAT_ACTION__CREATE_CHANNEL:
         if (delivery->provider)
             delivery->incident_channel =
                 wf_incident_channel_name(d->a, delivery->provider, d->inc, p->n_attempts);
         return p->text;
     case WF__CHAT_ACTION__INVITE:
-        delivery->members = wf_chat_members(d->db, d->a, p->text);
+        delivery->members = wf_chat_members(d->db, d->a, p->channel, p->text);
         return p->text;
     case WF__CHAT_ACTION__LINK_CHANNEL:
-        if (wf_incident_channel_read(d->db, d->a, p->post->incident, &channel))
+        if (wf_incident_channel_read(d->db, d->a, p->channel, p->post->incident, &channel))
             delivery->incident_channel = channel.id;
-        return wf_arena_printf(d->a, "is the channel of %s%s.", d->inc->drill ? WF_DRILL_MARK : "",
-                               d->inc->id);
+        return wf_arena_printf(d->a,
+                               in_thread ? "%s%s has its own thread." : "is the channel of %s%s.",
+                               d->inc->drill ? WF_DRILL_MARK : "", d->inc->id);
     case WF__CHAT_ACTION__BRIEF:
         write_brief(d, p->channel, wf_sitrep_read(d->db, d->a, p->post->incident, 0),
                     wf_status_newest(d->db, d->a, p->post->incident));

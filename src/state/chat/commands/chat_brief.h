@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// How Slack and Mattermost show an incident: its brief, its events, and the buttons of an offered role.
+// How a chat shows an incident: its brief, its events, and the buttons of an offered role.
 // Cards are built when they are sent, so they have today's names and no text that was redacted before.
 #ifndef WF_STATE_CHAT_BRIEF_H
 #define WF_STATE_CHAT_BRIEF_H
@@ -20,7 +20,7 @@ Wf__ChatButton *wf_chat_button(struct wf_arena *a, Wf__ChatCard *card, const cha
 // Returns a line for each of the first open tasks, or "".
 char *wf_chat_tasks(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc, size_t max);
 
-// Sets what a delivery to Slack or Mattermost needs beside its page: its card, the text of an action,
+// Sets what a delivery to a chat needs beside its page: its card, the text of an action,
 // and whom to invite. The delivery's alert must have its kind.
 void wf_chat_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d);
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "domain/pager/delivery/channel.h"
 #include "state/alerts/alerts.h"
 #include "state/alerts/former_holder.h"
 #include "state/auth/grants.h"
@@ -25,12 +26,13 @@
 static bool may_be_served(struct wf_op *op, const Wf__Provider *p, const Wf__ChatCommand *c,
                           const Wf__Contact *contact)
 {
+    const char *prefix = wf_channel_of(p->channel)->chat_prefix;
+
     if (!contact && !wf_has_schema(op, WF_SCHEMA_9))
-        return wf_refuse(
-            op, WF_FAILED_PRECONDITION, WF_WHY_UNKNOWN_CONTACT,
-            "nobody has your account as a verified contact that is on: watchfire contact add %s %s",
-            p->channel == WF__CHANNEL__SLACK ? "slack" : "mattermost",
-            wf_arena_cut(op->arena, c->member, 64));
+        return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_UNKNOWN_CONTACT,
+                         "nobody has your account as a verified contact that is on: watchfire "
+                         "contact add %.*s %s",
+                         (int)strcspn(prefix, ":"), prefix, wf_arena_cut(op->arena, c->member, 64));
     return wf_need_trusted_provider(op, p->name, op->time) &&
            (!contact || wf_need_trusted_contact(op, contact));
 }
@@ -114,7 +116,7 @@ void wf_chat_obey(struct wf_op *op, const Wf__ChatCommand *c)
         return;
     t.rest = wf_arena_text(op->arena, c->text);
     t.chat = p->channel;
-    if (t.chat == WF__CHANNEL__SLACK && wf_has_schema(op, WF_SCHEMA_4))
+    if (wf_channel_of(t.chat)->incident_room != WF_ROOM_PREPARED && wf_has_schema(op, WF_SCHEMA_4))
         t.channel = wf_incident_of_channel(&op->s->db, c->channel_id);
     t.own_channel = t.channel != 0;
     if (!t.own_channel)

@@ -40,7 +40,7 @@ void wf_chat_offer_tasks(struct wf_typed *t, const Wf__Incident *inc)
     else
         wf_typed_say(t, "To keep %s, due in 14 days: keep %s",
                      n == 1 ? "it as an action item" : "them as action items", inc->id);
-    if (t->chat == WF__CHANNEL__SLACK) // a later press takes no task that was added since
+    if (wf_typed_has_forms(t)) // a later press takes no task that was added since
         wf_chat_button(a, wf_typed_card(t), stay_open ? "Set due date" : "Keep as action items",
                        "keep %s%s", inc->id, n <= SHOWN ? numbers : "");
 }

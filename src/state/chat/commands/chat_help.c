@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "base/text/words.h"
+#include "domain/pager/delivery/channel.h"
 #include "state/chat/commands/chat_verbs.h"
 
 enum { WORD_SHOWN = 40 };
@@ -108,9 +109,22 @@ static bool explain(struct wf_typed *t, const char *word)
             wf_typed_say(t, "%s%s%s: %s", v->name, *v->usage ? " " : "", v->usage, v->summary);
             if (strcmp(v->name, "status") == 0 && wf_has_schema(t->op, WF_SCHEMA_10))
                 wf_typed_say(t, "status region=eu-west-1: show only the alerts with that label");
+            if (v->example && strcasecmp(word, v->name) == 0 && wf_has_schema(t->op, WF_SCHEMA_10))
+                wf_typed_say(t, "For example: %s", v->example);
             any = true;
         }
     return any;
+}
+
+void wf_chat_say_how_to_type(struct wf_typed *t)
+{
+    const char *command = wf_channel_of(t->chat)->command;
+
+    if (*command == '@')
+        wf_typed_say(t,
+                     "In a channel, mention %s before the command. In your own chat with it, type "
+                     "only the command.",
+                     command);
 }
 
 static void list_names(struct wf_typed *t)
@@ -125,6 +139,7 @@ static void list_names(struct wf_typed *t)
         wf_typed_say(t, "For %s: %s", topics[topic], names);
     }
     wf_typed_say(t, "For details, type help and a command or topic, as in: help page, help shifts");
+    wf_chat_say_how_to_type(t);
 }
 
 static void suggest(struct wf_typed *t, const char *word)
@@ -147,7 +162,8 @@ void wf_chat_help(struct wf_typed *t)
 
     if (!wf_has_schema(t->op, WF_SCHEMA_9))
         list_everything_v8(t, word);
-    else if (*word && strcasecmp(word, "help") != 0)
+    else if (*word &&
+             !wf_word_among(word, wf_has_schema(t->op, WF_SCHEMA_10) ? "help hi hello ?" : "help"))
         suggest(t, word);
     else if (!explain(t, wf_typed_word(t)))
         list_names(t);

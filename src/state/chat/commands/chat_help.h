@@ -6,5 +6,7 @@
 #include "state/chat/commands/chat_typed.h"
 
 void wf_chat_help(struct wf_typed *t);
+// Where commands are messages to a bot, says how to address it.
+void wf_chat_say_how_to_type(struct wf_typed *t);
 
 #endif

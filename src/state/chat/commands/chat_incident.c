@@ -7,11 +7,13 @@
 
 #include "base/text/words.h"
 #include "domain/pager/bulletin.h"
+#include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/chat_command.h"
 #include "proto/post_label.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/chat/commands/chat_brief.h"
+#include "state/chat/commands/chat_names.h"
 #include "state/chat/commands/chat_stale.h"
 #include "state/chat/commands/chat_follow_ups.h"
 #include "state/core/refuse.h"
@@ -183,7 +185,8 @@ void wf_verb_note(struct wf_typed *t)
     Wf__AddNoteRequest r = WF__ADD_NOTE_REQUEST__INIT;
     const char *given = wf_typed_value(t, "text");
     const char *typed = t->rest + (wf_typed_names_incident(t) ? strcspn(t->rest, WF_BLANKS) : 0);
-    bool from_shortcut = *given && t->chat == WF__CHANNEL__SLACK && !t->command->from_form;
+    bool from_shortcut =
+        *given && wf_channel_of(t->chat)->message_shortcuts && !t->command->from_form;
 
     r.text = wf_typed_prose(t, wf_text_or(given, typed + strspn(typed, WF_BLANKS)));
     if (from_shortcut || !*r.text) {
@@ -302,7 +305,7 @@ static void remind_of_customers(struct wf_typed *t, const Wf__Incident *inc)
     wf_typed_say(
         t, "The status page still shows it as open. Tell customers with: update %s resolved: TEXT",
         inc->id);
-    if (t->chat == WF__CHANNEL__SLACK)
+    if (wf_typed_has_forms(t))
         wf_chat_button(a, wf_typed_card(t), "Update status page", "update %s", inc->id)->primary =
             true;
 }
@@ -391,8 +394,10 @@ static void add_task(struct wf_typed *t, const Wf__Incident *inc)
     Wf__AddTaskRequest r = WF__ADD_TASK_REQUEST__INIT;
 
     r.incident_id = inc->id;
-    if (*t->rest == '@' || wf_mention_member(t->op->arena, wf_typed_peek(t)))
-        r.owner = wf_typed_user(t, wf_typed_word(t));
+    if ((*t->rest == '@' || wf_mention_member(t->op->arena, wf_typed_peek(t)) ||
+         wf_typed_answers_which(t)) &&
+        !(r.owner = wf_typed_take_user(t)))
+        return;
     r.title = wf_typed_prose(t, t->rest);
     const Wf__AddTaskResponse *done = wf_typed_ask(t, WF__COMMAND__REQUEST_ADD_TASK, &r);
     if (done)
@@ -549,6 +554,15 @@ static void say_still_affected(struct wf_typed *t, const Wf__Site *site,
                      wf_bulletin_list(t->op->arena, kept, n));
 }
 
+static const char *other_way_to_choose(struct wf_typed *t, const Wf__Incident *inc)
+{
+    if (!wf_has_schema(t->op, WF_SCHEMA_10))
+        return ", or in the form in Slack";
+    return wf_typed_has_forms(t)
+               ? wf_arena_printf(t->op->arena, ", or in the form of: update %s", inc->id)
+               : "";
+}
+
 static void post_update(struct wf_typed *t, const Wf__Incident *inc, Wf__PostStatusRequest *r)
 {
     Wf__PostStatusCommand c = WF__POST_STATUS_COMMAND__INIT;
@@ -572,8 +586,10 @@ static void post_update(struct wf_typed *t, const Wf__Incident *inc, Wf__PostSta
         say_still_affected(t, site, r, done->post);
     if (!inc->drill && site && site->n_groups > 0 && done->post->n_component_groups == 0 &&
         !r->states && r->kind != WF__STATUS_KIND__RESOLVED)
-        wf_typed_say(t, "It names no component, so it marks none as affected. Choose components in "
-                        "the console, or in the form in Slack.");
+        wf_typed_say(t,
+                     "It names no component, so it marks none as affected. Choose components in "
+                     "the console%s.",
+                     other_way_to_choose(t, inc));
 }
 
 // The text is only ever the value "body", which the front has checked.

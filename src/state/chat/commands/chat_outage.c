@@ -11,6 +11,7 @@
 #include "domain/pager/outage_text.h"
 #include "proto/time.h"
 #include "state/chat/commands/chat_brief.h"
+#include "state/chat/commands/chat_names.h"
 #include "state/core/db/marks.h"
 #include "state/core/db/rows.h"
 #include "state/core/db/schema.h"
@@ -218,6 +219,35 @@ void wf_verb_hold(struct wf_typed *t)
         wf_typed_say(t, "To page them after all: release behind %s", id);
 }
 
+// Turns the words in r->services into the IDs of a team or of services. False after refusing or asking.
+static bool find_released(struct wf_typed *t, Wf__ReleaseAlertsRequest *r)
+{
+    enum { WORDS_MAX = 200 }; // each name costs a search
+    bool by_name = wf_has_schema(t->op, WF_SCHEMA_10) && r->n_services <= WORDS_MAX;
+    bool is_team = (by_name ? r->n_services >= 2 : r->n_services == 2) &&
+                   strcasecmp(r->services[0], "team") == 0;
+    size_t words = r->n_services;
+
+    if (!by_name && !is_team)
+        return true;
+    for (size_t i = is_team; i < words; i++)
+        t->rest =
+            wf_arena_printf(t->op->arena, "%s%s%s", t->rest, *t->rest ? " " : "", r->services[i]);
+    r->n_services = 0;
+    if (is_team)
+        return (r->team = wf_typed_need_id(t, t->rest, WF_FIND_TEAMS)) != NULL;
+    while (*t->rest) {
+        const char *id =
+            wf_typed_need_id(t, wf_typed_take_name(t, WF_FIND_SERVICES), WF_FIND_SERVICES);
+        if (!id)
+            return false;
+        r->services = wf_arena_grow(t->op->arena, r->n_services > 0 ? r->services : NULL,
+                                    r->n_services, wf_arena_text(t->op->arena, id));
+        r->n_services++;
+    }
+    return true;
+}
+
 void wf_verb_release(struct wf_typed *t)
 {
     Wf__ReleaseAlertsRequest r = WF__RELEASE_ALERTS_REQUEST__INIT;
@@ -233,11 +263,8 @@ void wf_verb_release(struct wf_typed *t)
                               ? "name the cause last, as in: release team payments behind ALT-42. "
                                 "Or name a held place, as in: release region=eu-west-1"
                               : "name the cause last, as in: release team payments behind ALT-42");
-    if (r.n_services == 2 && strcasecmp(r.services[0], "team") == 0) {
-        r.team = r.services[1];
-        r.n_services = 0;
-    }
-    if (!r.behind || !(done = wf_typed_ask(t, WF__COMMAND__REQUEST_RELEASE_ALERTS, &r)))
+    if (!r.behind || !find_released(t, &r) ||
+        !(done = wf_typed_ask(t, WF__COMMAND__REQUEST_RELEASE_ALERTS, &r)))
         return;
     if (done->released == 0)
         wf_typed_say(t, "Nothing was done: no such alert waits for %s.", r.behind);

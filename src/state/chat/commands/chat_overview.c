@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/chat/commands/chat_overview.h"
 
+#include "base/text/words.h"
 #include "domain/pager/alert_status.h"
+#include "domain/pager/delivery/channel.h"
 #include "proto/names.h"
 #include "proto/post_label.h"
 #include "state/auth/access.h"
@@ -38,11 +40,17 @@ static const char *standing_of(const struct wf_op *op, const Wf__Alert *m)
     return "NOT acknowledged";
 }
 
+static const char *origin_of(const struct wf_op *op, const Wf__Alert *m)
+{
+    if (*m->service || !wf_has_schema(op, WF_SCHEMA_10))
+        return wf_text_or(m->service, "call");
+    return *m->requested_by ? "request" : "Watchfire";
+}
+
 void wf_typed_say_alert(struct wf_typed *t, const Wf__Alert *m)
 {
-    wf_typed_say(t, "%s %s, %s%s: %s", m->id, *m->service ? m->service : "call",
-                 standing_of(t->op, m), m->acknowledged_by,
-                 wf_arena_cut(t->op->arena, m->signal->summary, 120));
+    wf_typed_say(t, "%s %s, %s%s: %s", m->id, origin_of(t->op, m), standing_of(t->op, m),
+                 m->acknowledged_by, wf_arena_cut(t->op->arena, m->signal->summary, 120));
 }
 
 // For logs of schema 8 and earlier, whose replies list the alerts themselves.
@@ -132,7 +140,7 @@ void wf_verb_status(struct wf_typed *t)
 
 void wf_verb_home(struct wf_typed *t)
 {
-    if (t->chat != WF__CHANNEL__SLACK) {
+    if (!wf_channel_of(t->chat)->home_tab) {
         wf_typed_refuse(t, "only Slack has a Home tab. Use status and who");
         return;
     }

@@ -91,7 +91,7 @@ void wf_chat_offer_sitrep(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d)
     const Wf__Alert *m = d->alert;
 
     if (!m || m->kind != WF__ALERT_KIND__SITREP_DUE || m->resolved_at ||
-        d->page->kind != WF__PAGE_KIND__ALERT || d->page->channel != WF__CHANNEL__SLACK ||
+        d->page->kind != WF__PAGE_KIND__ALERT || !wf_channel_of(d->page->channel)->page_buttons ||
         wf_incident_is_private(db, wf_incident_number(m->incident_id)))
         return;
     if (!d->card)
@@ -137,20 +137,20 @@ static const char *services_of(struct wf_db *db, struct wf_arena *a, const Wf__I
                : names;
 }
 
-// Slack links to a channel by its ID. A prepared channel may have only a name.
+// A service that creates channels or threads links to them by ID. A prepared channel may have only a name.
 static void add_channel(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d)
 {
     uint64_t incident = d->page->post->incident;
     struct wf_incident_channel own;
+    const struct wf_channel_info *chat = wf_channel_of(d->page->channel);
 
-    if (d->page->channel != WF__CHANNEL__SLACK)
+    if (chat->incident_room == WF_ROOM_PREPARED)
         return;
     const char *prepared = wf_rows_text(
         db, a,
         wf_db_query(db, "SELECT part FROM marks WHERE kind = ? AND name = ? AND n = ?", "isi",
-                    (int64_t)WF_MARK_INCIDENT, wf_channel_of(WF__CHANNEL__SLACK)->chat_prefix,
-                    (int64_t)incident));
-    if (wf_incident_channel_read(db, a, incident, &own))
+                    (int64_t)WF_MARK_INCIDENT, chat->chat_prefix, (int64_t)incident));
+    if (wf_incident_channel_read(db, a, d->page->channel, incident, &own))
         d->incident_channel = own.id;
     else if (prepared && !prepared[strspn(prepared, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789")])
         d->incident_channel = prepared;

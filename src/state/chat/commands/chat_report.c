@@ -2,10 +2,14 @@
 #include "state/chat/commands/chat_report.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "base/hash.h"
+#include "base/text/words.h"
 #include "domain/pager/delivery/channel.h"
+#include "domain/pager/delivery/chat_command.h"
 #include "domain/pager/match/signal.h"
+#include "state/chat/commands/chat_brief.h"
 #include "state/core/actors.h"
 #include "state/core/refuse.h"
 #include "state/core/resources/things.h"
@@ -13,6 +17,8 @@
 #include "state/escalation/person_state.h"
 #include "state/alert_rules/route.h"
 #include "state/degraded/spooled.h"
+
+#define CONFIRMED "now:"
 
 enum { SUMMARY_BYTES = 200 };
 
@@ -50,6 +56,34 @@ static void say_result(struct wf_typed *t, const Wf__Alert *m)
                      m->id);
 }
 
+// Takes the confirmation from the text. A report that a server has accepted without a quorum needs none at the merge.
+static bool take_confirmation(struct wf_typed *t)
+{
+    if (!wf_has_schema(t->op, WF_SCHEMA_10))
+        return true;
+    if (strncasecmp(t->rest, CONFIRMED, strlen(CONFIRMED)) != 0)
+        return t->op->spooled && !t->op->s->alone;
+    t->rest += strlen(CONFIRMED);
+    t->rest += strspn(t->rest, WF_BLANKS);
+    return true;
+}
+
+// The answer is a command of its own, so any server can take it, also without a quorum.
+static void ask_first(struct wf_typed *t, const Wf__Service *service, const char *text)
+{
+    struct wf_arena *a = t->op->arena;
+
+    t->reply->rejected = true;
+    wf_typed_say(t,
+                 "Nothing was sent yet. This pages whoever is on call for %s, and may wake them.",
+                 wf_text_or(service->display_name, service->name));
+    t->reply->text =
+        wf_arena_printf(a, "%s\nTo page them, type: report " CONFIRMED " %s", t->reply->text, text);
+    if (sizeof "report " CONFIRMED + strlen(text) <= WF_CHAT_BUTTON_MAX)
+        wf_chat_button(a, wf_typed_card(t), "Page on-call", "report " CONFIRMED " %s", text)
+            ->primary = true;
+}
+
 void wf_chat_report(struct wf_typed *t, const char *reporter)
 {
     struct wf_op *op = t->op;
@@ -58,6 +92,7 @@ void wf_chat_report(struct wf_typed *t, const char *reporter)
         (const void *)wf_thing_find(db, op->arena, &wf_kind_provider, t->command->provider);
     const Wf__Service *service =
         (const void *)wf_thing_find(db, op->arena, &wf_kind_service, p->report_service);
+    bool confirmed = take_confirmation(t);
     const char *text = wf_typed_prose(t, t->rest);
     Wf__Signal s = WF__SIGNAL__INIT;
 
@@ -69,6 +104,10 @@ void wf_chat_report(struct wf_typed *t, const char *reporter)
     }
     if (!*text) {
         wf_typed_refuse(t, "describe the problem, as in: report customers cannot pay by card");
+        return;
+    }
+    if (!confirmed) {
+        ask_first(t, service, text);
         return;
     }
     s.key = key_of(op->arena, t->command->member, text);

@@ -9,6 +9,7 @@
 #include "state/auth/access.h"
 #include "state/chat/commands/chat_brief.h"
 #include "state/chat/commands/chat_incident.h"
+#include "state/chat/commands/chat_names.h"
 #include "state/core/refuse.h"
 #include "state/incident/incident.h"
 
@@ -128,8 +129,8 @@ void wf_verb_offer(struct wf_typed *t)
     r.incident_id = inc->id;
     r.role = role.role;
     r.group = role.group;
-    r.to = wf_typed_user(t, wf_typed_word(t));
-    if (wf_typed_ask(t, WF__COMMAND__REQUEST_OFFER_ROLE, &r))
+    r.to = wf_typed_take_user(t);
+    if (r.to && wf_typed_ask(t, WF__COMMAND__REQUEST_OFFER_ROLE, &r))
         wf_typed_say(t, "You have offered %s the role %s of %s. They have %d minutes to accept.",
                      wf_display_name(t->op, r.to), title_of(t, role), inc->id,
                      WF_OFFER_S_DEFAULT / 60);

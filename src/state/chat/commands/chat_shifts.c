@@ -2,7 +2,6 @@
 #include "state/chat/commands/chat_shifts.h"
 
 #include <glib.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -11,6 +10,8 @@
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/chat/commands/chat_brief.h"
+#include "state/chat/commands/chat_names.h"
+#include "state/chat/commands/chat_schedules.h"
 #include "state/chat/forms/chat_fields.h"
 #include "state/chat/forms/chat_menus.h"
 #include "state/chat/commands/chat_warnings.h"
@@ -20,114 +21,28 @@
 #include "state/core/resources/things.h"
 #include "state/oncall/shifts.h"
 #include "state/oncall/swaps.h"
-#include "state/oncall/user_shifts.h"
 #include "state/contact_methods/contacts.h"
 
 static const int64_t DAY = 86400000;
-enum {
-    DAYS_AHEAD = 100,
-    DAYS_BACK = 35,
-    PARTS_MAX = 200,
-    SAME_END_MS = 5 * 60000,
-    SECONDS_DIGITS = 11
-};
-
-// --- what the commands share --------------------------------------------------------------------
-
-static const char *title_of(struct wf_op *op, const char *schedule)
-{
-    const Wf__Schedule *s =
-        (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_schedule, schedule);
-
-    return s ? wf_text_or(s->display_name, s->name) : schedule;
-}
-
-// "ops from Mon 18 Jan, 09:00 CET until Tue 19 Jan, 09:00 CET"
-static const char *period_of(struct wf_op *op, const Wf__Override *o)
-{
-    return wf_arena_printf(op->arena, "%s from %s until %s", title_of(op, o->schedule),
-                           wf_chat_time(op->arena, wf_timestamp_ms(o->starts_at)),
-                           wf_chat_time(op->arena, wf_timestamp_ms(o->ends_at)));
-}
-
-static const char *lower_case(struct wf_op *op, const char *word)
-{
-    g_autofree char *lower = g_ascii_strdown(word, -1);
-
-    return wf_arena_text(op->arena, lower);
-}
-
-// Takes the next word if it names a schedule. Otherwise returns "".
-static const char *take_schedule(struct wf_typed *t)
-{
-    const char *name = lower_case(t->op, wf_typed_peek(t));
-
-    if (!wf_thing_revision(&t->op->s->db, &wf_kind_schedule, name))
-        return "";
-    wf_typed_word(t);
-    return name;
-}
-
-static void offer_cancellation(struct wf_typed *t, const char *label, const Wf__Override *o)
-{
-    wf_typed_say(t, "To undo that, type: cancel %s", o->id);
-    wf_chat_button(t->op->arena, wf_typed_card(t), label, "cancel %s", o->id);
-}
+enum { DAYS_BACK = 35, PARTS_MAX = 200, SAME_END_MS = 5 * 60000 };
 
 // --- asking for cover ---------------------------------------------------------------------------
 
-struct own_shift {
-    const char *schedule; // NULL: there is none
-    wf_unix_ms from, until;
-};
-
-// Finds the user's first shift that ends after that time, in that schedule or in all. upcoming: it must also begin later.
-static struct own_shift find_shift(struct wf_op *op, const char *schedule, wf_unix_ms after,
-                                   bool upcoming)
+static void open_cover(struct wf_typed *t, struct wf_user_shift shift)
 {
-    const struct wf_shifts_asked q = {after, after + DAYS_AHEAD * DAY, PARTS_MAX, WF_SHIFTS_WITH,
-                                      op->actor->name};
-    const char **schedules = &schedule;
-    size_t n = *schedule ? 1 : wf_shifts_schedules_of(op, op->actor->name, &schedules);
-    struct own_shift first = {0};
-
-    for (size_t i = 0; i < n; i++) {
-        Wf__Shift **list;
-        size_t found =
-            wf_user_shifts(&op->s->db, op->arena, schedules[i], &q, &list, &(bool){false});
-        size_t k = upcoming && found > 0 && wf_timestamp_ms(list[0]->starts_at) <= after;
-        if (k < found && (!first.schedule || wf_timestamp_ms(list[k]->starts_at) < first.from))
-            first =
-                (struct own_shift){schedules[i], MAX(after, wf_timestamp_ms(list[k]->starts_at)),
-                                   wf_timestamp_ms(list[k]->ends_at)};
-    }
-    return first;
-}
-
-// Returns 0 unless the field has a time.
-static wf_unix_ms time_in(const struct wf_typed *t, const char *field)
-{
-    const char *seconds = wf_typed_value(t, field);
-    size_t n = strspn(seconds, G_CSET_DIGITS);
-
-    return n <= SECONDS_DIGITS && !seconds[n] ? strtoll(seconds, NULL, 10) * 1000 : 0;
-}
-
-static void open_cover(struct wf_typed *t, struct own_shift shift)
-{
-    struct wf_arena *a = t->op->arena;
-    Wf__ChatForm *form = wf_typed_open_form(t, shift.schedule, "");
+    Wf__ChatForm *form = wf_typed_offer_form(
+        t, shift.schedule,
+        wf_arena_printf(t->op->arena, "Your shift in %s. You stay on call until somebody accepts.",
+                        wf_schedule_title(t->op, shift.schedule)));
 
     if (!form)
         return;
-    form->text = wf_arena_printf(a, "Your shift in %s. You stay on call until somebody accepts.",
-                                 title_of(t->op, shift.schedule));
     form->n_values = 0;
-    wf_typed_prefill(t, "from", wf_arena_printf(a, "%lld", (long long)(shift.from / 1000)));
-    wf_typed_prefill(t, "until", wf_arena_printf(a, "%lld", (long long)(shift.until / 1000)));
+    wf_typed_prefill_time(t, "from", shift.from);
+    wf_typed_prefill_time(t, "until", shift.until);
 }
 
-static void request_cover(struct wf_typed *t, struct own_shift shift)
+static void request_cover(struct wf_typed *t, struct wf_user_shift shift)
 {
     Wf__OfferShiftRequest r = WF__OFFER_SHIFT_REQUEST__INIT;
     struct wf_op *op = t->op;
@@ -137,7 +52,7 @@ static void request_cover(struct wf_typed *t, struct own_shift shift)
     r.starts_at = wf_arena_time(op->arena, shift.from);
     r.ends_at = wf_arena_time(op->arena, shift.until);
     r.reason = wf_typed_prose(t, wf_typed_value(t, "reason"));
-    if (*person && !(r.to = wf_typed_need_user(t, person)))
+    if (*person && !(r.to = wf_typed_need_person(t, person)))
         return;
     const Wf__OfferShiftResponse *done =
         wf_typed_ask_and_warn(t, WF__COMMAND__REQUEST_OFFER_SHIFT, &r);
@@ -145,34 +60,47 @@ static void request_cover(struct wf_typed *t, struct own_shift shift)
         return;
     wf_typed_say(t, "You have asked %s to cover %s. You stay on call until %s.",
                  *r.to ? wf_display_name(op, r.to) : "everybody in the schedule",
-                 period_of(op, done->override), *r.to ? "they accept" : "somebody accepts");
-    offer_cancellation(t, "Cancel the request", done->override);
+                 wf_override_period(op, done->override),
+                 *r.to ? "they accept" : "somebody accepts");
+    wf_typed_offer_cancellation(t, "Cancel the request", done->override->id);
 }
 
 void wf_verb_cover(struct wf_typed *t)
 {
     struct wf_op *op = t->op;
+    struct wf_chat_period period = {};
 
     wf_typed_skip_fillers(t);
     bool bare = !*t->rest;
-    const char *schedule = take_schedule(t);
+    const char *schedule = wf_typed_take_schedule(t);
+    if (!schedule)
+        return;
     bool upcoming = strcasecmp(wf_typed_peek(t), "next") == 0 && *wf_typed_word(t);
+    bool dated = !upcoming && wf_typed_take_period(t, &period);
     bool filled = wf_typed_fill(t) && !bare;
-    wf_unix_ms from = time_in(t, "from"), until = time_in(t, "until");
-    struct own_shift shift = find_shift(op, schedule, MAX(op->time, from), upcoming);
+    wf_unix_ms from = wf_typed_seconds(wf_typed_value(t, "from"));
+    wf_unix_ms until = wf_typed_seconds(wf_typed_value(t, "until"));
+    struct wf_user_shift shift = wf_next_shift(op, op->actor->name, schedule,
+                                               MAX(op->time, dated ? period.from : from), upcoming);
     int64_t length = wf_typed_duration(wf_typed_value(t, "for"), NULL);
 
-    if (*t->rest || (*wf_typed_value(t, "from") && from == 0)) {
+    if ((*t->rest && !wf_has_schema(op, WF_SCHEMA_10)) ||
+        (*wf_typed_value(t, "from") && from == 0)) {
         wf_typed_refuse_usage(t, "");
     } else if (t->command->from_form && until != 0) {
-        request_cover(t, (struct own_shift){schedule, MAX(op->time, from), until});
+        request_cover(t, (struct wf_user_shift){schedule, MAX(op->time, from), until});
+    } else if (dated &&
+               (!shift.schedule || shift.from >= period.until || period.until <= op->time)) {
+        wf_typed_say_no_shift(t, op->actor->name, schedule, &period);
     } else if (!shift.schedule) {
         wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_ON_CALL,
                   "you have no shift%s%s in the next %d days", *schedule ? " in " : "", schedule,
-                  DAYS_AHEAD);
+                  WF_SHIFT_DAYS_AHEAD);
     } else if (!filled) {
         open_cover(t, shift);
     } else {
+        if (dated) // a period may have several shifts
+            shift.until = period.has_end ? period.until : MIN(shift.until, period.until);
         shift.until = length > 0 ? MIN(shift.until, shift.from + length) : shift.until;
         request_cover(t, shift);
     }
@@ -198,10 +126,10 @@ static bool is_pending(struct wf_typed *t, const char *id)
                      o->schedule);
     else if (wf_is(op, o->user))
         wf_typed_say(t, "Nothing was done: you already cover %s. To give it back, type: cancel %s",
-                     period_of(op, o), o->id);
+                     wf_override_period(op, o), o->id);
     else
         wf_typed_say(t, "Nothing was done: %s already covers %s.",
-                     *o->user ? wf_display_name(op, o->user) : "nobody", period_of(op, o));
+                     *o->user ? wf_display_name(op, o->user) : "nobody", wf_override_period(op, o));
     return false;
 }
 
@@ -211,7 +139,7 @@ void wf_verb_accept_cover(struct wf_typed *t)
     struct wf_op *op = t->op;
     const Wf__AcceptShiftResponse *done;
 
-    r.id = lower_case(op, wf_typed_word(t));
+    r.id = wf_typed_lower_word(t);
     r.schedule = wf_typed_word(t);
     if (!is_pending(t, r.id) ||
         !(done = wf_typed_ask_and_warn(t, WF__COMMAND__REQUEST_ACCEPT_SHIFT, &r)))
@@ -219,7 +147,7 @@ void wf_verb_accept_cover(struct wf_typed *t)
     for (size_t i = 0; i < MAX(done->n_overrides, 1); i++) {
         const Wf__Override *o = i < done->n_overrides ? done->overrides[i] : done->override;
         wf_typed_say(t, "You cover for %s in %s.", wf_display_name(op, o->instead_of),
-                     period_of(op, o));
+                     wf_override_period(op, o));
         if (o->in_return)
             wf_typed_say(t, "In return, they take your shift from %s until %s.",
                          wf_chat_time(op->arena, wf_timestamp_ms(o->in_return->starts_at)),
@@ -232,7 +160,7 @@ void wf_verb_decline_cover(struct wf_typed *t)
     Wf__DeclineShiftRequest r = WF__DECLINE_SHIFT_REQUEST__INIT;
     const Wf__DeclineShiftResponse *done;
 
-    r.id = lower_case(t->op, wf_typed_word(t));
+    r.id = wf_typed_lower_word(t);
     r.schedule = wf_typed_word(t);
     if (is_pending(t, r.id) && (done = wf_typed_ask(t, WF__COMMAND__REQUEST_DECLINE_SHIFT, &r)))
         wf_typed_say(t, "You have declined to cover for %s.",
@@ -245,14 +173,14 @@ static void say_cancelled(struct wf_typed *t, const Wf__Override *o,
     struct wf_op *op = t->op;
 
     if (done->also_cancelled)
-        wf_typed_say(t, "The whole swap is cancelled: %s, and %s.", period_of(op, o),
-                     period_of(op, done->also_cancelled));
+        wf_typed_say(t, "The whole swap is cancelled: %s, and %s.", wf_override_period(op, o),
+                     wf_override_period(op, done->also_cancelled));
     else if (done->already_served)
         wf_typed_say(t, "The rest of the swap is cancelled: %s. %s has already worked their half.",
-                     period_of(op, o), wf_display_name(op, done->already_served->user));
+                     wf_override_period(op, o), wf_display_name(op, done->already_served->user));
     else
         wf_typed_say(t, "The %s for %s is cancelled.", o->offered ? "cover request" : "override",
-                     period_of(op, o));
+                     wf_override_period(op, o));
 }
 
 void wf_verb_cancel(struct wf_typed *t)
@@ -261,7 +189,7 @@ void wf_verb_cancel(struct wf_typed *t)
     struct wf_op *op = t->op;
     const Wf__DeleteOverrideResponse *done;
 
-    r.id = wf_swap_open_half(op, lower_case(op, wf_typed_word(t)));
+    r.id = wf_swap_open_half(op, wf_typed_lower_word(t));
     const Wf__Override *o = wf_chat_override(&op->s->db, op->arena, r.id, op->time);
     if (!g_str_has_prefix(r.id, "ovr-"))
         wf_typed_refuse_usage(t, "");
@@ -271,7 +199,7 @@ void wf_verb_cancel(struct wf_typed *t)
              (o->swap || !wf_is(op, o->user))) // the button was for the request
         wf_typed_say(
             t, "Nothing was done: %s has accepted, and covers %s. To cancel that, type: cancel %s",
-            wf_display_name(op, o->user), period_of(op, o), o->id);
+            wf_display_name(op, o->user), wf_override_period(op, o), o->id);
     else if ((done = wf_typed_ask_and_warn(t, WF__COMMAND__REQUEST_DELETE_OVERRIDE, &r)))
         say_cancelled(t, o, done);
 }
@@ -288,7 +216,8 @@ static void open_takeover(struct wf_typed *t)
     bool room = form != NULL;
 
     for (size_t i = 0; room && i < n; i++)
-        room = wf_typed_choice(t, &form->choices, &form->n_choices, own[i], title_of(op, own[i]));
+        room = wf_typed_choice(t, &form->choices, &form->n_choices, own[i],
+                               wf_schedule_title(op, own[i]));
     if (room && n == 1 && !*wf_typed_value(t, "schedule"))
         wf_typed_prefill(t, "schedule", own[0]);
     for (const char *name = "";
@@ -297,7 +226,8 @@ static void open_takeover(struct wf_typed *t)
         while (i < n && strcmp(own[i], name) != 0)
             i++;
         if (i == n)
-            room = wf_typed_choice(t, &form->choices, &form->n_choices, name, title_of(op, name));
+            room = wf_typed_choice(t, &form->choices, &form->n_choices, name,
+                                   wf_schedule_title(op, name));
     }
 }
 
@@ -313,13 +243,18 @@ void wf_verb_takeover(struct wf_typed *t)
         return;
     }
     wf_unix_ms until = op->time + wf_typed_duration(wf_typed_value(t, "for"), NULL);
-    r.schedule = lower_case(op, wf_typed_value(t, "schedule"));
+    const char *id = wf_typed_need_id(t, wf_typed_value(t, "schedule"), WF_FIND_SCHEDULES);
+    if (!id)
+        return;
+    g_autofree char *lower = g_ascii_strdown(id, -1);
+    r.schedule = wf_arena_text(op->arena, lower);
     r.ends_at = wf_arena_time(op->arena, until);
     // A repeated command would otherwise add an override for the seconds since.
     if (wf_shifts_find(&op->s->db, op->arena, r.schedule, &now, &shift) > 0 &&
         shift[0]->n_users == 1 && wf_is(op, shift[0]->users[0]) &&
         wf_timestamp_ms(shift[0]->ends_at) > until - SAME_END_MS) {
-        wf_typed_say(t, "You are already on call in %s until %s.", title_of(op, r.schedule),
+        wf_typed_say(t, "You are already on call in %s until %s.",
+                     wf_schedule_title(op, r.schedule),
                      wf_chat_time(op->arena, wf_timestamp_ms(shift[0]->ends_at)));
         return;
     }
@@ -328,10 +263,10 @@ void wf_verb_takeover(struct wf_typed *t)
     if (!done)
         return;
     const Wf__Override *o = done->overrides[0];
-    wf_typed_say(t, "You are on call in %s until %s%s%s.", title_of(op, r.schedule),
+    wf_typed_say(t, "You are on call in %s until %s%s%s.", wf_schedule_title(op, r.schedule),
                  wf_chat_time(op->arena, until), *o->instead_of ? ", instead of " : "",
                  wf_display_name(op, o->instead_of));
-    offer_cancellation(t, "End the takeover", o);
+    wf_typed_offer_cancellation(t, "End the takeover", o->id);
 }
 
 // --- handoffs -----------------------------------------------------------------------------------
@@ -383,7 +318,7 @@ static void save_note(struct wf_typed *t, const char *schedule)
         wf_typed_say(t, "Your note is deleted.");
     else if (!done->handoff_at)
         wf_typed_say(t, "Your note is saved. Nobody takes over from you in %s yet.",
-                     title_of(op, schedule));
+                     wf_schedule_title(op, schedule));
     else if (wf_timestamp_ms(done->handoff_at) <= op->time)
         wf_typed_say(t, "Your note is sent to %s.", names);
     else
@@ -394,10 +329,12 @@ static void save_note(struct wf_typed *t, const char *schedule)
 void wf_verb_handoff(struct wf_typed *t)
 {
     struct wf_op *op = t->op;
-    const char *schedule = take_schedule(t);
+    const char *schedule = wf_typed_take_schedule(t);
+
+    if (!schedule)
+        return;
     bool only_shows = !*t->rest && !t->command->from_form;
     bool filled = wf_typed_fill(t);
-
     if (*t->rest) {
         wf_typed_refuse_usage(t, "");
         return;
@@ -417,7 +354,7 @@ void wf_verb_handoff(struct wf_typed *t)
         return; // a viewer cannot leave a note
     if (only_shows) {
         wf_typed_say(t, "To leave a note for the next shift, type: handoff %s note TEXT", schedule);
-        if (t->chat == WF__CHANNEL__SLACK)
+        if (wf_typed_has_forms(t))
             wf_chat_note_button(op->arena, wf_typed_card(t), schedule);
     } else if (wf_typed_open_form(t, schedule, "")) {
         const char *note = wf_rows_text(

@@ -6,7 +6,9 @@
 #include <string.h>
 #include <strings.h>
 
+#include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/chat_command.h"
+#include "state/chat/commands/chat_verbs.h"
 #include "state/chat/forms/chat_confirm.h"
 #include "state/core/allowance.h"
 #include "state/core/hooks.h"
@@ -72,12 +74,17 @@ bool wf_typed_brief_instead(struct wf_typed *t, const Wf__Incident *inc)
     return true;
 }
 
+bool wf_typed_has_forms(const struct wf_typed *t)
+{
+    return wf_channel_of(t->chat)->forms;
+}
+
 Wf__ChatForm *wf_typed_form(struct wf_typed *t, const char *name, const Wf__Incident *inc,
                             const char *usage)
 {
     if (!wf_need_role(t->op, WF__ROLE__RESPONDER) || (!may_post(t) && !wf_typed_need_quorum(t)))
         return NULL;
-    if (t->chat != WF__CHANNEL__SLACK || t->command->from_form) {
+    if (!wf_typed_has_forms(t) || t->command->from_form) {
         wf_typed_refuse(t, usage);
         return NULL;
     }
@@ -108,6 +115,25 @@ bool wf_typed_choice(struct wf_typed *t, Wf__ChatChoice ***choices, size_t *n, c
 }
 
 // --- the text -----------------------------------------------------------------------------------
+
+static const char *skip_word(const char *text)
+{
+    text += strspn(text, WF_BLANKS);
+    return text + strcspn(text, WF_BLANKS);
+}
+
+const char *wf_typed_repeated(const struct wf_typed *t)
+{
+    const char *text = t->command->text, *end = skip_word(text);
+
+    if (!t->implied || !wf_has_schema(t->op, WF_SCHEMA_10))
+        return text;
+    if (strcmp(t->verb->name, "ic") == 0) // "ic offer INC-4 ada"
+        end = skip_word(end);
+    if (strncasecmp(end + strspn(end, WF_BLANKS), "INC-", strlen("INC-")) == 0)
+        return text;
+    return wf_arena_printf(t->op->arena, "%.*s %s%s", (int)(end - text), text, t->implied, end);
+}
 
 char *wf_typed_word(struct wf_typed *t)
 {
@@ -240,6 +266,7 @@ static const Wf__Incident *incident_of_channel(struct wf_typed *t, bool only_ope
     if (inc != own && !*t->reply->text)
         wf_typed_say(t, "This channel's %s was merged into %s, so commands here apply to %s.",
                      own->id, inc->id, inc->id);
+    t->implied = inc->id;
     return inc;
 }
 

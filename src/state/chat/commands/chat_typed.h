@@ -13,11 +13,12 @@ struct wf_typed {
     const Wf__ChatCommand *command;
     const struct wf_verb *verb; // state/chat/commands/chat_verbs.h
     Wf__Channel chat;
-    Wf__Command *cmd; // the user's, which op->cmd points to
-    char *rest;       // of the text
-    uint64_t channel; // the incident that has the channel, or had it last; 0: none
-    bool own_channel; // the channel was created for that incident
-    bool changed;     // the verb has changed the state without wf_typed_ask()
+    Wf__Command *cmd;    // the user's, which op->cmd points to
+    char *rest;          // of the text
+    uint64_t channel;    // the incident that has the channel, or had it last; 0: none
+    bool own_channel;    // the channel was created for that incident
+    const char *implied; // the ID of the incident that the channel has chosen, or NULL
+    bool changed;        // the verb has changed the state without wf_typed_ask()
     Wf__AnswerResult *reply;
 };
 
@@ -32,8 +33,9 @@ bool wf_typed_need_quorum(struct wf_typed *t);
 // The copy of degraded mode lacks sitreps and tasks. There, this replies with the brief, which the API
 // worker reads from the real state, and returns true.
 bool wf_typed_brief_instead(struct wf_typed *t, const Wf__Incident *inc);
-// In Slack, answers with that form for the incident, which may be NULL. usage is shown if the form does
-// not open. Returns NULL after refusing: in Mattermost with usage, or because of the user's role.
+bool wf_typed_has_forms(const struct wf_typed *t);
+// Answers with that form for the incident, which may be NULL. usage is shown if the form does not open.
+// Returns NULL after refusing: with usage in a chat without forms, or because of the user's role.
 Wf__ChatForm *wf_typed_form(struct wf_typed *t, const char *name, const Wf__Incident *inc,
                             const char *usage);
 // Sets what a form's field holds at first.
@@ -41,6 +43,10 @@ void wf_typed_prefill(struct wf_typed *t, const char *name, const char *value);
 // Appends an option, unless the list is full. False then.
 bool wf_typed_choice(struct wf_typed *t, Wf__ChatChoice ***choices, size_t *n, const char *value,
                      const char *label);
+
+// Returns the command for a button that repeats it. It names the channel's incident, because the reply may be
+// shown elsewhere.
+const char *wf_typed_repeated(const struct wf_typed *t);
 
 // Takes the next word; "" at the end.
 char *wf_typed_word(struct wf_typed *t);

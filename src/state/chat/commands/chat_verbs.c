@@ -9,6 +9,8 @@
 #include "state/chat/commands/chat_alerts.h"
 #include "state/chat/commands/chat_customers.h"
 #include "state/chat/commands/chat_follow_ups.h"
+#include "state/chat/commands/chat_swap.h"
+#include "state/chat/commands/chat_time_off.h"
 #include "state/chat/forms/chat_forms.h"
 #include "state/chat/commands/chat_incident.h"
 #include "state/chat/commands/chat_merge.h"
@@ -30,7 +32,8 @@ static const struct wf_verb verbs[] = {
     {"status", wf_verb_status, ALERTS("[INC-42]", "show what is open"), .access = WF_VERB_READS,
      .synonyms = "list alerts incidents"},
     {"page", wf_verb_page, ALERTS("[INC-42] WHO,WHO WHY",
-     "page people, schedules, services or a team's on-call (all:TEAM pages every member)"), .synonyms = "call"},
+     "page people, schedules, services or a team's on-call (all:TEAM pages every member)"), .synonyms = "call",
+     .example = "page @ada @bo the primary is gone"},
     {"report", wf_verb_report, ALERTS("TEXT", "report a problem to whoever is on call"), .since = WF_SCHEMA_9},
     {"ack", wf_verb_ack, ALERTS("[ALT-42]", "acknowledge an alert"), .synonyms = "acknowledge"},
     {"snooze", wf_verb_snooze, ALERTS("[ALT-42] [30m]", "stop its paging for a while, by default for an hour"),
@@ -68,13 +71,23 @@ static const struct wf_verb verbs[] = {
      .access = WF_VERB_READS, .synonyms = "oncall on-call schedule"},
     {"cover", wf_verb_cover, SHIFTS("[SCHEDULE] [next] [2h] [@NAME] [because REASON]",
      "ask for cover for your current or next shift, or for its first hours"), .since = WF_SCHEMA_9,
-     .synonyms = "swap", .form = &wf_form_cover, .needs_quorum = true},
+     .synonyms = "swap", .form = &wf_form_cover, .needs_quorum = true, .takes_periods = true,
+     .example = "cover tomorrow 6pm to 8am @ada"},
+    {"swap", wf_verb_swap, SHIFTS("[SCHEDULE] [DAY] @NAME [DAY] [because REASON]",
+     "ask to trade your shift for theirs, by default the next ones"), .since = WF_SCHEMA_10,
+     .synonyms = "trade switch", .form = &wf_form_swap, .needs_quorum = true, .takes_periods = true,
+     .example = "swap monday with @ada for 12 Aug"},
+    {"away", wf_verb_away, SHIFTS("DAY [to DAY] [@NAME] [because REASON]",
+     "add time off, and ask for cover for your shifts in it"), .since = WF_SCHEMA_10,
+     .synonyms = "time timeoff time-off off vacation holiday leave pto ooo sick", .form = &wf_form_away,
+     .needs_quorum = true, .takes_periods = true, .example = "away 2 Aug to 13 Aug, or: away until monday"},
     {"accept", wf_verb_accept_cover, SHIFTS("ovr-17", "accept a cover request"), .since = WF_SCHEMA_9,
      .about = "ovr- off-", .needs_quorum = true},
     {"decline", wf_verb_decline_cover, SHIFTS("ovr-17", "decline a cover request"), .since = WF_SCHEMA_9,
      .about = "ovr- off-", .needs_quorum = true},
     {"takeover", wf_verb_takeover, SHIFTS("SCHEDULE [2h]", "go on call now, by default for an hour"),
      .since = WF_SCHEMA_9, .synonyms = "override", .form = &wf_form_takeover, .needs_quorum = true},
+    {"cancel", wf_verb_cancel_time_off, .since = WF_SCHEMA_10, .about = "off-", .needs_quorum = true},
     {"cancel", wf_verb_cancel, SHIFTS("ovr-17", "cancel your cover request, or end your takeover"), .since = WF_SCHEMA_9,
      .needs_quorum = true},
     {"handoff", wf_verb_handoff, SHIFTS("[SCHEDULE] [note TEXT]", "show the loose ends, or leave a note for the next shift"),

@@ -33,6 +33,8 @@ struct wf_verb {
     enum wf_verb_access access;
     // The copy of degraded mode lacks what it reads, so it would answer wrongly, or open a form in vain.
     bool needs_quorum;
+    bool takes_periods;   // the API worker reads the days and times in its text
+    const char *example;  // for its help, or NULL
     const char *synonyms; // words for which the help suggests it, with spaces; or NULL
     // Of two rows with one name, the first is meant if the next word begins with one of these prefixes. Or NULL.
     const char *about;

@@ -6,11 +6,14 @@
 
 #include "base/text/words.h"
 #include "proto/names.h"
+#include "state/alerts/answers.h"
 #include "state/auth/grants.h"
 #include "state/chat/commands/chat_customers.h"
+#include "state/chat/commands/chat_help.h"
 #include "state/chat/commands/chat_overview.h"
 #include "state/chat/commands/chat_report.h"
 #include "state/chat/commands/chat_sitrep.h"
+#include "state/chat/messages/chat_places.h"
 #include "state/core/db/rows.h"
 #include "state/core/incident_ids.h"
 #include "state/core/refuse.h"
@@ -37,7 +40,8 @@ static bool posts_here(struct wf_typed *t, const Wf__Stakeholder *s)
     const char *name = s->chat_channel + (*s->chat_channel == '#');
 
     if (!*name || s->disabled ||
-        (strcmp(s->chat_channel, c->channel_id) != 0 && strcmp(name, c->channel_name) != 0))
+        (strcmp(name, c->channel_name) != 0 &&
+         !wf_chat_channel_is(&op->s->db, op->arena, t->chat, s->chat_channel, c->channel_id)))
         return false;
     const struct wf_subscription of = {WF_STAKEHOLDER, s->name};
     return wf_db_int(&op->s->db, 0, "SELECT channel FROM providers WHERE name = ?", "s",
@@ -177,6 +181,19 @@ static void say_help(const struct audience *to, bool may_report)
     }
     if (may_report)
         wf_typed_say(t, "report TEXT: tell whoever is on call about a problem");
+    wf_chat_say_how_to_type(t);
+}
+
+// A repeated request would page again if the alert has been resolved since.
+static void report_once(struct wf_typed *t, const char *reporter)
+{
+    enum { NO_CONTACT = 0 };
+
+    if (wf_has_schema(t->op, WF_SCHEMA_10) &&
+        wf_answer_came_before(t->op, NO_CONTACT, t->command->id))
+        wf_typed_say(t, "Nothing was done: this command has had its answer");
+    else
+        wf_chat_report(t, reporter);
 }
 
 void wf_chat_serve_visitor(struct wf_typed *t, const Wf__Provider *p)
@@ -190,7 +207,7 @@ void wf_chat_serve_visitor(struct wf_typed *t, const Wf__Provider *p)
 
     t->reply->for_visitor = true;
     if (is_colleague && g_ascii_strcasecmp(word, "report") == 0) {
-        wf_chat_report(t, wf_text_or(sender->name, sender->id));
+        report_once(t, wf_text_or(sender->name, sender->id));
     } else if (to.n > 0 && q && wf_typed_names_incident(t) && !strpbrk(t->rest, ":")) {
         answer_for_named(&to, q);
     } else if (to.n > 0 && q && !*t->rest) {

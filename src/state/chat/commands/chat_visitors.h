@@ -2,7 +2,7 @@
 // Chat commands of the rest of the company. A visitor is a member of the chat who is no user. Schema 9.
 //
 // - In a channel that is a stakeholder, a visitor can ask for what the channel receives, and learns nothing else.
-// - A full member of a Slack workspace, and any user, can report a problem to the provider's report_service.
+// - A full member of a chat that confirms its members, and any user, can report a problem to the provider's report_service.
 #ifndef WF_STATE_CHAT_VISITORS_H
 #define WF_STATE_CHAT_VISITORS_H
 

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/auth/deactivated.h"
+#include "domain/pager/delivery/chat_command.h"
+#include "state/chat/commands/chat_names.h"
+#include "state/chat/commands/chat_schedules.h"
 #include "state/chat/commands/chat_who.h"
 
 #include <glib.h>
@@ -75,13 +78,21 @@ static bool has_room(const struct wf_typed *t, size_t lines)
                                              : lines < SCHEDULES_SHOWN_V8;
 }
 
-// Lists the schedules whose names contain the text.
+static const char *as_id(struct wf_op *op, const char *name)
+{
+    g_autofree char *lower = g_ascii_strdown(name, -1);
+
+    return wf_arena_text(op->arena, g_strdelimit(lower, WF_BLANKS, '-'));
+}
+
+// Lists the schedules whose IDs or display names contain the text.
 static void say_schedules(struct wf_typed *t, const char *text)
 {
     size_t lines = 0;
 
     for (const char *name = ""; (name = schedule_after(t->op, name));) {
-        if (!strstr(name, text))
+        if (!strstr(name, text) && !(wf_has_schema(t->op, WF_SCHEMA_10) &&
+                                     strstr(as_id(t->op, wf_schedule_title(t->op, name)), text)))
             continue;
         if (!has_room(t, lines++)) {
             wf_typed_say(t, "There are more schedules: who %s",
@@ -127,6 +138,17 @@ static void say_team(struct wf_typed *t, const Wf__Team *team)
         say_on_call(t, schedules[i]);
 }
 
+static void say_steps(struct wf_typed *t, const Wf__Policy *p)
+{
+    struct wf_op *op = t->op;
+
+    for (size_t i = 0; i < p->n_steps; i++) {
+        struct wf_chosen people = {0};
+        wf_policy_people(&op->s->db, op->arena, p, i, op->time, WF__URGENCY__HIGH, &people);
+        wf_typed_say(t, "Step %zu: %s", i + 1, names_of(op, &people));
+    }
+}
+
 static void say_service(struct wf_typed *t, const Wf__Service *service)
 {
     struct wf_op *op = t->op;
@@ -139,30 +161,110 @@ static void say_service(struct wf_typed *t, const Wf__Service *service)
         return;
     }
     wf_typed_say(t, "The escalation policy of the service %s pages:", shown);
-    for (size_t i = 0; i < p->n_steps; i++) {
-        struct wf_chosen people = {0};
-        wf_policy_people(&op->s->db, op->arena, p, i, op->time, WF__URGENCY__HIGH, &people);
-        wf_typed_say(t, "Step %zu: %s", i + 1, names_of(op, &people));
-    }
+    say_steps(t, p);
 }
 
-// One name may be that of a team, a service and a schedule at once. "Core Platform" finds core-platform.
+static void say_policy(struct wf_typed *t, const Wf__Policy *p)
+{
+    wf_typed_say(t, "The escalation policy %s pages%s", wf_text_or(p->display_name, p->name),
+                 p->n_steps > 0 ? ":" : " NOBODY: it has no steps.");
+    say_steps(t, p);
+}
+
+// A team's answer may have shown the schedule.
+static void say_schedule_once(struct wf_typed *t, const char *name)
+{
+    if (!strstr(t->reply->text, wf_arena_printf(t->op->arena, "On call in %s:", name)))
+        say_on_call(t, name);
+}
+
+static void say_person(struct wf_typed *t, const char *user)
+{
+    struct wf_op *op = t->op;
+    const char **schedules,
+        *shown = wf_arena_printf(op->arena, "%s%s", wf_display_name(op, user), label_of(op, user));
+    size_t n = wf_shifts_schedules_of(op, user, &schedules), lines = 0;
+
+    if (op->s->alone) { // the copy has no plans
+        wf_typed_say(t, "The shifts of %s cannot be listed now. Type who, to see all schedules.",
+                     shown);
+        return;
+    }
+    for (size_t i = 0; i < n && lines < PEOPLE_SHOWN; i++) {
+        const struct wf_user_shift s = wf_next_shift(op, user, schedules[i], op->time, false);
+        if (!s.schedule)
+            continue;
+        wf_typed_say(t, "%s is on call in %s from %s until %s.", shown,
+                     wf_schedule_title(op, s.schedule),
+                     s.from > op->time ? wf_chat_time(op->arena, s.from) : "now",
+                     wf_chat_time(op->arena, s.until));
+        lines++;
+    }
+    if (lines == 0)
+        wf_typed_say(t, "%s has no shift in the next %d days.", shown, WF_SHIFT_DAYS_AHEAD);
+}
+
+static const void *resource(struct wf_typed *t, const struct wf_kind *kind, const char *id)
+{
+    return wf_thing_find(&t->op->s->db, t->op->arena, kind, id);
+}
+
+static void say_meaning(struct wf_typed *t, const struct wf_meaning *m, bool has_service)
+{
+    const void *found;
+
+    if (m->kind == WF_FIND_PEOPLE)
+        say_person(t, m->id);
+    else if (m->kind == WF_FIND_SCHEDULES)
+        say_schedule_once(t, m->id);
+    else if (m->kind == WF_FIND_TEAMS && (found = resource(t, &wf_kind_team, m->id)))
+        say_team(t, found);
+    else if (m->kind == WF_FIND_SERVICES && (found = resource(t, &wf_kind_service, m->id)))
+        say_service(t, found);
+    else if (m->kind == WF_FIND_POLICIES && !has_service &&
+             (found = resource(t, &wf_kind_policy, m->id)))
+        say_policy(t, found); // a service's policy often has its name
+}
+
+// Shows each kind that has the name, and asks only if one kind has it twice. False if nothing has it.
+static bool say_meanings(struct wf_typed *t)
+{
+    size_t mention = wf_has_schema(t->op, WF_SCHEMA_10) ? wf_typed_mention_length(t, t->rest) : 0;
+    const char *name =
+        mention > 0
+            ? wf_arena_printf(t->op->arena, "user:%s",
+                              wf_typed_user(t, wf_arena_copy(t->op->arena, t->rest, mention)))
+            : t->rest;
+    const struct wf_meanings found = wf_typed_whole_meanings(t, name, ~0U);
+    unsigned kinds = 0;
+
+    for (size_t i = 0; i < found.n; i++) {
+        if (kinds & found.all[i].kind) {
+            wf_typed_ask_which(t, name, &found);
+            return true;
+        }
+        kinds |= found.all[i].kind;
+    }
+    for (size_t i = 0; i < found.n; i++)
+        say_meaning(t, &found.all[i], kinds & WF_FIND_SERVICES);
+    return found.n > 0;
+}
+
+// Finds IDs in logs of schema 9, a service's former ID, and parts of schedules' names.
 static void say_named(struct wf_typed *t)
 {
     struct wf_op *op = t->op;
     struct wf_db *db = &op->s->db;
-    g_autofree char *lower = g_ascii_strdown(wf_typed_prose(t, t->rest), -1);
-    const char *name =
-        wf_arena_cut(op->arena, g_strdelimit(lower, WF_BLANKS, '-') + (*lower == '@'), NAME_SHOWN);
+    const char *typed = wf_typed_prose(t, t->rest);
+    const char *name = wf_arena_cut(op->arena, as_id(op, typed + (*typed == '@')), NAME_SHOWN);
     const Wf__Team *team = (void *)wf_thing_find(db, op->arena, &wf_kind_team, name);
     const Wf__Service *service = (void *)wf_thing_find(
         db, op->arena, &wf_kind_service, wf_service_current_name(db, op->arena, name));
 
     if (team)
         say_team(t, team);
-    if (wf_thing_find(db, op->arena, &wf_kind_schedule, name) &&
-        !strstr(t->reply->text, wf_arena_printf(op->arena, "On call in %s:", name)))
-        say_on_call(t, name);
+    if (wf_thing_find(db, op->arena, &wf_kind_schedule, name))
+        say_schedule_once(t, name);
     if (service)
         say_service(t, service);
     if (!*t->reply->text)
@@ -171,7 +273,7 @@ static void say_named(struct wf_typed *t)
         wf_refuse(
             op, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME,
             "there is no team, service or schedule \"%s\". Without a name, who lists the schedules",
-            name);
+            wf_has_schema(op, WF_SCHEMA_10) ? wf_arena_cut(op->arena, typed, NAME_SHOWN) : name);
 }
 
 // For logs of schema 8 and earlier.
@@ -189,7 +291,9 @@ void wf_verb_who(struct wf_typed *t)
     const Wf__Incident *inc = named ? wf_typed_incident(t) : wf_typed_incident_here(t);
 
     if (!named && *t->rest) {
-        (wf_has_schema(t->op, WF_SCHEMA_9) ? say_named : say_named_schedule_v8)(t);
+        t->implied = NULL; // a question's buttons must not name the incident
+        if (!say_meanings(t))
+            (wf_has_schema(t->op, WF_SCHEMA_9) ? say_named : say_named_schedule_v8)(t);
         return;
     }
     if (inc)

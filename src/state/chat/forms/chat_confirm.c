@@ -72,12 +72,13 @@ static void ask(struct wf_typed *t)
         wf_typed_say(t, "To confirm, submit this form again unchanged.");
         return;
     }
-    if (sizeof WF_CHAT_CONFIRM + strlen(c->text) <= WF_CHAT_BUTTON_MAX)
+    const char *command = wf_typed_repeated(t);
+    if (sizeof WF_CHAT_CONFIRM + strlen(command) <= WF_CHAT_BUTTON_MAX)
         wf_chat_button(op->arena, wf_typed_card(t), "Send without quorum", WF_CHAT_CONFIRM " %s",
-                       c->text);
+                       command);
     t->reply->text = wf_arena_printf(
         op->arena, "%s\nTo confirm, type " WF_CHAT_CONFIRM " before it. Your command:\n%s",
-        t->reply->text, c->text);
+        t->reply->text, command);
 }
 
 bool wf_typed_confirms_post(struct wf_typed *t)

@@ -8,9 +8,10 @@
 
 #include "base/text/words.h"
 #include "domain/pager/delivery/chat_command.h"
+#include "state/chat/commands/chat_names.h"
 #include "state/chat/commands/chat_verbs.h"
 
-enum { DIGITS_MAX = 5, PARTS_MAX = 3 };
+enum { DIGITS_MAX = 5, PARTS_MAX = 3, SECONDS_DIGITS = 11, WORD_SHOWN = 40 };
 
 // Returns 0 for any other word. The parsers of base/text/value.h may change, so the state machine has its own.
 static int64_t unit_ms(const char *word, size_t len)
@@ -50,6 +51,29 @@ int64_t wf_typed_duration(const char *text, const char **rest)
     return sum;
 }
 
+bool wf_typed_take_period(struct wf_typed *t, struct wf_chat_period *out)
+{
+    const Wf__ChatCommand *c = t->command;
+    size_t length = c->from_form || !wf_has_schema(t->op, WF_SCHEMA_10)
+                        ? 0
+                        : wf_chat_period_at(c->values, c->n_values, t->rest, out);
+
+    t->rest += length;
+    return length > 0;
+}
+
+wf_unix_ms wf_typed_seconds(const char *seconds)
+{
+    size_t n = strspn(seconds, G_CSET_DIGITS);
+
+    return n <= SECONDS_DIGITS && !seconds[n] ? strtoll(seconds, NULL, 10) * 1000 : 0;
+}
+
+void wf_typed_prefill_time(struct wf_typed *t, const char *name, wf_unix_ms at)
+{
+    wf_typed_prefill(t, name, wf_arena_printf(t->op->arena, "%lld", (long long)(at / 1000)));
+}
+
 void wf_typed_skip_fillers(struct wf_typed *t)
 {
     while (*t->rest && wf_word_among(wf_typed_peek(t), "to into for me"))
@@ -72,9 +96,13 @@ static const char *take_field(struct wf_typed *t, const struct wf_chat_field *f)
         value = wf_arena_text(a, t->rest);
     } else if (f->syntax == WF_TYPED_DURATION && wf_typed_duration(t->rest, &end) > 0) {
         value = wf_arena_copy(a, t->rest, (size_t)(end - t->rest));
-    } else if (f->syntax == WF_TYPED_WORD ||
-               (f->syntax == WF_TYPED_MENTION &&
-                (*t->rest == '@' || wf_mention_member(a, wf_typed_peek(t))))) {
+    } else if (f->syntax == WF_TYPED_MENTION && wf_typed_names_person(t)) {
+        return wf_typed_take_person(t);
+    } else if (f->syntax == WF_TYPED_SERVICE) {
+        return wf_typed_take_name(t, WF_FIND_SERVICES);
+    } else if (f->syntax == WF_TYPED_SCHEDULE) {
+        return wf_typed_take_name(t, WF_FIND_SCHEDULES);
+    } else if (f->syntax == WF_TYPED_WORD) {
         return wf_typed_word(t);
     }
     t->rest += strlen(value);
@@ -100,7 +128,8 @@ bool wf_typed_fill(struct wf_typed *t)
         complete &= *value || f->optional;
     }
     t->command = c;
-    return complete && !*t->rest && !(c->pressed && t->chat == WF__CHANNEL__SLACK);
+    return complete && !*t->rest &&
+           !(c->pressed && wf_typed_has_forms(t) && !wf_typed_answers_which(t));
 }
 
 // Returns "type: snooze ALT-7 [30m]". The first word of a row's usage stands for the subject.
@@ -114,7 +143,6 @@ static const char *usage_of(const struct wf_typed *t, const char *subject)
 
 void wf_typed_refuse_usage(struct wf_typed *t, const char *subject)
 {
-    enum { WORD_SHOWN = 40 };
     struct wf_arena *a = t->op->arena;
 
     wf_typed_refuse(t, *t->rest ? wf_arena_printf(a, "\"%s\" is not understood. Instead, %s",
@@ -125,7 +153,7 @@ void wf_typed_refuse_usage(struct wf_typed *t, const char *subject)
 
 Wf__ChatForm *wf_typed_open_form(struct wf_typed *t, const char *subject, const char *title)
 {
-    if (*t->rest || t->chat != WF__CHANNEL__SLACK) {
+    if (*t->rest || !wf_typed_has_forms(t)) {
         wf_typed_refuse_usage(t, subject);
         return NULL;
     }
@@ -136,5 +164,22 @@ Wf__ChatForm *wf_typed_open_form(struct wf_typed *t, const char *subject, const 
     form->subject_title = title;
     for (size_t i = 0; i < t->command->n_values; i++)
         wf_typed_prefill(t, t->command->values[i]->name, t->command->values[i]->value);
+    return form;
+}
+
+Wf__ChatForm *wf_typed_offer_form(struct wf_typed *t, const char *subject, const char *text)
+{
+    struct wf_arena *a = t->op->arena;
+    const char *unread = "";
+
+    if (*t->rest && wf_typed_has_forms(t) && wf_has_schema(t->op, WF_SCHEMA_10)) {
+        unread = wf_arena_printf(a, "\"%s\" is not understood, so nothing was done yet.",
+                                 wf_arena_cut(a, wf_typed_peek(t), WORD_SHOWN));
+        wf_typed_say(t, "%s", unread);
+        t->rest += strlen(t->rest);
+    }
+    Wf__ChatForm *form = wf_typed_open_form(t, subject, "");
+    if (form)
+        form->text = wf_arena_printf(a, "%s%s%s", unread, *unread ? " " : "", text);
     return form;
 }

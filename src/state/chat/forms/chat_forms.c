@@ -70,7 +70,7 @@ const struct wf_chat_form wf_form_reassign = {"Reassign the alert", "Reassign", 
      .syntax = WF_TYPED_REST}}};
 
 const struct wf_chat_form wf_form_move = {"Move the alert", "Move", "service", true, {
-    {"service", "Service", WF_CHAT_ONE, .hint = "This service's escalation policy starts paging.", .syntax = WF_TYPED_WORD}}};
+    {"service", "Service", WF_CHAT_ONE, .hint = "This service's escalation policy starts paging.", .syntax = WF_TYPED_SERVICE}}};
 
 const struct wf_chat_form wf_form_alert_note = {"Add a note", "Add", "text", false, {
     {"text", "Note", WF_CHAT_TEXT, .syntax = WF_TYPED_REST}}};
@@ -94,8 +94,23 @@ const struct wf_chat_form wf_form_cover = {"Ask for cover", "Ask", "until", true
      .hint = "Leave it empty to ask everybody in the schedule."},
     {"reason", "Reason", WF_CHAT_LINE, .optional = true, .syntax = WF_TYPED_REST, .keyword = "because"}}};
 
+const struct wf_chat_form wf_form_swap = {"Swap shifts", "Ask", "theirs", true, {
+    {"from", "Your shift, from", WF_CHAT_TIME, .syntax = WF_TYPED_WORD, .keyword = "shift"},
+    {"until", "Until", WF_CHAT_TIME, .optional = false},
+    {"theirs", "The shift that you take in return", WF_CHAT_ONE, .hint = "Whoever has it is asked."},
+    {"reason", "Reason", WF_CHAT_LINE, .optional = true, .syntax = WF_TYPED_REST, .keyword = "because"}}};
+
+const struct wf_chat_form wf_form_away = {"Add time off", "Add", "until", true, {
+    {"from", "Away from", WF_CHAT_TIME, .optional = true, .hint = "Leave it empty if you are away from now on."},
+    {"until", "Back on", WF_CHAT_TIME, .optional = false},
+    {"for", .optional = true, .syntax = WF_TYPED_DURATION},
+    {"person", "Whom to ask for cover", WF_CHAT_PERSON, .optional = true, .syntax = WF_TYPED_MENTION,
+     .hint = "Leave it empty to ask everybody in each schedule."},
+    {"reason", "Reason", WF_CHAT_LINE, .optional = true, .hint = "Every user can read it.", .syntax = WF_TYPED_REST,
+     .keyword = "because"}}};
+
 const struct wf_chat_form wf_form_takeover = {"Take over on-call", "Take over", "for", true, {
-    {"schedule", "Schedule", WF_CHAT_ONE, .syntax = WF_TYPED_WORD},
+    {"schedule", "Schedule", WF_CHAT_ONE, .syntax = WF_TYPED_SCHEDULE},
     DURATION("From now on, you are paged instead of whoever is on call.")}};
 
 const struct wf_chat_form wf_form_handoff = {"Leave a handoff note", "Save", "text", true, {

@@ -11,6 +11,7 @@ extern const struct wf_chat_form wf_form_declare, wf_form_note, wf_form_sitrep, 
 extern const struct wf_chat_form wf_form_snooze, wf_form_reassign, wf_form_move, wf_form_alert_note,
     wf_form_silence, wf_form_alert_declare, wf_form_attach;
 // About shifts.
-extern const struct wf_chat_form wf_form_cover, wf_form_takeover, wf_form_handoff;
+extern const struct wf_chat_form wf_form_cover, wf_form_swap, wf_form_away, wf_form_takeover,
+    wf_form_handoff;
 
 #endif

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "domain/pager/delivery/channel.h"
 #include "proto/names.h"
 #include "state/chat/commands/chat_brief.h"
 #include "state/chat/commands/chat_verbs.h"
@@ -98,7 +99,7 @@ void wf_chat_complete_menus(struct wf_db *db, struct wf_arena *a, Wf__Delivery *
         return;
     if (m && shows_alert && *m->service && m->state != WF__ALERT_STATE__RESOLVED)
         wf_chat_alert_menu(db, a, card_of(a, d), m);
-    else if (is_leaving(p) && p->channel == WF__CHANNEL__SLACK)
+    else if (is_leaving(p) && wf_channel_of(p->channel)->page_buttons)
         wf_chat_note_button(a, card_of(a, d), p->facts->id);
     else if (wf_page_may_ask_for_cover(p))
         complete_cover_request(db, a, d);

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "domain/pager/delivery/chat_command.h"
+#include "query/chat/chat_status.h"
 #include "state/chat/forms/chat_fields.h"
 #include "state/chat/commands/chat_verbs.h"
 #include "state/core/machine.h"
@@ -389,6 +391,214 @@ static void an_incident_offers_what_its_rules_accept(void **state)
     assert_has(type("tia", "merge INC-2"), "commands INC-2");
 }
 
+// --- names --------------------------------------------------------------------------------------
+
+static void several_mentions_page_several_people(void **state)
+{
+    static const char *const lists[] = {
+        "<@Ut|tia> <@Uc|chris>", "<@Ut><@Uc>,", "<@Ut>\u00a0<@Uc>",       "<@Ut> and <@Uc> <@Ut>",
+        "@tia @chris",           "tia,chris",   "Tia, and Chris  Stolt:", "tia user:chris"};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
+        assert_string_equal(
+            type("sam", wf_arena_printf(&arena, "page %s the replica is gone", lists[i])),
+            "Responders are paged: the replica is gone\ntia is paged\nchris is paged");
+    assert_has(type("sam", "page <@Ut> <@Uc>"), "say whom and why");
+    assert_has(type("sam", "page tia, chirs help"),
+               "no person, team, schedule or service \"chirs\"");
+    assert_has(type("sam", "page tia chris help"), "Warning: Chris Stolt is NOT paged");
+    assert_has(type("sam", "page <@Ut> help, and ask <@Uc>"), "Warning: Chris Stolt is NOT paged");
+}
+
+static void things_are_found_by_the_names_that_are_shown(void **state)
+{
+    (void)state;
+    schedule("night", ",'display_name':'Night shift'", "1,2,1,3");
+    steps(STEP("tia", 600));
+    ok("ada", "update_policy",
+       "'policy':{'name':'p','display_name':'Shop hours'},'update_mask':'displayName'");
+    ok("ada", "create_service",
+       "'service':{'name':'db','display_name':'Online Shop','policy':'p'}");
+    ok("ada", "create_team",
+       "'team':{'name':'t1','display_name':'Core & Data','members':['chris']}");
+    assert_has(type("sam", "who online  shop"), "service Online Shop pages:\nStep 1: tia");
+    assert_has(type("sam", "who Shop hours"), "policy Shop hours pages:\nStep 1: tia");
+    assert_string_equal(type("sam", "who shift"), "On call in night: sam");
+    assert_has(type("sam", "who <@Uc>"), "Chris Stolt is on call in Night shift from");
+    assert_has(type("sam", "page “Online Shop” is down"), ": is down\ntia is paged");
+    assert_has(type("sam", "page all:Core & Data help"), "Core & Data is paged: Chris");
+    fire("a");
+    assert_has(type("tia", "move ALT-3 to Online Shop"), "ALT-3 db");
+    assert_has(type("tia", "reassign ALT-3 to Chris Stolt and Night shift"),
+               "chris is paged\nsam is paged");
+    assert_has(send("sam", "reassign ALT-3",
+                    ",'from_form':true,'values':[{'name':'person','value':'Ti A'}]"),
+               "there is no person \"Ti A\"");
+    assert_has(type("sam", "cover Night shift next @Chris Stolt"),
+               "asked Chris Stolt to cover Night shift");
+    press("sam", wf_arena_printf(&arena, "cover night shift %lld", (long long)(rig.began / 1000)));
+    assert_has(answer->form->text, "Your shift in Night shift.");
+    assert_null(strstr(answer->form->text, "not understood"));
+    assert_has(type("tia", "takeover night shift 30m"), "You are on call in Night shift");
+    assert_int_equal(declare(&rig.w, "sam", "Down"), WF_OK);
+    assert_has(type("sam", "offer comms to Chris Stolt"), "You have offered Chris Stolt");
+    assert_has(type("sam", "task @Chris Stolt Call the bank"), "for Chris Stolt: Call the bank");
+    assert_has(type("sam", "release team Core & Data behind ALT-3"), "no such alert waits");
+    assert_has(type("sam", "release web Online Shop behind ALT-3"), "no such alert waits");
+}
+
+static void an_ambiguous_name_asks(void **state)
+{
+    (void)state;
+    steps(STEP("tia", 600));
+    ok("ada", "create_service", "'service':{'name':'shop','display_name':'Shop','policy':'p'}");
+    ok("ada", "create_service", "'service':{'name':'shop-us','display_name':'Shop','policy':'p'}");
+    ok("ada", "create_service",
+       "'service':{'name':'edge','display_name':'Web cache','policy':'p'}");
+    assert_has(type("sam", "page <@Uc>, Shop is down"), "Which \"Shop\" do you mean?");
+    assert_true(answer->rejected);
+    assert_int_equal(recorded("is down"), 0);
+    assert_string_equal(answer->card->buttons[1]->command, "page <@Uc>, service:shop-us is down");
+    assert_has(press("sam", answer->card->buttons[1]->command), "chris is paged\ntia is paged");
+    assert_has(type("sam", "page shop is down"), "tia is paged"); // an exact ID
+    assert_has(type("sam", "page web cache is cold"), "• service:web for the service web");
+    assert_string_equal(answer->card->buttons[1]->command, "page service:web cache is cold");
+    assert_has(press("sam", answer->card->buttons[1]->command), ": cache is cold");
+    assert_has(type("sam", "who SHOP"), "Which \"SHOP\"");
+    fire("a");
+    type("tia", "move ALT-4 Shop");
+    assert_has(press("tia", answer->card->buttons[1]->command), "ALT-4 shop-us");
+    assert_has(
+        send("tia", "move ALT-4", ",'from_form':true,'values':[{'name':'service','value':'Shop'}]"),
+        "such as service:shop or service:shop-us");
+}
+
+static void a_report_asks_before_it_pages(void **state)
+{
+    (void)state;
+    steps(STEP("tia", 600));
+    ok("ada", "update_provider",
+       "'provider':{'name':'slack','report_service':'web'},'update_mask':'reportService'");
+    assert_has(type("sam", "report reliability"), "To page them, type: report now: reliability");
+    assert_int_equal(recorded("reliability"), 0);
+    const char *confirmation = answer->card->buttons[0]->command;
+    assert_has(press("sam", confirmation), "ALT-1");
+    assert_string_equal(alert(1)->signal->summary, "sam reports: reliability");
+    assert_has(press("sam", confirmation), "ALT-1");
+    assert_has(type("sam", "report now:"), "describe the problem");
+}
+
+static void a_visitors_repeated_request_reports_once(void **state)
+{
+    (void)state;
+    steps(STEP("tia", 600));
+    ok("ada", "update_provider",
+       "'provider':{'name':'slack','report_service':'web'},'update_mask':'reportService'");
+    for (int i = 0; i < 2; i++) {
+        ok(NULL, "chat",
+           "'provider':'slack','member':'UKIM','id':'same','text':'report now: no shop',"
+           "'sender':{'id':'UKIM','full':true,'name':'Kim'}");
+        if (i == 0)
+            act("tia", "resolve", 1);
+    }
+    assert_has(answered(), "has had its answer");
+    assert_int_equal(wf_db_int(&rig.w.s->db, 0, "SELECT count(*) FROM open_alerts", ""), 0);
+}
+
+static void own_alerts_are_labelled_watchfire(void **state)
+{
+    (void)state;
+    contact("ada", "NTFY", AFTER(0));
+    ok(NULL, "problems", "'lasting':[{'key':'problem/x','urgent':true,'summary':'Backups fail'}]");
+    assert_has(wf_state_with_open_alerts(rig.w.r, &arena, type("sam", "status"), NULL),
+               "ALT-1 Watchfire, ");
+    assert_has(type("sam", "ack 1"), "ALT-1 Watchfire, acknowledged by sam");
+}
+
+// --- swaps and time off -------------------------------------------------------------------------
+
+static wf_unix_ms hour(int n)
+{
+    return rig.began / 60000 * 60000 + n * 1000LL * HOUR;
+}
+
+// Types a command that ends with a period, which the API worker has read as those hours.
+static const char *type_with_period(const char *user, const char *words, int from, int until,
+                                    bool has_end)
+{
+    const struct wf_chat_period period = {hour(from), hour(until), has_end};
+    Wf__ChatValue **values = NULL;
+    size_t n = 0;
+
+    wf_chat_period_add(&arena, &values, &n, "then", strlen("then"), period);
+    return send(user, wf_arena_printf(&arena, "%s then", words),
+                wf_arena_printf(&arena, ",'values':[{'name':'%s','value':'%s'}]", values[0]->name,
+                                values[0]->value));
+}
+
+static void a_swap_trades_the_next_shifts_or_those_of_a_day(void **state)
+{
+    (void)state;
+    schedule("ops", "", "1,2,1,3");
+    assert_has(type("sam", "swap sam"), "cannot swap with yourself");
+    assert_has(type("sam", "swap Ricardo"),
+               "Ricardo has no shift in ops that begins in the next 100 days");
+    assert_has(type_with_period("sam", "swap @tia for", 5, 6, false),
+               "tia has no shift in ops from");
+    assert_has(type_with_period("sam", "swap @tia for", 3, 4, false),
+               "You have asked tia"); // running then
+    assert_has(press("sam", with_request("cancel")), "is cancelled");
+    assert_has(type("sam", "swap with <@Uc> because wedding"),
+               "You have asked Chris Stolt to take ops");
+    assert_has(press("chris", with_request("accept")), "In return, they take your shift");
+    until(4 * HOUR + 60);
+    assert_string_equal(type("sam", "who ops"), "On call in ops: chris");
+    until(6 * HOUR + 60);
+    assert_string_equal(type("sam", "who ops"), "On call in ops: sam");
+}
+
+static void the_form_of_a_swap_lists_the_colleagues_shifts(void **state)
+{
+    (void)state;
+    schedule("ops", "", "1,2,1,3");
+    const Wf__ChatHome *home = wf_state_chat_home(rig.w.r, &arena, "sam", rig.w.now);
+    press("sam", home->sections[1]->items[0]->card->buttons[1]->command); // of the running shift
+    const Wf__ChatForm *form = answer->form;
+    assert_int_equal(strtoll(form->values[1]->value, NULL, 10), hour(2) / 1000);
+    assert_int_equal(form->n_choices, 2);
+    assert_has(form->choices[1]->label, "Chris Stolt: ");
+    assert_has(form->choices[1]->label, " UTC to ");
+    const char *fields =
+        wf_arena_printf(&arena,
+                        ",'from_form':true,'values':[{'name':'from','value':'%s'},{'name':'until','"
+                        "value':'%s'},{'name':'theirs','value':'%s'}]",
+                        form->values[0]->value, form->values[1]->value, form->choices[0]->value);
+    assert_has(send("sam", "swap ops", fields), "You have asked tia to take ops");
+    assert_has(send("sam", "swap ops", ",'from_form':true"), "choose a shift in return");
+}
+
+static void time_off_asks_for_cover_and_warns_of_conflicts(void **state)
+{
+    (void)state;
+    schedule("ops", "", "1,2,1,3");
+    assert_has(type_with_period("chris", "away", 3, 6, true), "No new cover request was needed");
+    const char *others = with_request("cancel");
+    assert_has(type("sam", others), "refused");
+    assert_has(type("sam", "swap @chris"), "Warning: if it is accepted, Chris Stolt");
+    assert_has(type("tia", "away 5h Chris Stolt because ill"),
+               "You have asked Chris Stolt to cover these shifts");
+    assert_has(answer->text, "\n• ops from");
+    assert_has(answer->text, "Warning: if it is accepted, Chris Stolt");
+    const char *own = with_request("cancel");
+    assert_has(press("tia", own), "is deleted, with its open cover requests");
+    assert_has(press("tia", own), "already deleted");
+    assert_has(type_with_period("tia", "away", 6, 3, true),
+               "must end in the future, and after it starts");
+    type("tia", "away over Easter");
+    assert_has(answer->form->text, "\"over\" is not understood");
+}
+
 #define SLACK_TEST(name) cmocka_unit_test_setup_teardown(name, open_slack, close_slack)
 
 int main(void)
@@ -407,6 +617,15 @@ int main(void)
         SLACK_TEST(a_takeover_lasts_an_hour_and_warns_of_its_conflicts),
         SLACK_TEST(only_a_real_handoff_is_announced_and_only_in_chat),
         SLACK_TEST(the_home_tab_is_the_users_own),
+        SLACK_TEST(several_mentions_page_several_people),
+        SLACK_TEST(things_are_found_by_the_names_that_are_shown),
+        SLACK_TEST(an_ambiguous_name_asks),
+        SLACK_TEST(a_visitors_repeated_request_reports_once),
+        SLACK_TEST(a_report_asks_before_it_pages),
+        SLACK_TEST(a_swap_trades_the_next_shifts_or_those_of_a_day),
+        SLACK_TEST(the_form_of_a_swap_lists_the_colleagues_shifts),
+        SLACK_TEST(time_off_asks_for_cover_and_warns_of_conflicts),
+        SLACK_TEST(own_alerts_are_labelled_watchfire),
         SLACK_TEST(an_incident_offers_what_its_rules_accept),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
