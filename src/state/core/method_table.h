@@ -276,8 +276,8 @@
     WRITE(Schedule, OfferShift, RESPONDER, CHAT, OFFER_SHIFT, offer_shift, wf_shift_offer) \
     WRITE(Schedule, AcceptShift, RESPONDER, CHAT, ACCEPT_SHIFT, accept_shift, wf_shift_accept) \
     WRITE(Schedule, DeclineShift, RESPONDER, CHAT, DECLINE_SHIFT, decline_shift, wf_shift_decline) \
-    MAKE(Schedule, RequestTimeOff, RESPONDER, PLAIN, REQUEST_TIME_OFF, request_time_off, wf_time_off_request, wf_request_time_off) \
-    WRITE(Availability, DeleteTimeOff, RESPONDER, ENDS, DELETE_TIME_OFF, delete_time_off, wf_time_off_delete) \
+    MAKE(Schedule, RequestTimeOff, RESPONDER, CHAT, REQUEST_TIME_OFF, request_time_off, wf_time_off_request, wf_request_time_off) \
+    WRITE(Availability, DeleteTimeOff, RESPONDER, CHAT | ENDS, DELETE_TIME_OFF, delete_time_off, wf_time_off_delete) \
     LOOK(Availability, ListTimeOff, VIEWER, PROVISIONAL, wf_list_time_off, wf_query_time_off) \
     LOOK(Availability, ListConflicts, VIEWER, PROVISIONAL, wf_list_conflicts, wf_query_conflicts) \
     LOOK(Availability, ListCoverCandidates, VIEWER, PROVISIONAL, wf_list_cover_candidates, wf_query_cover_candidates) \
