@@ -40,11 +40,12 @@ static json_t *text_run(const struct wf_letter *l, const char *text, bool bold)
                      bold ? "bolder" : NULL);
 }
 
-// The link shows its own address.
+// The link shows its own address. A screen reader reads the title.
 static json_t *link_run(const struct wf_letter *l, const char *url)
 {
-    return json_pack("{ss ss ss s{ss ss}}", "type", "TextRun", "text", wf_teams_escape(l, url),
-                     "color", "accent", "selectAction", "type", "Action.OpenUrl", "url", url);
+    return json_pack("{ss ss ss s{ss ss ss}}", "type", "TextRun", "text", wf_teams_escape(l, url),
+                     "color", "accent", "selectAction", "type", "Action.OpenUrl", "title",
+                     wf_teams_escape(l, url), "url", url);
 }
 
 static bool leads_to_watchfire(const struct wf_letter *l, const char *url)
