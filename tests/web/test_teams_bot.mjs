@@ -63,7 +63,7 @@ await withServer(
     const name = new URL(page.url()).pathname.split('/')[2];
 
     step('the checks say what is missing');
-    await sees(page, 'Microsoft refuses the credentials');
+    await sees(page, 'enter its value, not its ID');
     for (const text of ['has not reached Watchfire', 'The app is in no team', 'Nobody is matched', '5 missing'])
       await sees(page, text);
     await look(page, 'teams-bot-missing');
@@ -105,12 +105,14 @@ await withServer(
     await look(page, 'teams-bot-ready');
     assert.equal(await finding('TEAMS_BOT_INCOMPLETE'), undefined);
     assert.match(await finding('PROVIDER_SECRET_EXPIRING'), /secret expires on 20/);
+    await press('Send test');
+    await sees(page, 'accepted the test message');
+    assert.match((await inTeams({ messages: '#pages' })).join(), /test/i);
     console.log(await cli('provider', 'setup', name));
 
     step('a matched person turns on pages, and gets a test');
     await goTo(page, '/me');
     await sees(page, 'Page me in Teams too');
-    await look(page, 'teams-bot-matched');
     await press('Page me in Teams too');
     await page.getByRole('button', { name: /^Test: Teams/ }).click();
     await until('the test', async () => (await inTeams({ messages: ricardo })).some((text) => /test/i.test(text)));
@@ -130,6 +132,8 @@ await withServer(
   },
   '--set',
   `pager.provider_ca=${bot.ca}`,
+  '--set',
+  'pager.provider_probe_seconds=2',
   '--http-listen',
   address,
   '--public-url',

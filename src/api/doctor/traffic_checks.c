@@ -100,7 +100,8 @@ static void report_channel(struct wf_diagnosis *d, const struct wf_streak *s)
     const char *failure = wf_state_chat_failure(d->reader, &d->arena, s->page);
     Wf__DoctorFinding *f =
         wf_doctor_add(d, WF_PROBLEM_CHAT_CHANNEL_FAILING, "",
-                      WF_DOCTOR_TEXT(d, "the chat channel %s refuses posts%s%s", s->name,
+                      WF_DOCTOR_TEXT(d, "the chat channel %s refuses posts%s%s",
+                                     wf_state_chat_room_name(d->reader, &d->arena, s->name),
                                      failure ? ": " : "", failure ? failure : ""),
                       NULL);
     f->cause = WF_DOCTOR_TEXT(d, "chat-channel/%s", s->name);

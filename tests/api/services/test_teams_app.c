@@ -97,9 +97,11 @@ static void the_credentials_follow_the_health_checks(void **state)
     syd.state = WF__SOUNDING_STATE__UNKNOWN;
     assert_string_equal(missing(URL), "");
     syd.state = WF__SOUNDING_STATE__FAILING;
-    assert_string_equal(missing(URL), "credentials: Server syd-1 cannot reach Microsoft");
-    fra.state = WF__SOUNDING_STATE__REFUSED;
-    assert_string_equal(missing(URL), "credentials: Microsoft refuses the credentials");
+    assert_string_equal(missing(URL), "credentials: Server syd-1 cannot log in at Microsoft");
+    fra.state = WF__SOUNDING_STATE__FAILING; // as after the first check of a wrong secret
+    assert_string_equal(missing(URL), "credentials: Microsoft has not accepted the credentials");
+    fra.state = syd.state = WF__SOUNDING_STATE__REFUSED;
+    assert_string_equal(missing(URL), "credentials: Microsoft has not accepted the credentials");
     bot.n_soundings = 0;
     assert_string_equal(missing(URL), "credentials: The credentials are not checked yet");
     provider.unprobed = true;

@@ -43,7 +43,7 @@ static Wf__SetupCheck *check_hostname(struct wf_arena *a, const Wf__Provider *p,
     if (!public_url)
         return result(a, false, "There is no public hostname", fix);
     if (!wf_callback_url_is_reachable(public_url, p->url) ||
-        (is_plain_http(public_url) && !is_plain_http(p->url)))
+        (is_plain_http(public_url) && !*p->url))
         return result(a, false, wf_arena_printf(a, "Microsoft cannot call %s", public_url), fix);
     return result(a, true, "There is a public hostname", "");
 }
@@ -55,26 +55,27 @@ static Wf__SetupCheck *check_credentials(struct wf_arena *a, const Wf__GetProvid
     for (size_t i = 0; i < bot->n_soundings; i++) {
         const Wf__Sounding *s = bot->soundings[i];
         accepted |= s->state == WF__SOUNDING_STATE__GOOD;
-        if (s->state == WF__SOUNDING_STATE__REFUSED ||
-            (s->state == WF__SOUNDING_STATE__FAILING && !failed))
+        if (s->state == WF__SOUNDING_STATE__REFUSED || s->state == WF__SOUNDING_STATE__FAILING)
             failed = s;
     }
     if (bot->no_secret)
         return result(a, false, "No client secret is stored", "Enter the bot's client secret.");
     if (bot->provider->disabled)
         return result(a, false, "The provider is disabled", "Enable it to check the credentials.");
-    if (failed && failed->state == WF__SOUNDING_STATE__REFUSED)
-        return result(a, false, "Microsoft refuses the credentials",
-                      wf_arena_printf(a, "The health check says: %s", failed->failure));
+    // A first refusal is recorded as FAILING, so only the text tells a wrong secret from a firewall.
     if (failed)
         return result(a, false,
-                      wf_arena_printf(a, "Server %s cannot reach Microsoft", failed->node),
-                      wf_arena_printf(a, "Check its firewall and proxy. The health check says: %s",
-                                      failed->failure));
+                      accepted
+                          ? wf_arena_printf(a, "Server %s cannot log in at Microsoft", failed->node)
+                          : "Microsoft has not accepted the credentials",
+                      wf_arena_printf(a, "The health check says: %s", failed->failure));
     if (bot->provider->unprobed && bot->condition->succeeded_at && !bot->condition->failing)
         accepted = true;
+    const char *expiry = bot->provider->secret_expires_on;
     if (accepted)
-        return result(a, true, "Microsoft accepts the credentials", "");
+        return result(a, true, "Microsoft accepts the credentials",
+                      *expiry ? wf_arena_printf(a, "The secret expires on %s.", expiry)
+                              : "Enter the secret's expiry date to be warned in time.");
     return result(a, false, "The credentials are not checked yet",
                   bot->provider->unprobed ? "Health checks are off, so send a test."
                                           : "The servers check them within a minute.");

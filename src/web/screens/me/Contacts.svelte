@@ -17,7 +17,7 @@
   import { param } from '../../shell/router.svelte';
   import { me, myName, nameOf } from '../../shell/who.svelte';
   import { accountOf, changesAccounts, getsUrgentAlerts } from '../people/accounts';
-  import { availableChannels, channelIcon, channelName, contacts, describeRules } from './channels';
+  import { availableChannels, channelIcon, channelName, contacts, describeRules, shownAddress } from './channels';
   import Device from './Device.svelte';
   import { canRingMuted, type Phone } from './phones';
   import Proposals from './Proposals.svelte';
@@ -90,7 +90,7 @@
 </script>
 
 {#snippet action(label: string, contact: Contact, onclick: () => unknown)}
-  <button class="compact" aria-label="{label}: {channelName(contact.channel)} {contact.address}" {onclick}>
+  <button class="compact" aria-label="{label}: {channelName(contact.channel)} {shownAddress(contact)}" {onclick}>
     {label}
   </button>
 {/snippet}
@@ -115,8 +115,8 @@
           <span class="tile"><Icon name={channelIcon(contact.channel)} /></span>
           <div class="grow">
             <p>
-              <b>{channelName(contact.channel)}</b> <bdi>{contact.address}</bdi>{#if contact.id === thisDevice?.id},
-                this device{/if}
+              <b>{channelName(contact.channel)}</b>
+              <bdi>{shownAddress(contact)}</bdi>{#if contact.id === thisDevice?.id}, this device{/if}
             </p>
             {#if !contact.verified}<span class="badge warn">Not verified</span>
             {:else if contact.disabled}<span class="badge fire">Disabled</span>
@@ -224,7 +224,7 @@
       {/await}
     {:else if dialog.action === 'adopt'}
       <Dialog
-        title="Reactivate {contact.address}?"
+        title="Reactivate {shownAddress(contact)}?"
         verb="Reactivate"
         submit={() => client(AccessService).adoptGrants({ ids: [contact.id] })}
         onclose={close}
@@ -236,7 +236,7 @@
       </Dialog>
     {:else}
       <Dialog
-        title="Delete {contact.address}?"
+        title="Delete {shownAddress(contact)}?"
         verb="Delete contact method"
         danger
         submit={() => contacts.deleteContact({ contactId: contact.id })}

@@ -32,6 +32,10 @@ const icons: Record<string, IconName> = {
 export const channelName = (channel: Channel) => names[Channel[channel]] ?? word(Channel[channel] ?? 'OTHER');
 export const channelIcon = (channel: Channel) => icons[Channel[channel]] ?? 'sms';
 
+// A member ID of Teams has about 90 characters, which mean nothing to its owner.
+export const shownAddress = ({ channel, address }: Contact): string =>
+  channel === Channel.TEAMS_BOT ? `${address.slice(0, 10)}…` : address;
+
 // The channels that have an enabled provider, each with the description of its addresses.
 export const availableChannels = query(async () => {
   const service = client(ProviderService);

@@ -57,7 +57,7 @@
       <li>
         Upload the app package in the {@render link('https://admin.teams.microsoft.com', 'Teams admin center')}, under
         <b>Teams apps &gt; Manage apps</b>.
-        <div><button type="button" onclick={savePackage}><Icon name="down" />Download app package</button></div>
+        <div><button type="button" onclick={savePackage}>Download app package</button></div>
       </li>
       <li>In Teams, find Watchfire under <b>Apps</b>, and add it to each team whose members are on call.</li>
       <li>Enter the <b>Channel for all alerts</b> in this form.</li>

@@ -45,8 +45,11 @@
     <form class="body stack tight" {onsubmit}>
       {#if !kind?.testWithoutAddress}
         <label class="field">
-          <span>Send to</span><input placeholder={channel?.addressExample} bind:value={address} />
-          <small>{channel?.addressLabel}. Leave empty to use your own contact method.</small>
+          <span>Send to</span><input
+            placeholder={teamsBot ? 'Team/Channel' : channel?.addressExample}
+            bind:value={address}
+          />
+          <small>{teamsBot ? 'A channel' : channel?.addressLabel}. Leave empty to use your own contact method.</small>
         </label>
       {/if}
       <div>
