@@ -58,8 +58,8 @@ def violations(card):
             yield "Action.Execute needs a card of version 1.5"
         if kind == "Action.Submit":
             yield "the mock has no Action.Submit"
-        if kind.startswith("Action.") and not o.get("title"):
-            yield "an action has no title"
+        if not all(action.get("title") for action in o.get("actions", [])):
+            yield "a button has no title: %s" % o
         if kind == "Action.OpenUrl" and not re.match(r"https?://\S+$", o.get("url", "")):
             yield "a link has no web address: %s" % o
         if sum(action.get("mode") != "secondary" for action in o.get("actions", [])) > MOST_PRIMARY_ACTIONS:

@@ -63,9 +63,9 @@ class ChatCluster(Pager):
         print("$ watchfire %s\n%s" % (line, out), end="", flush=True)
         return out
 
-    def service(self, name, step):
-        """Creates a service whose policy has that one step, and returns its integration key."""
-        self.wf("policy create %s --step '%s 1h'" % (name, step))
+    def service(self, name, user):
+        """Creates a service that pages that user, and returns its integration key."""
+        self.call("PolicyService/CreatePolicy", policy=dict(name=name, steps=[dict(users=[user], wait="3600s")]))
         self.call("ServiceService/CreateService", service=dict(name=name, policy=name))
-        self.call("ServiceService/CreateRoutingKey", service=name, secret=name.ljust(32, "0"))
-        return name.ljust(32, "0")
+        self.call("ServiceService/CreateRoutingKey", service=name, secret=name.ljust(32, "x"))
+        return name.ljust(32, "x")

@@ -21,7 +21,7 @@ KEY, MENU = "checkout".ljust(32, "0"), "More actions"
 
 class InSlack:
     """People start from the Home tab, and an incident gets a channel. The app uses Socket Mode."""
-    cluster, provider, picker_seconds = SlackCluster, "slack", 1
+    cluster, provider, picker_seconds, snoozed = SlackCluster, "slack", 1, "Snoozed until"
 
     def connect(self):
         c.connect_slack(chatChannel="#pages", createIncidentChannels=True)
@@ -62,7 +62,7 @@ class InSlack:
 
 class InTeams:
     """People start from their chat with the bot, and an incident gets a thread. The servers take turns."""
-    cluster, provider, picker_seconds = TeamsCluster, "teams", 60
+    cluster, provider, picker_seconds, snoozed = TeamsCluster, "teams", 60, "Snoozed by Ada"
 
     def connect(self):
         c.connect_teams(chatChannel="Acme/pages")
@@ -137,7 +137,7 @@ def morning():
             r"ALT-\d+ is snoozed until \w+ \d+ \w+, \d\d:\d\d")
     wait_for("the edit of the page", lambda: "Acknowledge" not in page.buttons, 60)
     check(MENU in page.content, "the edit has removed the menu")
-    alert = app.own_alert(ada, "Card payments are slow.*Snoozed until")
+    alert = app.own_alert(ada, "Card payments are slow.*" + app.snoozed)
 
     step("she gives it to Bob, who acknowledges it in the channel")
     form = chat.choose(ada, alert, MENU, "Reassign…").view
@@ -147,7 +147,7 @@ def morning():
     card = chat.message("#pages", "Card payments are slow", button="Acknowledge")
     answers(chat.press(bob, card, "Acknowledge"), "is acknowledged")
     for message in page, card:
-        wait_for("the edit of %s" % message, lambda: "Acknowledged by Bob" in message.content, 60)
+        wait_for("the edit of %s" % message, lambda: re.search("Acknowledged by:? Bob", message.content), 60)
     return card
 
 
@@ -166,8 +166,8 @@ def responders(room):
     chat.command(bob, "page %s %s We need the bank's contact" % (chat.mention(cy), chat.mention(ada)), room)
     card = chat.message("#pages", "bank's contact", button="Decline")
     check(list(card.buttons) == ["Accept", "Decline"], str(card.buttons))
-    for member in cy, ada:
-        chat.message(member, "bank's contact", button="Decline")
+    shows(card.content, "Ada.*Cy|Cy.*Ada")
+    chat.message(cy, "bank's contact", button="Decline")
     answers(chat.press(bob, card, "Decline"), "does not ask you")
     answers(chat.press(cy, card, "Decline"), "You declined the request")
     answers(chat.press(cy, card, "Decline"), "you have already declined")

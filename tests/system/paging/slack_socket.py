@@ -45,7 +45,7 @@ with Cluster(probe_seconds=2) as c:
 
     step("the CLI and the manual have the same manifest; every node connects and answers")
     c.connect_slack(chatChannel="#pages")
-    printed = [json.loads(block[2]) for block in blocks(ROOT / "docs/guides/chat.md") if block[1] == "json"]
+    printed = [json.loads(block[2]) for block in blocks(ROOT / "docs/spec/chat-setup.md") if block[1] == "json"]
     check(printed == [json.loads(c.wf("provider slack-manifest"))] == [slack.manifest], "the manifests differ")
     ada, bob, eve = [c.responder(user) for user in ("ada", "bob", "eve")]
     check(all(answers(node.name) for node in c.nodes), "a node does not answer")
