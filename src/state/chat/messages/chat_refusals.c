@@ -5,6 +5,7 @@
 
 #include "domain/pager/delivery/channel.h"
 #include "domain/pager/delivery/chat_post.h"
+#include "state/chat/messages/chat_places.h"
 #include "state/core/db/rows.h"
 #include "state/core/private_texts.h"
 #include "state/core/queries/reader.h"
@@ -136,4 +137,17 @@ const char *wf_state_chat_failure(struct wf_state_reader *r, struct wf_arena *a,
     bool found = wf_reader_finish(r, WF_OK, NULL) == WF_OK && p && p->n_attempts > 0;
 
     return found ? p->attempts[p->n_attempts - 1]->detail : NULL;
+}
+
+const char *wf_state_chat_room_name(struct wf_state_reader *r, struct wf_arena *a, const char *room)
+{
+    const char *name = room;
+
+    WF_EACH_CHAT (chat) {
+        const char *prefix = wf_room_prefix(chat);
+        if (strncmp(room, prefix, strlen(prefix)) == 0)
+            name = wf_arena_printf(a, "%s%s", prefix,
+                                   wf_chat_channel_name(r->db, a, chat, room + strlen(prefix)));
+    }
+    return wf_reader_finish(r, WF_OK, NULL) == WF_OK ? name : room;
 }

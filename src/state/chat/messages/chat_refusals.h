@@ -14,5 +14,8 @@ bool wf_chat_spares_provider(const struct wf_op *op, const Wf__Page *p, Wf__Outc
 
 // Returns why the last attempt of a page failed, or NULL if the page is no longer stored.
 const char *wf_state_chat_failure(struct wf_state_reader *r, struct wf_arena *a, int64_t page);
+// Returns the room as a setting would name it, such as "teams-bot:Ops/Alerts" in place of the channel's ID.
+const char *wf_state_chat_room_name(struct wf_state_reader *r, struct wf_arena *a,
+                                    const char *room);
 
 #endif

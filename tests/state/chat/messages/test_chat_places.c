@@ -7,6 +7,7 @@
 #include "proto/time.h"
 #include "state/chat/messages/chat_matches.h"
 #include "state/chat/messages/chat_places.h"
+#include "state/chat/messages/chat_refusals.h"
 
 #define BOT WF__CHANNEL__TEAMS_BOT
 
@@ -61,6 +62,9 @@ CASE(a_channel_is_found_by_its_name_in_any_case)
     assert_string_equal(id_of("Ops"), "19:ops");
     assert_string_equal(id_of("Ops/General"), "19:ops");
     assert_string_equal(id_of("Ops/Other"), "Ops/Other");
+    assert_string_equal(wf_state_chat_room_name(rig.w.r, &arena, "teams-bot:19:alerts"),
+                        "teams-bot:Ops/Alerts");
+    assert_string_equal(wf_state_chat_room_name(rig.w.r, &arena, "slack:#ops"), "slack:#ops");
     assert_true(
         wf_chat_channel_is(&rig.w.s->db, &arena, BOT, "Ops/Alerts", "19:alerts;messageid=7"));
     assert_false(wf_chat_channel_is(&rig.w.s->db, &arena, BOT, "Ops/Alerts", "19:inc"));
