@@ -75,8 +75,9 @@ def keys():
         answers(teams.command(ada, "status", via=node), "INC-1")
 
     step("a server that cannot reach Microsoft keeps its keys")
-    c.monitor(key, "disk full")
+    c.monitor(c.service("web", "ada"), "disk full")
     page, node = teams.message(ada, "disk full", button="Acknowledge"), c.nodes[0]
+    c.rest()
     teams.cut_off.add(node.name)
     answers(teams.press(ada, page, "Acknowledge", via=node), "is acknowledged")
     teams.cut_off.clear()
@@ -84,8 +85,9 @@ def keys():
 
 def slow_requests():
     step("a press is answered in time while its sender is looked up, and the result follows")
-    c.monitor(key, "queue stuck")
+    c.monitor(c.service("db", "bob"), "queue stuck")
     card, node = teams.message("#pages", "queue stuck", button="Acknowledge"), c.nodes[1]
+    c.rest()
     newcomer = teams.add_user("Newcomer")
     teams.cut_off.add(node.name)
     reply = teams.press(newcomer, card, "Acknowledge", via=node)
@@ -94,16 +96,16 @@ def slow_requests():
     answers(reply, "Nothing was done")
 
     step("a press is answered in time while the other servers stand still, and counts")
-    page, leader = teams.message(ada, "queue stuck", button="Acknowledge"), c.leader()
+    page, leader = teams.message(bob, "queue stuck", button="Acknowledge"), c.leader()
     for other in c.others(leader):
         other.process.freeze()
     try:
-        reply = teams.press(ada, page, "Acknowledge", via=leader)
+        reply = teams.press(bob, page, "Acknowledge", via=leader)
     finally:
         for other in c.others(leader):
             other.process.send(signal.SIGCONT)
     answers(reply, "acknowledged")
-    wait_for("the edit", lambda: "Acknowledged by Ada" in card.content, 120)
+    wait_for("the edit", lambda: "Acknowledged by Bob" in page.content, 120)
 
 
 with TeamsCluster() as c:
@@ -111,7 +113,6 @@ with TeamsCluster() as c:
     teams = c.teams
     c.connect_teams(chatChannel="Acme/pages")
     ada, bob = c.responders(dict(ada="Ada", bob="Bob"))
-    key = c.service("web", "ada")
     first_command()
     forms()
     undeliverable_replies()
