@@ -38,8 +38,8 @@ def set_up():
     members = [c.responder(name.split()[0].lower(), name) for name in ("Ada Lovelace", "Bob Kahn", "Cy Young")]
     c.wf("schedule create night --display-name 'Night shift' -u ada,bob,cy --every week --timezone Asia/Tokyo "
          "--start {:%Y-%m-%dT%H:%M}".format(day(-1, 9)))
-    c.service("web", "schedule:night")
-    c.wf("service update web --display-name 'Online Shop'")
+    c.wf("policy create web --step 'schedule:night 1h'")
+    c.wf("service create web --policy web --display-name 'Online Shop'")
     return members
 
 
@@ -49,7 +49,7 @@ def names():
     says(bob, "who Cy Young", "Cy Young is on call in Night shift from " + shown(13, 9))
     c.wf("team create shop --display-name 'Online Shop' --member cy")
     question = says(bob, "page Online Shop the cart is empty", 'Which "Online Shop" do you mean')
-    answers(chat.press(bob, question.message, "service:web"), "the cart is empty\nAda Lovelace is paged")
+    answers(chat.press(bob, question.message, "service:web"), r"the cart is empty\sAda Lovelace is paged")
     chat.message(ada, "the cart is empty")
 
     step("a report pages only after its confirmation")

@@ -474,6 +474,21 @@ static void an_ambiguous_name_asks(void **state)
         "such as service:shop or service:shop-us");
 }
 
+// In Teams, the reply is a direct message, so its buttons are pressed outside the incident's thread.
+static void a_repeated_command_names_the_channels_incident(void **state)
+{
+    (void)state;
+    ok("ada", "update_provider",
+       "'provider':{'name':'slack','incident_channels':['CWAR']},'update_mask':'incidentChannels'");
+    ok("ada", "create_team", "'team':{'name':'web','members':['tia']}");
+    assert_int_equal(declare(&rig.w, "sam", "Down"), WF_OK);
+    send("sam", "page web help", ",'channel_id':'CWAR'");
+    assert_string_equal(answer->card->buttons[0]->command, "page INC-1 team:web help");
+    assert_has(press("sam", answer->card->buttons[0]->command), "INC-1");
+    send("sam", "page INC-1 web help", ",'channel_id':'CWAR'");
+    assert_string_equal(answer->card->buttons[0]->command, "page INC-1 team:web help");
+}
+
 static void a_report_asks_before_it_pages(void **state)
 {
     (void)state;
@@ -621,6 +636,7 @@ int main(void)
         SLACK_TEST(things_are_found_by_the_names_that_are_shown),
         SLACK_TEST(an_ambiguous_name_asks),
         SLACK_TEST(a_visitors_repeated_request_reports_once),
+        SLACK_TEST(a_repeated_command_names_the_channels_incident),
         SLACK_TEST(a_report_asks_before_it_pages),
         SLACK_TEST(a_swap_trades_the_next_shifts_or_those_of_a_day),
         SLACK_TEST(the_form_of_a_swap_lists_the_colleagues_shifts),
