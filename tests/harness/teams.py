@@ -136,9 +136,10 @@ class Teams(Identity, Interactions, ProxiedMock):
 
     # --- the connector API ---
 
-    def fail(self, operation, status, code="ServiceError", times=1, headers=None):
-        """The next calls of an operation of ROUTES get that error. times=0 ends the failures."""
-        self._faults[operation] = [ApiError(status, code, headers)] * times
+    def fail(self, operation, status, code="ServiceError", times=1, headers=None, where=None):
+        """The next calls of an operation of ROUTES get that error; with `where`, only those for that conversation.
+        times=0 ends the failures."""
+        self._faults[operation, where and self.channel(where).id] = [ApiError(status, code, headers)] * times
 
     async def _on_call(self, request):
         path = re.sub("^/(teams|emea/%s)/v3/" % TENANT, "", request.path)
@@ -148,8 +149,9 @@ class Teams(Identity, Interactions, ProxiedMock):
             self.problems.append("the mock has no %s %s" % (request.method, request.path))
             raise web.HTTPNotFound()
         (operation, ids), node, text = routes[0], self._node_of(request), await request.text()
+        target = ids[0] if ids else None
         try:
-            self._admit(request, operation)
+            self._admit(request, operation, target)
             body = json.loads(text) if request.method != "GET" else None
             call = types.SimpleNamespace(body=body, query=request.query, node=node)
             response = web.json_response(getattr(self, "_api_" + operation)(call, *ids),
@@ -159,17 +161,17 @@ class Teams(Identity, Interactions, ProxiedMock):
         except (KeyError, TypeError, ValueError) as error:
             self.problems.append("%s is malformed (%r): %s" % (operation, error, text))
             response = web.json_response(ApiError(400, "BadArgument").body, status=400)
-        self.calls.append(Call(operation, ids[0] if ids else None, node, response.status, time.monotonic()))
+        self.calls.append(Call(operation, target, node, response.status, time.monotonic()))
         return response
 
-    def _admit(self, request, operation):
+    def _admit(self, request, operation, target):
         if not self._is_authorized(request):
             raise ApiError(401, "Unauthorized")
         self._require(request.method == "GET" or request.content_type == "application/json", "a body is not JSON")
         if self.disabled_by_admin:
             raise ApiError(403, "BotDisabledByAdmin")
-        if self._faults[operation]:
-            raise self._faults[operation].pop()
+        if faults := self._faults[operation, target] or self._faults[operation, None]:
+            raise faults.pop()
 
     def _require(self, condition, problem, status=400, code="BadArgument"):
         if not condition:

@@ -132,7 +132,7 @@ def service_urls():
                 refused(dict(activity, serviceUrl=url), 401, url + " in the body alone", token=teams.token())
 
         step("a redirect is not followed")
-        teams.fail("send", 307, headers=dict(Location=foreign.service_url + "v3/conversations/a:1/activities"))
+        teams.fail("send", 307, headers=dict(Location=foreign.url + "/v3/conversations/a:1/activities"), where=ada)
         teams.command(ada, "who", ada)
         wait_for("the redirect", lambda: any(call.status == 307 for call in teams.calls), 60)
         c.monitor(c.service("queue", "cy"), "queue stuck")
