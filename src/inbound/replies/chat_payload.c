@@ -26,7 +26,8 @@ const char *wf_payload_text(struct wf_arena *a, const json_t *object, const char
 
 const char *wf_payload_name(struct wf_arena *a, const json_t *object, const char *name)
 {
-    return wf_arena_cut(a, wf_payload_text(a, object, name), WF_CONTACT_ADDRESS_MAX);
+    const char *s = json_string_value(json_object_get(object, name));
+    return wf_arena_cut(a, s ? s : "", WF_CONTACT_ADDRESS_MAX);
 }
 
 bool wf_consists_of(const char *s, const char *characters)

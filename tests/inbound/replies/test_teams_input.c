@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits.h"
 #include "check.h"
 #include "domain/pager/delivery/chat_command.h"
 #include "inbound/replies/chat_input.h"
@@ -279,6 +280,22 @@ static void an_activity_has_one_tenant(void **state)
     assert_int_equal(wf_teams_envelope_read(&envelope, &arena, "", NULL), WF_INVALID_ARGUMENT);
 }
 
+// Each of these inputs has the same name once it is cut, and so refers to the one long date.
+static void a_long_value_is_not_copied_for_each_input(void **state)
+{
+    enum { INPUTS = 200, DATE_BYTES = 100000, MEMORY_MAX = 20 * DATE_BYTES };
+    const char *name = wf_arena_printf(&arena, "%0*d", WF_NAME_MAX, 0), *inputs = "";
+
+    (void)state;
+    for (int i = 0; i < INPUTS; i++)
+        inputs = wf_arena_printf(&arena, "%s,'date.%s%d':''", inputs, name, i);
+    const char *data = wf_arena_printf(&arena, "'form':'away','card':'1','date.%s':'%0*d'%s", name,
+                                       DATE_BYTES, 0, inputs);
+    size_t before = arena.total;
+    assert_int_equal(press("form", data), WF_OK);
+    assert_true(arena.total - before < MEMORY_MAX);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -288,6 +305,7 @@ int main(void)
         cmocka_unit_test(the_id_is_the_activitys_in_its_conversation),
         cmocka_unit_test(buttons_are_answers_or_commands),
         cmocka_unit_test(a_form_gives_its_values_and_local_times),
+        cmocka_unit_test(a_long_value_is_not_copied_for_each_input),
         cmocka_unit_test(a_form_is_a_card_with_inputs),
         cmocka_unit_test(activities_tell_where_the_bot_is),
         cmocka_unit_test(an_activity_has_one_tenant),
