@@ -263,6 +263,63 @@ CASE(a_question_is_closed_for_the_commander_who_got_it)
     expect_in(all, "29:sam post: " ASKED);
 }
 
+// --- the upgrade ---
+
+static void expect_slack_channel(uint64_t incident, const struct wf_incident_channel *wanted)
+{
+    struct wf_db *db = &rig.w.s->db;
+    struct wf_incident_channel own;
+    struct wf_arena arena;
+
+    wf_arena_init_sure(&arena);
+    assert_false(wf_incident_channel_read(db, &arena, WF__CHANNEL__TEAMS_BOT, incident, &own));
+    assert_true(wf_incident_channel_read(db, &arena, WF__CHANNEL__SLACK, incident, &own));
+    assert_string_equal(own.id, wanted->id);
+    assert_string_equal(own.provider, wanted->provider);
+    assert_string_equal(own.brief, wanted->brief);
+    wf_arena_free(&arena);
+}
+
+static void incidents_keep_their_slack_channels_in_the_migration(void **state)
+{
+    int newest = world_schema;
+    struct wf_incident_channel created;
+    struct wf_arena arena;
+
+    world_schema = 9;
+    rig_open(state);
+    world_schema = newest;
+    wf_arena_init_sure(&arena);
+    connect_slack(",'create_incident_channels':true");
+    declare_down();
+    drain("");
+    assert_true(wf_incident_channel_read(&rig.w.s->db, &arena, WF__CHANNEL__SLACK, 1, &created));
+    assert_true(*created.id && *created.brief);
+    ok("ricardo", "declare_incident", "'title':'Other','severity':3"); // has no channel yet
+
+    // The bot's tables do not exist yet.
+    assert_int_not_equal(ask("ada", "create_provider",
+                             "'provider':{'name':'bot','channel':'CHANNEL_TEAMS_BOT'," TEAMS_IDS
+                             "}"),
+                         WF_OK);
+    assert_int_not_equal(ask(NULL, "chat_places", "'provider':'slack','places':[" OPS "]"), WF_OK);
+
+    ok(NULL, "migrate", "'schema':10");
+    expect_slack_channel(1, &created);
+    expect_slack_channel(2, &(struct wf_incident_channel){"", "slack", ""});
+    assert_int_equal(wf_incident_of_channel(&rig.w.s->db, created.id), 1);
+
+    connect_teams(GENERAL);
+    ok("ricardo", "add_task", "'incident_id':'INC-1','title':'Restart it'");
+    until(60);
+    const char *all = all_with("");
+    expect_in(all, "INC-2 create inc-2-other");
+    expect_in(all, wf_arena_printf(&arena, "%s Ricardo", created.id));
+    assert_null(strstr(all, " create INC-1"));
+    wf_arena_free(&arena);
+    rig_close(state);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -279,6 +336,7 @@ int main(void)
         PAGING_TEST(an_incident_leaves_a_deleted_thread),
         PAGING_TEST(a_private_incident_reaches_no_channel_and_asks_nothing),
         PAGING_TEST(a_question_is_closed_for_the_commander_who_got_it),
+        cmocka_unit_test(incidents_keep_their_slack_channels_in_the_migration),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
