@@ -246,13 +246,14 @@ static size_t find_unlisted(struct wf_db *db, struct wf_arena *a, const Wf__Chat
 
 // --- writing ---
 
-// Gives the team's channels their current names, unless a channel of another team has had that name first.
+// Gives the team's channels their current names, unless another team has had the team's name or a channel's first.
 static void bind_names(struct wf_op *op, const char *provider, const char *team)
 {
     struct wf_db *db = &op->s->db;
     const char *name = name_of(db, op->arena, provider, TEAM, team);
 
-    if (!name || !*name)
+    if (!name || !wf_db_int(db, 0, "SELECT id = ? FROM chat_names WHERE name = ? AND provider = ?",
+                            "sss", team, name, provider))
         return;
     wf_db_run(db,
               "INSERT INTO chat_names SELECT ?3 || '/' || name, provider, id FROM chat_places"
@@ -260,7 +261,6 @@ static void bind_names(struct wf_op *op, const char *provider, const char *team)
               " ORDER BY id ON CONFLICT DO UPDATE SET id = excluded.id WHERE ?2 = (SELECT team"
               " FROM chat_places p WHERE p.provider = ?1 AND kind = 2 AND p.id = chat_names.id)",
               "sss", provider, team, name);
-    wf_db_run(db, "INSERT OR IGNORE INTO chat_names VALUES(?, ?, ?)", "sss", name, provider, team);
 }
 
 static void store_place(struct wf_db *db, const char *provider, int64_t kind, const char *id,
@@ -293,14 +293,19 @@ static const char *change_place(struct wf_op *op, const char *provider, const Wf
 {
     struct wf_db *db = &op->s->db;
     const char *team = place->kind == WF__CHAT_PLACE_KIND__CHANNEL ? place->team : "";
+    const char *name = clean_name(op->arena, place);
 
     if (place->removed) {
         remove_place(db, provider, place->kind, place->id);
         return NULL;
     }
-    store_place(db, provider, place->kind, place->id, team, clean_name(op->arena, place));
+    store_place(db, provider, place->kind, place->id, team, name);
     if (place->kind != WF__CHAT_PLACE_KIND__TEAM)
         return *team ? team : NULL;
+    // Only now, so that a namesake does not inherit the posts while the first team reinstalls the app.
+    if (*name)
+        wf_db_run(db, "INSERT OR IGNORE INTO chat_names VALUES(?, ?, ?)", "sss", name, provider,
+                  place->id);
     if (!name_of(db, op->arena, provider, CHANNEL, place->id))
         store_place(db, provider, CHANNEL, place->id, place->id, GENERAL);
     return place->id;

@@ -93,6 +93,25 @@ CASE(another_team_cannot_take_a_name_or_an_id)
     assert_string_equal(id_of("Ops/Alerts"), "Ops/Alerts");
 }
 
+CASE(a_namesake_gets_no_posts_while_the_first_team_reinstalls_the_app)
+{
+    connect_teams("");
+    report_places(TEAM("19:copy", "Ops") "," CHANNEL("19:a", "Alerts", "19:copy") "," CHANNEL(
+        "19:b", "Planned", "19:copy"));
+    assert_string_equal(id_of("Ops/Planned"), "Ops/Planned");
+    report_places("{'kind':1,'id':'19:ops','removed':true}");
+    report_places(TEAM("19:copy", "Ops") "," CHANNEL("19:c", "Other", "19:copy"));
+    assert_string_equal(id_of("Ops/Alerts"), "Ops/Alerts");
+    report_places(OPS);
+    assert_string_equal(id_of("Ops/Alerts"), "19:alerts");
+
+    // A successor gets the name when the app is added to it.
+    report_places(
+        "{'kind':1,'id':'19:ops','removed':true},{'kind':1,'id':'19:copy','removed':true}");
+    report_places(TEAM("19:copy", "Ops") "," CHANNEL("19:a", "Alerts", "19:copy"));
+    assert_string_equal(id_of("Ops/Alerts"), "19:a");
+}
+
 CASE(only_a_change_is_proposed_and_a_listing_deletes_channels)
 {
     Wf__ChatPlacesCommand c = WF__CHAT_PLACES_COMMAND__INIT;
@@ -222,6 +241,7 @@ int main(void)
         PAGING_TEST(a_channel_is_found_by_its_name_in_any_case),
         PAGING_TEST(a_rename_breaks_no_setting_until_the_team_uses_the_name_again),
         PAGING_TEST(another_team_cannot_take_a_name_or_an_id),
+        PAGING_TEST(a_namesake_gets_no_posts_while_the_first_team_reinstalls_the_app),
         PAGING_TEST(only_a_change_is_proposed_and_a_listing_deletes_channels),
         PAGING_TEST(the_condition_says_what_is_missing_and_another_bot_starts_again),
         PAGING_TEST(a_member_is_matched_and_a_guest_is_not),
