@@ -276,8 +276,8 @@
     WRITE(Schedule, OfferShift, RESPONDER, CHAT, OFFER_SHIFT, offer_shift, wf_shift_offer) \
     WRITE(Schedule, AcceptShift, RESPONDER, CHAT, ACCEPT_SHIFT, accept_shift, wf_shift_accept) \
     WRITE(Schedule, DeclineShift, RESPONDER, CHAT, DECLINE_SHIFT, decline_shift, wf_shift_decline) \
-    MAKE(Schedule, RequestTimeOff, RESPONDER, PLAIN, REQUEST_TIME_OFF, request_time_off, wf_time_off_request, wf_request_time_off) \
-    WRITE(Availability, DeleteTimeOff, RESPONDER, ENDS, DELETE_TIME_OFF, delete_time_off, wf_time_off_delete) \
+    MAKE(Schedule, RequestTimeOff, RESPONDER, CHAT, REQUEST_TIME_OFF, request_time_off, wf_time_off_request, wf_request_time_off) \
+    WRITE(Availability, DeleteTimeOff, RESPONDER, CHAT | ENDS, DELETE_TIME_OFF, delete_time_off, wf_time_off_delete) \
     LOOK(Availability, ListTimeOff, VIEWER, PROVISIONAL, wf_list_time_off, wf_query_time_off) \
     LOOK(Availability, ListConflicts, VIEWER, PROVISIONAL, wf_list_conflicts, wf_query_conflicts) \
     LOOK(Availability, ListCoverCandidates, VIEWER, PROVISIONAL, wf_list_cover_candidates, wf_query_cover_candidates) \
@@ -323,9 +323,11 @@
     READ(Provider, GetProvider, VIEWER, PROVISIONAL, NULL, wf_query_provider) \
     READ(Provider, ListProviders, VIEWER, PROVISIONAL, NULL, wf_query_providers) \
     HANDLE(Provider, ListProviderKinds, VIEWER, PROVISIONAL, wf_list_provider_kinds) \
+    LOOK(Provider, GetProviderSetup, ADMIN, PROVISIONAL, wf_get_provider_setup, NO_QUERY) \
     HANDLE(Provider, TestProvider, ADMIN, PLAIN, wf_test_provider) \
     NODE(SOUNDING, sounding, PLAIN, wf_sounding_note) \
     NODE(CHAT_MEMBERS, chat_members, PLAIN, wf_chat_matches_update) \
+    NODE(CHAT_PLACES, chat_places, PLAIN, wf_chat_places_update) \
     WRITE(Vital, PushVital, RESPONDER, OLD_CLIENT | MONITORS, PUSH_VITAL, push_vital, wf_vital_push) \
     MAKE(Contact, CreateContact, VIEWER, PLAIN, CREATE_CONTACT, create_contact, wf_contact_create, wf_create_contact) \
     WRITE(Contact, VerifyContact, VIEWER, PLAIN, VERIFY_CONTACT, verify_contact, KEEPS("the count of wrong codes", wf_contact_verify)) \

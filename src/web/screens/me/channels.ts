@@ -11,7 +11,14 @@ import type { IconName } from '../../parts/icons';
 
 export const contacts = client(ContactService);
 
-const names: Record<string, string> = { SMS: 'SMS', NTFY: 'ntfy', EXEC: 'Script', GOOGLE_CHAT: 'Google Chat' };
+const names: Record<string, string> = {
+  SMS: 'SMS',
+  NTFY: 'ntfy',
+  EXEC: 'Script',
+  GOOGLE_CHAT: 'Google Chat',
+  TEAMS: 'Teams workflow',
+  TEAMS_BOT: 'Teams',
+};
 const icons: Record<string, IconName> = {
   EMAIL: 'mail',
   VOICE: 'voice',
@@ -24,6 +31,10 @@ const icons: Record<string, IconName> = {
 };
 export const channelName = (channel: Channel) => names[Channel[channel]] ?? word(Channel[channel] ?? 'OTHER');
 export const channelIcon = (channel: Channel) => icons[Channel[channel]] ?? 'sms';
+
+// A member ID of Teams has about 90 characters, which mean nothing to its owner.
+export const shownAddress = ({ channel, address }: Contact): string =>
+  channel === Channel.TEAMS_BOT ? `${address.slice(0, 10)}…` : address;
 
 // The channels that have an enabled provider, each with the description of its addresses.
 export const availableChannels = query(async () => {
