@@ -162,7 +162,10 @@ static bool read_form(struct wf_chat_input *in, struct wf_arena *a, json_t *data
     in->time_zone = wf_text_or(wf_payload_name(a, data, "zone"), "UTC");
     for (void *it = json_object_iter(data); it; it = json_object_iter_next(data, it))
         read_input(in, a, data, json_object_iter_key(it));
-    return wf_input_end_form(in, a, wf_payload_name(a, data, "card")) && known;
+    // The card has the ID of the command that opened it. A form without entries must not pass for a repeat of that.
+    const char *card = wf_payload_name(a, data, "card");
+    return wf_input_end_form(in, a, wf_slash_id(a, wf_arena_printf(a, "form %s", card))) && *card &&
+           known;
 }
 
 // Teams adds the values of a card's inputs to the data of the pressed action.
@@ -181,6 +184,16 @@ static bool read_press(struct wf_chat_input *in, struct wf_arena *a, const json_
     if (*menu)
         c->text = wf_chat_menu_command(a, c->text, wf_payload_name(a, data, menu));
     return strcmp(verb, "command") == 0 && *c->text;
+}
+
+// The manual's examples begin with these words, and the chat with the bot turns neither into a mention.
+static const char *without_bot_name(struct wf_arena *a, const char *text)
+{
+    size_t n = strcspn(text, " \n");
+
+    return wf_word_among(wf_arena_copy(a, text, n), "/watchfire @watchfire")
+               ? text + n + strspn(text + n, " \n")
+               : text;
 }
 
 static bool read_activity(struct wf_chat_input *in, struct wf_arena *a, const json_t *activity)
@@ -202,7 +215,7 @@ static bool read_activity(struct wf_chat_input *in, struct wf_arena *a, const js
                complete;
     const char *text = wf_teams_command_text(a, activity, &mentions_bot);
     if (kind == WF_TEAMS_MESSAGE && complete && (in->in_direct_chat || mentions_bot))
-        c->text = text;
+        c->text = without_bot_name(a, text);
     else
         in->source = WF_CHAT_EVENT;
     return true;

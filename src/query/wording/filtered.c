@@ -112,6 +112,14 @@ static void learn_text(struct pass *p, const char *text)
     wf_filter_learn(&p->filter, text);
 }
 
+// A choice between namesakes has labels such as "user:ada". The button's command shows that word to the chat anyway.
+static void keep_choice(struct pass *p, const Wf__ChatButton *b)
+{
+    if (strncmp(b->label, "user:", strlen("user:")) == 0 && !strchr(b->label, ' ') &&
+        strstr(b->command, b->label))
+        wf_filter_keep(&p->filter, b->label);
+}
+
 // NOLINTNEXTLINE(misc-no-recursion): as deep as the message's type
 static void learn(struct pass *p, const ProtobufCMessage *m)
 {
@@ -126,6 +134,8 @@ static void learn(struct pass *p, const ProtobufCMessage *m)
     }
     if (m->descriptor == &wf__chat_post__descriptor)
         read_incident(p, (int64_t)((const Wf__ChatPost *)m)->incident);
+    if (m->descriptor == &wf__chat_button__descriptor)
+        keep_choice(p, (const Wf__ChatButton *)m);
     if (m->descriptor == &wf__chat_card__descriptor)
         learn_text(p, ((const Wf__ChatCard *)m)->path);
     for (struct wf_field_iter it = wf_fields_of(m); wf_field_next(&it);) {

@@ -180,7 +180,12 @@ static int kind_of(struct wf_op *op, const char **target)
         }
         found = k;
     }
-    if (found == KINDS)
+    // A reply in chat would hide the name in "user:NAME", as it does in an alert's text.
+    if (found == KINDS && strncmp(*target, prefixes[USER], strlen(prefixes[USER])) == 0 &&
+        wf_has_schema(op, WF_SCHEMA_10))
+        wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME, "targets", 0,
+                     "there is no person \"%s\" in Watchfire", name);
+    else if (found == KINDS)
         wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME, "targets", 0,
                      "there is no person, team, schedule or service \"%s\"", *target);
     *target = name;

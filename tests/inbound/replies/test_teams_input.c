@@ -82,6 +82,15 @@ static void a_channel_is_heard_only_with_a_mention_of_the_bot(void **state)
     assert_true(in.in_direct_chat);
 }
 
+static void the_bots_typed_name_is_skipped(void **state)
+{
+    (void)state;
+    read_activity("message", PERSONAL ",'text':'@Watchfire  ack 4'");
+    assert_string_equal(in.command.text, "ack 4");
+    assert_string_equal(typed("<at>Watchfire</at> /watchfire who", BOT), "who");
+    assert_string_equal(typed("<at>Watchfire</at> note /watchfire", BOT), "note /watchfire");
+}
+
 static void bots_and_edits_give_no_commands(void **state)
 {
     (void)state;
@@ -300,6 +309,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_channel_is_heard_only_with_a_mention_of_the_bot),
+        cmocka_unit_test(the_bots_typed_name_is_skipped),
         cmocka_unit_test(bots_and_edits_give_no_commands),
         cmocka_unit_test(every_mention_is_one_word),
         cmocka_unit_test(the_id_is_the_activitys_in_its_conversation),

@@ -54,6 +54,24 @@ def forms():
     answers(teams.command(ada, "declare"), "did not open the form. Instead, give a title")
 
 
+def mistakes():
+    step("a form that is submitted empty, or with a mistyped name, says what is wrong and stays open")
+    c.monitor(c.service("shop", "ada"), "cart is empty")
+    card = teams.message("#pages", "cart is empty", button="Acknowledge")
+    form = teams.choose(ada, card, "More actions", "Reassign…").view
+    answers(teams.submit(ada, form, {}), "choose a person, a team or a schedule")
+    answers(teams.submit(ada, form, {"To a person": "Bbo"}), 'there is no person "Bbo"')
+    check(adaptive_cards.inputs(form.card), "the refused form is gone")
+    answers(teams.press(ada, card, "Resolve"), "is resolved")
+
+    step("a mention of somebody without a user, and a choice between namesakes, show the names")
+    answers(teams.command(ada, "page %s help" % teams.mention(teams.add_user("Sam"))), 'there is no person "Sam"')
+    c.wf("team create bob --member ada")
+    choice = teams.command(ada, "page bob help")
+    answers(choice, "user:bob for the person Bob")
+    teams.message(ada, "Which", button="user:bob")
+
+
 def undeliverable_replies():
     step("a reply that is throttled is sent again")
     teams.fail("send", 429, "Throttled", headers={"Retry-After": "1"})
@@ -118,4 +136,5 @@ with TeamsCluster() as c:
     undeliverable_replies()
     keys()
     slow_requests()
+    mistakes()
     c.check_types()
