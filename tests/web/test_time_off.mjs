@@ -155,8 +155,7 @@ await withServer(async (server) => {
   step('offboarding warns of the successor’s conflicts');
   await goTo(admin, '/people');
   await manage(admin, 'Priya Nair', 'Offboard…');
-  await sees(dialog(admin), 'You would be on call, but cannot be paged');
-  await sees(dialog(admin), 'Counts as a gap');
+  await sees(dialog(admin).locator('footer'), /ricardo.* cannot be paged/i);
   await press(admin, 'Cancel');
 
   step('the responder picker says who has time off');

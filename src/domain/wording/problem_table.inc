@@ -390,7 +390,7 @@ PROBLEM(MAILBOX_SENDER_REFUSED, SERVICES, WARNING, LOW, "runbooks/refused-traffi
     "read its newest emails, and allow their sender if it is yours")
 PROBLEM(CHAT_CHANNEL_FAILING, PROVIDERS, WARNING, LOW, "runbooks/refused-traffic",
     "One chat channel refuses posts, although its provider works",
-    "unarchive the channel, invite the bot, let it post there, or choose another channel")
+    "check the channel's name, unarchive it, add the bot and let it post, or choose another channel")
 PROBLEM(CHAT_GROUP_FAILING, PROVIDERS, WARNING, LOW, "runbooks/refused-traffic",
     "A Slack user group cannot be updated, so it may not have the people who are on call",
     "check the group's ID, that everyone in Slack may edit user groups, and that the people on call have member IDs",

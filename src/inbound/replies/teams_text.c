@@ -63,7 +63,7 @@ static const char *mentioned(struct reader *r, const char *markup, size_t len)
 }
 
 // A label is part of one word. It has the whole name, because a first name alone could be taken for another user's
-// name.
+// name. For the same reason it begins with a capital: anybody can choose a display name that is a user's ID.
 static const char *label_of(struct reader *r)
 {
     g_autoptr(GString) label = g_string_new(NULL);
@@ -72,7 +72,7 @@ static const char *label_of(struct reader *r)
         if (g_ascii_isspace(*p))
             g_string_append(label, NO_BREAK_SPACE);
         else if (!strchr("<>|", *p))
-            g_string_append_c(label, *p);
+            g_string_append_c(label, label->len ? *p : g_ascii_toupper(*p));
     }
     return wf_arena_cut(r->arena, label->str, MEMBER_AND_LABEL_MAX - strlen(r->member));
 }

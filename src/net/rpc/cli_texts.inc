@@ -854,7 +854,7 @@ FIELD("RevokeRoleRequest", "successor", "Takes over shifts, escalation steps and
 FIELD("RevokeRoleRequest", "shifts_successor", "Takes over shifts and escalation steps")
 METHOD("People and access", "AccountService", "ConfirmDeactivations", "Offboard deactivated users now, to the owners of their teams")
 METHOD("People and access", "AccountService", "ReactivateUsers", "Give deactivated users their access and duties back")
-METHOD("People and access", "AccountService", "ConfirmDemotions", "Take away the access level and teams that users have lost at the identity provider")
+METHOD("People and access", "AccountService", "ConfirmDemotions", "Remove the access and teams that users have lost at the identity provider")
 METHOD("People and access", "AccountService", "ListOffboardings", "List the offboardings that can still be undone")
 METHOD("People and access", "AccountService", "RestoreUser", "Undo an offboarding of the last seven days, with shifts and contact methods")
 FIELD("RestoreUserRequest", "name", "The offboarded user")

@@ -113,6 +113,9 @@ static void every_mention_is_one_word(void **state)
         typed("<at>Watchfire</at> page <at>Ada</at>&nbsp;<at>Lovelace</at> <at>db</at> now", BOT
               "," MENTION("Ada", "29:a") "," MENTION("Lovelace", "29:a") "," MENTION("db", "dGFn")),
         "page <@29:a|Ada\u00a0Lovelace> @db now");
+    assert_string_equal(
+        typed("<at>Watchfire</at> page <at>bob</at>", BOT "," MENTION("bob", "29:guest")),
+        "page <@29:guest|Bob>");
 
     const char *name = wf_arena_printf(&arena, "%0300d&gt;|", 0);
     const char *text = typed(wf_arena_printf(&arena, "<at>Watchfire</at> <at>%s</at>", name),
