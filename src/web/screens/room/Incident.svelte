@@ -35,14 +35,17 @@
     tabParam = param('tab', 'timeline');
   const NOT_LOADED = 'This could not be loaded. Check your connection and reload.';
 
-  let width = $state(innerWidth),
-    asked = $state.raw<[typeof import('./questions').Questions, Questionnaire]>(),
+  let asked = $state.raw<[typeof import('./questions').Questions, Questionnaire]>(),
     loadFailed = $state(false),
     adding = $state(false),
     holding = $state(false),
     writing = $state<'sitrep' | 'post'>(),
     work = $state<HTMLElement>();
-  const wide = $derived(width >= 1024); // the outage and the responders are beside the tabs
+  let wide = $state(innerWidth >= 1024); // the outage and the responders are beside the tabs
+  // The other layout has new panels, which would close their dialogs.
+  function fit(): void {
+    if (!document.querySelector('dialog[open]')) wide = innerWidth >= 1024;
+  }
   const tab = $derived(
     [incident.drill || 'deploys', 'tasks', 'customers', wide || 'people'].includes(tabParam.value)
       ? tabParam.value
@@ -191,7 +194,7 @@
   $effect(() => void reach());
 </script>
 
-<svelte:window bind:innerWidth={width} />
+<svelte:window onresize={fit} onclosecapture={fit} />
 <svelte:document onvisibilitychange={reach} />
 
 {#snippet tabLink(name: string, label: string, count = 0, tone = '', meaning = '')}
