@@ -10,7 +10,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const struct wf_bytes body = {data, size};
-    struct wf_roster list = {.step = 1, .workspace = "T1"}; // after auth.test
+    struct wf_chat_roster list = {.step = 1, .workspace = "T1"}; // after auth.test
     struct wf_arena a;
     wf_arena_init_sure(&a);
 

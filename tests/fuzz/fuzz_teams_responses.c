@@ -20,7 +20,7 @@ static void list(struct wf_arena *a, const Wf__Provider *p, const struct wf_disp
 {
     enum { STEPS = 4 };
     Wf__ChatPlace team = WF__CHAT_PLACE__INIT;
-    struct wf_roster r = {
+    struct wf_chat_roster r = {
         .provider = p, .teams = (Wf__ChatPlace *[]){&team}, .n_teams = 1, .is_retry = true};
 
     team.id = "19:team";

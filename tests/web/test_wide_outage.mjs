@@ -207,7 +207,7 @@ await withServer(async (server) => {
   await button('Not my work: page them', other).waitFor();
   await look(other, 'outage-maintenance-request');
   await button('It is my work', other).click();
-  await sees(other, 'Accepted by you');
+  await sees(other, 'Acknowledged by you');
   await goTo(other, `/alerts/${moreJobs}`);
   await sees(other, /Waiting for the maintenance of Queue two \(Bo\)\. Would page/);
   await look(other, 'outage-maintenance-symptom');

@@ -39,7 +39,7 @@ struct job {
 
     // Of the current round.
     struct wf_arena arena;
-    struct wf_roster roster;
+    struct wf_chat_roster roster;
     int64_t newest_match; // when it began
     size_t places_stored;
     unsigned requests, proposals;
@@ -152,7 +152,7 @@ static bool store_places(struct job *job)
 static void store_matches(struct job *job)
 {
     Wf__ChatMembersCommand changes = WF__CHAT_MEMBERS_COMMAND__INIT;
-    const struct wf_roster *r = &job->roster;
+    const struct wf_chat_roster *r = &job->roster;
     struct wf_arena arena;
 
     changes.provider = r->provider->name;
@@ -210,7 +210,7 @@ static const Wf__Provider *find_provider(struct job *job, const struct wf_view *
 static void begin_round_if_due(struct job *job, const struct wf_view *view)
 {
     struct wf_state_reader *reader = job->api->reader;
-    struct wf_roster *r = &job->roster;
+    struct wf_chat_roster *r = &job->roster;
     uint8_t inputs[WF_HASH_SIZE];
 
     wf_arena_init_sure(&job->arena);
@@ -221,7 +221,7 @@ static void begin_round_if_due(struct job *job, const struct wf_view *view)
         return;
     }
     memcpy(job->inputs, inputs, sizeof inputs);
-    *r = (struct wf_roster){.provider = p, .is_retry = job->failing && same};
+    *r = (struct wf_chat_roster){.provider = p, .is_retry = job->failing && same};
     job->in_round = true;
     job->newest_match = wf_state_newest_chat_match(reader);
     job->places_stored = job->requests = job->proposals = 0;

@@ -7,7 +7,7 @@
 #include "delivery/notify/provider.h"
 #include "watchfire/internal/v1/chat_member.pb-c.h"
 
-struct wf_roster {
+struct wf_chat_roster {
     // From the caller. For a service with places: where the bot is installed, and its stored base URL.
     const Wf__Provider *provider;
     Wf__ChatPlace **teams;
@@ -33,11 +33,13 @@ struct wf_roster_service {
     Wf__Channel chat;
     // False if the letter's provider lacks what the requests need.
     bool (*can_list)(const struct wf_letter *l);
-    bool (*is_complete)(const struct wf_roster *r);
+    bool (*is_complete)(const struct wf_chat_roster *r);
     // Describes the next request of an incomplete roster. False if it cannot be sent.
-    bool (*request)(const struct wf_letter *l, const struct wf_roster *r, struct wf_dispatch *e);
+    bool (*request)(const struct wf_letter *l, const struct wf_chat_roster *r,
+                    struct wf_dispatch *e);
     // Reads its response, which has a status. Returns NULL, or why the listing has failed.
-    const char *(*read)(struct wf_arena *a, struct wf_roster *r, const struct wf_dispatch_end *end);
+    const char *(*read)(struct wf_arena *a, struct wf_chat_roster *r,
+                        const struct wf_dispatch_end *end);
 };
 
 extern const struct wf_roster_service wf_slack_roster, wf_teams_roster;

@@ -118,12 +118,13 @@ Wf__ChatMember *wf_slack_member_read(struct wf_arena *a, struct wf_bytes body,
 
 enum { WORKSPACE, MEMBERS, COMPLETE };
 
-static bool is_complete(const struct wf_roster *r)
+static bool is_complete(const struct wf_chat_roster *r)
 {
     return r->step == COMPLETE;
 }
 
-static bool request(const struct wf_letter *l, const struct wf_roster *r, struct wf_dispatch *e)
+static bool request(const struct wf_letter *l, const struct wf_chat_roster *r,
+                    struct wf_dispatch *e)
 {
     if (r->step == WORKSPACE)
         return wf_slack_workspace_request(l, e);
@@ -136,7 +137,7 @@ static bool request(const struct wf_letter *l, const struct wf_roster *r, struct
     return true;
 }
 
-static const char *read_members(struct wf_arena *a, struct wf_roster *r, struct wf_bytes body)
+static const char *read_members(struct wf_arena *a, struct wf_chat_roster *r, struct wf_bytes body)
 {
     json_auto_t *j = parse(body);
     const json_t *members = json_object_get(j, "members");
@@ -164,7 +165,7 @@ static const char *read_members(struct wf_arena *a, struct wf_roster *r, struct 
     return NULL;
 }
 
-static const char *read_response(struct wf_arena *a, struct wf_roster *r,
+static const char *read_response(struct wf_arena *a, struct wf_chat_roster *r,
                                  const struct wf_dispatch_end *end)
 {
     enum { PAGE_PAUSE_MS = 3500 }; // Slack allows 20 pages a minute

@@ -292,7 +292,7 @@ static void only_the_tenants_own_people_have_an_address(void **state)
 }
 
 // Checks the end of the next request's URL, and returns what the roster says about the response.
-static const char *step(struct sample *s, struct wf_roster *r, const char *path, int status,
+static const char *step(struct sample *s, struct wf_chat_roster *r, const char *path, int status,
                         const char *body)
 {
     const struct wf_letter l = sample_letter(s, &a);
@@ -313,10 +313,10 @@ static void the_roster_has_each_teams_channels_and_members(void **state)
     init(&s);
     one.id = "one";
     two.id = "two";
-    struct wf_roster r = {.provider = &s.provider,
-                          .teams = (Wf__ChatPlace *[]){&one, &two},
-                          .n_teams = 2,
-                          .service_url = ""};
+    struct wf_chat_roster r = {.provider = &s.provider,
+                               .teams = (Wf__ChatPlace *[]){&one, &two},
+                               .n_teams = 2,
+                               .service_url = ""};
     assert_null(step(&s, &r, "/v3/teams/one", 200, "{'id':'one','name':'Ops'}"));
     assert_null(step(&s, &r, "/v3/teams/one/conversations", 200,
                      "{'conversations':[{'id':'one','name':null},{'id':'c','name':'Alerts'}]}"));

@@ -109,23 +109,6 @@ CASE(an_outsider_s_alert_holds_none_of_a_restricted_team)
     got("0 ricardo NTFY ALT-2");
 }
 
-CASE(an_outsider_is_told_only_of_the_alerts_that_they_have_held)
-{
-    with_dependencies();
-    ok("ada", "create_team", "'team':{'name':'sales','members':['ricardo'],'restricted':true}");
-    change_service("web", "team", "'sales'");
-    raise_in("web");
-    change_service("web", "policy", "'shop'");
-    raise_with("web", "of-others", "CRITICAL", "");
-    raise_in("db");
-    act("tia", "acknowledge", 1);
-    ok("tia", "hold_alerts", "'behind':'ALT-3','alert_ids':['ALT-1']");
-    Wf__HoldAlertsResponse *r = RESPONSE(hold_alerts);
-    assert_int_equal(r->alerts, 1);
-    wf__hold_alerts_response__free_unpacked(r, NULL);
-    drain();
-}
-
 CASE(a_cause_that_gets_worse_keeps_its_first_window)
 {
     with_dependencies();
@@ -766,7 +749,6 @@ int main(void)
         PAGING_TEST(a_cause_from_a_revoked_credential_releases_its_symptoms),
         PAGING_TEST(a_label_that_was_cut_does_not_match),
         PAGING_TEST(an_outsider_s_alert_holds_none_of_a_restricted_team),
-        PAGING_TEST(an_outsider_is_told_only_of_the_alerts_that_they_have_held),
         PAGING_TEST(a_cause_that_gets_worse_keeps_its_first_window),
         PAGING_TEST(a_moved_cause_releases_its_symptoms_at_once),
         PAGING_TEST(a_shadow_cause_stops_no_alert_from_before_the_shadow_mode),

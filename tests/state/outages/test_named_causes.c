@@ -189,6 +189,22 @@ CASE(it_skips_alerts_that_the_caller_could_not_snooze)
     is(2, TRIGGERED);
 }
 
+CASE(an_outsider_is_told_only_of_the_alerts_that_they_have_held)
+{
+    with_dependencies();
+    ok("ada", "create_team", "'team':{'name':'sales','members':['ricardo'],'restricted':true}");
+    change_service("web", "team", "'sales'");
+    raise_in("web");
+    change_service("web", "policy", "'shop'");
+    raise_with("web", "of-others", "CRITICAL", "");
+    raise_in("db");
+    act("tia", "acknowledge", 1);
+    assert_int_equal(hold("tia", "'behind':'ALT-3','alert_ids':['ALT-1']"), WF_OK);
+    assert_int_equal(held->alerts, 1);
+    while (next_message()) {
+    }
+}
+
 CASE(it_compares_the_cause_s_labels)
 {
     three_alerts();
@@ -296,6 +312,7 @@ int main(void)
         PAGING_TEST(it_skips_the_cause_s_service_and_its_dependencies),
         PAGING_TEST(it_skips_old_alerts),
         PAGING_TEST(it_skips_alerts_that_the_caller_could_not_snooze),
+        PAGING_TEST(an_outsider_is_told_only_of_the_alerts_that_they_have_held),
         PAGING_TEST(it_compares_the_cause_s_labels),
         PAGING_TEST(the_right_cause_replaces_a_wrong_one),
         PAGING_TEST(some_alerts_cannot_be_causes),

@@ -98,6 +98,7 @@ export function falseClaims(lines, ...healthy) {
   const shape = (text) =>
     text
       .slice(text.search(NONE))
+      .toLowerCase()
       .replace(/,.*|\.$/, '')
       .replace(/[1-9]\d*/g, '1');
   const claimsIn = (screen) =>
@@ -163,19 +164,19 @@ async function tryShellRead({ server, page, visit, report }, screens, method) {
   await leave(page);
   if (!(await recover(page))) report(`the shell does not recover on Retry after ${method} has failed`);
   // A claim may have become true since the survey.
-  // Without the overview the console does not know its user, and may say of them what it tells a colleague.
-  const colleague = method.endsWith('/GetOverview') && suspects.length && (await server.open('blake', BLANK));
+  // Without the overview the console does not know its user, and may say of them what it tells an onlooker.
+  const onlooker = method.endsWith('/GetOverview') && suspects.length && (await server.open('onlooker', '/alerts'));
   for (const { path, healthy, lines } of suspects) {
     await visit(path);
     const truths = [healthy, await linesOn(page)];
-    if (colleague) {
-      await visitor(colleague)(path);
-      truths.push((await colleague.innerText('body')).split(/[\n\t]+/).filter((line) => !/\byour?\b/i.test(line)));
+    if (onlooker) {
+      await visitor(onlooker)(path);
+      truths.push((await onlooker.innerText('body')).split(/[\n\t]+/).filter((line) => !/\byour?\b/i.test(line)));
     }
     for (const claim of falseClaims(lines, ...truths))
       report(`${path} says "${claim}" while the shell's ${method} fails`);
   }
-  if (colleague) await colleague.context().close();
+  if (onlooker) await onlooker.context().close();
 }
 
 // With three schedules in its team, the On-call screen speaks of the viewer's own shifts.
@@ -189,6 +190,7 @@ const moreSchedules = ['edge', 'storage'].map((name) => ({
 export async function tryReads(context) {
   const { server, page, visit, paths, pick } = context;
   await server.apply({ schedules: moreSchedules });
+  await server.addUser('onlooker', 'responder');
   await page.addInitScript(installNetwork, { reason: REASON, blank: BLANK });
   await visit('/alerts', { reload: true });
   await page.evaluate(() =>

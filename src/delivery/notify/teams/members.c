@@ -82,12 +82,13 @@ static bool can_list(const struct wf_letter *l)
     return *wf_secret_first(l) != '\0';
 }
 
-static bool is_complete(const struct wf_roster *r)
+static bool is_complete(const struct wf_chat_roster *r)
 {
     return r->team >= r->n_teams;
 }
 
-static bool request(const struct wf_letter *l, const struct wf_roster *r, struct wf_dispatch *e)
+static bool request(const struct wf_letter *l, const struct wf_chat_roster *r,
+                    struct wf_dispatch *e)
 {
     struct wf_arena *a = l->arena;
     const char *team = wf_teams_encode(a, r->teams[r->team]->id);
@@ -105,7 +106,7 @@ static bool request(const struct wf_letter *l, const struct wf_roster *r, struct
     return !f.outcome;
 }
 
-static Wf__ChatPlacesCommand *add_command(struct wf_arena *a, struct wf_roster *r)
+static Wf__ChatPlacesCommand *add_command(struct wf_arena *a, struct wf_chat_roster *r)
 {
     Wf__ChatPlacesCommand *c = wf_arena_message(a, &wf__chat_places_command__descriptor);
 
@@ -126,14 +127,14 @@ static Wf__ChatPlace *add_place(struct wf_arena *a, Wf__ChatPlacesCommand *c,
     return p;
 }
 
-static void next_team(struct wf_roster *r)
+static void next_team(struct wf_chat_roster *r)
 {
     r->team++;
     r->step = TEAM_NAME;
     r->cursor = NULL;
 }
 
-static bool read_name(struct wf_arena *a, struct wf_roster *r, const json_t *j)
+static bool read_name(struct wf_arena *a, struct wf_chat_roster *r, const json_t *j)
 {
     if (!*wf_provider_text(j, "id"))
         return false;
@@ -144,7 +145,7 @@ static bool read_name(struct wf_arena *a, struct wf_roster *r, const json_t *j)
 }
 
 // Only a list that fits into one command can say which channels are gone.
-static bool read_channels(struct wf_arena *a, struct wf_roster *r, const json_t *j)
+static bool read_channels(struct wf_arena *a, struct wf_chat_roster *r, const json_t *j)
 {
     const json_t *channels = json_object_get(j, "conversations");
     const char *team = r->teams[r->team]->id;
@@ -166,7 +167,7 @@ static bool read_channels(struct wf_arena *a, struct wf_roster *r, const json_t 
     return json_is_array(channels);
 }
 
-static bool read_members(struct wf_arena *a, struct wf_roster *r, const json_t *j)
+static bool read_members(struct wf_arena *a, struct wf_chat_roster *r, const json_t *j)
 {
     const json_t *accounts = json_object_get(j, "members");
     const char *cursor = wf_provider_text(j, "continuationToken");
@@ -194,7 +195,7 @@ static bool is_team_gone(struct wf_arena *a, const struct wf_dispatch_end *end)
 }
 
 // A team is given up only at the second try, because the first may come a second after the app was added.
-static const char *read_response(struct wf_arena *a, struct wf_roster *r,
+static const char *read_response(struct wf_arena *a, struct wf_chat_roster *r,
                                  const struct wf_dispatch_end *end)
 {
     if (r->is_retry && is_team_gone(a, end)) {

@@ -16,7 +16,7 @@
 enum { NAME_SHOWN = 64, LABEL_MAX = 75 };
 
 static const struct kind {
-    enum wf_name_kind kind;
+    enum wf_findable kind;
     const char *prefix; // also the field of ConfigChanged
     const char *noun;
 } kinds_table[] = {{WF_FIND_PEOPLE, "user", "person"},
@@ -25,7 +25,7 @@ static const struct kind {
                    {WF_FIND_SERVICES, "service", "service"},
                    {WF_FIND_POLICIES, "policy", "escalation policy"}};
 
-static const struct kind *kind_of(enum wf_name_kind kind)
+static const struct kind *kind_of(enum wf_findable kind)
 {
     size_t i = 0;
 
@@ -89,7 +89,7 @@ static int compare(const struct search *s, const struct wf_meaning *a, const str
     return (int)a->exact - (int)b->exact;
 }
 
-static void consider(struct search *s, enum wf_name_kind kind, const char *id, const char *shown,
+static void consider(struct search *s, enum wf_findable kind, const char *id, const char *shown,
                      size_t shown_len)
 {
     struct wf_meanings *found = &s->found;
@@ -260,7 +260,7 @@ const char *wf_typed_take_name(struct wf_typed *t, unsigned kinds)
     return name;
 }
 
-const char *wf_typed_need_id(struct wf_typed *t, const char *name, enum wf_name_kind kind)
+const char *wf_typed_need_id(struct wf_typed *t, const char *name, enum wf_findable kind)
 {
     const struct wf_meanings found = wf_typed_whole_meanings(t, name, kind);
 

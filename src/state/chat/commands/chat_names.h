@@ -10,7 +10,7 @@
 
 #include "state/chat/commands/chat_typed.h"
 
-enum wf_name_kind {
+enum wf_findable {
     WF_FIND_PEOPLE = 1,
     WF_FIND_TEAMS = 2,
     WF_FIND_SCHEDULES = 4,
@@ -21,7 +21,7 @@ enum wf_name_kind {
 enum { WF_MEANINGS_MAX = 8 };
 
 struct wf_meaning {
-    enum wf_name_kind kind;
+    enum wf_findable kind;
     const char *id, *shown;
     size_t length; // of the name in the text
     bool exact;    // the text has its ID, letter for letter
@@ -33,7 +33,7 @@ struct wf_meanings {
     struct wf_meaning all[WF_MEANINGS_MAX];
 };
 
-// Returns what the name at the beginning of the text can mean. kinds is a sum of wf_name_kind.
+// Returns what the name at the beginning of the text can mean. kinds is a sum of wf_findable.
 struct wf_meanings wf_typed_meanings(struct wf_typed *t, const char *text, unsigned kinds);
 // The same if the name must be the whole text.
 struct wf_meanings wf_typed_whole_meanings(struct wf_typed *t, const char *text, unsigned kinds);
@@ -47,7 +47,7 @@ bool wf_typed_answers_which(const struct wf_typed *t);
 // Takes a name from the command's text, or else a word.
 const char *wf_typed_take_name(struct wf_typed *t, unsigned kinds);
 // Returns the ID for a name. An unknown word is returned as it is, for the request to refuse. NULL after refusing or asking.
-const char *wf_typed_need_id(struct wf_typed *t, const char *name, enum wf_name_kind kind);
+const char *wf_typed_need_id(struct wf_typed *t, const char *name, enum wf_findable kind);
 
 // Returns the length of the mention at the beginning of the text, or 0. In Mattermost, that is a known "@name".
 size_t wf_typed_mention_length(struct wf_typed *t, const char *text);
