@@ -72,7 +72,7 @@ async function swapWeek({ server, call, hook }) {
     later = before.slice(before.findIndex(({ users }) => users[0] === 'olivia'));
   const [hers, his] = ['lena', 'tomas'].map((user) => later.filter(({ users }) => users[0] === user).slice(0, 7));
   const lena = await server.open('lena', `/oncall?from=${hers[0].startsAt.slice(0, 10)}`, { viewport: LAPTOP });
-  const { field, pick, press } = formSteps(lena),
+  const { field, press } = formSteps(lena),
     dialog = lena.getByRole('dialog'),
     shifts = lena.getByRole('group', { name: 'Global' }).getByRole('button', { name: /Lena Fischer/ });
   async function proposes(last) {

@@ -231,7 +231,7 @@ bool wf_chat_respond(struct wf_visit *v, const char *provider, Wf__Channel chat,
                      const struct wf_err *err)
 {
     struct wf_chat_answer a;
-    struct wf_letter letter;
+    struct wf_letter letter = {};
     if (!begin_answer(&a, v, chat, "Done."))
         a.in.source = WF_CHAT_TYPED;
     const char *zone = wf_chat_zone_of(v, chat, &a.in);
@@ -258,7 +258,7 @@ bool wf_chat_respond_to_press(struct wf_visit *v, const char *provider, Wf__Chan
                               const char *text)
 {
     struct wf_chat_answer a;
-    struct wf_letter letter;
+    struct wf_letter letter = {};
     if (begin_answer(&a, v, chat, text) && provider &&
         wf_chat_letter(v->api, v->arena, provider, &letter))
         a.letter = &letter;
