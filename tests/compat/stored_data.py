@@ -31,6 +31,15 @@ def in_plain_words(line):
     return re.sub(r"(IC|Scribe) (?:->|→) ([^[]*[^[ ])", lambda m: f"{m[2]} is now the {roles[m[1]]}", line)
 
 
+def with_current_names(line):
+    """Events, audit entries and owned resources are worded when they are read, with the names of 0.9.0."""
+    for old, new in [(r"^role$|(?<=the )role(?= to |$)|(?<=r )role(?= of )|(?<=admin )role(?= of )", "access level"),
+                     (r"(?<=address of )node", "server"), (r"^Node(?= )", "Server"),
+                     (" is suppressed by ", " is silenced by ")]:
+        line = re.sub(old, new, line)
+    return line
+
+
 def join_work(facts):
     """Schema 10 makes each action item a task: the one that it came from, or else the incident's next. The fixtures'
     incidents with action items have no other tasks."""
@@ -77,6 +86,8 @@ def differences(old, new, path, ignored):
         return  # worded when it is read: the offer of a role names its incident (docs/spec/responses.md)
     elif path.endswith((".description", ".shortDescription")) and old and new in (
             in_plain_words(old), in_plain_words(old).removeprefix("[DRILL] ")):
+        return
+    elif path.endswith((".description", ".shortDescription", "].field")) and old and new == with_current_names(old):
         return
     elif path.endswith(".internalPostmortemsNeedOptIn") and new is True:
         return  # the migration to schema 10 sets it (docs/spec/upgrades.md)
