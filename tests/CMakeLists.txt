@@ -78,6 +78,8 @@ foreach(function wf_clock_unix_ms wf_clock_mono_ns uv_now wf_exchange_peer
   target_link_options(test_api_company PRIVATE -Wl,--wrap=${function})
 endforeach()
 target_link_libraries(test_api_company PRIVATE wf_daemon) # for status pages, and a removed server's last pages
+# The longest unit test yields to the real-process tests beside it, so its limit must not depend on their load.
+set_tests_properties(api.company PROPERTIES TIMEOUT 2700)
 # Shrunk stories that once failed.
 file(GLOB stories CONFIGURE_DEPENDS api/company/stories/*.txt)
 foreach(story ${stories})
