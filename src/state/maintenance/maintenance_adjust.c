@@ -107,8 +107,7 @@ static bool is_kept(struct wf_op *op, const Wf__Maintenance *m, struct wf_window
     struct wf_window previous;
 
     return w.ends > op->time - WF_MAINTENANCE_KEPT_MS ||
-           (wf_has_schema(op, WF_SCHEMA_10) &&
-            wf_window_previous(&op->s->db, op->arena, m, op->time, &previous) &&
+           (wf_window_previous(&op->s->db, op->arena, m, op->time, &previous) &&
             previous.ends == w.ends);
 }
 

@@ -165,17 +165,6 @@ CASE(ending_it_pages_and_completes_the_entry)
     assert_int_equal(all()->n_maintenances, 0);
 }
 
-CASE(before_schema_10_a_window_is_kept_for_a_day)
-{
-    begin();
-    DONE(book("ada", "'web'", 0, 7 * DAY, TOLD));
-    until(600);
-    DONE(ADJUST("ada", "END", ""));
-    until(600 + 30 * HOUR);
-    assert_int_equal(ADJUST("ada", "CORRECT", ",'window':'%s','starts_at':'%s'", at(0), at(60)),
-                     WF_INVALID_ARGUMENT);
-}
-
 CASE(before_schema_10_it_is_extended_also_after_its_end)
 {
     begin();
@@ -645,8 +634,6 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(ending_it_pages_and_completes_the_entry),
-        cmocka_unit_test_setup_teardown(before_schema_10_a_window_is_kept_for_a_day,
-                                        open_at_schema_9, rig_close),
         cmocka_unit_test_setup_teardown(before_schema_10_it_is_extended_also_after_its_end,
                                         open_at_schema_9, rig_close),
         PAGING_TEST(finished_work_is_corrected_days_later_but_not_extended),
