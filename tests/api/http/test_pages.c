@@ -190,6 +190,7 @@ static const char *const wanted[] = {
     "POST /chat/button",
     "POST /chat/event",
     "POST /chat/command/*",
+    "POST /chat/teams/*",
     "GET /calendar/*",
     "POST /twilio/status/*/*",
     "POST /twilio/key/*",
