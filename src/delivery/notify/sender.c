@@ -58,7 +58,7 @@ struct job {
     struct wf_trip *trip; // NULL: none is under way
     bool queued;
     bool whole;   // the last read got more than the envelope
-    bool delayed; // it, or the attempt before, was DELAYED_MS old when the node learned of it
+    bool delayed; // it, or an earlier attempt, was DELAYED_MS old when the node learned of it
     bool late;    // it was all but over when the node learned of it
     bool bulk;    // see state/outbox/bulk.h
     bool yields;  // its request was called off to make room for a page, or by the gate
@@ -562,6 +562,14 @@ static bool is_sent_without_quorum(const Wf__Page *p)
            (p->post && p->post->event != 0);
 }
 
+static bool came_too_late(const Wf__Page *p)
+{
+    for (size_t i = 0; i < p->n_attempts; i++)
+        if (strcmp(p->attempts[i]->detail, too_late) == 0)
+            return true;
+    return false;
+}
+
 static void take(struct job *j, uint64_t floor)
 {
     struct wf_sender *o = j->sender;
@@ -577,8 +585,7 @@ static void take(struct job *j, uint64_t floor)
     j->late = time_left(j) < LEAST_MS;
     j->delayed =
         is_sent_without_quorum(d->page) &&
-        (time_left(j) <= WF_ATTEMPT_MS - WF_OUTCOME_MS - DELAYED_MS ||
-         (j->attempt > 1 && strcmp(d->page->attempts[j->attempt - 2]->detail, too_late) == 0));
+        (time_left(j) <= WF_ATTEMPT_MS - WF_OUTCOME_MS - DELAYED_MS || came_too_late(d->page));
     j->next = uv_now(o->o.loop) + CATCH_UP_MS;
     j->bulk = d->page->news || d->page->outbound;
     j->pages = wf_way_is_page(d->page);

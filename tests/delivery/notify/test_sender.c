@@ -279,6 +279,26 @@ static void an_attempt_that_commits_after_a_short_outage_is_labelled(void **stat
     assert_true(w.trips[1].says_repeat);
 }
 
+// A node without a quorum may have sent the page meanwhile, however many attempts fail afterwards.
+static void all_attempts_after_one_that_came_too_late_are_labelled(void **state)
+{
+    Wf__Attempt late = WF__ATTEMPT__INIT, refused = WF__ATTEMPT__INIT;
+    Wf__Attempt *attempts[3][3] = {{&refused}, {&late}, {&late, &refused}};
+
+    (void)state;
+    late.detail = (char *)"the node has learned of it too late";
+    for (unsigned i = 0; i < 3; i++) {
+        struct sample *s = add(WF__CHANNEL__WEBHOOK);
+        s->page.attempts = attempts[i];
+        s->page.n_attempts = i < 2 ? 2 : 3;
+        attempts[i][s->page.n_attempts - 1] = &s->attempt;
+    }
+    run();
+    assert_int_equal(w.n_trips, 3);
+    for (unsigned i = 0; i < 3; i++)
+        assert_int_equal(w.trips[i].says_repeat, i > 0);
+}
+
 // A node without a quorum also sends the incident updates that were queued.
 static void an_update_that_commits_after_a_short_outage_is_labelled(void **state)
 {
@@ -472,6 +492,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_fenced_node_sends_nothing, begin, end),
         cmocka_unit_test_setup_teardown(slow_commits_keep_no_page_back, begin, end),
         cmocka_unit_test_setup_teardown(an_attempt_that_commits_after_a_short_outage_is_labelled,
+                                        begin, end),
+        cmocka_unit_test_setup_teardown(all_attempts_after_one_that_came_too_late_are_labelled,
                                         begin, end),
         cmocka_unit_test_setup_teardown(an_update_that_commits_after_a_short_outage_is_labelled,
                                         begin, end),
