@@ -92,7 +92,6 @@ def use_cli(cli):
     cli.ok("schedule", "update", "primary", "--since", f"2026-01-05T{len(notes) % 24:02}:00")
     check(json.loads(cli.ok("oncall", "--json"))["onCall"][0]["users"] == ["root"], "root is not on call")
     cli.ok("alert", "list")
-    cli.ok("probe", "list")
 
 
 def keep_using(cli, done):
@@ -259,4 +258,5 @@ with c, HttpMock() as hook:
     for member in c.nodes:
         check(c.notes(member) == notes, member.name + " has other notes")
     (old_cli if SUPPORTED else new_cli).ok("log", "verify")
+    new_cli.ok("probe", "list")
     print(f"{len(pager.pages())} pages, {len(webhooks)} webhooks, {len(updates)} updates, {len(notes)} CLI rounds")

@@ -120,26 +120,9 @@ static int show_list(struct wf_cli *cli, const ProtobufCMessage *response)
     return code;
 }
 
-// A server before 0.9.0 refuses the field hours. The trial asks for the page after all names, which is empty.
 static int send_list(struct wf_cli *cli, ProtobufCMessage *request)
 {
-    Wf__ListProbesRequest trial = WF__LIST_PROBES_REQUEST__INIT;
-    Wf__ReadOptions read = WF__READ_OPTIONS__INIT;
-    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
-    ProtobufCMessage *response = NULL;
-    int code = WF_CLI_EXIT_OK;
-
-    if (!wf_cli_client(cli, &code))
-        return code;
-    read.stale = true;
-    trial.read = &read;
-    trial.page_token = "~";
-    trial.hours = 24;
-    wf_cli_look(cli, "/watchfire.v1.ProbeService/ListProbes", &trial.base, &response, &err);
-    if (!wf_reason_is(err.reason, WF_WHY_UNKNOWN_FIELD))
-        ((Wf__ListProbesRequest *)request)->hours = trial.hours;
-    wf_client_error_clear(&err);
-    protobuf_c_message_free_unpacked(response, NULL);
+    ((Wf__ListProbesRequest *)request)->hours = 24;
     return wf_cli_send(cli, request, show_list);
 }
 
