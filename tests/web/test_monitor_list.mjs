@@ -108,6 +108,7 @@ await withCluster(async (cluster) => {
 
   step('the list of probes has the same, and finds a failing region');
   await goTo(page, '/probes');
+  await row('Shop').waitFor();
   await look(page, 'monitors-probes');
   await page.getByRole('searchbox').fill('syd 503');
   await until('two rows', async () => (await page.locator('tbody tr').count()) === 2);
