@@ -161,7 +161,8 @@ class Deployment:
 
     def stop(self):
         for node, process in self.processes.items():
-            check(process.stop(PATIENCE_S) == 0, node + " did not stop cleanly")
+            code = process.stop(PATIENCE_S)
+            check(code == 0, f"{node} did not stop cleanly, but with {code}")
 
     def connect(self, node, user):
         tls = ssl.create_default_context(cafile=self.folder / "ca/ca.pem")

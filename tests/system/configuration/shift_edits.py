@@ -60,9 +60,10 @@ with Cluster(1) as c:
     is_on_call("backup", "di")
 
     step("an override replaces, and cover that is passed on is one chain")
-    first = answer("oncall override ops bo --until 2h")["override"]["id"]
+    end = f"{datetime.now(timezone.utc) + timedelta(hours=2):%Y-%m-%dT%H:%M:%SZ}"  # "2h" would move with the clock
+    first = answer(f"oncall override ops bo --until {end}")["override"]["id"]
     is_on_call("ops", "bo")
-    says("oncall override ops cy --until 2h")
+    says(f"oncall override ops cy --until {end}")
     is_on_call("ops", "cy")
     says("schedule shifts ops", f"bo has passed on hours of {first} to cy")
     check("without effect" not in cli.ok("schedule", "shifts", "ops"), "a needed link has no effect")

@@ -175,7 +175,8 @@ with Reported() as c:
     c.set_clock(SUNDAY + DAY)
     shadow, week = mail("^Daily shadow mode report$"), mail("^On-call report for the week of ")
     check("3 alerts would have caused 3 pages, with no faults" in shadow and '"DOWN: Kühlung" (ups)' in shadow, shadow)
-    check("A quiet week" in week and "as an owner" in week and "watchfire " not in week, week)
+    check("Nobody was interrupted. 3 alerts paged nobody because of shadow mode." in week, week)
+    check("as an owner" in week and "watchfire " not in week, week)
 
     step("other messages of SNS open alerts, and a node that has fetched stops cleanly")
     sns(200, signed(Subject="Failover of db1"))

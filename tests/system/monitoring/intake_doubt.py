@@ -36,8 +36,9 @@ def triggers(count, path, body, status=None, service="web"):
     alerts = json.loads(cli.ok("alert", "list", "--open", "--json")).get("alerts", [])
     new = [a for a in alerts if a["state"] == "ALERT_STATE_TRIGGERED" and a["id"] not in seen]
     seen.update(a["id"] for a in new)
+    new = [a for a in new if not a["signal"]["key"].startswith("no-steps/")]  # self-monitoring opens these at any time
     expect(len(new) == count and (answer == status if status else answer < 300),
-           f"{path} {str(body)[:90]}: status {answer}, {len(new)} triggered")
+           f"{path} {str(body)[:90]}: status {answer}, triggered {[a['signal'] for a in new]}")
     return new
 
 
