@@ -50,10 +50,8 @@ static void add_thing(struct scope_search *s, sqlite3_value **row)
 {
     int kind = sqlite3_value_int(row[0]);
 
-    // These matter to people and resources that do not name them.
-    s->scope->everything |= kind == WF__CONFIG_CHANGED__THING_PROVIDER ||
-                            kind == WF__CONFIG_CHANGED__THING_HOLIDAY_CALENDAR ||
-                            kind == WF__CONFIG_CHANGED__THING_SETTINGS;
+    // It matters to people who do not name it. No other item's survey reads the settings or a holiday calendar.
+    s->scope->everything |= kind == WF__CONFIG_CHANGED__THING_PROVIDER;
     add(s, kind_numbered(kind), text_of(row[1]));
 }
 
@@ -74,23 +72,30 @@ static void add_mark(struct scope_search *s, sqlite3_value **row)
         add(s, "policy", name);
         break;
     // Quotas, counters, and what belongs to a resource or user that has changed too.
+    case WF_MARK_ANSWERED:
     case WF_MARK_BEAT:
     case WF_MARK_CHANGES:
+    case WF_MARK_COMPONENT:
     case WF_MARK_COVER:
     case WF_MARK_ERA:
     case WF_MARK_FORMER:
     case WF_MARK_FORMER_SCHEDULE:
     case WF_MARK_HANDOFF_TOLD:
     case WF_MARK_HELD_NOTICE:
+    case WF_MARK_HOLIDAYS:
     case WF_MARK_IMPORTED:
+    case WF_MARK_LEFT_LISTED:
     case WF_MARK_LEFT_TEAM:
     case WF_MARK_LISTED:
+    case WF_MARK_NAME_RESERVED:
     case WF_MARK_OPEN:
     case WF_MARK_POLICY_GIVEN:
     case WF_MARK_RESTRICTED:
+    case WF_MARK_REVIEWED:
     case WF_MARK_SERVICE_ALIAS:
     case WF_MARK_SHIFTS:
     case WF_MARK_STALE:
+    case WF_MARK_SUCCESSOR:
     case WF_MARK_VITAL:
     case WF_MARK_WRITTEN:
         break;
@@ -120,6 +125,8 @@ static const struct row_rule {
     {"grants", .add = add_grant},
     {"users", .kind = "user"},
     {"removed_users", .kind = "user"},
+    {"login_emails", .kind = "user", .column = 1},
+    {"user_groups", .kind = "user"},
     {"contacts", .kind = "user", .column = 1},
     {"devices", .kind = "contact"},
     {"pages", .kind = "contact", .column = 1},
@@ -132,6 +139,7 @@ static const struct row_rule {
     {"probe_credentials", .kind = "probe"},
     {"tracker_secrets", .kind = "tracker"},
     {"webhook_secrets", .kind = "webhook"},
+    {.table = "settings_secrets"}, // the settings are always surveyed
     // Indexes of the resources.
     {.table = "maintenance_services"},
     {.table = "routes"},
@@ -141,8 +149,11 @@ static const struct row_rule {
     {.table = "clocks"},
     {.table = "deleted_keys"},
     {.table = "former_steps"},
+    {.table = "identifiers"},
     {.table = "ledger"},
     {.table = "noticed"},
+    {.table = "offboarded_accounts"},
+    {.table = "offboarded_duties"},
     {.table = "open_alerts"},
     {.table = "outbox"},
     {.table = "past_settings"},

@@ -181,8 +181,8 @@ static inline bool is_refused(const Wf__PreviewChangesResponse *r)
     return r->n_consequences > 0 && r->consequences[0]->refusal;
 }
 
-// Tries a change set and calls as an admin; either may be "". Checks that a survey of everything finds the same. An unused
-// holiday calendar causes such a survey, and has no consequence (query/preview/scope.c).
+// Tries a change set and calls as an admin; either may be "". Checks that a survey of everything finds the same. A disabled
+// provider causes such a survey, and has no consequence (query/preview/scope.c).
 static inline Wf__PreviewChangesResponse *preview_as_admin(const char *changes, const char *calls)
 {
     Wf__PreviewChangesResponse *r =
@@ -191,9 +191,10 @@ static inline Wf__PreviewChangesResponse *preview_as_admin(const char *changes, 
 
     if (is_refused(r))
         return r;
-    const Wf__PreviewChangesResponse *whole = preview(
-        TEXT("'asAdmin':true,'changes':[%s],'calls':[%s%s%s]", changes, calls, *calls ? "," : "",
-             call("HolidayCalendar/CreateHolidayCalendar", "'holidayCalendar':{'name':'unused'}")));
+    const Wf__PreviewChangesResponse *whole = preview(TEXT(
+        "'asAdmin':true,'changes':[%s],'calls':[%s%s%s]", changes, calls, *calls ? "," : "",
+        call("Provider/CreateProvider", "'provider':{'name':'unused','channel':'CHANNEL_NTFY',"
+                                        "'url':'https://unused.example.org','disabled':true}")));
     if (!is_refused(whole))
         assert_string_equal(findings(r), findings(whole));
     else // a scoped token or an old schema

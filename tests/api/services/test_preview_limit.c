@@ -123,6 +123,7 @@ static void everyday_changes_do_not_examine_other_departments(void **)
     const char *const requests[] = {
         "'updateService':{'service':{'name':'shop'},'updateMask':'policy'}",
         "'updatePolicy':{'policy':{'name':'ops'},'updateMask':'steps'}",
+        "'revokeRole':{'name':'bo','successor':'mute'}",
         TEXT("'deleteContact':{'contactId':'%s'}", of_bo->contacts[0]->id),
         TEXT("'createOverride':{'override':{'schedule':'ops','user':'mute','startsAt':'%s',"
              "'endsAt':'%s'}}",
