@@ -81,8 +81,8 @@ static const struct wf_chat_option *options_of(struct wf_state_reader *r, const 
     return memcpy(wf_arena_alloc(&r->arena, size), list->data, size);
 }
 
-int wf_state_link_choices(struct wf_state_reader *r, const Wf__Delivery *d, const char *action,
-                          struct wf_chat_form *form, struct wf_err *err)
+static int fill_choices(struct wf_state_reader *r, const Wf__Delivery *d, const char *action,
+                        struct wf_chat_form *form, struct wf_err *err)
 {
     const struct wf_principal who = reader_of(r, d);
     const Wf__ObjectAction *allowed = wf_allowed_targets(r, &who, object_of(r, d), action);
@@ -91,4 +91,19 @@ int wf_state_link_choices(struct wf_state_reader *r, const Wf__Delivery *d, cons
         if (!form->fields[i].options)
             form->fields[i].options = options_of(r, d, allowed, &form->fields[i]);
     return wf_reader_finish(r, WF_OK, err);
+}
+
+// Without a pin, each of the candidates' thousands of lookups would lock and unlock the file.
+int wf_state_link_choices(struct wf_state_reader *r, const Wf__Delivery *d, const char *action,
+                          struct wf_chat_form *form, struct wf_err *err)
+{
+    struct wf_state_view view;
+
+    if (wf_state_reader_pinned(r))
+        return fill_choices(r, d, action, form, err);
+    int rc = wf_state_reader_pin(r, &view, err);
+    if (rc == WF_OK)
+        rc = fill_choices(r, d, action, form, err);
+    wf_state_reader_unpin(r);
+    return rc;
 }
