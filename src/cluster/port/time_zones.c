@@ -26,12 +26,30 @@ GTimeZone *wf_zone_hold(const char *name)
     return is_place(name) ? g_time_zone_new_identifier(wf_zone_file(name)) : NULL;
 }
 
+static thread_local struct {
+    bool keeps;
+    GSList *zones;
+} kept;
+
+void wf_zones_keep(void)
+{
+    kept.keeps = true;
+}
+
+void wf_zones_release(void)
+{
+    kept.keeps = false;
+    g_clear_slist(&kept.zones, (GDestroyNotify)g_time_zone_unref);
+}
+
 bool wf_zone_lookup(const char *name, wf_unix_ms at, int64_t *offset_ms,
                     char abbreviation[WF_ZONE_LOOKUP_SIZE])
 {
     g_autoptr(GTimeZone) tz = wf_zone_hold(name);
     if (!tz)
         return false;
+    if (kept.keeps && !g_slist_find(kept.zones, tz))
+        kept.zones = g_slist_prepend(kept.zones, g_time_zone_ref(tz));
     int interval = g_time_zone_find_interval(tz, G_TIME_TYPE_UNIVERSAL, at / 1000);
     *offset_ms = (int64_t)g_time_zone_get_offset(tz, interval) * 1000;
     g_strlcpy(abbreviation, g_time_zone_get_abbreviation(tz, interval), WF_ZONE_LOOKUP_SIZE);

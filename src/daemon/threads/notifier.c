@@ -6,11 +6,16 @@
 #include <sys/param.h>
 #include <unistd.h>
 
+#include "cluster/port/time_zones.h"
+
 static void turn(void *ctx)
 {
     struct wf_notifier *n = ctx;
+    // Reading a zone takes milliseconds, and a message about shifts has many times.
+    wf_zones_keep();
     if (!n->drained)
         wf_sender_turn(n->sender);
+    wf_zones_release();
     if (n->drain_until && !n->drained &&
         (wf_sender_idle(n->sender) || uv_now(&n->thread.loop) > n->drain_until)) {
         n->drained = true;
