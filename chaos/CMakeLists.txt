@@ -33,7 +33,7 @@ set_tests_properties(chaos.company_judge PROPERTIES LABELS unit TIMEOUT 60)
 # Short real runs with seeds of their own; chaos/README.md has the long ones.
 if(TARGET watchfired)
   foreach(name leader-kill region-dark one-way-cut loss pause all-kill power-cut-all fsync-eio udp-blocked paging no-quorum
-               sip-last-resort incident commanding split-command cut-off flood)
+               sip-last-resort incident commanding split-command cut-off flood silent-leader)
     add_test(NAME chaos.${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run.sh ${name} --seconds 15)
     set_tests_properties(chaos.${name} PROPERTIES LABELS "chaos;real" TIMEOUT 300 PROCESSORS 3 RESOURCE_LOCK load COST 1000
       ENVIRONMENT "WF_BUILD=${PROJECT_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")

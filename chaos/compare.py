@@ -25,9 +25,10 @@ OK, BROKEN, USAGE, UNAVAILABLE = 0, 1, 2, 77
 SYSTEMS = ("watchfire", "etcd")
 PAGERS = ("watchfire", "alertmanager")
 NO_QUORUM = ["no-quorum"]
-# What each one's own guide says for a round trip of 80 ms: docs/reference/configuration.md, and etcd's page on
-# tuning (a heartbeat each round trip, an election time-out of at least ten).
-TIMERS = {"watchfire": "500:80", "etcd": "800:80"}
+# Watchfire runs with its defaults. etcd has what its page on tuning says for a round trip of 80 ms: a heartbeat each
+# round trip, and an election time-out of at least ten.
+DEFAULT = "default"
+TIMERS = {"watchfire": DEFAULT, "etcd": "800:80"}
 ROUNDS = 7       # six scenarios on two systems, so often, take a good quarter of an hour
 CALM_S = 1       # of ordinary work before a round: no gap of the last one reaches into this one
 HEALED_S = 60    # by then everybody is served again
@@ -140,7 +141,8 @@ def one_system(options, folder):
         if options.scenarios == NO_QUORUM:
             results = [night.measure(options, folder)]
         else:
-            options.timers = [int(ms) for ms in timers_of(options, options.only).split(":")]
+            timers = timers_of(options, options.only)
+            options.timers = [] if timers == DEFAULT else [int(ms) for ms in timers.split(":")]
             scenario = types.SimpleNamespace(name="compare", nodes=5, storage="ext4", settle_s=60)
             kind = {"watchfire": sides.Watchfire, "etcd": sides.Etcd}[options.only]
             w = kind(scenario, options, folder)
@@ -243,8 +245,8 @@ def arguments():
         if name not in systems:
             parser.error("there is no system %s; there are %s" % (name, " and ".join(systems)))
     for name in SYSTEMS:
-        if not re.fullmatch(r"[0-9]+:[0-9]+", timers_of(options, name)):
-            parser.error("--%s-ms: two numbers, such as %s" % (name, TIMERS[name]))
+        if timers_of(options, name) != TIMERS[name] and not re.fullmatch(r"[0-9]+:[0-9]+", timers_of(options, name)):
+            parser.error("--%s-ms: two numbers, such as 800:80" % name)
     if not 0 <= options.loss <= 100:
         parser.error("--loss: 0 to 100")
     if options.rounds < 1:

@@ -29,8 +29,8 @@ class Side(world.World):
 
     def start(self):
         self.cluster.start()
-        self.say("%d nodes of %s run, election time-out %d ms, heartbeat %d ms" % (
-            len(self.nodes), self.system, *self.timers))
+        timers = "election time-out %d ms, heartbeat %d ms" % self.timers if self.timers else "default timers"
+        self.say("%d nodes of %s run, %s" % (len(self.nodes), self.system, timers))
 
     # --- clients and what they record ---
 
@@ -156,7 +156,7 @@ class WatchfireNodes(world.Nodes):
 
     def write_config(self, node, beginning):
         super().write_config(node, beginning + (
-            "raft: {election_timeout_ms: %d, heartbeat_ms: %d}\n" % self.timers))
+            "raft: {election_timeout_ms: %d, heartbeat_ms: %d}\n" % self.timers if self.timers else ""))
 
 
 class Etcd(Side):

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The network between the regions: rows 20-31, 33 and 36 of the matrix."""
 import itertools
+import pathlib
 import time
 
 import nemesis
@@ -144,6 +145,27 @@ def region_dark(w):
     w.sleep(w.seconds)
     changes = w.changes_of_leader(since + int(2e9))
     w.expect(changes == 0, "after the failover leadership changed %d times more" % changes)
+    nemesis.light(w, leader)
+    w.sleep(QUIET_S)
+
+
+def unreachable_leaders(w):
+    return sum(pathlib.Path(node.log).read_text().count("the leader's machine is unreachable") for node in w.nodes)
+
+
+@scenario("silent-leader", rows=[26], downs=2)
+def silent_leader(w):
+    """The followers notice a dark region from their connections. They do not mistake a frozen process for one."""
+    frozen, since = w.leader(), time.monotonic_ns()
+    w.pause(frozen)
+    w.wait_for("a new leader", lambda: w.new_leader_after(since), 60)
+    w.resume(frozen)
+    w.sleep(QUIET_S)
+    w.expect(unreachable_leaders(w) == 0, "a frozen leader was taken for an unreachable machine")
+    leader, since = w.leader(), time.monotonic_ns()
+    nemesis.dark(w, leader)
+    w.figure("another leader after %.2f s" % w.wait_for("a new leader", lambda: w.new_leader_after(since), 60))
+    w.expect(unreachable_leaders(w) > 0, "the followers waited for the election time-out")
     nemesis.light(w, leader)
     w.sleep(QUIET_S)
 

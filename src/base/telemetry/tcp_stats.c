@@ -3,6 +3,7 @@
 
 #include <linux/tcp.h> // the C library's struct tcp_info ends before these members
 #include <netinet/in.h>
+#include <sys/param.h>
 #include <sys/socket.h>
 
 void wf_tcp_stats_read(int fd, struct wf_tcp_stats *out)
@@ -16,5 +17,7 @@ void wf_tcp_stats_read(int fd, struct wf_tcp_stats *out)
         .sent = info.tcpi_data_segs_out,
         .repeated = info.tcpi_total_retrans,
         .needless = info.tcpi_dsack_dups,
+        .in_flight = info.tcpi_unacked,
+        .silent_ms = MIN(info.tcpi_last_data_recv, info.tcpi_last_ack_recv),
     };
 }

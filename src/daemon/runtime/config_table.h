@@ -97,10 +97,10 @@
 
 #define WF_CONFIG_RAFT(X) \
     X(raft, number, election_timeout_ms, OPTIONAL, \
-      "How long a leader may be silent; a follower then waits up to as long again before it starts an election. Use about six times the longest round trip between regions (500 for 80 ms), which tolerates 10 % packet loss. Pre-vote makes an early election harmless. Use the same value on all servers.", \
+      "How long a leader may be silent; a follower then waits up to as long again before it starts an election. With the default, followers notice an unreachable machine sooner, from the measured round trips. Any other value turns that off. Use the same value on all servers.", \
       .low = 50, .high = 600000, .standard = 1000) \
     X(raft, number, heartbeat_ms, OPTIONAL, \
-      "At most half of the election time-out. The longest round trip is a good value.", \
+      "At most half of the election time-out.", \
       .low = 1, .high = 300000, .standard = 100)
 
 #define WF_CONFIG_FRONT(X) \

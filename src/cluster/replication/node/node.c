@@ -18,9 +18,8 @@
 #include "cluster/replication/node/snapshot/images.h"
 #include "cluster/replication/transport/peer_net.h"
 
-// For a WAN across continents. The election timeout is 10 to 20 times the one-way delay, as in the
-// Raft dissertation, chapter 9.
-enum { ELECTION_TIMEOUT_MS = 1000, HEARTBEAT_MS = 100 };
+// Voters notice a lost leader at slightly different times. The first candidate waits for the others.
+enum { FIRST_TURN_MS = 20 };
 
 struct answer {
     STAILQ_ENTRY(answer) next;
@@ -104,14 +103,20 @@ int node_send(struct wf_node *n, uint64_t to, const struct wf_msg *msg)
     return n->net->send(n->net->ctx, to, msg);
 }
 
+static void stop_timers(struct wf_node *n)
+{
+    n->env->timer_stop(n->env->ctx, &whole(n)->tick);
+    n->env->timer_stop(n->env->ctx, &whole(n)->hasten);
+    n->env->timer_stop(n->env->ctx, &whole(n)->stand_again);
+    silence_stop(n);
+}
+
 void node_fatal(struct wf_node *n, const struct wf_err *why)
 {
     if (n->dead)
         return;
     n->dead = true;
-    n->env->timer_stop(n->env->ctx, &whole(n)->tick);
-    n->env->timer_stop(n->env->ctx, &whole(n)->hasten);
-    n->env->timer_stop(n->env->ctx, &whole(n)->stand_again);
+    stop_timers(n);
     if (n->guard)
         wf_guard_fatal(n->guard, why);
     if (n->started)
@@ -328,9 +333,10 @@ void wf_node_suspect(struct wf_node *n, uint64_t id)
     whole(n)->suspected = wf_raft_term(node_raft(n));
     wf_raft_forget_leader(node_raft(n));
     uint64_t turn = turn_without(n, id, n->opts.id), turns = turn_without(n, id, UINT64_MAX);
-    n->env->timer_start(n->env->ctx, &whole(n)->hasten, turn * n->opts.election_timeout_ms / 4, 0);
+    n->env->timer_start(n->env->ctx, &whole(n)->hasten,
+                        FIRST_TURN_MS + turn * n->opts.election_timeout_ms / 4, 0);
     n->env->timer_start(n->env->ctx, &whole(n)->stand_again,
-                        (turns + turn) * n->opts.election_timeout_ms / 4, 0);
+                        FIRST_TURN_MS + (turns + turn) * n->opts.election_timeout_ms / 4, 0);
     node_wake(n);
 }
 
@@ -523,9 +529,9 @@ static void fill_options(struct wf_node *n, const struct wf_node_options *opts)
 
     *o = *opts;
     if (o->election_timeout_ms == 0)
-        o->election_timeout_ms = ELECTION_TIMEOUT_MS;
+        o->election_timeout_ms = WF_ELECTION_TIMEOUT_MS;
     if (o->heartbeat_timeout_ms == 0)
-        o->heartbeat_timeout_ms = HEARTBEAT_MS;
+        o->heartbeat_timeout_ms = WF_HEARTBEAT_MS;
     if (o->log_trailing_bytes == 0)
         o->log_trailing_bytes = WF_LOG_TRAILING_BYTES;
     if (o->stock)
@@ -690,9 +696,7 @@ void wf_node_stop(struct wf_node *n, void (*done)(void *ctx), void *ctx)
     n->stopping = true;
     whole(n)->stop_cb = done;
     whole(n)->stop_ctx = ctx;
-    n->env->timer_stop(n->env->ctx, &whole(n)->tick);
-    n->env->timer_stop(n->env->ctx, &whole(n)->hasten);
-    n->env->timer_stop(n->env->ctx, &whole(n)->stand_again);
+    stop_timers(n);
     membership_abort(n);
     transfer_abort(n);
     image_make_abort(n);

@@ -81,6 +81,10 @@ struct wf_node_status {
     struct wf_member_status members[WF_MEMBERS_MAX];
 };
 
+// The default timers, for a WAN across continents. The election timeout is 10 to 20 times the one-way
+// delay, as in the Raft dissertation, chapter 9.
+enum { WF_ELECTION_TIMEOUT_MS = 1000, WF_HEARTBEAT_MS = 100 };
+
 struct wf_node_options {
     uint64_t id;
     char name[WF_NODE_NAME_MAX + 1];
@@ -241,7 +245,7 @@ struct wf_member_place {
 };
 void wf_node_set_places(struct wf_node *node, const struct wf_member_place *places, unsigned n);
 
-// Reports that gossip believes peer `id` to be down. If the peer is our leader, our election timer
+// Reports that peer `id` seems to be down. If the peer is our leader, our election timer
 // fires early. The first remaining voter fires at once, the others follow in turn. The votes still
 // decide whether there is a new leader.
 void wf_node_suspect(struct wf_node *node, uint64_t id);

@@ -8,7 +8,7 @@
 //   images.h         state images: image_make.c, image_ship.c, image_receive.c, image_take.c
 //   membership.h     members and leadership: membership.c, transfer.c, disk_low.c
 //   peers.h          the other nodes: peers.c, roll.c, in_step.c, sources.c, revoking.c, recovered.c,
-//                    meeting.c
+//                    meeting.c, silence.c
 //
 // The other files are the node itself and know all parts: node.c, apply.c, fence.c, status.c,
 // carrier.c, node_metrics.c. Nobody else includes this header.

@@ -287,6 +287,7 @@ void peers_note_append(struct wf_node *n, const struct wf_msg_append *m)
 {
     if (m->term < wf_raft_term(node_raft(n)))
         return;
+    silence_heard_leader(n);
     if (m->commit < n->peers->heard_commit)
         n->peers->heard_commit = 0; // that was another leader's word, or a lie that no log reaches
     if (apply_index(n) >= m->commit)
@@ -407,6 +408,11 @@ static void tell_status(struct wf_node *n, const struct peer *only)
 void peers_tell_status(struct wf_node *n)
 {
     tell_status(n, NULL);
+}
+
+void peers_tell_one(struct wf_node *n, const struct peer *p)
+{
+    tell_status(n, p);
 }
 
 bool peers_link(struct wf_node *n, uint64_t id, bool up)

@@ -117,6 +117,12 @@ struct roll {
     struct wf_member members[WF_MEMBERS_MAX];
 };
 
+// See silence.c.
+struct silence {
+    struct wf_timer timer;
+    uint64_t asked_ms; // when we last sent our status because a heartbeat was overdue; 0: none is
+};
+
 struct peers {
     struct peer all[PEERS_MAX];
     unsigned n;
@@ -128,6 +134,7 @@ struct peers {
     uint64_t fresh_ms;    // when this state was last known to be current; 0: never
     uint64_t answered_ms; // when a majority last answered this node as its leader; 0: never
     uint64_t heard_commit, heard_commit_ms;
+    struct silence silence;
 
     // roll.c
     struct roll roll;
@@ -181,6 +188,7 @@ void peers_tick(struct wf_node *n);
 bool peer_is_one_way(const struct wf_node *n, const struct peer *p);
 void peers_turn(struct wf_node *n);
 void peers_tell_status(struct wf_node *n); // to all members
+void peers_tell_one(struct wf_node *n, const struct peer *p);
 // Call this when our link to that node comes up or breaks. When it comes up, states and clocks are
 // exchanged. Returns false if there is no room for another node.
 bool peers_link(struct wf_node *n, uint64_t id, bool up);
@@ -189,6 +197,10 @@ void peers_forget_states(struct wf_node *n); // what others said of theirs
 void peers_note_append(struct wf_node *n, const struct wf_msg_append *m);
 void peers_note_answer(struct wf_node *n, struct peer *p, const struct wf_msg_append_result *m);
 void peers_note_applied(struct wf_node *n);
+
+// silence.c
+void silence_heard_leader(struct wf_node *n);
+void silence_stop(struct wf_node *n);
 
 // roll.c
 void roll_follow(struct wf_node *n); // call after our log's membership may have changed

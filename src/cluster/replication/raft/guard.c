@@ -539,6 +539,7 @@ void wf_guard_hasten(struct wf_guard *g)
         return;
     wf_raft_forget_leader(&g->raft);
     wf_raft_expire_timer(&g->raft);
+    on_tick(g);
 }
 
 void wf_guard_stand_again(struct wf_guard *g)

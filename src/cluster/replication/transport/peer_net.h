@@ -21,6 +21,7 @@
 
 #include "base/limits.h"
 #include "base/result.h"
+#include "base/telemetry/tcp_stats.h"
 #include "cluster/replication/transport/wire.h"
 
 struct wf_link;
@@ -75,6 +76,10 @@ struct wf_peer_net {
     size_t (*queued)(void *ctx, uint64_t to, enum wf_lane lane);
 
     bool (*connected)(void *ctx, uint64_t to);
+
+    // Writes what the kernel knows about our link to the peer. silent_ms covers all connections with
+    // the peer, in both directions. Returns false if the link is not up. May be NULL; needs push.
+    bool (*line)(void *ctx, uint64_t to, struct wf_tcp_stats *out);
 
     // True if the peer answers at its address, but keeps hanging up without telling its status.
     // May be NULL.

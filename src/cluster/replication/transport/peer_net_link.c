@@ -213,6 +213,26 @@ static bool net_connected(void *ctx, uint64_t to)
     return p && p->state == OUT_UP;
 }
 
+static bool net_line(void *ctx, uint64_t to, struct wf_tcp_stats *out)
+{
+    struct net_peer *p = net_find(net_of(ctx), to);
+    if (!p || p->state != OUT_UP || !p->link->ops->stats)
+        return false;
+    p->link->ops->stats(p->link, out);
+    struct wf_link *others[] = {p->twin.rules.state == WF_TWIN_UP ? p->twin.link : NULL,
+                                p->in ? p->in->link : NULL,
+                                p->in && p->in->twin ? p->in->twin->link : NULL};
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
+        struct wf_tcp_stats other;
+        if (!others[i])
+            continue;
+        others[i]->ops->stats(others[i], &other);
+        if (other.silent_ms < out->silent_ms)
+            out->silent_ms = other.silent_ms;
+    }
+    return true;
+}
+
 static bool net_spurns(void *ctx, uint64_t to)
 {
     struct net_peer *p = net_find(net_of(ctx), to);
@@ -268,6 +288,7 @@ int wf_peer_net_link_new(struct wf_peer_net **out, const struct wf_peer_net_opti
         .push = net_push,
         .queued = net_queued,
         .connected = net_connected,
+        .line = net_line,
         .spurns = net_spurns,
         .address = net_address,
         .accept = net_in_accept,

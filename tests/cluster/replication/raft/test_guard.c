@@ -627,7 +627,6 @@ static void a_candidate_stands_again_without_an_election_timeout(void **state)
     wf_guard_stand_again(r.guard); // a follower does nothing
     assert_int_equal(rig_count(&r, WF_MSG_VOTE), 0);
     wf_guard_hasten(r.guard);
-    rig_tick(&r);
     assert_int_equal(rig_count(&r, WF_MSG_VOTE), 2);
     wf_guard_stand_again(r.guard);
     assert_int_equal(rig_count(&r, WF_MSG_VOTE), 4);
