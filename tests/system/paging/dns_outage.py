@@ -112,9 +112,10 @@ with NamedPager("  provider_probe_seconds: 2\n  last_gasp_seconds: 6\n  heartbea
         cache.write_bytes(b"\n\xff\0 x\n" + b"y" * 2000 + b"\n" + cache.read_bytes().replace(b" ", b" 1.2.3,"))
         c.start_node(node)
     c.wait()
-    alert = c.page("ada")
+    c.page("ada")
     for address in CONTACTS.values():
-        check(alert in c.take(address).text, "no page to " + address)
+        text = c.take(address).text
+        check("Please respond: come" in text, f"{address} got no page, but: {text}")
     wait_for("a heartbeat", lambda: heartbeats, 90)
 
     step("so does a node without a quorum")
