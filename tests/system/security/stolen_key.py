@@ -35,6 +35,7 @@ def renew(cluster, node, seen_by):
 
 def rob(cluster, away, robbed, leader, thief):
     """While one is down, the key of another is stolen and revoked, and that one gets a new certificate."""
+    cluster.lead(leader)  # the last theft has cost the quorum, and another node may have won the election
     away.stop()
     thief.pair = [shutil.copy(path, path + ".stolen") for path in certificate(robbed)]
     for i in range(300):  # it has something to catch up with before it comes to that
