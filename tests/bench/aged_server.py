@@ -132,6 +132,11 @@ class Server:
             sys.exit(f"watchfire {' '.join(map(str, words))}: {done.stderr}")
         return done.stdout
 
+    def apply(self, **resources):
+        file = self.folder / "change.yaml"
+        file.write_text(json.dumps(resources))
+        return self.cli("apply", file, "-y")
+
     def scim(self):
         return Entra(self.cluster, json.loads(self.cli("scim", "token", "--yes", "--json"))["secret"])
 

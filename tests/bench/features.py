@@ -4,32 +4,37 @@
 import argparse
 import collections
 import contextlib
+import functools
+import itertools
 import json
 import os
 import pathlib
+import random
 import re
 import shlex
 import subprocess
 import sys
 import time
-import urllib.parse
 import uuid
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+import change_features  # noqa: E402
+import outage_features  # noqa: E402
 from aged_server import CHAT_TOKEN, CHAT_USER, Server, Unsupported  # noqa: E402
 from harness import watchfire  # noqa: E402
 from harness.browser import Browser  # noqa: E402
 from harness.lib import check, wait_for  # noqa: E402
+from link_pages import Forms  # noqa: E402
 
 ROOT = pathlib.Path(watchfire.ROOT)
 SCREENS = """
     / /me /setup /alerts /alerts/{alert} /silences /maintenance /incidents /i/{incident} /postmortems /actions /drills
     /oncall /oncall/primary-7 /oncall/primary-7/edit /schedules /time-off /holidays /policies /policies/team-7 /teams
     /teams/team-7 /people /people/user-7 /services /services/app-0-0 /services/lifecycle/board /integrations /monitors
-    /probes /heartbeats /health-metrics /routes /runbooks /status-page /providers /webhooks /reports /reports/trends
-    /reports/reliability /reports/hours /cluster /cluster/settings /cluster/keys /settings/sso /settings/audit
-    /settings/retention /settings/go-live""".split()
-QUIET_SCREEN = "/settings/redactions"  # where each visit begins, with nothing in the console's cache
+    /probes /probes/probe-7 /heartbeats /health-metrics /routes /runbooks /status-page /providers /webhooks /reports
+    /reports/trends /reports/reliability /reports/hours /cluster /cluster/settings /cluster/keys /settings/sso
+    /settings/audit /settings/retention /settings/go-live""".split()
+QUIET_SCREEN = "/settings/redactions"
 FIRST_LOAD = "screen /, first load"
 FIRST_TRENDS = "screen /reports/trends, first after a start"  # its cache was filled in the background
 LISTS = """action alert calendar change contact grant heartbeat incident key log maintenance policy postmortem probe
@@ -37,7 +42,8 @@ LISTS = """action alert calendar change contact grant heartbeat incident key log
 COMMANDS = [*(noun + " list" for noun in LISTS),
             "overview", "doctor", "alert list --open", "alert list --service app-7-0", "alert show {alert}",
             "incident show {incident}", "brief {incident}", "service show app-0-0", "schedule show primary-7",
-            "user show user-7", "oncall now", "oncall check", "oncall conflicts", "oncall timeline --team team-7",
+            "probe show probe-7", "user show user-7", "task mine",
+            "oncall now", "oncall check", "oncall conflicts", "oncall timeline --team team-7",
             "oncall handoff primary-7", "oncall shifts --for user-7", "report pager", "report review", "report hours",
             "report reliability", "export {folder}/export --force", "service update app-7-0 --runbook {link}"]
 CHAT_COMMANDS = ["status", "who", "who team-7", "handoff primary-7", "sitrep {incident}", "note {alert} {unique}"]
@@ -45,7 +51,10 @@ CHAT_COMMANDS = ["status", "who", "who team-7", "handoff primary-7", "sitrep {in
 # The first pattern that matches a feature's name gives its group, and the target in ms for ten times the usual size.
 GROUPS = [(r"screen /oncall/primary-7$", "schedule", 30), (r"screen /reports/trends$", "trends", 500),
           (r"screen /reports/trends, first", "first_trends", 500), (r"cli apply", "apply", 100),
-          (r"screen /reports|cli report|cli export", "report", None), ("", "other", 100)]
+          (r"screen /reports|cli report (?!go-live)|cli export", "report", None),
+          (r"cli (import|subscriber import)", "import", None),
+          (r"cli doctor|screen /, after a|cli provider .* --dry-run|console undo an offboarding", "company", 100),
+          (r"console (?!.*offboarding)|link that (names|undoes|holds|releases)", "outage", 100), ("", "other", 100)]
 
 
 def group_of(name):
@@ -56,13 +65,22 @@ class Bench:
     def __init__(self, server, options, is_baseline):
         self.server, self.options, self.is_baseline, self.results = server, options, is_baseline, {}
         self.browser = Browser(server.cluster, server.node)
-        self.incident = server.pager.call("IncidentService/ListIncidents", pageSize=1)["incidents"][0]["id"]
-        self.alert = server.pager.call("AlertService/ListAlerts", pageSize=1)["alerts"][0]["id"]
+        self.values = dict(alert=server.pager.call("AlertService/ListAlerts", pageSize=1)["alerts"][0]["id"],
+                           folder=server.folder)
+        self.declared()
 
     def fill(self, template):
         unique = uuid.uuid4().hex
-        return template.format(alert=self.alert, incident=self.incident, folder=self.server.folder, unique=unique,
-                               link="https://wiki.example.org/" + unique)
+        return template.format(**self.values, unique=unique, link="https://wiki.example.org/" + unique)
+
+    @contextlib.contextmanager
+    def using(self, **values):
+        """Meanwhile, fill() knows these values too."""
+        before, self.values = self.values, self.values | values
+        try:
+            yield
+        finally:
+            self.values = before
 
     def cpu_at_rest(self):
         """Waits for the work that follows a response, too."""
@@ -74,46 +92,113 @@ class Bench:
                 break
         return now
 
-    def time(self, name, action, prepare=lambda: None, rounds=None):
-        if not re.search(self.options.only, name):
-            return
-        times = []
-        try:
-            for _ in range(rounds or self.options.rounds):
-                # The server remembers responses until the next write.
-                self.server.pager.call("IncidentService/AddNote", incidentId="INC-1", text="Still true")
-                prepare()
-                before = self.cpu_at_rest()
-                detail = action()
-                times.append(self.cpu_at_rest() - before)
-        except Unsupported as error:
-            return check(self.is_baseline, f"{name}: {error}")
-        self.results[name] = min(times)  # the others may include self-monitoring, which runs the doctor's checks
-        if self.options.verbose:
-            print(name, *map(round, times), repr(detail)[:400], file=sys.stderr)
-
     @contextlib.contextmanager
     def console(self):
         link = self.server.pager.call("SessionService/CreateLoginLink")["url"]
         with subprocess.Popen([ROOT / "src/web/build.sh", "--run", "node", ROOT / "tests/bench/features_console.mjs",
-                               link], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as browser:
-            def order(verb, path):
-                print(verb, self.fill(path), file=browser.stdin, flush=True)
-                shown = json.loads(browser.stdout.readline() or sys.exit(f"the browser has failed at {path}"))
-                if verb == "visit" and shown["heading"] == "Page not found":
-                    raise Unsupported("no such screen")
-                return dict(collections.Counter(shown["calls"]))
-            yield order
+                               link], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as self.chromium:
+            yield
+
+    def wants(self, name):
+        return name and re.search(self.options.only, name)
+
+    def time_once(self, name, action, prepare=lambda: None):
+        # The server remembers responses until the next write.
+        self.server.pager.call("IncidentService/AddNote", incidentId="INC-1", text="Still true")
+        prepare()
+        before = self.cpu_at_rest()
+        detail = action()
+        ms = self.cpu_at_rest() - before
+        # The slower rounds may include self-monitoring, which runs the doctor's checks.
+        self.results[name] = min(ms, self.results.get(name, ms))
+        if self.options.verbose:
+            print(name, round(ms), repr(detail)[:400], file=sys.stderr)
+
+    def time(self, name, action, prepare=lambda: None, rounds=None):
+        try:
+            for _ in range(rounds or self.options.rounds) if self.wants(name) else ():
+                self.time_once(name, action, prepare)
+        except Unsupported as error:
+            check(self.is_baseline, f"{name}: {error}")
+
+    def run(self, steps, setting=contextlib.nullcontext):
+        """Runs steps that depend on each other, in each round within setting(self). A step is a feature's name, a
+        method of this class, and its arguments. A step without a name only prepares the next. The sequence ends at a
+        step that the baseline lacks."""
+        if not any(self.wants(name) for name, *_ in steps):
+            return
+        with self.console() if any(step[1] == "order" for step in steps) else contextlib.nullcontext():
+            for _ in range(self.options.rounds):
+                with setting(self):
+                    self.run_once(steps)
+
+    def run_once(self, steps):
+        for name, method, *arguments in steps:
+            action = functools.partial(getattr(self, method), *arguments)
+            try:
+                self.time_once(name, action) if self.wants(name) else action()
+            except Unsupported as error:
+                return check(self.is_baseline, f"{name or arguments}: {error}")
+
+    # What a step can do.
+
+    def leave(self):
+        """Loads a quiet screen, so that the console has nothing in its cache."""
+        self.order("load", QUIET_SCREEN)
+
+    def cli(self, line):
+        return self.server.cli(*shlex.split(self.fill(line)))
+
+    def order(self, verb, argument):
+        """See features_console.mjs."""
+        print(verb, self.fill(argument), file=self.chromium.stdin, flush=True)
+        shown = json.loads(self.chromium.stdout.readline() or sys.exit(f"the browser has failed at {argument}"))
+        if "missing" in shown or (verb == "visit" and shown["heading"] == "Page not found"):
+            raise Unsupported(f"no such screen or button, only {shown.get('missing')}")
+        return dict(collections.Counter(shown["calls"]))
+
+    def say(self, text, expected=""):
+        """A refused command gets a reply too, so it must have the expected words."""
+        reply = self.fetch("/chat/command/bot", dict(token=CHAT_TOKEN, user_name=CHAT_USER, channel_id="room",
+                                                     trigger_id=uuid.uuid4().hex, text=self.fill(text)))
+        if expected not in reply:
+            raise Unsupported(reply)
+        return reply
+
+    def declared(self):
+        """The newest incident becomes {incident}."""
+        newest = self.server.pager.call("IncidentService/ListIncidents", pageSize=1)["incidents"][0]
+        self.values["incident"] = newest["id"]
+
+    def paged(self):
+        """Waits for a page with {page} in its title, whose link follow() and press() then use."""
+        self.link = wait_for("a page", lambda: [m for m in self.server.pager.arrived
+                                                if self.values["page"] in m.get("title", "")], 120)[0]["link"]
+
+    def follow(self, query, expected=""):
+        self.link_page = self.fetch(self.link + query)
+        if expected not in self.link_page:
+            raise Unsupported(f"the page does not say {expected}")
+
+    def press(self, words, **fields):
+        """Submits a form of the link's last page."""
+        forms = Forms(self.link_page)
+        if not (form := forms.submitted_by(words)):
+            raise Unsupported(f"no such button, only {[label for label, *_ in forms.buttons]}")
+        self.link_page = self.fetch(self.link, form | fields)
+        return " ".join(re.sub(r"<[^>]*>", " ", self.link_page.rpartition("</style>")[2]).split())
+
+    # The features that need no sequence.
 
     def screens(self):
         names = {f"screen {path}": path for path in SCREENS}
-        if not any(re.search(self.options.only, name) for name in [*names, FIRST_LOAD, FIRST_TRENDS]):
+        if not any(map(self.wants, [*names, FIRST_LOAD, FIRST_TRENDS])):
             return
-        with self.console() as order:
-            self.time(FIRST_LOAD, lambda: order("load", "/"), lambda: order("load", QUIET_SCREEN))
-            self.time(FIRST_TRENDS, lambda: order("visit", "/reports/trends"), lambda: order("load", QUIET_SCREEN), 1)
+        with self.console():
+            self.time(FIRST_LOAD, lambda: self.order("load", "/"), self.leave)
+            self.time(FIRST_TRENDS, lambda: self.order("visit", "/reports/trends"), self.leave, 1)
             for name, path in names.items():
-                self.time(name, lambda: order("visit", path), lambda: order("load", QUIET_SCREEN))
+                self.time(name, lambda: self.order("visit", path), self.leave)
 
     def delete_overrides(self):
         shifts = self.server.pager.call("ScheduleService/GetShifts", schedule="primary-7")
@@ -122,37 +207,42 @@ class Bench:
 
     def commands(self):
         for line in COMMANDS:
-            self.time("cli " + line.split(" {")[0], lambda: self.server.cli(*shlex.split(self.fill(line))))
+            self.time("cli " + line.split(" {")[0], lambda: self.cli(line))
         self.time("cli oncall override", lambda: self.server.cli(
             "oncall", "override", "primary-7", "user-8", "--from", "48h", "--until", "56h"), self.delete_overrides)
         self.delete_overrides()
-        file = self.server.folder / "change.yaml"
-        service = dict(name="app-8-0", team="team-8", policy="team-8", ack_timeout="2h")
-        self.time("cli apply of one change", lambda: self.server.cli("apply", file, "-y"), lambda: file.write_text(
-            json.dumps(dict(services=[dict(service, runbook_url=self.fill("{link}"))]))))
+        self.time("cli apply of one change", lambda: self.server.apply(services=[dict(
+            name="app-8-0", team="team-8", policy="team-8", ack_timeout="2h", runbook_url=self.fill("{link}"))]))
 
     def fetch(self, url, form=None):
-        response = self.browser.page(urllib.parse.urlsplit(url).path, form)
+        response = self.browser.page(re.sub(r"^https://[^/]*", "", url), form)
         check(response.status < 400, f"{url}: {response.status} {response.text}")
         return response.text
 
     def chat(self):
         for text in CHAT_COMMANDS:
-            self.time("chat " + text.split(" {")[0], lambda: self.fetch("/chat/command/bot", dict(
-                token=CHAT_TOKEN, user_name=CHAT_USER, channel_id="room", trigger_id=uuid.uuid4().hex,
-                text=self.fill(text))))
+            self.time("chat " + text.split(" {")[0], lambda: self.say(text))
 
     def links(self):
-        pager, links = self.server.pager, []
+        # The outages page the other teams, whose next messages are therefore bundled or delayed.
+        pager, spared = self.server.pager, outage_features.spared_teams(self.server)
+        teams, triggered = itertools.cycle(random.sample(spared, len(spared))), []
 
-        def page_somebody():
-            key = uuid.uuid4().hex
-            self.server.cli("alert", "trigger", f"app-{len(links) % 20}-2", key)
-            links.append(wait_for("a page", lambda: [m for m in pager.arrived if key in m.get("title", "")],
-                                  120)[0]["link"])
+        def page_somebody(query=None):
+            self.values["page"] = uuid.uuid4().hex
+            triggered.append(pager.call("AlertService/TriggerAlert", service=f"app-{next(teams)}-2",
+                                        signal=dict(summary=self.values["page"]))["alert"]["id"])
+            self.paged()
+            if query:
+                self.follow(query)
 
-        self.time("link to an alert", lambda: self.fetch(links[-1]), page_somebody)
-        self.time("link that acknowledges", lambda: self.fetch(links[-1] + "/ack", {}), page_somebody)
+        self.time("link to an alert", lambda: self.fetch(self.link), page_somebody)
+        self.time("link that acknowledges", lambda: self.fetch(self.link + "/ack", {}), page_somebody)
+        self.time("link to Reassign", lambda: self.follow("?form=reassign", "team:team-7"), page_somebody)
+        self.time("link that reassigns", lambda: self.press("Reassign", target="schedule:secondary-19"),
+                  lambda: page_somebody("?form=reassign"))
+        for alert in triggered:
+            pager.call("AlertService/ResolveAlert", alertId=alert)
         made = pager.call("CalendarService/CreateCalendar", schedule="primary-7")
         self.time("link to a calendar feed", lambda: self.fetch(made["url"]))
         pager.call("CalendarService/RevokeCalendar", id=made["calendar"]["id"])
@@ -181,6 +271,8 @@ def measure(build, scale, options, is_baseline):
     bench = Bench(server, options, is_baseline)
     for part in bench.screens, bench.commands, bench.chat, bench.links, bench.scim:
         part()
+    change_features.measure(bench)
+    outage_features.measure(bench)
     server.close()
     return bench.results
 
