@@ -176,8 +176,8 @@ static int brief_notice(struct wf_state_reader *r, struct wf_page_link link, con
     return wf_reader_finish(r, WF_OK, err);
 }
 
-int wf_state_briefing(struct wf_state_reader *r, struct wf_page_link link, const Wf__Delivery *d,
-                      struct wf_briefing *out, struct wf_err *err)
+static int brief(struct wf_state_reader *r, struct wf_page_link link, const Wf__Delivery *d,
+                 struct wf_briefing *out, struct wf_err *err)
 {
     if (!d->alert)
         return brief_notice(r, link, d->page, out, err);
@@ -206,4 +206,19 @@ int wf_state_briefing(struct wf_state_reader *r, struct wf_page_link link, const
     if (trusted)
         add_outage(r, link, d, subject, out);
     return wf_reader_finish(r, WF_OK, err);
+}
+
+// Without a pin, each of an outage's thousands of lookups would lock and unlock the file.
+int wf_state_briefing(struct wf_state_reader *r, struct wf_page_link link, const Wf__Delivery *d,
+                      struct wf_briefing *out, struct wf_err *err)
+{
+    struct wf_state_view view;
+
+    if (wf_state_reader_pinned(r))
+        return brief(r, link, d, out, err);
+    int rc = wf_state_reader_pin(r, &view, err);
+    if (rc == WF_OK)
+        rc = brief(r, link, d, out, err);
+    wf_state_reader_unpin(r);
+    return rc;
 }
