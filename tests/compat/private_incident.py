@@ -44,6 +44,8 @@ def writes(word):
     return [
         ("ada", "DeclareRestrictedIncident", dict(facts("first"), visibility="INCIDENT_VISIBILITY_PRIVATE")),
         ("ada", "UpdateIncident", dict(incident=dict(facts("second"), id=INC))),
+        ("ada", "ResolveIncident", texts("resolve", "reason")),
+        ("ada", "ChangeIncidentState", dict(texts("reopen", "reason"), to="INCIDENT_STATE_INVESTIGATING")),
         ("ada", "ChangeIncidentState", dict(texts("state", "reason"), to="INCIDENT_STATE_MAJOR")),
         ("ada", "CallPeople", dict(texts("call", "why", "url"), targets=["cy"])),
         ("ada", "TriggerAlert", dict(service="web", signal=texts("alert", "summary", "details", "source", "url"))),
@@ -163,7 +165,8 @@ def run_incident():
                     "AddIncidentMembers", "RemoveIncidentMember"}
     every = {name for name, (path, method) in METHODS.items()
              if "IncidentService" in path and "request_id" in method.input_type.fields_by_name}
-    check(every - covered - without_text == {"DeclareIncident", "MergeIncident"}, "add the new method to writes()")
+    never_private = {"DeclareIncident", "RecordIncident", "MergeIncident"}
+    check(every - covered - without_text == never_private, "add the new method to writes()")
     for i, (user, name, request) in enumerate(writes(MARKER)):
         response = members[user].call(name, request_id=f"{MARKER}-{i}", **request)
         check("Private incident #" not in str(response), f"{name} answers with a placeholder")
