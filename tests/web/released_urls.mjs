@@ -104,5 +104,5 @@ export const releasedUrls = (names) => ({
   '/settings/retention': 'Data retention',
   '/settings/redactions': 'Redactions',
   '/settings/import': 'Import from another pager',
-  '/settings/go-live': 'Check each service against your old pager',
+  '/settings/go-live': 'Work through this list, then let each service page',
 });

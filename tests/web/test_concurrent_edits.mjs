@@ -12,6 +12,7 @@ const NO_OVERWRITE = {
     'Announce ${incident.id}',
     'Open ${incident.id} to everyone',
     'Merge ${incident.id}',
+    '${incident.id}: Resolve',
     'Due date of task ${taskNumber}',
     'Skip this post-mortem',
     'Take command',

@@ -238,7 +238,7 @@ async function repeatMonthly(server, page) {
   await formSteps(page).confirm('Schedule maintenance');
   await sees(page, 'Every Sat');
   await page.getByRole('link', { name: 'Backups' }).click();
-  const next = await page.getByRole('region', { name: 'Window' }).locator('b').innerText();
+  const next = await page.getByRole('region', { name: 'Window', exact: true }).locator('b').innerText();
   await press('Cancel');
   await formSteps(page).confirm('Cancel this window');
   await page.getByText(next, { exact: true }).first().waitFor({ state: 'detached' });

@@ -59,6 +59,7 @@ await withCluster(async (cluster) => {
   await blake.getByRole('checkbox', { name: 'Done: Re-enable' }).waitFor();
 
   step('Add responders offers the commander before anything is typed');
+  await cli(...'schedule create ic --commanders -u blake --zone UTC --every week --since 2026-01-05T09:00'.split(' '));
   await desk.getByRole('button', { name: 'Add responders' }).first().click();
   await desk.getByRole('combobox', { name: 'People, teams, schedules or services' }).click();
   await sees(desk.getByRole('listbox').getByRole('option').first(), 'Incident commander on call');
