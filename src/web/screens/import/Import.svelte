@@ -122,7 +122,7 @@
           />
           <p>
             For <a href="/docs/guides/migration.md#uptime-kuma" target="_blank">Uptime Kuma</a>, use the command line:
-            <code>watchfire import uptime-kuma kuma.db</code>
+            <code data-technical>watchfire import uptime-kuma kuma.db</code>
           </p>
         </div>
       </section>
