@@ -166,13 +166,21 @@ static wf_unix_ms implied_start(struct wf_op *op, const Wf__Maintenance *old,
     return again && wf_has_schema(op, WF_SCHEMA_10) ? op->time : MIN(was.starts, op->time);
 }
 
+static Google__Protobuf__Timestamp *series_start(struct wf_op *op, const Wf__Maintenance *old)
+{
+    if (old && wf_maintenance_repeats(old))
+        return old->began_at;
+    return wf_has_schema(op, WF_SCHEMA_10) ? wf_arena_time(op->arena, op->time) : nullptr;
+}
+
 // Sets the stored fields that belong to the cluster.
 static void derive_fields(struct wf_op *op, const Wf__Maintenance *old, Wf__Maintenance *m)
 {
     bool repeats = wf_maintenance_repeats(m);
 
-    m->began_at =
-        repeats || m->starts_at ? NULL : wf_arena_time(op->arena, implied_start(op, old, m));
+    m->began_at = repeats        ? series_start(op, old)
+                  : m->starts_at ? nullptr
+                                 : wf_arena_time(op->arena, implied_start(op, old, m));
     m->from_service =
         old && old->from_service && wf_maintenance_is_simple(m) && !differs(old, m, "services");
     if (!old)

@@ -135,6 +135,7 @@ static bool last_between(struct wf_db *db, struct wf_arena *a, const Wf__Mainten
     struct wf_window w;
     bool found = false;
 
+    since = MAX(since, wf_timestamp_ms(m->began_at));
     for (; wf_window_next(db, a, m, since, &w) && w.ends <= at; since = w.ends) {
         *out = w;
         found = true;
@@ -150,7 +151,7 @@ bool wf_window_previous(struct wf_db *db, struct wf_arena *a, const Wf__Maintena
         return m && out->ends <= at;
     if (last_between(db, a, m, at - WF_MAINTENANCE_KEPT_MS, at, out))
         return true;
-    // The rule also yields windows from before it was written, which never took place.
+    // An edited rule also yields windows from before the edit, which never took place.
     return last_between(db, a, m, at - wf_maintenance_kept_ms(db, m), at, out) &&
            (out->exception || out->ends > wf_timestamp_ms(m->updated_at));
 }

@@ -333,6 +333,20 @@ CASE(a_new_series_has_no_earlier_window)
     assert_null(maintenance()->status->previous);
 }
 
+CASE(a_series_created_just_after_its_hours_has_no_earlier_window)
+{
+    begin();
+    until(FIVE + HOUR);
+    every_saturday("'web'", TOLD);
+    assert_null(maintenance()->status->previous);
+    ok("ada", "update_maintenance",
+       "'maintenance':{'name':'m','display_name':'Patches'},'update_mask':'displayName'");
+    assert_null(maintenance()->status->previous);
+    DONE(ADJUST("ada", "EXTEND", ",'extend_by':'600s'"));
+    until(WEEK + FIVE + HOUR);
+    assert_int_equal(second_of(maintenance()->status->previous->ends_at), WEEK + FIVE + 600);
+}
+
 CASE(one_window_of_a_series_is_cancelled)
 {
     begin();
@@ -641,6 +655,7 @@ int main(void)
         PAGING_TEST(new_work_takes_the_name_of_work_that_ended_a_day_ago),
         PAGING_TEST(the_last_window_of_a_series_is_corrected_days_later),
         PAGING_TEST(a_new_series_has_no_earlier_window),
+        PAGING_TEST(a_series_created_just_after_its_hours_has_no_earlier_window),
         PAGING_TEST(cancelling_it_deletes_it),
         PAGING_TEST(the_page_follows_a_window_without_a_quorum),
         PAGING_TEST(the_page_shows_the_next_window_of_a_series_without_a_quorum),
