@@ -150,7 +150,7 @@ def region_dark(w):
 
 
 def unreachable_leaders(w):
-    return sum(pathlib.Path(node.log).read_text().count("the leader's machine is unreachable") for node in w.nodes)
+    return sum(pathlib.Path(node.log).read_text().count("no answer from the leader's machine") for node in w.nodes)
 
 
 @scenario("silent-leader", rows=[26], downs=2)

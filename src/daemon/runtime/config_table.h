@@ -10,6 +10,7 @@
 
 #include "base/limits.h"
 #include "base/limits/api.h"
+#include "base/limits/elections.h"
 #include "base/limits/spool.h"
 
 // clang-format off
@@ -98,10 +99,10 @@
 #define WF_CONFIG_RAFT(X) \
     X(raft, number, election_timeout_ms, OPTIONAL, \
       "How long a leader may be silent; a follower then waits up to as long again before it starts an election. With the default, followers notice an unreachable machine sooner, from the measured round trips. Any other value turns that off. Use the same value on all servers.", \
-      .low = 50, .high = 600000, .standard = 1000) \
+      .low = 50, .high = 600000, .standard = WF_ELECTION_TIMEOUT_MS) \
     X(raft, number, heartbeat_ms, OPTIONAL, \
       "At most half of the election time-out.", \
-      .low = 1, .high = 300000, .standard = 100)
+      .low = 1, .high = 300000, .standard = WF_HEARTBEAT_MS)
 
 #define WF_CONFIG_FRONT(X) \
     X(front, number, threads, OPTIONAL, \

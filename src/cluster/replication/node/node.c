@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/limits/elections.h"
 #include "cluster/replication/node/apply.h"
 #include "cluster/replication/node/bootstrap.h"
 #include "cluster/replication/node/cluster_clock.h"

@@ -81,10 +81,6 @@ struct wf_node_status {
     struct wf_member_status members[WF_MEMBERS_MAX];
 };
 
-// The default timers, for a WAN across continents. The election timeout is 10 to 20 times the one-way
-// delay, as in the Raft dissertation, chapter 9.
-enum { WF_ELECTION_TIMEOUT_MS = 1000, WF_HEARTBEAT_MS = 100 };
-
 struct wf_node_options {
     uint64_t id;
     char name[WF_NODE_NAME_MAX + 1];

@@ -5,6 +5,7 @@
 // early election, and a slow leader keeps the whole election timeout.
 #include <sys/param.h>
 
+#include "base/limits/elections.h"
 #include "base/telemetry/log.h"
 #include "cluster/replication/node/node_internal.h"
 #include "cluster/replication/node/peers.h"
@@ -34,7 +35,7 @@ static void look(void *arg)
         return;
     // Without packets in flight, no acknowledgement is due: the leader's receive buffer may be full.
     if (s->asked_ms != 0 && line.in_flight > 0 && line.silent_ms >= node_now_ms(n) - s->asked_ms) {
-        wf_log(WF_LOG_INFO, "the leader's machine is unreachable: the pre-vote starts early",
+        wf_log(WF_LOG_INFO, "no answer from the leader's machine: the pre-vote starts early",
                "leader", leader->name, "silent_ms", wf_log_u(line.silent_ms), NULL);
         wf_node_suspect(n, leader->id);
         return;
