@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/telemetry/tcp_stats.h"
 #include "cluster/replication/transport/wire.h"
 #include "sim.h"
 
@@ -234,6 +235,36 @@ static bool net_connected(void *ctx, uint64_t to)
     return v && l->up[v->at] != 0;
 }
 
+static bool passes_now(struct sim *s, unsigned from, unsigned to)
+{
+    return reaches(s, from, to) && !(s->clogged[from][to] && s->now < s->clogged_until[from][to]) &&
+           !sim_chance(s, s->loss_pm);
+}
+
+// A kernel answers for a paused process too. Under loss, a healthy peer can seem silent.
+static bool net_line(void *ctx, uint64_t to, struct wf_tcp_stats *out)
+{
+    struct life *l = ctx;
+    struct sim *s = l->sim;
+
+    if (!net_connected(l, to))
+        return false;
+    const struct server *peer = server_by_id(s, to);
+    unsigned a = l->server->at, b = peer->at;
+    bool answers = peer->life && !peer->life->dead && passes_now(s, a, b) && passes_now(s, b, a);
+    *out = (struct wf_tcp_stats){
+        .usual_us = (uint32_t)((2 * s->pair_delay[a][b] + s->delay_min + s->delay_max) / 1000),
+        .varies_us = (uint32_t)((s->delay_max - s->delay_min) / 1000),
+        .in_flight = answers ? 0 : 1,
+        .silent_ms = answers ? 0 : UINT32_MAX};
+    return true;
+}
+
+static void net_push([[maybe_unused]] void *ctx)
+{
+    // net_send() has launched every message already.
+}
+
 static void stopped_event(struct sim *s, struct event *e)
 {
     struct life *l = e->to;
@@ -267,6 +298,8 @@ void sim_net_init(struct life *l)
                                   .speaker = net_speaker,
                                   .queued = net_queued,
                                   .connected = net_connected,
+                                  .line = net_line,
+                                  .push = net_push,
                                   .accept = net_accept,
                                   .stop = net_stop};
 }
