@@ -7,7 +7,7 @@ until all servers have the change before it causes an alert.
 import datetime
 import time
 
-from company import formats, outages, setup
+from company import formats, outages, region, setup
 from company.client import HOSTNAME, PUBLIC_URL
 from company.journal import ON_TIME_S, OPERATOR
 from company.receivers import CALLER
@@ -210,4 +210,4 @@ ACTIVITIES = {
     "database": outages.with_release, "dns": outages.with_remaining_symptom,
     **{activity.__name__.replace("_", "-"): activity for activity in (
         rotation, escalation, alert_events, mailbox, hotline, manual_page, failed_ping, missed_ping, probe,
-        probed_metric, pushed_metric, incident, operator)}}
+        probed_metric, pushed_metric, incident, region.lost_region, operator)}}

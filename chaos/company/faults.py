@@ -123,13 +123,15 @@ class Planned:
 
 
 def plan(seed: int, start: float, seconds: float) -> list[Planned]:
-    """Deals from a shuffled deck, so that an hour has every kind of fault. Faults of servers never overlap."""
+    """Deals from a shuffled deck, so that an hour has every kind of fault. Each deal begins with a region that is cut
+    off for over a minute. Faults of servers never overlap."""
     rng, now = random.Random(f"company {seed}"), start + WARM_UP_S
     deck = [(kind, True) for kind in SERVER_FAULTS + OUTSIDE_FAULTS if kind.alert]
     deck += [(kind, False) for kind in SERVER_FAULTS * 2]
     planned: list[Planned] = []
     while now + BRIEF_S[1] < start + seconds:
-        for kind, lasting in rng.sample(deck, len(deck)):
+        cards = rng.sample(deck, len(deck))
+        for kind, lasting in sorted(cards, key=lambda card: (card[0].inject, card[1]) != (isolate, True)):
             end = now + rng.uniform(*BRIEF_S) + kind.alert_within * lasting + 45 * (kind in OUTSIDE_FAULTS)
             if end > start + seconds:
                 continue

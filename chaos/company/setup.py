@@ -31,6 +31,8 @@ STEPS, STEP_S = ["first-step", "second-step"], 20
 # Each of these twelve teams has a channel, a responder, and a service that depends on the database or on DNS.
 DEPENDENTS = dict(database=["payments", "search", "billing", "identity", "content", "data"],
                   dns=["mobile", "growth", "edge", "mail", "media", "support"])
+# These services also run in the region that is lost. Each has a responder.
+REGIONAL = ["storefront", "cart", "catalog", "shipping", "reviews", "invoices"]
 STAFF = [f"staff{i}@example.test" for i in range(3)]
 CUSTOMERS = [f"customer{i}@example.test" for i in range(2)]
 POLL_S = 10
@@ -72,7 +74,8 @@ class Company:
         self.outside.inboxes.clear()
         self.journal.features += [*formats.NAMES, *ADDRESSES, *CARRIERS["sms"], *CARRIERS["voice"], *SOURCES,
                                   *self.primaries, "override", "schedule-edit", "escalation", "sitrep", "status-update",
-                                  *DEPENDENTS, "team-post", "released-symptom", "remaining-symptom"]
+                                  *DEPENDENTS, "team-post", "released-symptom", "remaining-symptom",
+                                  "lost-region", "healthy-region", "released-region"]
 
     def start_servers(self) -> None:
         outside, folder = self.outside, pathlib.Path(self.world.folder)
@@ -154,7 +157,7 @@ class Company:
         self.add_service("escalation", dict(self.add_person(STEPS[0]), wait=f"{STEP_S}s"), self.add_person(STEPS[1]))
 
     def add_sources(self) -> None:
-        for name in SOURCES:
+        for name in SOURCES + REGIONAL:
             self.add_service(name, self.add_person(name))
         self.add_contact("hotline", "voice", "+15551239999", after="1800s")
         self.api.create("Hotline", name="support", service="hotline", provider="twilio-voice")
