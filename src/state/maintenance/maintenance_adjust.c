@@ -105,8 +105,9 @@ bool wf_may_change_maintenance(struct wf_op *op, const Wf__Maintenance *m)
 static bool is_kept(struct wf_op *op, const Wf__Maintenance *m, struct wf_window w)
 {
     struct wf_window previous;
+    wf_unix_ms began = MIN(wf_timestamp_ms(m->began_at), op->time);
 
-    return w.ends > op->time - WF_MAINTENANCE_KEPT_MS ||
+    return w.ends > MAX(began, op->time - WF_MAINTENANCE_KEPT_MS) ||
            (wf_window_previous(&op->s->db, op->arena, m, op->time, &previous) &&
             previous.ends == w.ends);
 }

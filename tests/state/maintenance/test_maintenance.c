@@ -342,6 +342,8 @@ CASE(a_series_created_just_after_its_hours_has_no_earlier_window)
     ok("ada", "update_maintenance",
        "'maintenance':{'name':'m','display_name':'Patches'},'update_mask':'displayName'");
     assert_null(maintenance()->status->previous);
+    ADJUST("ada", "CORRECT", ",'window':'%s','ends_at':'%s'", at(FOUR), at(FIVE + 60));
+    refused(&rig.w, "OUT_OF_RANGE", "has no window at that time");
     DONE(ADJUST("ada", "EXTEND", ",'extend_by':'600s'"));
     until(WEEK + FIVE + HOUR);
     assert_int_equal(second_of(maintenance()->status->previous->ends_at), WEEK + FIVE + 600);
