@@ -72,7 +72,7 @@ static const struct wf_phrase phrases[] = {
     {"*", "{?kind=PAGES_DELAYED}Every urgent page to {1:user} will start"}, // describe() adds the delay
     {"*", "{?kind=USER_RECREATED}{1:user} was removed earlier, and will get access again."},
     {"*", "{?kind=RESPONDERS_CHANGED}{?resource_kind=policy}Step {step} of {1} will page {after:user}< instead of {before:user}>."},
-    {"*", "{?kind=RESPONDERS_CHANGED}{?resource_kind=policy}Step {step} of {1} will no longer page {before:user}."},
+    {"*", "{?kind=RESPONDERS_CHANGED}{?resource_kind=policy}Step {step} of {1} will no longer list {before:user}."},
     {"*", "{?kind=RESPONDERS_CHANGED}{?resource_kind=policy}Step {step} of {1} will page its people in another order."},
     {"*", "{?kind=RESPONDERS_CHANGED}{?resource_kind=user}{1:user} can be paged from now on."},
     {"*", "{?kind=RESPONDERS_CHANGED}{?resource_kind=settings}This changes which admins get alerts about Watchfire itself." PEOPLE},

@@ -120,6 +120,8 @@ static void people_and_services(void **state)
     expect(preview_call("Service/UpdateService", "'service':{'name':'shop','policy':'pair'}"),
            "RULES_CHANGED shop");
     assert_has(rig.answer, "No longer paged: bo. Newly paged: di.");
+    preview_call("Policy/UpdatePolicy", "'policy':{'name':'pair','steps':[{'users':['cy']}]}");
+    assert_has(rig.answer, "will no longer list di"); // a schedule of the step could still page di
     expect(preview_call("Access/RevokeRole", "'name':'di'"), "USER_UNPAGEABLE di!*");
 
     const char *contact = add_contact("ricardo", "NTFY", "topic-of-ricardo");
