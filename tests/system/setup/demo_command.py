@@ -85,6 +85,10 @@ step("the pages outside the console say that this is a demo")
 check(NOTICE in demo.http("/login").text, "the login page")
 wait_for("the status page", lambda: NOTICE in demo.http("/", Host=f"status.localhost:{demo.link.port}").text, 60)
 
+step("its export applies without a change")
+cli("export", folder / "exported")
+says("Nothing to change", "apply", folder / "exported", "--dry-run")
+
 step("the region fails with its server, and the visitor answers the page")
 demo.press("fail")
 page = wait_for("the visitor's page", outage_page, 90)

@@ -157,7 +157,7 @@ stories:
           - name: region-unreachable
             display_name: A region is unreachable
             service: network
-            body: |
+            body: |-
               1. **Acknowledge** this alert. The alerts of services that depend on the network then keep waiting.
               2. **Declare an incident.** You are its commander.
               3. **Hold the region**, so that its other alerts wake nobody.
@@ -167,55 +167,55 @@ stories:
           - name: kubernetes-nodes
             display_name: Nodes or pods are unhealthy
             service: kubernetes
-            body: |
+            body: |-
               1. Find what is not ready: `kubectl get nodes,pods -A | grep -v Running`.
               2. If it is one node, run `kubectl drain NODE --ignore-daemonsets`. The autoscaler replaces it.
               3. If several nodes of one region are affected, check the network first.
           - name: orders-db-health
             display_name: The orders database is slow or full
             service: orders-db
-            body: |
+            body: |-
               1. Look for long transactions in `pg_stat_activity`, and cancel reporting queries first.
               2. Above 90% disk usage, grow the volume. That needs no restart.
               3. Fail over only if the primary has not answered for two minutes: `patronictl failover`.
           - name: edge-errors
             display_name: The edge returns errors
             service: edge
-            body: |
+            body: |-
               1. Compare the regions on the edge dashboard.
               2. If only one region fails, drain it: `edgectl drain REGION`.
               3. Roll back the last configuration change: `edgectl rollback`.
           - name: card-payments
             display_name: Card payments fail
             service: payments
-            body: |
+            body: |-
               1. Check the acquirer's status page.
               2. If more than 5% of payments fail, switch to the second acquirer: `payctl route secondary`.
               3. Page the incident commander if that does not help within five minutes.
           - name: checkout-errors
             display_name: Checkout is slow or fails
             service: checkout
-            body: |
+            body: |-
               1. If there was a deploy in the last hour, roll it back: `deploy rollback checkout`.
               2. Check the Payments API and the orders database.
               3. Turn off the address suggestions, which call a third party: `flags off address-lookup`.
           - name: email-queue
             display_name: Order emails are delayed
             service: order-emails
-            body: |
+            body: |-
               1. Check whether the email vendor is throttling us.
               2. Pause marketing emails, which share the quota: `mailctl pause marketing`.
               3. Do not purge the queue. Customers need their receipts.
           - name: search-slow
             display_name: Search is slow or stale
             service: search
-            body: |
+            body: |-
               1. Check whether an index job is running. If so, throttle it: `searchctl throttle 20`.
               2. If one shard is hot, add a replica: `searchctl scale +1`.
           - name: storefront-errors
             display_name: The storefront returns errors
             service: storefront
-            body: |
+            body: |-
               1. If there was a deploy in the last hour, roll it back: `deploy rollback storefront`.
               2. Look for a crawler among the top clients, and block it at the edge.
 
