@@ -12,6 +12,7 @@
 #include "state/degraded/alone.h"
 #include "state/degraded/covers.h"
 #include "state/degraded/lost_time.h"
+#include "state/status_page/stories.h"
 
 enum {
     NEXT_PART_MS = 2000,           // for the next part of a spool to be committed
@@ -141,6 +142,41 @@ static int64_t last_started_bulletin(struct wf_db *db)
     return wf_db_int(db, 0, "SELECT max(sent) FROM subscribers WHERE sent < ?", "i", INT64_MAX);
 }
 
+// Returns a time by which the merged receipts' updates had arrived, or INT64_MAX if that is not known.
+static wf_unix_ms arrived_by(struct wf_op *op)
+{
+    enum { CLOCK_ERROR_MS = 10000 };
+
+    if (op->spooled->own_clock || !wf_has_schema(op, WF_SCHEMA_10))
+        return INT64_MAX;
+    return MIN(op->spooled->at_ms, op->time) + CLOCK_ERROR_MS;
+}
+
+// These two return the newest event or bulletin that may have arrived before the receipts' updates.
+static int64_t last_event_before(struct wf_op *op, int64_t incident)
+{
+    wf_unix_ms by = arrived_by(op);
+
+    if (by == INT64_MAX)
+        return wf_db_int(&op->s->db, 0, "SELECT max(seq) FROM events", "");
+    return wf_db_int(
+        &op->s->db, INT64_MAX,
+        "SELECT seq FROM events WHERE incident = ? AND at <= ? ORDER BY seq DESC LIMIT 1", "ii",
+        incident, by);
+}
+
+static int64_t last_bulletin_before(struct wf_op *op, int64_t story, int64_t last_started)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    const Wf__Bulletin *latest = wf_story_latest(&op->s->db, op->arena, (uint64_t)story);
+    int64_t last = latest && latest->at_ms > arrived_by(op)
+                       ? MIN(last_started, (int64_t)latest->number - 1)
+                       : last_started;
+
+    wf_arena_back(op->arena, mark);
+    return last;
+}
+
 // A node that was cut off may have sent a queued update after the cluster had sent a newer one.
 static void resend_if_outdated(struct wf_op *op, const Wf__SentUpdate *sent, int64_t last_bulletin)
 {
@@ -153,11 +189,12 @@ static void resend_if_outdated(struct wf_op *op, const Wf__SentUpdate *sent, int
     if (incident > 0) {
         const char *id = wf_id_text("INC-", (uint64_t)incident, text);
         wf_resend_later(op, WF_DUE_RESEND, id, event);
-        wf_resend_limit(op, id, wf_db_int(db, 0, "SELECT max(seq) FROM events", ""));
+        wf_resend_limit(op, id, last_event_before(op, incident));
     }
     if (story > 0) {
         wf_resend_later(op, WF_DUE_RESEND_STORY, wf_due_id(op, story), bulletin);
-        wf_resend_limit(op, wf_due_id(op, story), MAX(bulletin, last_bulletin));
+        wf_resend_limit(op, wf_due_id(op, story),
+                        MAX(bulletin, last_bulletin_before(op, story, last_bulletin)));
     }
 }
 

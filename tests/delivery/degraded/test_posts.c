@@ -246,6 +246,44 @@ static void an_update_that_follows_the_merge_is_sent_once(void **state)
     expect_sent("(repeat)", false);
 }
 
+// Repeating the end of an outage would confuse customers who have heard of the next one since.
+static void an_update_long_after_the_late_one_is_sent_once(void **state)
+{
+    static struct wf_pager_key key;
+
+    (void)state;
+    wf_pager_key_init(&key, (uint8_t[WF_HASH_SIZE]){1});
+    nodes[SYD].key = &key;
+    end(SYD);
+    start(SYD);
+    prepare();
+    nodes[SYD].quorum = true; // it learns the cluster's time
+    run(2);
+    nodes[SYD].quorum = false;
+    ok("ricardo", "post_sitrep", SITREP, "INC-1", "queued");
+    ok("ricardo", "post_status", OUTAGE, "INC-1");
+    nodes[FRA].dead = nodes[IAD].dead = true;
+    isolate_all();
+    run(40);
+    assert_int_equal(sent_alone("queued", "\"repeat\""), 1);
+    assert_int_equal(sent_alone("c.example", "Down"), 1);
+    end(SYD); // or it would read the cluster's next updates
+    until(40);
+    ok("ricardo", "post_sitrep", SITREP, "INC-1", "later");
+    ok("ricardo", "post_status", "'request':{'incident_id':'INC-1','kind':3,'body':'Later'}");
+    until(60);
+    collect();
+    expect_sent("Later", true);
+    *by_cluster = '\0';
+    start(SYD);
+    heal();
+    run(90);
+    assert_true(count("SELECT count(*) FROM spooled_receipts") > 0);
+    collect();
+    n_seen = n_sent;
+    assert_string_equal(by_cluster, "");
+}
+
 static void what_the_node_refuses_is_not_spooled(void **state)
 {
     (void)state;
@@ -558,6 +596,7 @@ int main(void)
         CASE(a_repeat_that_restores_the_order_keeps_its_key),
         CASE(a_repeat_does_not_carry_a_later_update),
         CASE(an_update_that_follows_the_merge_is_sent_once),
+        CASE(an_update_long_after_the_late_one_is_sent_once),
         CASE(what_the_node_refuses_is_not_spooled),
         CASE(a_handoff_supersedes_and_the_commander_is_told),
         CASE(a_superseded_sitrep_brings_back_no_older_one),
