@@ -25,6 +25,7 @@ from harness.providers import World
 OLD, NEW = str(common.RELEASE.build / "watchfired"), watchfire.binary("watchfired")
 OLD_SCHEMA, NEW_SCHEMA = common.RELEASE.schema, common.SCHEMA
 SUPPORTED = OLD_SCHEMA >= NEW_SCHEMA - 1
+CLI_TELLS_SCHEMA = OLD_SCHEMA >= 5  # servers cannot recognise an older CLI (docs/spec/upgrades.md)
 HAS_OUTBOUND = OLD_SCHEMA >= 3  # webhooks and stakeholders
 OUTBOUND_MAY_WAIT = OLD_SCHEMA < 5  # for the migration
 STAFF = "staff@example.org"
@@ -104,6 +105,9 @@ def check_refused_cli():
     for command in ("note", "add", c.incident, "lost"), ("schedule", "delete", "primary", "-y"), ("export",):
         code, _, error = old_cli(*command)
         check(code != 0 and "upgrade the client" in error, f"{command}: {error}")
+
+
+def check_alerts_by_old_cli():
     number = new_service()
     old_cli.ok("alert", "trigger", f"s{number}", "Sent by the old CLI")
     alert = wait_for("its page", lambda: pager.pages(f"user{number}"), PATIENCE_S)[0]["alert"]["id"]
@@ -247,7 +251,9 @@ with c, HttpMock() as hook:
 
     if not SUPPORTED:
         step("the release's CLI sends and answers alerts, and is otherwise told to upgrade")
-        check_refused_cli()
+        if CLI_TELLS_SCHEMA:
+            check_refused_cli()
+        check_alerts_by_old_cli()
 
     step("no write waits for the migration any more")
     for method, fields in waiting:

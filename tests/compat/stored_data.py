@@ -41,19 +41,24 @@ def with_current_names(line):
 
 
 def join_work(facts):
-    """Schema 10 makes each action item a task: the one that it came from, or else the incident's next. The fixtures'
-    incidents with action items have no other tasks."""
+    """Schema 10 makes each action item a task: the one that it came from, or else the incident's next. In the
+    fixtures, the other tasks of an incident with action items are open."""
     actions = [a for method, _, old in facts["contents"] if method == "Postmortem/ListActions"
                for a in old.get("actions") or []]
+    converted = {(a["incidentId"], a.get("taskNumber")) for a in actions}
+    others = {old["incident"]["id"]: [task for task in old.get("tasks") or []
+                                      if (old["incident"]["id"], task["number"]) not in converted]
+              for method, _, old in facts["contents"] if method == "Incident/GetBrief"}
     tasks = {}
     for action in sorted(actions, key=lambda a: (not a.get("taskNumber"), a["number"])):
         own = tasks.setdefault(action["incidentId"], {})
-        own.setdefault(action["number"], dict(action, taskNumber=action.get("taskNumber") or len(own) + 1))
+        following = len(others.get(action["incidentId"], [])) + len(own) + 1
+        own.setdefault(action["number"], dict(action, taskNumber=action.get("taskNumber") or following))
 
     def open_tasks(incident):
-        return sorted((dict(number=a["taskNumber"], title=a["title"], owner=a.get("owner"))
-                       for a in tasks[incident].values() if a["state"] == "ACTION_STATE_OPEN"),
-                      key=lambda task: task["number"])
+        joined = [dict(number=a["taskNumber"], title=a["title"], owner=a.get("owner"))
+                  for a in tasks[incident].values() if a["state"] == "ACTION_STATE_OPEN"]
+        return sorted(others.get(incident, []) + joined, key=lambda task: task["number"])
 
     def visit(value):
         for item in value.values() if isinstance(value, dict) else value if isinstance(value, list) else []:
@@ -89,6 +94,8 @@ def differences(old, new, path, ignored):
         return
     elif path.endswith((".description", ".shortDescription", "].field")) and old and new == with_current_names(old):
         return
+    elif path.endswith(".kindLabel") and (old, new) == ("Handoff", "Role offer"):
+        return  # worded when it is read, for a role other than command (docs/spec/upgrades.md)
     elif path.endswith(".internalPostmortemsNeedOptIn") and new is True:
         return  # the migration to schema 10 sets it (docs/spec/upgrades.md)
     elif old != new:
