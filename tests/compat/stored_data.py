@@ -118,7 +118,9 @@ def compare_contents(d, facts, node, ignored=UNCOMPARED):
     wait_for("the search index", lambda: int(d.call("Log/SearchEvents", dict(query="any"), node).get("indexedSeq", 0))
              >= last, PATIENCE_S)
     found = []
-    join_work(facts)
+    if not facts.get("work_is_joined"):
+        join_work(facts)
+        facts["work_is_joined"] = True
     for method, request, old in facts["contents"]:
         new = d.call(method, request, node)
         if method == "Access/ListAuditEntries":  # it has grown since, and lists the newest first
