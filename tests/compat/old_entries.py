@@ -7,10 +7,9 @@ import json
 import shutil
 
 import common
-import recording
 from deployment import NODES, PATIENCE_S, enter_private_network
 from harness.lib import check, covered, procs, step, wait_for
-from stored_data import SET_BY_RESTORE, UNCOMPARED, compare_contents, unpacked
+from stored_data import SET_BY_RESTORE, UNCOMPARED, compare_contents, load_facts, unpacked
 
 NEW_NODE, NEW_ADDRESS = "ams-1", "127.0.0.1:7414"
 LEADS_ALREADY = 6  # an exit code
@@ -95,7 +94,7 @@ def restore(facts, backups, now):
 
 
 def main():
-    facts = recording.load(common.RELEASE.fixtures / "expected.json.xz")
+    facts = load_facts(common.RELEASE)
     with unpacked(common.RELEASE, facts["stopped_at"] + 10) as d:
         step("the cluster migrates, and takes a write")
         old_snapshots = snapshots(d.folder)

@@ -77,6 +77,12 @@ def join_work(facts):
             visit(old)
 
 
+def load_facts(release):
+    facts = recording.load(release.fixtures / "expected.json.xz")
+    join_work(facts)
+    return facts
+
+
 def differences(old, new, path, ignored):
     """old has a key for each field that the release knows, also if unset. So only added fields are tolerated."""
     if isinstance(old, dict) and isinstance(new, dict):
@@ -118,9 +124,6 @@ def compare_contents(d, facts, node, ignored=UNCOMPARED):
     wait_for("the search index", lambda: int(d.call("Log/SearchEvents", dict(query="any"), node).get("indexedSeq", 0))
              >= last, PATIENCE_S)
     found = []
-    if not facts.get("work_is_joined"):
-        join_work(facts)
-        facts["work_is_joined"] = True
     for method, request, old in facts["contents"]:
         new = d.call(method, request, node)
         if method == "Access/ListAuditEntries":  # it has grown since, and lists the newest first
@@ -404,7 +407,7 @@ def test_yaml(release, facts):
 
 if __name__ == "__main__":
     enter_private_network()
-    expected = recording.load(common.RELEASE.fixtures / "expected.json.xz")
+    expected = load_facts(common.RELEASE)
     test_contents(common.RELEASE, expected)
     test_spools(common.RELEASE, expected)
     test_restore(common.RELEASE, expected, "backup.db")
