@@ -12,7 +12,6 @@
 #include "state/degraded/alone.h"
 #include "state/degraded/covers.h"
 #include "state/degraded/lost_time.h"
-#include "state/status_page/stories.h"
 
 enum {
     NEXT_PART_MS = 2000,           // for the next part of a spool to be committed
@@ -168,7 +167,12 @@ static int64_t last_event_before(struct wf_op *op, int64_t incident)
 static int64_t last_bulletin_before(struct wf_op *op, int64_t story, int64_t last_started)
 {
     struct wf_arena_mark mark = wf_arena_here(op->arena);
-    const Wf__Bulletin *latest = wf_story_latest(&op->s->db, op->arena, (uint64_t)story);
+    const Wf__Bulletin *latest = wf_rows_doc(
+        &op->s->db, op->arena, &wf__bulletin__descriptor,
+        wf_db_query(&op->s->db,
+                    "SELECT doc FROM bulletins WHERE id = (SELECT newest FROM stories WHERE id = ?)"
+                    " AND length(doc) > 0",
+                    "i", story));
     int64_t last = latest && latest->at_ms > arrived_by(op)
                        ? MIN(last_started, (int64_t)latest->number - 1)
                        : last_started;
